@@ -22,7 +22,6 @@ const tops = [
   'src/plots',
   'src/live',
   'src/report',
-  'src/convert',
   'src/outside',
   'src/cli',
   'src/mcp',

@@ -258,13 +258,6 @@ export const COMMANDS: readonly CommandText[] = [
     load: async () => (await import('./new.js')).create,
   },
   {
-    usage: 'convert <file> [to]',
-    says: 'bring a file of an earlier version up to date, and say what is left to do by hand',
-    examples: ['convert ./my-bound.ts', 'convert ./my-bound.ts --write'],
-    options: ['replaced'],
-    load: async () => (await import('./convert.js')).convert,
-  },
-  {
     usage: 'submit <command> [args...]',
     says: 'hand check, prove or search to a cluster in many parts (Slurm, Kubernetes); the same line again tells how far it is and resumes',
     examples: [

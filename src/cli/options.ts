@@ -222,7 +222,6 @@ export const OPTIONS = {
   unproved: () => new Option('--no-proof', 'do not look for a proof of what is found'),
   writeAnswer: () => new Option('--write', "put what is found, and its proof, into the theorem's file"),
   write: () => new Option('--write', "put the proof into the theorem's file"),
-  replaced: () => new Option('--write', 'replace the file, if its verdicts stay what they are'),
   latex: () => new Option('--latex', 'write the whole argument for a paper'),
   lean: () => new Option('--lean <file>', 'write the proof for Lean, which checks it down to the definitions'),
   shards: () => option('--shards <n>', 'parts that run side by side', whole('--shards', 1)).makeOptionMandatory(),

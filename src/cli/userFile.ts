@@ -1,17 +1,15 @@
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
 import type { Assumption } from '../core/assumption.js';
 import { BoundlabError, type ErrorFacts } from '../core/errors.js';
-import { insteadOfWord } from '../core/formerNames.js';
 import type { Scenario } from '../core/scenario.js';
 import { didYouMean } from '../core/suggestions.js';
 import type { Theorem } from '../core/theorem.js';
 import { unparsed } from '../language/leaf.js';
-import { OLD_WORDS, ofVersion01 } from '../language/version01.js';
 import { ownPlace } from './fault.js';
 import { FileError, systemReason } from './usage.js';
 
@@ -96,12 +94,6 @@ export async function bundle(path: string): Promise<UserFile> {
       advice: `Name the files in it: ${path.replace(/\/$/, '')}/*.ts.`,
     });
   return bundled(path, { entryPoints: [resolve(path)], plugins: [ownModules] });
-}
-
-/** A file as if it had another text. */
-export function bundleAs(path: string, text: string): Promise<UserFile> {
-  const stdin = { contents: text, sourcefile: path, resolveDir: dirname(resolve(path)), loader: 'ts' } as const;
-  return bundled(path, { stdin, plugins: [ownModules] });
 }
 
 /** The same for one of several files: an error is kept for `load`, and the others go on. */
@@ -198,7 +190,6 @@ export async function exportsOf({ path, module, fault }: UserFile): Promise<Reco
     const where = ownPlace(stack) ?? path;
     if (error instanceof BoundlabError) throw new FileError({ ...error, where: `${where}, ${error.where}` });
     const [, missing] = /does not provide an export named '(\w+)'/.exec(message) ?? [];
-    if (OLD_WORDS.includes(missing)) throw new FileError(ofVersion01(where, `"${missing}"`));
     throw new FileError({
       where,
       expected: 'a module that loads',
@@ -242,8 +233,6 @@ export async function load(file: UserFile): Promise<UserLeaves> {
 
 /** The word that a missing export was meant to be, or where a name comes from that was not imported. */
 function adviceOn(message: string, missing: string | undefined, words: readonly string[]): string {
-  const instead = missing && insteadOfWord(missing);
-  if (instead) return instead;
   if (missing === 'program' || message.startsWith('program is not'))
     return "import { program } from 'boundlab/program' brings it.";
   if (missing !== undefined) return didYouMean(missing, words).trim();

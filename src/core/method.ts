@@ -2,7 +2,6 @@ import { latexOfLines } from '../mathematics/latex.js';
 import type { Line } from '../mathematics/tree.js';
 import { DefinitionError } from './errors.js';
 import { type Check, calls, checkDefinition, either, formula, listOf, recordOf, text, words } from './fields.js';
-import { CONVERTS, letterOfSetting } from './formerNames.js';
 import { lazyRecord, oncePerText } from './lazy.js';
 import type {
   MethodContext,
@@ -134,15 +133,10 @@ export function expectParameters(
   const unknown = Object.keys(formulas).find((name) => !names.includes(name));
   if (unknown === undefined) return;
   const own = names.find((name) => parameters[name][1] === unknown);
-  const now = letterOfSetting(unknown, names);
   throw new DefinitionError({
     where: `method ${title}`,
     expected: names.length > 0 ? `parameters among ${names.join(', ')}` : 'no parameters',
     received: `"${unknown}"`,
-    advice: own
-      ? `Did you mean "${own}"?`
-      : now
-        ? `It is called "${now}" now. ${CONVERTS}`
-        : didYouMean(unknown, names).trim(),
+    advice: own ? `Did you mean "${own}"?` : didYouMean(unknown, names).trim(),
   });
 }

@@ -35,6 +35,9 @@ const LONGEST = 100;
 /** Letters in which a name may differ from what was meant; one letter is not like another. */
 const tolerated = (name: string): number => (name.length < 2 ? 0 : Math.max(1, name.length / 3));
 
+/** Names that share this many leading characters are taken for forms of one word. */
+const STEM = 5;
+
 /** The names most like a mistyped one: those that contain it, then those a few letters away, in either case. */
 function near(name: string, known: readonly string[]): string[] {
   const plain = name.replaceAll('*', '');
@@ -46,10 +49,10 @@ function near(name: string, known: readonly string[]): string[] {
     return { other, score: contained ? 0 : Math.min(...apart) };
   });
   scored.sort((a, b) => a.score - b.score);
-  return scored
-    .filter(({ score }) => score <= tolerated(plain))
-    .map(({ other }) => other)
-    .slice(0, 3);
+  const typos = scored.filter(({ score }) => score <= tolerated(plain));
+  // Another form of the same word, such as "assumptions" for "assumes".
+  const sameStem = scored.filter(({ other }) => plain.length >= STEM && other.startsWith(plain.slice(0, STEM)));
+  return (typos.length > 0 ? typos : sameStem).map(({ other }) => other).slice(0, 3);
 }
 
 /** What stands under a name of somebody's choosing: 'toString' is in every object. */

@@ -206,7 +206,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof Text<Rules>, Check>> = {
   when: texts,
   where: recordOf(
     text,
-    "a formula, or a sequence such as 'S0 = 0, S+ = S + eta' (`boundlab convert` writes older forms so)",
+    "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'",
   ),
   symbols: recordOf(text, 'words'),
   about: text,

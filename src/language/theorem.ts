@@ -58,7 +58,6 @@ import {
   WITHOUT_FIELDS,
   type Without,
 } from './text.js';
-import { OLD_FIELDS, ofVersion01 } from './version01.js';
 
 /** A claim of which it is not yet known what is measured. */
 type EngineClaim = Omit<Claim, 'nonNegative'>;
@@ -89,8 +88,6 @@ const FAMILY = 5;
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
   text: Text<P, V>,
 ): Theorem {
-  const old = OLD_FIELDS.filter((name) => Object.hasOwn(text ?? {}, name));
-  if (old.length > 0) throw new DefinitionError(ofVersion01(titled(text), old.join(', ')));
   checkFields(text, THEOREM_FIELDS, titled(text), 'the fields of a theorem');
   const { symbols, where } = text;
   const { method, parameters } = namedAsked(text.method, text.parameters);

@@ -83,22 +83,6 @@ describe('a file that can not be used', () => {
       'mute.ts:2, theorem "x": expected a claim, got none. Write claim: \'gap <= ...\'.\n',
     ],
     [
-      'is written in the language of version 0.1',
-      file(
-        'old.ts',
-        "import { theorem } from 'boundlab';\nexport default theorem({ title: 'x', bound: 'D' } as never);\n",
-      ),
-      'old.ts:2, theorem "x": expected a theorem in today\'s language, got bound, of version 0.1. Write it anew: `boundlab new theorem example` writes one to compare with.\n',
-    ],
-    [
-      'imports words of version 0.1',
-      file(
-        'older.ts',
-        "import { between, theorem } from 'boundlab';\nexport default theorem({ h: between(0, 1) } as never);\n",
-      ),
-      /^\.\/older\.ts: expected a theorem in today's language, got "between", of version 0\.1\. Write it anew: /,
-    ],
-    [
       'misspells a field',
       file(
         'typo.ts',
