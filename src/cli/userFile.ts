@@ -107,32 +107,13 @@ export async function bundleAlone(path: string): Promise<UserFile> {
   }
 }
 
-/** Modules that the text of a stranger may import: those that run in a browser as well. */
-const SAFE = /^boundlab(\/(theorems|scenarios|pieces))?$/;
-
-const nothingElse: Plugin = {
-  name: 'nothing-else',
-  setup(build) {
-    build.onResolve({ filter: /.*/ }, ({ path, kind }) =>
-      SAFE.test(path) || kind === 'entry-point'
-        ? undefined
-        : { errors: [{ text: `"${path}": a text can import 'boundlab' and 'boundlab/pieces' only` }] },
-    );
-  },
-};
-
 /**
- * Bundles a text from elsewhere, which can import the words of boundlab and nothing else: no file is read for it.
+ * Bundles source code that this program generated. Code from an MCP client must not come here: the bundler reads files.
  *
  * @throws FileError if it does not parse, with the line
  */
 export function bundleText(name: string, text: string): Promise<UserFile> {
-  return bundled(name, {
-    // A source map that it names would be read.
-    stdin: { contents: text.replaceAll('sourceMappingURL', 'sourceMapping'), sourcefile: name, loader: 'ts' },
-    plugins: [nothingElse, ownModules],
-    supported: { 'dynamic-import': false, 'import-meta': false },
-  });
+  return bundled(name, { stdin: { contents: text, sourcefile: name, loader: 'ts' }, plugins: [ownModules] });
 }
 
 async function bundled(path: string, source: BuildOptions): Promise<UserFile> {
@@ -183,8 +164,20 @@ function unbuilt(path: string, { errors, message }: BuildFailure): FileError {
 export async function exportsOf({ path, module, fault }: UserFile): Promise<Record<string, unknown>> {
   if (fault) throw new FileError(fault);
   process.setSourceMapsEnabled(true);
+  return evaluateModule(path, () => import(module));
+}
+
+/**
+ * Runs a user's module and returns its exports.
+ *
+ * @throws FileError with the line and a hint, if the module throws
+ */
+export async function evaluateModule(
+  path: string,
+  run: () => Record<string, unknown> | Promise<Record<string, unknown>>,
+): Promise<Record<string, unknown>> {
   try {
-    return await import(module);
+    return await run();
   } catch (error) {
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
     const where = ownPlace(stack) ?? path;
@@ -205,8 +198,15 @@ export async function exportsOf({ path, module, fault }: UserFile): Promise<Reco
  * @throws FileError as `exportsOf` does, and if it exports nothing usable
  */
 export async function load(file: UserFile): Promise<UserLeaves> {
-  const { path } = file;
-  const exports = await exportsOf(file);
+  return classifyExports(file.path, await exportsOf(file));
+}
+
+/**
+ * Sorts the exports of a user's module into theorems, scenarios and assumptions.
+ *
+ * @throws FileError if it exports none of these
+ */
+export function classifyExports(path: string, exports: Readonly<Record<string, unknown>>): UserLeaves {
   const theorems = new Map<string, Theorem>();
   const scenarios = new Map<string, Scenario>();
   const assumptions = new Map<string, Assumption>();

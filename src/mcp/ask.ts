@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ProcessLine, ToolQuestion } from './protocol.js';
 
@@ -32,21 +32,20 @@ const PERMISSION = ['--permission', '--experimental-permission'].find((flag) =>
  * Before, `confine` closes it by leaving no way to a module of Node, and the last two flags keep it so: no text becomes code,
  * and nothing that the language brings can be changed.
  */
-const confined = (readable: readonly string[], { megabytes }: Limits): string[] => [
+const confined = ({ megabytes }: Limits): string[] => [
   '--no-warnings',
   `--max-old-space-size=${megabytes}`,
   PERMISSION,
-  ...readable.map((path) => `--allow-fs-read=${path}`),
+  `--allow-fs-read=${DIST}`,
   '--disallow-code-generation-from-strings',
   '--frozen-intrinsics',
 ];
 
-/** Has a question answered by a process of its own, which can read the program and the text that is asked about. */
+/** Answers a question in a sandboxed process, which can read the program's own files and no others. */
 export async function ask(question: ToolQuestion, asking: Asking): Promise<Answered> {
-  const { module } = question.asked as { readonly module?: string };
-  const text = module === undefined ? [] : [fileURLToPath(module)];
-  const child = spawn(process.execPath, [...confined([DIST, ...text], asking), CELL], {
-    cwd: text[0] ? dirname(text[0]) : DIST,
+  const child = spawn(process.execPath, [...confined(asking), CELL], {
+    // Stack frames inside DIST count as the program's own, so the client's theorem must resolve to a path outside it.
+    cwd: parse(DIST).root,
     env: {},
     stdio: ['pipe', 'pipe', 'ignore'],
   });

@@ -1,10 +1,9 @@
 import type { ShapeOptions } from '../schedules/shapes.js';
 
-/** A theorem of the handbook by its id, or a text that was bundled. */
+/** A theorem of the handbook by its id, or the source code of a theorem file. */
 export interface NamedTheorem {
   readonly id?: string;
-  /** URL of the bundled module of a text. */
-  readonly module?: string;
+  readonly source?: string;
 }
 
 /** What is asked of a process of its own, by the name of the tool. */

@@ -2,10 +2,8 @@ import { availableParallelism } from 'node:os';
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import type { RequestHandlerExtra } from '@modelcontextprotocol/sdk/shared/protocol.js';
 import type { CallToolResult, ServerNotification, ServerRequest } from '@modelcontextprotocol/sdk/types.js';
-import { bundleText } from '../cli/userFile.js';
-import { BoundlabError } from '../core/errors.js';
 import { ask, type Limits } from './ask.js';
-import { TEXT, type Tool, type ToolQuestion } from './protocol.js';
+import type { Tool, ToolQuestion } from './protocol.js';
 import { Semaphore } from './semaphore.js';
 import { TOOLS } from './tools.js';
 
@@ -26,13 +24,13 @@ export function mcpServer(version: string, limits: Limits): McpServer {
       (given: Readonly<Record<string, unknown>>, extra: Extra) => {
         const heart = beat(extra, limits);
         return semaphore
-          .take(async () => {
-            const question = { tool: tool as Tool, asked: await named(given) } as ToolQuestion;
+          .take(() => {
+            const question = { tool: tool as Tool, asked: identifyTheorem(given) } as ToolQuestion;
             return ask(question, { ...limits, signal: extra.signal, report: heart.report });
           })
           .then(
             (said) => ('answer' in said ? result(said.answer) : failure(said.error)),
-            (error) => failure(error instanceof BoundlabError ? error.message : String(error)),
+            (error) => failure(String(error)),
           )
           .finally(heart.stop);
       },
@@ -40,12 +38,10 @@ export function mcpServer(version: string, limits: Limits): McpServer {
   return server;
 }
 
-/** A theorem by its id, or its text bundled: what asks for one has either. */
-async function named({ theorem, ...given }: Readonly<Record<string, unknown>>): Promise<object> {
+/** Replaces the argument `theorem` by `id` or `source`. The server itself never parses source code. */
+function identifyTheorem({ theorem, ...given }: Readonly<Record<string, unknown>>): object {
   if (typeof theorem !== 'string') return given;
-  if (!/\s|\(/.test(theorem.trim())) return { ...given, id: theorem.trim() };
-  const { module } = await bundleText(TEXT, theorem);
-  return { ...given, module };
+  return /\s|\(/.test(theorem.trim()) ? { ...given, source: theorem } : { ...given, id: theorem.trim() };
 }
 
 function result(answer: Readonly<Record<string, unknown>>): CallToolResult {

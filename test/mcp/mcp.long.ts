@@ -1,4 +1,6 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
@@ -29,6 +31,10 @@ const claiming = (claim: string): string =>
 
 /** A text that runs code before it is a theorem. */
 const running = (code: string): string => `${claiming('gap <= L*D^2')}\n${code}`;
+
+/** Code that makes the server wait for a promise, and answer with its value or its error. */
+const awaiting = (promise: string): string =>
+  `export const then = (_, reject) => ${promise}.then((value) => reject(new Error(JSON.stringify(value))), reject);`;
 
 describe('boundlab mcp', () => {
   let client: Client;
@@ -116,12 +122,10 @@ describe('boundlab mcp', () => {
     const attempts = {
       process: 'process.env',
       require: "[require][0]('node:fs')",
-      import: "await import(['node', 'fs'].join(':'))",
       fetch: "fetch('http://127.0.0.1')",
       WebSocket: 'new WebSocket("ws://127.0.0.1")',
       Buffer: 'Buffer.from("")',
       timers: 'setTimeout(() => {}, 1)',
-      meta: 'import.meta.url.length',
       eval: '(0, eval)("1")',
       Function: 'Function("return 1")()',
       'async function': '(async () => {}).constructor("return 1")()',
@@ -146,9 +150,35 @@ describe('boundlab mcp', () => {
         theorem: running(`import * as read from ${module};\nconsole.log(read);`),
       });
       expect(answer.isError).toBe(true);
-      expect(textOf(answer)).toContain("a text can import 'boundlab'");
+      expect(textOf(answer)).toContain('cannot read files or load other code');
     },
   );
+
+  it.each([
+    ['require', (path: string) => `throw new Error(JSON.stringify(require(${path})));`],
+    ['import', (path: string) => awaiting(`import(${path})`)],
+  ])('reads no file through %s of a computed path', PATIENCE, async (_, code) => {
+    const file = join(emptyFolder(), 'secret.json');
+    writeFileSync(file, '{ "marker": "FILE-MARKER" }');
+    // A bundler expands such a path as a pattern, without asking its plugins.
+    const path = `'${relative(process.cwd(), dirname(file))}/' + 'secret'.slice(0) + '.json'`;
+    const answer = await call(client, 'check', { theorem: running(code(path)) });
+    expect(textOf(answer)).toContain('cannot read files or load other code');
+  });
+
+  it('imports no module of Node by a computed name', PATIENCE, async () => {
+    const answer = await call(client, 'check', { theorem: running(awaiting("import(['node', 'fs'].join(':'))")) });
+    expect(textOf(answer)).toContain('cannot read files or load other code');
+  });
+
+  it.each([
+    ['a syntax error', running('const = 1;'), /theorem\.ts:\d+: expected a module that parses.*In: const = 1;/],
+    ['import.meta', running('throw new Error(import.meta.url);'), /expected a module that parses/],
+    ['a misspelled import', running("import { nesterow } from 'boundlab'; nesterow();"), /Did you mean "nesterov"/],
+    ['an exception', `\n\nthrow new Error('mine');`, /^theorem\.ts:3: .*Error: mine/],
+  ])('explains %s', PATIENCE, async (_, theorem, message) => {
+    expect(textOf(await call(client, 'check', { theorem }))).toMatch(message);
+  });
 
   it('stops what is cancelled, and has room for the next question', PATIENCE, async () => {
     const cancelled = Array.from({ length: 20 }, () => {
@@ -167,6 +197,10 @@ function abortable(): { signal: AbortSignal; abort: () => void } {
   return { signal: controller.signal, abort: () => controller.abort() };
 }
 
+/** An enum whose last string has 2^28 characters. A compiler that folds constants builds it before any code runs. */
+const DOUBLING = `enum E { a0 = 'ab', ${Array.from({ length: 27 }, (_, i) => `a${i + 1} = a${i} + a${i}`).join(', ')} }
+const copies = []; for (;;) copies.push(E.a27.toUpperCase());`;
+
 describe('the limits of an answer', () => {
   it.each([
     ['time', ['--seconds', '3'], 'for (;;);', 'it takes longer than 3 s'],
@@ -176,6 +210,7 @@ describe('the limits of an answer', () => {
       'const all: unknown[] = []; for (;;) all.push(new Float64Array(1e6).fill(1));',
       'it takes more than 400 MB of memory',
     ],
+    ['memory, by constants that double', ['--memory', '400'], DOUBLING, 'memory'],
     ['length', [], "throw new Error('long'.repeat(1e6));", 'expected a module that loads'],
   ])('end a text that takes all it can get of %s', PATIENCE, async (_, flags, code, sentence) => {
     const client = await assistant(...flags);

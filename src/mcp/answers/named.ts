@@ -1,13 +1,15 @@
-import { load } from '../../cli/userFile.js';
+import { classifyExports, evaluateModule } from '../../cli/userFile.js';
 import { InstanceError } from '../../core/errors.js';
 import type { Theorem } from '../../core/theorem.js';
 import type { Own } from '../../handbook.js';
 import { type NamedTheorem, TEXT } from '../protocol.js';
+import { compileUntrusted } from '../untrustedModule.js';
 
 /** The theorem that is asked about, with what its text brings. */
-export async function named({ id, module }: NamedTheorem): Promise<{ theorem: string | Theorem; own: Own }> {
-  if (module === undefined) return { theorem: id!, own: {} };
-  const { theorems, scenarios, assumptions } = await load({ path: TEXT, module, fingerprint: '' });
+export async function named({ id, source }: NamedTheorem): Promise<{ theorem: string | Theorem; own: Own }> {
+  if (source === undefined) return { theorem: id!, own: {} };
+  const exports = await evaluateModule(TEXT, compileUntrusted(TEXT, source));
+  const { theorems, scenarios, assumptions } = classifyExports(TEXT, exports);
   if (theorems.size !== 1)
     throw new InstanceError({
       where: TEXT,
