@@ -1,17 +1,26 @@
 import { randomBytes } from 'node:crypto';
 import {
-  closeSync,
+  accessSync,
+  appendFileSync,
+  chmodSync,
+  constants,
   existsSync,
+  fstatSync,
+  lstatSync,
   mkdirSync,
-  openSync,
+  readlinkSync,
+  realpathSync,
   renameSync,
   rmSync,
+  type Stats,
   statSync,
   writeFileSync,
-  writeSync,
 } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { FileError, systemReason } from './usage.js';
+
+const STDOUT = 1;
+const STDERR = 2;
 
 /** A folder and those above it. Node's own `recursive` does not end where the system refuses, as in /proc. */
 export function makeFolder(path: string): void {
@@ -28,25 +37,44 @@ export function makeFolder(path: string): void {
 const unique = (): string => randomBytes(6).toString('hex');
 
 /**
- * Writes a file whole or not at all: to a temporary name beside it, then renamed.
+ * Writes an output file.
  *
- * @throws FileError with the system's reason; nothing is left behind
+ * A regular file is replaced atomically and keeps its permissions. A symbolic link is followed and stays a link. A FIFO or
+ * a device, such as /dev/null or /dev/stdout, is written to and never replaced.
+ *
+ * @throws FileError with the system's reason; no temporary file is left behind
  */
 export function writeWhole(path: string, content: string | Uint8Array): void {
+  try {
+    const existing = statSync(path, { throwIfNoEntry: false });
+    if (existing && isStream(existing)) appendFileSync(path, content);
+    else replaceFile(followLinks(path), content, existing?.mode);
+  } catch (error) {
+    throw unwritable(path, error);
+  }
+}
+
+/** Tests for a FIFO, a device, or the file that standard output or standard error is redirected to. */
+function isStream(file: Stats): boolean {
+  if (!file.isFile()) return !file.isDirectory();
+  return [STDOUT, STDERR].map((fd) => fstatSync(fd)).some(({ dev, ino }) => dev === file.dev && ino === file.ino);
+}
+
+/** Returns the end of a chain of symbolic links, which need not exist. `statSync` must have ruled out a cycle. */
+function followLinks(path: string): string {
+  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return path;
+  return followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path)));
+}
+
+function replaceFile(path: string, content: string | Uint8Array, mode: number | undefined): void {
   const temporary = join(dirname(path), `.${basename(path)}.${unique()}.tmp`);
   try {
     makeFolder(dirname(path));
-    const file = openSync(temporary, 'w');
-    try {
-      const bytes = Buffer.from(content);
-      for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
-    } finally {
-      closeSync(file);
-    }
+    writeFileSync(temporary, content, { flag: 'wx' });
+    if (mode !== undefined) chmodSync(temporary, mode);
     renameSync(temporary, path);
-  } catch (error) {
+  } finally {
     discard(temporary);
-    throw unwritable(path, error);
   }
 }
 
@@ -80,16 +108,18 @@ export function unwritable(path: string, error: unknown): FileError {
   });
 }
 
-/** Fails at once where a file could not be written in the end. */
+/** Fails before a long computation if its output could not be written afterwards. */
 export function expectWritable(path: string): void {
-  const probe = join(dirname(path), `.${basename(path)}.${unique()}.probe`);
   if (existsSync(path) && statSync(path).isDirectory()) throw unwritable(path, 'a folder');
   try {
-    makeFolder(dirname(path));
-    closeSync(openSync(probe, 'w'));
+    const existing = statSync(path, { throwIfNoEntry: false });
+    if (existing && isStream(existing)) accessSync(path, constants.W_OK);
+    else {
+      const probe = `${followLinks(path)}.${unique()}.probe`;
+      replaceFile(probe, '', undefined);
+      discard(probe);
+    }
   } catch (error) {
     throw unwritable(path, error);
-  } finally {
-    discard(probe);
   }
 }

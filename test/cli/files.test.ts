@@ -1,0 +1,51 @@
+/** Tests that writing an output never replaces a symbolic link, a FIFO or a device. */
+import { execFileSync, spawn } from 'node:child_process';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { describe, expect, it } from 'vitest';
+import { expectWritable, writeWhole } from '../../src/cli/files.js';
+import { FileError } from '../../src/cli/usage.js';
+import { emptyFolder } from './boundlab.js';
+
+describe('writeWhole', () => {
+  it('writes through a chain of symbolic links and keeps the permissions of the target', () => {
+    const folder = emptyFolder();
+    mkdirSync(join(folder, 'other'));
+    writeFileSync(join(folder, 'target'), 'old', { mode: 0o600 });
+    symlinkSync('../target', join(folder, 'other/second'));
+    symlinkSync('other/second', join(folder, 'first'));
+    expectWritable(join(folder, 'first'));
+    writeWhole(join(folder, 'first'), 'new');
+    for (const link of ['first', 'other/second']) expect(lstatSync(join(folder, link)).isSymbolicLink()).toBe(true);
+    expect(readFileSync(join(folder, 'target'), 'utf8')).toBe('new');
+    expect(statSync(join(folder, 'target')).mode & 0o777).toBe(0o600);
+    expect(readdirSync(folder)).toEqual(['first', 'other', 'target']);
+  });
+
+  it('creates the target of a dangling link', () => {
+    const folder = emptyFolder();
+    symlinkSync('target', join(folder, 'link'));
+    writeWhole(join(folder, 'link'), 'new');
+    expect(lstatSync(join(folder, 'link')).isSymbolicLink()).toBe(true);
+    expect(readFileSync(join(folder, 'target'), 'utf8')).toBe('new');
+  });
+
+  it('rejects a cycle of links', () => {
+    const link = join(emptyFolder(), 'link');
+    symlinkSync('link', link);
+    expect(() => expectWritable(link)).toThrow(FileError);
+    expect(() => writeWhole(link, 'new')).toThrow(FileError);
+    expect(lstatSync(link).isSymbolicLink()).toBe(true);
+  });
+
+  it('writes into a FIFO', async () => {
+    const fifo = join(emptyFolder(), 'fifo');
+    execFileSync('mkfifo', [fifo]);
+    expectWritable(fifo);
+    const reader = spawn('cat', [fifo]);
+    writeWhole(fifo, 'new');
+    expect(lstatSync(fifo).isFIFO()).toBe(true);
+    expect(await text(reader.stdout)).toBe('new');
+  });
+});
