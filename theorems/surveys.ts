@@ -1,7 +1,8 @@
 import type { ReadingOrder } from '../src/core/readingOrder.js';
 
 /**
- * By the key of the work. The order is that of the survey; the theorem that stands for a result is that of the method's own paper.
+ * The results of two surveys, by bibliography key. The surveys' full text was not available, so the lists are reconstructed from
+ * their abstracts and from the methods' own papers.
  * Tables of the pros and cons of optimizers have no row: they are opinions, which no run can refute. What each optimizer is known to do is in `book.ts`.
  */
 export const surveys: Readonly<Record<string, ReadingOrder>> = {

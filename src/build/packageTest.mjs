@@ -46,6 +46,8 @@ step('packed', () => {
 step('installed', () => {
   write('package.json', '{ "name": "paper", "private": true, "type": "module" }\n');
   shell('npm install --no-audit --no-fund ./boundlab.tgz');
+  for (const name of ['LICENSE', 'THIRD_PARTY_NOTICES.md'])
+    assert.ok(existsSync(join(folder, 'node_modules', 'boundlab', name)), `the package lacks ${name}`);
   const megabytes = Number(shell('du -sk node_modules').stdout.split('\t')[0]) / 1024;
   assert.ok(
     megabytes < MOST_MEGABYTES,

@@ -3,7 +3,7 @@ import { handbook, handbookFinder } from './handbook.js';
 import type { ListEntry } from './listEntry.js';
 import { fileOf, isName, named, nameless } from './names.js';
 import { stderr, stdout } from './streams.js';
-import { surveyOf, surveyText } from './surveyList.js';
+import { SURVEY_PROVENANCE, surveyOf, surveyText } from './surveyList.js';
 import { bold, dim, wrapped } from './table.js';
 import { EXIT, UsageError } from './usage.js';
 
@@ -40,7 +40,7 @@ export async function list(args: string[], { counts, survey, json }: ListOptions
   if (survey !== undefined) {
     if (args.length > 0)
       throw new UsageError({ where: '--survey', expected: 'nothing beside it', received: args.join(' ') });
-    stdout().write(`${json ? JSON.stringify(surveyOf(survey), null, 1) : surveyText(survey)}\n`);
+    stdout().write(`${json ? JSON.stringify({ ...surveyOf(survey), provenance: SURVEY_PROVENANCE }, null, 1) : surveyText(survey)}\n`);
     return EXIT.asExpected;
   }
   const { entries, faults, note } = args.some(fileOf) ? await fromFiles(args) : fromHandbook(args);

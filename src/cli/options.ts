@@ -150,7 +150,7 @@ export const OPTIONS = {
     ),
   counts: () => new Option('--counts', 'only how much is known of how many, as a table').conflicts(['json']),
   survey: () =>
-    new Option('--survey <work>', 'the results of a survey in its order: wang2025, sun2019').conflicts(['counts']),
+    new Option('--survey <work>', 'list the theorems for a survey: wang2025 or sun2019').conflicts(['counts']),
   quiet: () => new Option('--quiet', 'no progress'),
   noProgress: () => new Option('--quiet', 'taken as by check, without effect: there is no progress to tell'),
   noAlarm: () =>

@@ -6,6 +6,10 @@ import { UsageError } from './usage.js';
 
 const WIDTH = 116;
 
+export const SURVEY_PROVENANCE =
+  "This list was reconstructed from the survey's abstract and from the methods' own papers, because the survey's full " +
+  'text was not available to us. Its selection, order and headings are ours, and may differ from the survey.';
+
 /** A survey of the handbook by the key of its work. */
 export function surveyOf(key: string): ListedSurvey {
   const { surveys } = handbook();
@@ -17,9 +21,9 @@ export function surveyOf(key: string): ListedSurvey {
 export function surveyText(key: string): string {
   const { cited, chapters } = surveyOf(key);
   const entries = new Map(handbook().theorems.map((entry) => [entry.id, entry]));
-  const said = `${cited}. Its results in its order, as we arranged and named them; a theorem is that of the method's own paper.`;
   return [
-    wrapped(said, WIDTH, ''),
+    wrapped(`${cited}.`, WIDTH, ''),
+    wrapped(SURVEY_PROVENANCE, WIDTH, ''),
     ...Object.entries(chapters).flatMap(([title, results]) => [
       `\n${bold(title)}`,
       ...Object.entries(results).flatMap(([says, result]) => resultLines(says, result, entries)),
@@ -40,7 +44,7 @@ function resultLines(says: string, result: Answering, entries: ReadonlyMap<strin
 
 /** The strongest evidence that there is for a theorem. */
 function judgedBy({ claims, rungs, expected }: ListEntry): string {
-  if (expected === 'violated') return 'beside it a false claim, refuted';
+  if (expected === 'violated') return 'also refutes a known false claim';
   if (claims.some(({ proved }) => proved)) return 'proved for every k';
-  return rungs.includes('exact') ? 'held against the exact worst case' : 'tried';
+  return rungs.includes('exact') ? 'checked against the exact worst case' : 'tested numerically';
 }

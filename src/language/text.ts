@@ -204,10 +204,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof Text<Rules>, Check>> = {
   experiment,
   parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
   when: texts,
-  where: recordOf(
-    text,
-    "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'",
-  ),
+  where: recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"),
   symbols: recordOf(text, 'words'),
   about: text,
   measures: listOf(record, 'a list of measures'),

@@ -8,6 +8,10 @@ describe('didYouMean', () => {
     expect(didYouMean('et', ['eta', 'L'])).toBe('Did you mean "eta"? ');
   });
 
+  it('suggests another form of the same word', () => {
+    expect(didYouMean('assumptions', ['assumes', 'about'])).toBe('Did you mean "assumes"? ');
+  });
+
   it('does not take one letter for another', () => {
     expect(didYouMean('T', ['L', 'D', 'h'])).toBe('');
   });

@@ -57,11 +57,11 @@ describe('the files of scenarios/data', () => {
     expect(meanOf('cps-wages.json', 'union') * 534).toBeCloseTo(96, 9);
   });
 
-  it('are named with their source and terms in the README', () => {
-    const readme = readFileSync(join(folder, 'README.md'), 'utf8');
-    for (const file of files) expect(readme).toMatch(new RegExp(`\`${file}\`.*npm \`.*(MIT|CC0|PDDL|CC BY)`));
+  it('are named with their source and terms in the third-party notices', () => {
+    const notices = readFileSync(join(folder, '../../THIRD_PARTY_NOTICES.md'), 'utf8');
+    for (const file of files) expect(notices).toMatch(new RegExp(`\`${file}\`.*npm \`.*(MIT|CC0|PDDL|CC BY)`));
     for (const holder of ['2021 mljs', '2015 Juan Cazala', 'Gorman', 'Berndt', 'LeCun', 'Fisher'])
-      expect(readme).toContain(holder);
+      expect(notices).toContain(holder);
   });
 });
 

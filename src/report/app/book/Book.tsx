@@ -47,8 +47,7 @@ export function Book({ data }: { readonly data: ReportData }) {
       )}
       {order.source && (
         <p class="small">
-          {order.source}. Its results in its order, as we arranged and named them; a theorem is that of the method’s own
-          paper.
+          {order.source}. This list was reconstructed from the survey’s abstract and from the methods’ own papers, because the survey’s full text was not available to us.
         </p>
       )}
       <div class="book">
