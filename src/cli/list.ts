@@ -40,7 +40,9 @@ export async function list(args: string[], { counts, survey, json }: ListOptions
   if (survey !== undefined) {
     if (args.length > 0)
       throw new UsageError({ where: '--survey', expected: 'nothing beside it', received: args.join(' ') });
-    stdout().write(`${json ? JSON.stringify({ ...surveyOf(survey), provenance: SURVEY_PROVENANCE }, null, 1) : surveyText(survey)}\n`);
+    stdout().write(
+      `${json ? JSON.stringify({ ...surveyOf(survey), provenance: SURVEY_PROVENANCE }, null, 1) : surveyText(survey)}\n`,
+    );
     return EXIT.asExpected;
   }
   const { entries, faults, note } = args.some(fileOf) ? await fromFiles(args) : fromHandbook(args);

@@ -142,11 +142,15 @@ export interface Listed {
   /** The published claim that is false, and what it says in words. */
   readonly refuted?: MathText;
   readonly claimed?: string;
+  /** The index of that false claim among the theorem's claims. */
+  readonly falseClaim?: number;
   /** The work that it stands in, and the place there; missing for what is only told and believed. */
   readonly claimedIn?: string;
   /** Who refuted it, where that was no one here. */
   readonly foundBy?: string;
   readonly state: State;
+  /** Whether every claim that is expected to hold has a checked proof. */
+  readonly isProved: boolean;
   /** Largest measured/bound that was seen. */
   readonly tight: number | null;
   readonly breaks?: string;
@@ -320,11 +324,11 @@ export interface Published {
   readonly quote?: string;
 }
 
-/** The claim that a page opens with: the published one that is false, where there is one. */
+/** The index of the claim that a page opens with: the first true one, since the headline is about that. */
 export function firstClaim(claims: readonly { readonly expected: 'holds' | 'violated' }[]): number {
   return Math.max(
     0,
-    claims.findIndex(({ expected }) => expected === 'violated'),
+    claims.findIndex(({ expected }) => expected === 'holds'),
   );
 }
 

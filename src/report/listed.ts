@@ -6,7 +6,7 @@ import type { Library } from '../trial/library.js';
 import { standing } from '../views/explain.js';
 import { familyOf } from './areas.js';
 import { breaksOf } from './breaks.js';
-import type { FunctionSetting, Listed, State } from './data.js';
+import { type FunctionSetting, firstClaim, type Listed, type State } from './data.js';
 import type { ReportInput } from './input.js';
 import { mathml } from './mathml.js';
 import { prose } from './prose.js';
@@ -35,12 +35,14 @@ export function listed(id: string, { library, verdicts }: ReportInput): Listed {
     title: prose(title),
     says: says && prose(says),
     by,
-    math: math(claims[0]),
+    math: math(claims[firstClaim(claims)]),
     refuted: erratum && math(erratum),
     claimed: erratum && publishedOf(erratum, library)?.quote,
+    falseClaim: erratum && claims.indexOf(erratum),
     claimedIn: erratum && workOf(erratum, library),
     foundBy: erratum && sources.every((source) => citation(source, library.works).work) ? by : undefined,
     state: stateOf(verdict),
+    isProved: verdict !== undefined && isProved(verdict),
     tight: known.length > 0 ? rounded(Math.max(...known)) : null,
     breaks: counterexamples[0] && breaksOf(counterexamples[0], theorem),
     ...settingOf(theorem, library),
@@ -52,6 +54,12 @@ export function listed(id: string, { library, verdicts }: ReportInput): Listed {
 function workOf({ says = '' }: Claim, { works }: Library): string | undefined {
   const { work, at } = citation(says.replace(/^published: /, ''), works);
   return work && prose([workText(work), at].filter(Boolean).join(', '));
+}
+
+function isProved({ claims, proofs }: Verdict): boolean {
+  const trueClaims = claims.filter(({ expected }) => expected === 'holds');
+  const hasProof = (index: number): boolean => proofs.some(({ claim, region }) => claim === index && region);
+  return trueClaims.length > 0 && trueClaims.every(({ index, verdict }) => verdict === 'holds' && hasProof(index));
 }
 
 function stateOf(verdict: Verdict | undefined): State {

@@ -4,26 +4,26 @@ import { escaped } from './escaped.js';
 /** What the pages say to readers without scripts, to search engines and to previews. */
 
 const TRUTH: Readonly<Partial<Record<Listed['state'], string>>> = {
-  holds: 'Tested, and it holds.',
-  refuted: 'As it was claimed it is false.',
+  holds: 'No counterexample found.',
+  refuted: 'It corrects a known false claim.',
 };
 
 /** A sentence with its full stop. */
 const sentence = (text: string): string => text.replace(/[.?!]?$/, (end) => end || '.');
 
 /** A theorem in a line or two, without formulas. */
-export function summaryOf({ says, title, state, breaks }: Listed): string {
-  return [sentence(says ?? title), TRUTH[state], breaks && sentence(`What breaks it: ${breaks}`)]
+export function summaryOf({ says, title, state, isProved, breaks }: Listed): string {
+  return [sentence(says ?? title), isProved ? 'Proved.' : TRUTH[state], breaks && sentence(`What breaks it: ${breaks}`)]
     .filter(Boolean)
     .join(' ');
 }
 
 /** All theorems by area; `linkOf` says where a theorem stands, if it has a page. */
 export function plainList({ areas, theorems }: ReportData, linkOf?: (id: string) => string): string {
-  const item = ({ id, title, says, math, refuted, state }: Listed): string => {
+  const item = ({ id, title, says, math, refuted }: Listed): string => {
     const name = escaped(says ?? title);
     const link = linkOf ? `<a href="${linkOf(id)}">${name}</a>` : `<b>${name}</b>`;
-    return `<li>${link} ${escaped(title)}: ${state === 'refuted' ? `<s>${refuted ?? math}</s>` : math}</li>`;
+    return `<li>${link} ${escaped(title)}: ${math}${refuted ? ` Known false claim: <s>${refuted}</s>` : ''}</li>`;
   };
   return areas
     .map(({ key, title }) => {

@@ -20,6 +20,9 @@ export interface TunedBound {
 /** Signs of a parameter's formula that is put in: what is longer stays a letter. */
 const SHORT = 20;
 
+/** The relative change of a bound that rounding its parameters for display may cause. */
+const DISPLAY_ERROR = 0.02;
+
 /** @param scope  all letters of the theorem, as they were chosen */
 export function tunedBound({ theorem, claim }: BoundOfClass, scope: UnitValues): TunedBound {
   const right = tidied(putIn(treeOf(folder(theorem)(claim.right)), theorem, scope));
@@ -27,11 +30,17 @@ export function tunedBound({ theorem, claim }: BoundOfClass, scope: UnitValues):
   const letters = meaningsOf(theorem);
   const left = new Set(parts(right).flatMap((part) => symbolOf(part) ?? []));
   const valueAt = (name: string): number => scope[name] ?? numberOf(theorem.short[name])(scope);
+  const chosen = [...left].filter((name) => isChosen(name, theorem));
+  const roundedTo = (digits: number): UnitValues =>
+    Object.fromEntries(chosen.map((name) => [name, Number(valueAt(name).toPrecision(digits))]));
+  // A bound can be very sensitive to a parameter: (1 - h)^(2k) is tiny at h = 1.996, and 1 at h = 2.
+  const bound = numberOf(tuned.right);
+  const isFaithful = (digits: number): boolean =>
+    Math.abs(bound({ ...scope, ...roundedTo(digits) }) / bound({ ...scope, ...roundedTo(17) }) - 1) <= DISPLAY_ERROR;
+  const displayed = roundedTo([2, 3, 4, 5, 6].find(isFaithful) ?? 8);
   return {
     latex: latexOfTree(claimTree(tuned, letters), claimNumbers(tuned, letters)),
-    chosen: [...left]
-      .filter((name) => isChosen(name, theorem))
-      .map((name) => `${latexOf(name, letters)} = ${Number(valueAt(name).toPrecision(2))}`),
+    chosen: chosen.map((name) => `${latexOf(name, letters)} = ${displayed[name]}`),
   };
 }
 

@@ -19,6 +19,12 @@ describe('Session', () => {
     expect(outside.series.measured.values).not.toEqual(inside.series.measured.values);
   });
 
+  it('leaves out of a sweep the values at which the method indexes a missing component', () => {
+    const { sweep } = answer('stability/sgd-nonconvex-decaying-step', { sweep: 'parameters.m' });
+    expect(sweep?.at).toContain(2);
+    expect(sweep?.at).not.toContain(6);
+  });
+
   it('shows the bound broken by a step beyond 2/L on a quadratic', () => {
     const turns = { 'parameters.h': 2.1, 'parameters.T': 30 };
     const { reading, dropped } = answer(exact, { place: 'fits strongly-convex/quadratic', turns });

@@ -66,7 +66,6 @@ export interface FirstScreen {
   readonly statementEnds: number;
   readonly figureBegins: number;
   readonly figureName: string;
-  readonly crosses: number;
   /** Names of three letters and more in its formula. */
   readonly words: readonly string[];
   readonly cutOff: readonly string[];
@@ -94,7 +93,6 @@ export const firstScreens = (ids: readonly string[]): string => `(async () => {
       statementEnds: Math.max(...ends) + scrollY,
       figureBegins: figure.getBoundingClientRect().top + scrollY,
       figureName: figure.getAttribute('aria-label'),
-      crosses: figure.querySelectorAll('.cross').length,
       words: ${wordsIn('.claim .formula')},
       cutOff: ${cutOff('main')},
       isWide: ${IS_WIDE},

@@ -45,6 +45,20 @@ describe('a bound of the table', () => {
     expect(shown('gd/pl-linear', 'pl', 'exact')).toEqual(['f(xk)−f⋆≤(2L−2μ2L+μ)kΔ', undefined]);
   });
 
+  it('shows a parameter with enough digits to reproduce the bound', () => {
+    const { bounds } = knownOf({
+      ids: ['gd/long-steps-gap'],
+      library,
+      verdicts: new Map(),
+      version: '0',
+      seed: 1,
+      level: 'quick',
+    });
+    const values = bounds.map(({ chosen }) => chosen?.replaceAll(/<[^>]*>/g, ''));
+    expect(values).toContainEqual(expect.stringMatching(/^h=1\.99\d/));
+    expect(values).not.toContain('h=2');
+  });
+
   it('tells the best value of the others', () => {
     // D^2/(2 eta k) + eta sigma^2/2 is least at eta = D/(sigma sqrt(k)) = 0.447, and within a thousandth of that from 0.43 to 0.47.
     expect(shown('sgd/smooth-convex-average-fixed-step', 'convex', 'noisy')[1]).toMatch(/^η=0\.4[3-7]$/);

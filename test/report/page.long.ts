@@ -241,7 +241,9 @@ describe.skipIf(!browser)('what the page was accepted for', () => {
       for (const part of [page.locator('h1'), page.locator('.claim math').first(), ...(await answers.all())])
         expect(await isInView(part)).toBe(true);
       expect(await answers.allTextContents()).toEqual([
-        expect.stringMatching(/^Is it true\?Yes/),
+        expect.stringMatching(
+          id === SINGLE || id.startsWith('gossip') ? /^Is it true\?No counterexample found/ : /^Is it true\?Proved/,
+        ),
         expect.stringMatching(/^Is it tight\?./),
         expect.stringMatching(/^(?:What breaks it\?|How long to a )./),
       ]);
@@ -448,17 +450,21 @@ describe.skipIf(!browser)('a theorem', () => {
     await soon(() => page.url()).toContain('on=drops');
   });
 
-  it('that was published and is false opens on the run that shows it, and says who found it', async () => {
+  it('opens on its true claim, and shows its known false claim in a labeled box', async () => {
     await open(`#/theorem/${ERRATUM}`);
     const answers = page.locator('.answers > div');
     await soon(() => answers.count()).toBe(3);
+    expect(await answers.first().textContent()).toMatch(/^Is it true\?No counterexample found/);
+    expect(await page.locator('.claim s').count()).toBe(0);
+    await page.getByRole('region', { name: 'Known false claim' }).getByRole('button').click();
+    await soon(() => page.locator('.claim s').count()).toBe(1);
     expect(await answers.allTextContents()).toEqual([
-      expect.stringMatching(/^Is it true\?No/),
+      expect.stringMatching(/^Is the crossed-out claim true\?No/),
       expect.stringMatching(/^What is true\?./),
-      expect.stringMatching(/^Who found it\?Lessard, Recht, Packard 2016/),
+      expect.stringMatching(/^Who refuted it\?Lessard, Recht, Packard 2016/),
     ]);
     expect(await page.locator('.claim').textContent()).toMatch(
-      /^“The heavy ball has its accelerated rate.*” \(folklore\)/,
+      /^Known false claim: “The heavy ball has its accelerated rate.*” \(folklore\)/,
     );
     await soon(() => page.locator('.stage .verdict b').textContent()).toBe('Broken');
     await picture('theorem-false');
@@ -519,8 +525,11 @@ describe.skipIf(!browser)('a page as its theorem', () => {
   it('opens every refuted claim with a cross beyond its bound', async () => {
     await open('#/false');
     expect(REFUTED).toContain('adam/reddi-online-counterexample');
-    const screens = await page.evaluate<FirstScreen[]>(firstScreens(REFUTED));
-    expect(screens.filter(({ crosses }) => crosses === 0).map(({ id }) => id)).toEqual([]);
+    for (const id of REFUTED) {
+      const claim = theorems[id].claims.findIndex(({ expected }) => expected === 'violated');
+      await open(`#/theorem/${id}?claim=${claim}`);
+      await page.locator('.stage svg .cross').first().waitFor();
+    }
   });
 
   it('has words as one name each for a screen reader', async () => {
@@ -662,30 +671,30 @@ describe.skipIf(!browser)('the field for every question', () => {
 
   it('puts the sharp bound where the ? stands, tells loose from false, and mends it', async () => {
     await open('#/ask');
-    await says('This, and not less');
+    await says('Tight bound');
     expect(await formula()).toContain('LD24k+2');
     const field = page.getByRole('textbox');
     const ask = (claim: string): Promise<void> => field.fill(`f convex, L-smooth\nx+ = x - 1/L*∇f(x)\n${claim}`);
     await ask('f(x) - f* <= L*D^2/(2*k)');
-    await says('True, but not sharp');
+    await says('No counterexample found, but not tight');
     await ask('f(x) - f* <= L*D^2/(k + 1)^2');
     await says('It is false');
     expect(await page.locator('.result-of').textContent()).toContain('After 3 steps');
     await picture('ask-false');
     await page.getByRole('button', { name: 'Use this' }).click();
-    await says('True, and sharp');
+    await says('Matches the worst case');
     await soon(() => page.url()).toContain('4*k');
     const typed = await field.inputValue();
     await again();
     expect(await field.inputValue()).toBe(typed);
-    await says('True, and sharp');
+    await says('Matches the worst case');
   });
 
   it('is a door of the first page, and gives the function that attains its answer and the proof for Lean', async () => {
     await open('#/');
     expect(await page.locator('.doors h2').allTextContents()).toEqual(['Ask', 'What is known', 'Schedules']);
     await page.getByRole('button', { name: 'Work it out' }).click();
-    await says('This, and not less');
+    await says('Tight bound');
     expect(await page.locator('.result-of svg .curve').count()).toBe(1);
     const save = page.getByRole('button', { name: 'save the proof' });
     await soon(() => save.count()).toBe(1);
@@ -705,7 +714,7 @@ describe.skipIf(!browser)('the field for every question', () => {
   it('answers the same text in LaTeX alike, and knows what momentum gains', async () => {
     const latex = String.raw`Let $f$ be convex and $L$-smooth, and $x_{k+1} = x_k - \frac{1}{L}\nabla f(x_k)$. Then $f(x_k) - f^\star \le ?$`;
     await open(`#/ask?q=${encodeURIComponent(latex)}`, DESKTOP, 'textarea');
-    await says('This, and not less');
+    await says('Tight bound');
     expect(await formula()).toContain('LD24k+2');
     await page.getByRole('button', { name: 'With momentum?' }).click();
     await soon(formula).toContain('2LD2k2+5k+6');
@@ -750,7 +759,7 @@ describe.skipIf(!browser)('false claims', () => {
   it('are called published only where they stand in a work', async () => {
     await open('#/false');
     const list = (name: string) => page.getByRole('region', { name }).textContent();
-    expect(await list('Published claims')).toContain('Claimed in Koloskova, Stich, Jaggi 2019, Theorem 2');
+    expect(await list('Published claims')).toContain('A claim of Koloskova, Stich, Jaggi 2019, Theorem 2');
     expect(await list('Common beliefs')).toContain(theorems[ERRATUM].says);
   });
 });
@@ -883,7 +892,7 @@ describe.skipIf(!browser)('without scripts', () => {
     await plain.locator(`a[href$="${EXACT}.html"]`).click();
     expect(await plain.locator('h1').textContent()).toBe(HEADLINE);
     expect(await plain.locator('main').textContent()).toContain('f not convex');
-    expect(await plain.locator('meta[name=description]').getAttribute('content')).toContain('Tested, and it holds.');
+    expect(await plain.locator('meta[name=description]').getAttribute('content')).toContain('Proved.');
 
     const page = await live.newPage();
     await page.goto(`${root}theorem/${EXACT}.html`);

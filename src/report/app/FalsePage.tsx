@@ -32,14 +32,12 @@ function Refuted({ title, theorems }: { readonly title: string; readonly theorem
         {theorems.map((theorem) => (
           <li key={theorem.id}>
             <h3>
-              <a href={hashOf('theorem', theorem.id)}>
-                {theorem.claimed ? `“${upper(theorem.claimed)}”` : headline(theorem)}
+              <a href={hashOf('theorem', theorem.id, { claim: String(theorem.falseClaim) })}>
+                {theorem.claimed ? `“${upper(theorem.claimed)}”` : `A claim of ${theorem.claimedIn}`}
               </a>
             </h3>
             <p>
-              {theorem.claimed ? headline(theorem) : theorem.title}.
-              {theorem.claimedIn && ` Claimed in ${theorem.claimedIn}.`}
-              {theorem.foundBy && ` Found by ${theorem.foundBy}.`}
+              In fact: {headline(theorem)}.{theorem.foundBy && ` Refuted by ${theorem.foundBy}.`}
             </p>
             <p class="formula">
               <s>

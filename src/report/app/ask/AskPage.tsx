@@ -118,13 +118,7 @@ function Nearest({ data, wanted }: { readonly data: ReportData; readonly wanted:
             <a href={hashOf('theorem', first.id)}>{headline(first)}</a>
           </h2>
           <div class="formula">
-            {first.state === 'refuted' ? (
-              <s>
-                <Formula text={first.refuted ?? first.math} />
-              </s>
-            ) : (
-              <Formula text={first.math} />
-            )}
+            <Formula text={first.math} />
           </div>
           <p>
             {first.title}. {first.by}

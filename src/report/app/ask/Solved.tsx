@@ -90,9 +90,9 @@ export function Result({ text, now, use }: Props) {
 }
 
 const WORDS: Readonly<Record<AskFound['says'], string>> = {
-  bound: 'This, and not less',
-  sharp: 'True, and sharp',
-  loose: 'True, but not sharp',
+  bound: 'Tight bound',
+  sharp: 'Matches the worst case',
+  loose: 'No counterexample found, but not tight',
   false: 'It is false',
   numbers: 'No short formula',
 };
@@ -123,7 +123,7 @@ function Evidence({
   return (
     <ul class="rungs evidence">
       <li>fits {points - tests} exact worst cases</li>
-      {tests > 0 && <li>foretold {tests} more</li>}
+      {tests > 0 && <li>predicts {tests} more that were held out</li>}
       {only && <li class="is-inconclusive">only for {only}</li>}
       {proofLine(proof, busy === 'proof')}
       {proof?.region && <LeanLine lean={proof.lean} />}

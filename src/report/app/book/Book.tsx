@@ -47,7 +47,8 @@ export function Book({ data }: { readonly data: ReportData }) {
       )}
       {order.source && (
         <p class="small">
-          {order.source}. This list was reconstructed from the survey’s abstract and from the methods’ own papers, because the survey’s full text was not available to us.
+          {order.source}. This list was reconstructed from the survey’s abstract and from the methods’ own papers,
+          because the survey’s full text was not available to us.
         </p>
       )}
       <div class="book">
@@ -110,7 +111,7 @@ function Answer({ data, answer: { asks, but, theorems }, handout }: AnswerProps)
 }
 
 function Row({ theorem, handout }: { readonly theorem: Listed; readonly handout: Handout }) {
-  const { id, math, refuted, state } = theorem;
+  const { id, math } = theorem;
   return (
     <div class="row">
       <input
@@ -121,13 +122,7 @@ function Row({ theorem, handout }: { readonly theorem: Listed; readonly handout:
       />
       <div>
         <a href={hashOf('theorem', id)}>{headline(theorem)}</a>
-        {state === 'refuted' ? (
-          <s>
-            <Formula text={refuted ?? math} />
-          </s>
-        ) : (
-          <Formula text={math} />
-        )}
+        <Formula text={math} />
       </div>
     </div>
   );

@@ -6,10 +6,9 @@ import { hashOf } from '../route.js';
 export function All({ data }: { readonly data: ReportData }) {
   const [isOpen, setOpen] = useState(false);
   const { theorems, areas } = data;
-  const count = (wanted: string): number => theorems.filter(({ state }) => state === wanted).length;
-  const summary = [`${count('holds')} hold`, count('refuted') > 0 && `${count('refuted')} claims refuted`]
-    .filter(Boolean)
-    .join(', ');
+  const proved = theorems.filter(({ isProved }) => isProved).length;
+  const tested = theorems.filter(({ state, isProved }) => !isProved && ['holds', 'refuted'].includes(state)).length;
+  const summary = `${proved} proved, ${tested} more with no counterexample found`;
   return (
     <details class="fold" id="all" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
@@ -22,8 +21,8 @@ export function All({ data }: { readonly data: ReportData }) {
               <h3>{area.title}</h3>
               {theorems
                 .filter((theorem) => theorem.area === area.key)
-                .map(({ id, title, state }) => (
-                  <a key={id} class={state === 'refuted' ? 'refuted' : ''} href={hashOf('theorem', id)}>
+                .map(({ id, title }) => (
+                  <a key={id} href={hashOf('theorem', id)}>
                     {title}
                   </a>
                 ))}

@@ -39,7 +39,7 @@ function Row({ theorem }: { readonly theorem: Listed }) {
       </td>
       <td class="tight">
         {state === 'refuted' ? (
-          <span class="refuted">a {theorem.claimedIn ? 'published claim' : 'common belief'} is false</span>
+          <span class="refuted">refutes a {theorem.claimedIn ? 'published claim' : 'common belief'}</span>
         ) : (
           tightText(tight)
         )}

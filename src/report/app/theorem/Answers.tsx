@@ -95,21 +95,6 @@ function ShowLink({ id, place, show, children }: LinkProps) {
   );
 }
 
-const HOW: Readonly<Record<string, string>> = {
-  'every-run': 'Yes',
-  'in-expectation': 'Yes, on average',
-  'with-probability': 'Yes, with high probability',
-  'almost-surely': 'Yes, almost surely',
-  limit: 'Yes, in the limit',
-  rate: 'Yes, as a rate',
-};
-
-/** What was never seen beyond a claim. */
-const FOUND: Readonly<Record<string, string>> = {
-  'in-expectation': 'no mean is found',
-  'with-probability': 'no more runs than it allows are found',
-};
-
 interface ClaimProps {
   readonly theorem: TheoremEntry;
   readonly claim: ClaimEntry;
@@ -124,8 +109,8 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
   const places = `${countText(comparisons, 'comparison')}${kinds > 1 ? ` on ${countText(kinds, 'kind')} of problem` : ''}`;
   if (claim.verdict === 'violated')
     return (
-      <Answer question="Is it true?" answer="No" isNo>
-        {refutation
+      <Answer question={claim.published ? 'Is the crossed-out claim true?' : 'Is it true?'} answer="No" isNo>
+        {refutation?.claim === index
           ? `A run reaches ${apart(refutation).join(' where ')} is claimed, computed with ${refutation.digits} digits.`
           : claim.reason}
       </Answer>
@@ -136,13 +121,13 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
         {claim.reason ?? `${places} did not settle it.`}
       </Answer>
     );
-  const found = FOUND[claim.quantifier.kind] ?? 'nothing is found';
+  const isProved = claim.proof?.region !== undefined;
   return (
-    <Answer question="Is it true?" answer={claim.unproved ? 'As far as seen' : (HOW[claim.quantifier.kind] ?? 'Yes')}>
-      {claim.unproved && `Not proved, supported by numbers: ${claim.unproved}. `}
-      {claim.proof?.region
-        ? `Proved for every number of steps${claim.lean ? ', and ' : '.'}`
-        : `In ${places} ${found} ${claim.is === '>=' ? 'below' : claim.is === '<=' ? 'above' : 'off'} it.`}
+    <Answer question="Is it true?" answer={isProved ? <span class="proved">Proved</span> : 'No counterexample found'}>
+      {isProved
+        ? `The proof covers every number of steps, and was verified in exact arithmetic${claim.lean ? ' and ' : '.'}`
+        : `Tested in ${places}; boundlab has not proved it.`}
+      {claim.unproved && ` No proof is known to us: ${claim.unproved}.`}
       {claim.lean && (
         <>
           <LeanFile id={theorem.id} claim={index} class="link lean">
@@ -225,7 +210,7 @@ const MOST = 3;
 
 function WhoFoundIt({ theorem: { foundBy, sources } }: Pick<ClaimProps, 'theorem'>) {
   return (
-    <Answer question="Who found it?" answer={foundBy ?? 'Shown by a run here'}>
+    <Answer question="Who refuted it?" answer={foundBy ?? 'Shown by a run here'}>
       {!foundBy && sources.some(({ link }) => link) && 'Based on '}
       {sources.map(({ text, short, link }, i) => (
         <span key={text}>

@@ -53,10 +53,12 @@ export function Claim({ claim, without, drop }: StatedProps) {
   const lightOne = (event: PointerEvent): void => light(letterOf((event.target as Element).closest('mi')?.textContent));
   return (
     <section
-      class={['claim', isBroken && 'broken', isLong(claim) && 'long'].filter(Boolean).join(' ')}
+      class={['claim', isBroken && 'broken', claim.published && 'false-claim', isLong(claim) && 'long']
+        .filter(Boolean)
+        .join(' ')}
       aria-label="The theorem"
     >
-      <Said claim={claim} />
+      <Attribution claim={claim} />
       <Sentence claim={claim} without={without} drop={drop} />
       <section
         ref={formula}
@@ -90,7 +92,7 @@ export function Claims({ claims, chosen, choose }: Pick<Props, 'claims' | 'chose
       {claims.map((one, i) => (
         <label key={i}>
           <input type="radio" name="claim" checked={i === chosen} onChange={() => choose(i)} />
-          <span>{one.published ? (one.published.quote ?? 'as it was published') : (one.says ?? nameOf(one, i))}</span>
+          <span>{one.published ? 'the known false claim' : (one.says ?? nameOf(one, i))}</span>
         </label>
       ))}
     </fieldset>
@@ -144,11 +146,15 @@ function nameOf(claim: ClaimEntry, index: number) {
   return index === 0 ? 'the claim' : `claim ${index + 1}`;
 }
 
-/** A published claim in its own words, and whose they are. */
-function Said({ claim: { published } }: { readonly claim: ClaimEntry }) {
+/** Labels a known false claim, and says who made it. */
+export function Attribution({ claim: { published } }: { readonly claim: ClaimEntry }) {
   if (!published) return null;
   const { by, quote } = published;
-  return <p class="lead">{quote ? `“${upper(quote)}” (${by})` : `As claimed by ${by}`}</p>;
+  return (
+    <p class="lead">
+      <b class="false-label">Known false claim:</b> {quote ? `“${upper(quote)}” (${by})` : `stated by ${by}`}
+    </p>
+  );
 }
 
 /** Kinds of claims whose formula says how often they hold. */

@@ -10,11 +10,12 @@ interface Props {
 /** Who showed it, and the theorem to take along. */
 export function Credit({ theorem: { sources, claims }, claim }: Props) {
   const [isOpen, open] = useState(false);
-  const { cited, latex, proof } = claims[claim];
+  const { cited, latex, proof, published } = claims[claim];
   const bibtex = sources.flatMap((source) => source.bibtex ?? []).join('\n\n');
   return (
     <div class="credit">
       <p>
+        {published && 'Sources of the true claims: '}
         {sources.map(({ text, short, link }, i) => (
           <span key={text}>
             {i > 0 && '; '}

@@ -235,7 +235,7 @@ function Commands({ theorem: { id, tightest, refutation }, seed, level }: Pick<P
   );
 }
 
-const STANDING = { holds: 'true', violated: 'false', inconclusive: 'undecided' } as const;
+const STANDING = { holds: 'no counterexample found', violated: 'false', inconclusive: 'undecided' } as const;
 
 /** What is claimed of the worst function of all, which no single run can show. */
 function Extremes({ theorem: { extremes } }: Pick<Props, 'theorem'>) {
@@ -248,7 +248,7 @@ function Extremes({ theorem: { extremes } }: Pick<Props, 'theorem'>) {
           <Formula text={math} />
           <p>
             {says && `${upper(says)}. `}
-            {verdict && `Computed exactly: ${STANDING[verdict]}. `}
+            {verdict && `Tested against computed worst cases: ${STANDING[verdict]}. `}
             {unproved && `Not proved, supported by numbers: ${unproved}.`}
           </p>
         </div>

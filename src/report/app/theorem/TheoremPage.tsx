@@ -12,6 +12,7 @@ import { Answers } from './Answers.js';
 import { Claim, Claims } from './Claim.js';
 import { Compared } from './Compared.js';
 import { Credit } from './Credit.js';
+import { FalseClaims } from './FalseClaims.js';
 import { Folds } from './Folds.js';
 import { useLectureKeys, useOpenInPrint } from './lecture.js';
 import { Missing } from './Missing.js';
@@ -119,6 +120,7 @@ function Loaded({
   const [, example] = /^drops (\d+)$/.exec(turned.place ?? '') ?? [];
   const without = example === undefined ? undefined : Number(example);
   const { why, idea, expected } = theorem.claims[turned.claim];
+  const choose = (claim: number): void => turn({ claim, place: undefined, turns: {} });
   const show = (place: string | undefined): void => {
     turn({ place, turns: {} });
     document.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
@@ -132,11 +134,7 @@ function Loaded({
       />
       <div class="whose">
         <Credit theorem={theorem} claim={turned.claim} />
-        <Claims
-          claims={theorem.claims}
-          chosen={turned.claim}
-          choose={(claim) => turn({ claim, place: undefined, turns: {} })}
-        />
+        <Claims claims={theorem.claims} chosen={turned.claim} choose={choose} />
       </div>
       <Answers
         theorem={theorem}
@@ -146,6 +144,7 @@ function Loaded({
         turn={(turns) => turn({ place: undefined, turns })}
       />
       <Stage theorem={theorem} turned={turned} turn={turn} />
+      <FalseClaims claims={theorem.claims} chosen={turned.claim} choose={choose} />
       {isSeen && (
         <>
           {(why ?? idea) && (
@@ -179,7 +178,7 @@ function Related({ data, theorem: { related } }: { readonly data: ReportData; re
             <a href={hashOf('theorem', other.id)}>{headline(other)}</a>
             <small>
               <Formula text={other.math} />
-              {other.state === 'refuted' ? ', false' : other.tight !== null && `, ${tightText(other.tight)}`}
+              {other.tight !== null && `, ${tightText(other.tight)}`}
             </small>
           </li>
         ))}

@@ -49,7 +49,7 @@ export function readingOf({ series, axis, reading, dropped, place }: LiveAnswer)
   if (quantifier === 'rate')
     return isBroken
       ? say('Broken', 'It falls more slowly than claimed.')
-      : say('Holds', 'It falls at least as fast as claimed.');
+      : say('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
     const at = sides(measured.values[measured.values.length - 1] !== 0);
     return isBroken
@@ -73,7 +73,7 @@ export function readingOf({ series, axis, reading, dropped, place }: LiveAnswer)
   if (worst.ratio >= ATTAINED)
     return say(isOutside ? 'Still true' : 'Attained', `${who} reaches exactly the bound${ending(worst.at)}.`);
   return say(
-    isOutside ? 'Still true' : 'Holds',
+    isOutside ? 'Still true' : 'Holds on this run',
     `${who} ${shareText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
   );
 }
