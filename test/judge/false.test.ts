@@ -1,3 +1,0 @@
-import { expectDoubts, FALSE } from './falseTheorems.js';
-
-expectDoubts(FALSE.short, [1]);

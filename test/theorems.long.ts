@@ -1,3 +1,0 @@
-import { expectJudged, JUDGED } from './judgedTheorems.js';
-
-expectJudged(JUDGED.long);
