@@ -2,32 +2,27 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { OPTIMIZE_LATE } from './src/cli/compiler.js';
 
-/** Tests that change what a process has in common: each gets one of its own. */
-const ALONE = ['input/input', 'notebook', 'numerics/arena'].map((name) => `test/${name}.test.ts`);
+/** Tests that change or measure the state of their process, and so need one of their own. */
+const ISOLATED_UNIT = ['test/notebook.test.ts', 'test/numerics/arena.test.ts'];
+const ISOLATED_SLOW = ['test/input/input.slow.ts'];
 
-/** What takes longest, in this order, is begun first: else one core waits for it at the end. */
+/** The longest files start first, in this order, so that no core waits for one of them at the end. */
 const LONGEST = [
-  'proof/attacks',
-  'theorems',
-  'outside/recordings',
-  'report/page',
-  'cli/everyExample',
-  'judge/true',
-  'cluster/submit',
-  'scenarios',
-  'mcp/mcp',
-  'judge/false',
-  'cli/new',
-  'build/notebooks',
-  'cli/results',
-  'cli/plot',
-  'worstCase/examples',
-  'outside/process',
-  'questions/schedules',
-  'vitest',
-  'cli/schemas',
-  'live/session',
-].map((name) => `/test/${name}.long.ts`);
+  'theorems.handbook',
+  'proof/attacks.handbook',
+  'outside/recordings.slow',
+  'report/page.slow',
+  'cli/everyExample.slow',
+  'judge/false.slow',
+  'judge/true.slow',
+  'cluster/submit.slow',
+  'scenarios.handbook',
+  'mcp/mcp.slow',
+  'cli/new.slow',
+  'build/notebooks.slow',
+  'cli/userFile.integration',
+  'judge/check.test',
+].map((name) => `/test/${name}.ts`);
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -51,12 +46,15 @@ export default defineConfig({
     // Machines may be busy.
     testTimeout: 120_000,
     hookTimeout: 60_000,
+    // CONTRIBUTING.md describes the suites. Without isolation, a process loads the handbook once instead of once a file.
     projects: [
-      // The library is read once a process, not once a file.
-      { extends: true, test: { name: 'short', include: ['test/**/*.test.ts'], exclude: ALONE, isolate: false } },
-      { extends: true, test: { name: 'alone', include: ALONE } },
-      // All theorems, and what needs a browser, a server, another program, or minutes.
-      { extends: true, test: { name: 'long', include: ['test/**/*.long.ts'], isolate: false } },
-    ],
+      { name: 'unit', include: ['test/**/*.test.ts'], exclude: ISOLATED_UNIT, isolate: false },
+      { name: 'unit-isolated', include: ISOLATED_UNIT },
+      { name: 'integration', include: ['test/**/*.integration.ts'], isolate: false },
+      { name: 'handbook', include: ['test/**/*.handbook.ts'], isolate: false },
+      { name: 'slow', include: ['test/**/*.slow.ts'], exclude: ISOLATED_SLOW, isolate: false },
+      { name: 'slow-isolated', include: ISOLATED_SLOW },
+      { name: 'nightly', include: ['test/**/*.nightly.ts'] },
+    ].map((test) => ({ extends: true, test })),
   },
 });

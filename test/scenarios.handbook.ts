@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { precise } from '../src/core/arithmetic.js';
 import type { Objective, Problem } from '../src/core/problem.js';
 import type { Scenario } from '../src/core/scenario.js';
@@ -10,7 +10,6 @@ import { stream } from '../src/random/streams.js';
 import { refuted } from '../src/trial/audit.js';
 import { allFacts, satisfiesAll } from '../src/trial/library.js';
 import { library } from './library.js';
-import { twoRuns } from './twoRuns.js';
 
 const DRAWS = 12;
 const A = precise as unknown as Field;
@@ -24,10 +23,7 @@ function host({ needs }: Scenario): Problem {
   return found.build(sample(found.instance, 5)) as Problem;
 }
 
-export const SCENARIOS = twoRuns(Object.keys(library.scenarios));
-
-/** What every instance of a scenario must be. */
-export const expectCertified = (name: string): void => {
+describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
   const scenario = library.scenarios[name];
   const instances = Array.from({ length: DRAWS }, (_, seed) => sample(scenario.instance, seed + 1));
   const problem = scenario.axis === 'objective' ? undefined : host(scenario);
@@ -72,7 +68,7 @@ export const expectCertified = (name: string): void => {
           if (f) compareGradient(f, built, draw);
       }
     });
-};
+});
 
 /** Float64 value and gradient against 60-digit values and central differences, at a random point off the kinks. */
 function compareGradient(f: Objective, problem: Problem, draw: number): void {

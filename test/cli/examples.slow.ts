@@ -6,7 +6,7 @@ import { ExampleFolder, HELPED, PAGES, read } from './examples.js';
 const folder = new ExampleFolder();
 
 describe('a command', () => {
-  // With the program as it is installed; everyExample.long.ts has the other lines.
+  // With the program as it is installed; everyExample.slow.ts has the other lines.
   it.each(HELPED.flatMap(([first]) => first ?? []))('boundlab %s', { timeout: 120_000 }, (line) => {
     expect(folder.shell(`boundlab ${line}`)).toMatchObject({
       status: 0,

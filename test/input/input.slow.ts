@@ -4,9 +4,9 @@ import { stream } from '../../src/random/streams.js';
 import { entrances } from './entrances.js';
 import { OF_THE_AUTHOR, spoiled } from './spoil.js';
 
-/** Malformed inputs in all; `npm run inputs` tries ten times as many. */
+/** Malformed inputs in all; `npm run test:nightly` tries ten times as many. */
 const INPUTS = Number(process.env.BOUNDLAB_INPUTS ?? 2100);
-const SEED = Number(process.env.BOUNDLAB_SEED ?? 1);
+const SEED = Number(process.env.SEED ?? 1);
 const EACH = Math.ceil(INPUTS / entrances.length);
 /** Processor time that one may take, in seconds, memory of the process, in kilobytes, and letters of a sentence. */
 const LONGEST = 10;

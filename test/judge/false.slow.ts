@@ -9,34 +9,30 @@ import { subject } from '../../src/trial/experiment.js';
 import { TrialRunner } from '../../src/trial/trialRunner.js';
 import { exactEvidence } from '../../src/worstCase/evidence.js';
 import { library } from '../library.js';
-import { twoRuns } from '../twoRuns.js';
 
 const folder = new URL('./false/', import.meta.url);
 const DOUBTS = ['violated', 'inconclusive'];
 
-/** Theorems that are false on purpose, divided among the short run and the long one. */
-export const FALSE = twoRuns(readdirSync(folder));
+const SEEDS = [1, 2];
 
 /** None of them may hold: by its worst case or for want of problems, which no seed changes, or by a search on each seed. */
-export function expectDoubts(files: readonly string[], seeds: readonly number[]): void {
-  describe.each(files)('the false theorem %s', async (file) => {
-    const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
-    const id = `false/${file}`;
-    const byWorstCase = (): string =>
-      exactRung(new TrialRunner(subject(id, theorem, library), 1, effortOf({})), 'quick', exactEvidence).outcome;
+describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
+  const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
+  const id = `false/${file}`;
+  const byWorstCase = (): string =>
+    exactRung(new TrialRunner(subject(id, theorem, library), 1, effortOf({})), 'quick', exactEvidence).outcome;
 
-    it('is refuted, or at least doubted', { timeout: 300_000 }, () => {
-      if (DOUBTS.includes(byWorstCase()) || tameOnly(subject(id, theorem, library))) return;
-      for (const seed of seeds) {
-        const { claims, rungs } = check(id, theorem, library, { seed, isNew: true });
-        // Without a wrong variant the rung `sensitive` is inconclusive for any theorem.
-        const { sensitive: _, ...others } = rungs;
-        const outcomes = [...claims.map(({ verdict }) => verdict), ...Object.values(others)];
-        expect(
-          outcomes.filter((one) => DOUBTS.includes(one)),
-          `seed ${seed}`,
-        ).not.toEqual([]);
-      }
-    });
+  it('is refuted, or at least doubted', { timeout: 300_000 }, () => {
+    if (DOUBTS.includes(byWorstCase()) || tameOnly(subject(id, theorem, library))) return;
+    for (const seed of SEEDS) {
+      const { claims, rungs } = check(id, theorem, library, { seed, isNew: true });
+      // Without a wrong variant the rung `sensitive` is inconclusive for any theorem.
+      const { sensitive: _, ...others } = rungs;
+      const outcomes = [...claims.map(({ verdict }) => verdict), ...Object.values(others)];
+      expect(
+        outcomes.filter((one) => DOUBTS.includes(one)),
+        `seed ${seed}`,
+      ).not.toEqual([]);
+    }
   });
-}
+});

@@ -2,14 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { run } from '../../src/handbook.js';
 import type { ControlValues } from '../../src/live/control.js';
 import { groupOf } from '../../src/live/placeGroup.js';
-import { answer, expectBroken, expectOpened, OPENED, session } from './opened.js';
+import { answer, session } from './opened.js';
 
 const exact = 'gd/convex-last-iterate-exact';
 
 describe('Session', () => {
-  expectOpened(OPENED.short);
-  expectBroken(OPENED.short);
-
   it('is attained on the tight instance, and goes on when asked for a step out of range, naming what is dropped', () => {
     const inside = answer(exact);
     // Rounding of 30 steps.

@@ -3,13 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Method } from '../../src/core/method.js';
 import type { Proof, Theorem } from '../../src/core/theorem.js';
 import { verify } from '../../src/proof/verify.js';
-import { expectOthersUnproved, expectRefused } from './bentProofs.js';
-
-describe('proofs of false theorems', () => {
-  it('are refused, whatever is changed in the proof of the true one', { timeout: 600_000 }, () => expectRefused(100));
-
-  it('are no proofs of theorems that are nearly the same', expectOthersUnproved);
-});
 
 describe('methods that are not what they seem', () => {
   type Context = Parameters<Method['init']>[0];

@@ -47,7 +47,7 @@ describe('a bound of the table', () => {
 
   it('shows a parameter with enough digits to reproduce the bound', () => {
     const { bounds } = knownOf({
-      ids: ['gd/long-steps-gap'],
+      ids: ['gd/convex-exact-all-steps'],
       library,
       verdicts: new Map(),
       version: '0',

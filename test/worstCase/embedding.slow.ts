@@ -9,7 +9,7 @@ import { combination } from './combinations.js';
 
 /** How many times as many runs as in the default one, and the seed of what is drawn. */
 const TIMES = Number(process.env.BOUNDLAB_RUNS ?? 1);
-const SEED = Number(process.env.BOUNDLAB_SEED ?? 1);
+const SEED = Number(process.env.SEED ?? 1);
 
 /** Runs of a claim that are no points of its program, among the first ones at a horizon. */
 function outside(about: Subject, claim: number, horizon: number, count: number): { seen: number; faults: string[] } {
