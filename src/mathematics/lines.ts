@@ -49,8 +49,12 @@ class LineParser extends FormulaParser {
     if (isRange) return { is: 'runs', what: left.args[0], value: left.args[1], last: this.last() };
     const [what, value] = left.args;
     if (left.is !== '=' || what.is !== 'name') return { is: 'holds', value: left };
-    if (what.name === 'x' && !what.mark && !what.index)
-      this.unread('x+ on the left, the next x', what, `Write x+ = ${this.text.slice(value.from, value.to)}.`);
+    if (what.name === 'x' && !what.mark && !what.index) {
+      const hint = parts(value).some(({ name, mark }) => name === 'x' && mark === '-')
+        ? 'Shift the iteration by one: write x_{k+1} = x_k - ...'
+        : `Write x+ = ${this.text.slice(value.from, value.to)}.`;
+      this.unread('x+ on the left, the next x', what, hint);
+    }
     return { is: 'set', what, value };
   }
 
@@ -118,7 +122,7 @@ function carriedOn(lines: readonly Line[]): Line[] {
     const name = now?.what.name ?? '';
     const isCarried = now && !known.has(name) && !next.has(name) && parts(now.value).some(isOf(new Set([name])));
     const written = changed(line, ahead);
-    if (line.is === 'set') known.add(line.what.name!);
+    if (line.is === 'set' && line.what.mark !== '0') known.add(line.what.name!);
     if (!isCarried || written.is !== 'set') return written;
     next.add(name);
     return { ...written, what: { ...written.what, mark: '+' } };

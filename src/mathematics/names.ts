@@ -88,7 +88,12 @@ export abstract class NameParser extends Cursor {
       found.mark = above === '⋆' ? '*' : (above as Mark);
       return true;
     }
-    if (!this.isAbove || above !== 'k' || !this.isPoint(found.name)) return false;
+    if (!this.isAbove || above !== 'k') return false;
+    if (!this.isPoint(found.name))
+      this.refuse(
+        `no k above ${found.name}, where it could be an iteration or a power`,
+        `Write ${found.name} for its value at iteration k, or (${found.name})^k for a power.`,
+      );
     this.i++;
     this.placed(found, this.argument());
     return true;

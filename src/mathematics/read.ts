@@ -336,7 +336,14 @@ export class FormulaParser extends NameParser {
     const of = this.now;
     if (of?.is !== 'word') return this.refuse('a function behind ∇, as in ∇f(x)');
     this.i++;
-    const { name, index } = this.named(of.text);
+    const { name, mark, index } = this.named(of.text);
+    // The loss l always is the loss of round k.
+    if (mark && !(name === 'l' && mark === 'k'))
+      this.unread(
+        'a function that does not depend on the iteration',
+        { from, to: this.tokens[this.i - 1].to },
+        'Write i = mod(k, n) + 1 and ∇f_i(x) for the components in turn, or ∇l(x) for the loss of round k.',
+      );
     if (!this.take('(')) this.refuse('"(" and the point: ∇f(x)');
     const all = this.hasSteps ? [this.closed(')', () => this.sum())] : this.list(')');
     const at = all.length > 1 ? this.node('call', all, { name: SEVERAL }) : all[0];

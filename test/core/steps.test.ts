@@ -100,7 +100,14 @@ describe('lines of mathematics run as they are read', () => {
   it('computes the same bits in loops and by the operations of a space', () => {
     const steps = fc
       .tuple(vectorTexts, vectorTexts, vectorTexts, vectorTexts)
-      .map(([a, b, c, d]) => [`z = ${a}`, `y+ = ${b} + x`, `s+ = |z - y+|`, `x+ = ${c} + z`, `v+ = ${d} - x+`]);
+      .map(([a, b, c, d]) => [
+        'y0 = x0; v0 = 0',
+        `z = ${a}`,
+        `y+ = ${b} + x`,
+        `s+ = |z - y+|`,
+        `x+ = ${c} + z`,
+        `v+ = ${d} - x+`,
+      ]);
     fc.assert(
       fc.property(steps, (steps) => {
         const given = { eta: 0.3, beta: 0.7 };
@@ -222,7 +229,7 @@ describe('lines of mathematics run as they are read', () => {
     ['x+ = x - eta*∇f(x*)', 'What is looked for is not known'],
     ['x+ = x - eta*q', 'is a number'],
     ['x+ = x + eta*x+', 'a vector that the method knows'],
-    ['|x| <= 1', 'lines that say what is done'],
+    ['x+ = x; |x| <= 1', 'lines that say what is done'],
   ])('refuses %s', (text, reason) => {
     expect(() => run(text, { eta: 1, q: 1 })).toThrow(reason);
   });

@@ -4,7 +4,16 @@ import { claimLatex, meaningsOf } from '../../src/trial/claimLatex.js';
 import { theorem } from '../../src/words.js';
 import { library } from '../library.js';
 
-const HEAVY_BALL = ['q = ∇f(x)', 's = |q|^2', 'm+ = m/2 + q', 'x+ = x - m+/L', 'z+ = z - q/L', 't0 = 1', 't+ = 2*t'];
+const HEAVY_BALL = [
+  'q = ∇f(x)',
+  's = |q|^2',
+  'm+ = m/2 + q',
+  'x+ = x - m+/L',
+  'z0 = x0',
+  'z+ = z - q/L',
+  't0 = 1',
+  't+ = 2*t',
+];
 const saying = (claim: string, where = {}) =>
   theorem({ assumes: ['isotropic(L)', 'minimizer'], method: HEAVY_BALL, parameters: { T: '4' }, where, claim });
 const verdictOf = (claim: string, where = {}): string => check('mine', saying(claim, where), library).claims[0].verdict;

@@ -52,7 +52,7 @@ export class Frames {
 /** How many components, nodes or coordinates there are, whichever the lines run over. */
 function countIn(lines: readonly Line[]): (oracle: Oracle) => number {
   const all = everyLine(lines).flatMap(partsIn);
-  if (all.some(({ name }) => name === 'W')) return (oracle) => oracle.weights.length;
+  if (all.some(({ name, index }) => name === 'W' && index)) return (oracle) => oracle.weights.length;
   if (all.some(({ is, args }) => is === 'gradient' && args.length === 2)) return (oracle) => oracle.coordinates;
   return (oracle) => oracle.components;
 }

@@ -77,7 +77,7 @@ export class Lines extends Vectors {
       (line.is === 'any' && !line.value && line.names.every(({ mark }) => mark === '0'));
     for (const line of this.lines) {
       const last = lastOf(line);
-      if (last) this.runsUpTo(last.letter, this.whole(last.value), line.is === 'runs');
+      if (last) this.runsUpTo(last.letter, this.whole(last.value));
     }
     this.begin = this.block(() => this.beginning(lines.filter(isFirst)));
     this.step = this.block(() => {
@@ -104,6 +104,14 @@ export class Lines extends Vectors {
     return this.numbers.get(markedOf(tree));
   }
 
+  protected override letter(tree: Tree): Code<Scalar> {
+    const { name = '', mark, index } = tree;
+    const isConstant = ['k', 'n', 'pi', 'Infinity'].includes(name) || this.named.open.includes(name);
+    if (!mark && !index && !isConstant && !this.held(tree) && !this.knowsIndex(name))
+      this.refuse('a parameter or a variable that has a value here', tree, `Define ${name} in an earlier line.`);
+    return super.letter(tree);
+  }
+
   protected heldVector(tree: Tree): Code<Vector> | undefined {
     if (BIG.has(tree.is)) return this.totals.get(totalKey(tree))?.at;
     if (tree.is !== 'name') return undefined;
@@ -112,15 +120,17 @@ export class Lines extends Vectors {
     const place = this.vectors.get(isFirst ? keyOf(tree) : markedOf(tree));
     const [index] = tree.index ?? [];
     if (place?.only !== undefined && place.only !== index.name) return undefined;
-    return place?.table === undefined ? place?.at : this.entryIn(place.table, this.place(index));
+    return place?.table === undefined ? place?.at : this.entryIn(place.table, this.place(index), tree);
   }
 
   /** The same code for the same entry: so a sum sees that it is written over one of its parts. */
-  private entryIn(table: number, index: Code<number>): Code<Vector> {
+  private entryIn(table: number, index: Code<number>, source: Tree): Code<Vector> {
     let known = this.tables.get(table);
     if (!known) this.tables.set(table, (known = new Map()));
     let at = known.get(index);
-    if (!at) known.set(index, (at = (run) => run.tables[table][index(run)]));
+    const outOfRange = (): never =>
+      this.refuse('a subscript within the range of the table', source, 'Give its indices the same range, from 1.');
+    if (!at) known.set(index, (at = (run) => run.tables[table][index(run)] ?? outOfRange()));
     return at;
   }
 
@@ -244,7 +254,7 @@ export class Lines extends Vectors {
   /** Writes a value into a vector, or into each of a table. */
   private fills(what: Tree, value: Tree, { at, table }: Place): void {
     if (table === undefined) this.fill(value, at);
-    else this.emit(this.forEach(what.index![0].name!, (i) => this.fill(value, this.entryIn(table, i))));
+    else this.emit(this.forEach(what.index![0].name!, (i) => this.fill(value, this.entryIn(table, i, what))));
   }
 
   // --- A step --------------------------------------------------------------------------------------------------------------
@@ -347,13 +357,14 @@ export class Lines extends Vectors {
     if (what.index) this.refuse('a vector for each index, or one number', what);
     const of = this.number(value);
     const marked = markedOf(what);
+    const isReassigned = this.slots.has(marked);
     const slot = this.slots.get(marked) ?? this.room.numbers++;
     this.slots.set(marked, slot);
     this.numbers.set(marked, (run) => run.numbers[slot]);
     this.emit((run) => {
       run.numbers[slot] = of(run);
     });
-    if (what.mark !== '+') return;
+    if (what.mark !== '+' || isReassigned) return;
     const key = keyOf(what);
     const [now, before] = [this.slots.get(key)!, this.slots.get(`${key}-`)];
     if (before !== undefined) this.ends.push((run) => run.kept[before].write(run.kept[now].read()));
@@ -369,7 +380,7 @@ export class Lines extends Vectors {
       place = this.newPlace(what);
       this.vectors.set(marked, place);
     }
-    if (isOne) this.fill(value, this.entryIn(place.table!, this.place(what.index![0])));
+    if (isOne) this.fill(value, this.entryIn(place.table!, this.place(what.index![0]), what));
     else this.fills(what, value, place);
   }
 
@@ -384,7 +395,7 @@ export class Lines extends Vectors {
     const isLast = !before && !this.isAskedAfter(line);
     const [index] = what.index ?? [];
     if (index && this.isKnown(index)) {
-      const at = this.entryIn(now.table!, this.place(index));
+      const at = this.entryIn(now.table!, this.place(index), what);
       const totals = [...this.totals.values()].filter(({ table }) => table === key);
       // A name may have another value when the step ends, an expression hasn't.
       const isMade = !isLast || totals.length > 0;
@@ -394,6 +405,11 @@ export class Lines extends Vectors {
       for (const { at: total, by } of totals)
         this.ends.push(this.sum(total, [{ of: total }, { by, of: own }, { by, isMinus: true, of: at }]));
       if (own !== at) this.ends.push(this.sum(at, [{ of: own }]));
+      return;
+    }
+    const earlier = this.vectors.get(`${key}+`);
+    if (earlier && earlier.only === undefined) {
+      this.fills(what, value, earlier);
       return;
     }
     const next = isLast ? now : this.newPlace(what);
@@ -437,7 +453,7 @@ export class Lines extends Vectors {
     const { name, args, index } = tree;
     const [{ is, name: point, mark }] = args;
     if (name !== 'f' || !index || is !== 'name' || point !== 'x' || mark !== '*') return super.asked(tree);
-    const i = this.place(index[0]);
+    const i = this.checkedIndex(index[0]);
     return (run) => run.oracle.componentAtMinimizer(i(run));
   }
 

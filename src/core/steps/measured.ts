@@ -2,6 +2,7 @@ import type { Kind } from '../../mathematics/kinds.js';
 import { parts, replaced, type Tree } from '../../mathematics/tree.js';
 import { type Unread, unread } from '../../mathematics/unread.js';
 import type { Observer, Read, RunView } from '../run.js';
+import { validateExpression } from './expressions.js';
 import { frameOf, RoomTexts, type RunFrame } from './frame.js';
 import { keyOf, kindIn, type Named } from './named.js';
 import { withBestLoss } from './overSteps.js';
@@ -17,6 +18,7 @@ import { COUNT } from './whole.js';
  */
 export function measuredAs(said: Tree, text: string, where: string): Starting {
   const tree = withBestLoss(said);
+  validateExpression(said, unread(text, where));
   return byNames(tree, (names) => starting(tree, names, unread(text, where)));
 }
 

@@ -8,6 +8,7 @@ import type { Code, RunFrame } from './frame.js';
 import { Frames } from './frames.js';
 import { Lines } from './lines.js';
 import { everyLine, type Named, namedIn, partsIn } from './named.js';
+import { validateUpdateRule } from './validation.js';
 
 export interface MethodOfLines {
   readonly lines: readonly Line[];
@@ -33,7 +34,11 @@ interface LinesRead {
 export function methodOfLines(texts: string | readonly string[], where = 'method'): MethodOfLines {
   const text = [texts].flat().join(BETWEEN);
   const read: LinesRead = lazyRecord<LinesRead>({
-    lines: () => readLines(texts, { where }),
+    lines: () => {
+      const lines = readLines(texts, { where });
+      validateUpdateRule(lines, namedIn(lines), text, where);
+      return lines;
+    },
     named: () => namedIn(read.lines),
     parameters: () => parametersOf(read.lines, read.named),
     compiled: () => {

@@ -19,7 +19,7 @@ export interface Named {
 export const keyOf = ({ name, index }: Tree): string => (index?.length ? `${name}_i` : name!);
 
 /** Letters that mean something by themselves. */
-const KNOWN = /^(x|k|n|W|pi|Infinity)$/;
+const KNOWN = /^(x|k|n|pi|Infinity)$/;
 
 /** Points begin at x_0, all else at 0. */
 export const isPlace = (key: string): boolean => /^[xyzwu]([1-9]|bar|hat|tilde)?(_i)?$/.test(key);
@@ -27,12 +27,15 @@ export const isPlace = (key: string): boolean => /^[xyzwu]([1-9]|bar|hat|tilde)?
 /** The length of a proximal step and the function it is of: eta and h of prox(eta*h, x). */
 export function proximalStep(tree: Tree): { readonly of: Tree; readonly length?: Tree } {
   const { is, args, from, to } = tree;
-  if (is === '*') {
-    // A letter of the theorem's own stands behind its factor.
-    const [of, length] = isFunction(args[0]) && !isFunction(args[1]) ? args : [args[1], args[0]];
-    return { of, length };
+  if (is === '/') {
+    const { of, length = number(1) } = proximalStep(args[0]);
+    return { of, length: { is, args: [length, args[1]], from, to } };
   }
-  return is === '/' ? { of: args[0], length: { is: '/', args: [number(1), args[1]], from, to } } : { of: tree };
+  if (is !== '*') return { of: tree };
+  // A user-defined function is written after its factor.
+  const [left, right] = args.map(proximalStep);
+  const [{ of, length }, factor] = isFunction(left.of) && !isFunction(right.of) ? [left, args[1]] : [right, args[0]];
+  return { of, length: length ? { is, args: [factor, length], from, to } : factor };
 }
 
 const isFunction = ({ is, name = '' }: Tree): boolean => is === 'name' && FUNCTIONS.has(name);
@@ -86,7 +89,7 @@ export function namedIn(lines: readonly Line[]): Named {
     for (const tree of [...valuesOf(line), ...('what' in line ? [line.what] : [])])
       eachValue(tree, ({ is, name, args, index = [] }) => {
         for (const one of index) counting(BIG.has(is) && one.args[0] ? one.args[0] : one);
-        if (is === 'call' && name === 'mod') counting(args[1]);
+        if (is === 'call' && name === 'mod' && args.length === 2) counting(args[1]);
         // i of ∇_i f(x)
         if (is === 'gradient' && args.length === 2) counting(args[1]);
         // k = T - 1
@@ -154,7 +157,7 @@ export const OVER = '/';
 /** x and d of argmin_s f(x - s*d): how far f falls along a line. */
 export function lineSearchIn({ is, args: [of], index: [s] = [] }: Tree): readonly [x: Tree, d: Tree] | undefined {
   const [at] = of?.args ?? [];
-  if (is !== 'argmin' || of.is !== 'call' || of.name !== 'f' || at.is !== '-') return undefined;
+  if (is !== 'argmin' || of.is !== 'call' || of.name !== 'f' || of.index || at.is !== '-') return undefined;
   const [x, move] = at.args;
   return move.is === '*' && move.args[0].is === 'name' && move.args[0].name === s.name ? [x, move.args[1]] : undefined;
 }

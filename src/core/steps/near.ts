@@ -15,15 +15,17 @@ export function nearGradient(line: Line): NearGradient | undefined {
   const { is, args } = line.value;
   const [off, most] = args;
   const [name] = line.names;
-  const difference = off.is === 'length' ? off.args[0] : undefined;
+  const difference = off?.is === 'length' && !off.name ? off.args[0] : undefined;
   if (is !== '<=' || difference?.is !== '-') return undefined;
-  const gradient = difference.args.find((one) => one.is === 'gradient' && one.name === 'f' && !one.index);
+  const gradient = difference.args.find(
+    (one) => one.is === 'gradient' && one.name === 'f' && !one.index && one.args.length === 1,
+  );
   if (!gradient || !difference.args.some((one) => shape(one) === shape(name))) return undefined;
   // Of |d - ∇f(x)| <= eps*|d| nobody knows the radius beforehand.
   if (parts(most).some((part) => part.is === 'name' && part.name === name.name)) return undefined;
   const near = { name, gradient, most };
   if (most.is === 'name') return { ...near, assumes: `absolute-error(${most.name})` };
   const share = most.is === '*' && most.args.find((one) => one.is === 'name');
-  const isOfIt = most.args.some((one) => one.is === 'length' && shape(one.args[0]) === shape(gradient));
+  const isOfIt = most.args.some((one) => one.is === 'length' && !one.name && shape(one.args[0]) === shape(gradient));
   return share && isOfIt ? { ...near, assumes: `relative-error(${share.name})` } : near;
 }

@@ -8,7 +8,8 @@ import { kindIn, lineSearchIn, OVER } from './named.js';
 import { Counting } from './whole.js';
 
 export const oneOf: Code<Scalar> = (run) => run.one;
-const LETTERS = [...'abcdefgh'];
+/** Names of the arguments of a function in its formula. */
+const argumentName = (i: number): string => ['a', 'b'][i] ?? `a${i}`;
 
 /** Where a text is in a list, to which it is added if it is new. */
 function placeIn(list: string[], text: string): number {
@@ -135,7 +136,7 @@ export abstract class Numbers extends Counting {
     }
     if (name === 'f' && mark === '*') {
       if (index.length === 0) return (run) => run.oracle.minimum;
-      const i = this.place(index[0]);
+      const i = this.checkedIndex(index[0]);
       return (run) => run.oracle.componentMinimum(i(run));
     }
     if (mark || index.length > 0) this.refuse('a number that the method knows', tree);
@@ -216,7 +217,7 @@ export abstract class Numbers extends Counting {
     }
     if (name === OVER) return this.measured(tree, () => this.over(args));
     if (!Object.hasOwn(functions, name)) return this.asked(tree);
-    return this.formula(`${name}(${LETTERS.slice(0, args.length).join(', ')})`, args);
+    return this.formula(`${name}(${args.map((_, i) => argumentName(i)).join(', ')})`, args);
   }
 
   /** A function of numbers that a space has no operation for. */
@@ -229,7 +230,7 @@ export abstract class Numbers extends Counting {
         ? (run) => run.formulas[at]({ a: a(run) })
         : values.length === 2
           ? (run) => run.formulas[at]({ a: a(run), b: b(run) })
-          : (run) => run.formulas[at](Object.fromEntries(values.map((one, i) => [LETTERS[i], one(run)])));
+          : (run) => run.formulas[at](Object.fromEntries(values.map((one, i) => [argumentName(i), one(run)])));
     if (!args.every((arg) => this.isSetting(arg, true))) return value;
     const slot = this.room.schedules++;
     return (run) => (run.schedules ? (run.schedules[slot][run.k] ??= value(run)) : value(run));
@@ -277,7 +278,7 @@ export abstract class Numbers extends Counting {
       if (isOwnFunction(name!)) return (run) => run.oracle.functionNamed(name!).value(at(run));
       if (name !== 'f') return this.refuse('a value that a method may ask for, such as f(x)', tree);
       if (!index) return (run) => run.oracle.value(at(run));
-      const i = this.place(index[0]);
+      const i = this.checkedIndex(index[0]);
       return (run) => run.oracle.componentValue(i(run), at(run));
     });
   }
@@ -336,7 +337,9 @@ function polyakStepIn(above: Tree, below: Tree): PolyakStep | undefined {
   const [value, least] = gap.is === '-' ? gap.args : [];
   const isGap = value?.is === 'call' && value.name === 'f' && !value.index && least.name === 'f' && least.mark === '*';
   const isSquare = below.is === '^' && below.args[1].name === '2' && below.args[0].is === 'length';
-  return isGap && isSquare ? { x: value.args[0], g: below.args[0].args[0], factor } : undefined;
+  return isGap && !least.index && isSquare && !below.args[0].name
+    ? { x: value.args[0], g: below.args[0].args[0], factor }
+    : undefined;
 }
 
 const vanishes = ({ scalar }: RunFrame, a: Scalar): boolean => scalar.compare(a, scalar.of(0)) === 0;

@@ -13,6 +13,7 @@ export interface AskedOfOracle {
   readonly isWritten?: boolean;
   /** Whole numbers that it speaks of, as i of f_i. */
   readonly index?: Tree;
+  readonly indexInto?: 'components' | 'coordinates';
   readonly number?: Tree;
   answer(run: RunFrame, out: Vector, at: Vector, also: Vector, index: number, number: Scalar): void;
 }
@@ -39,7 +40,12 @@ const PLAIN: Readonly<Record<string, Pick<AskedOfOracle, 'answer' | 'inPlace'>>>
 function gradient({ args: [x, coordinate], name, index }: Tree): AskedOfOracle {
   const at = [x];
   if (coordinate)
-    return { at, index: coordinate, answer: ({ oracle }, out, at, _, i) => oracle.partialGradient(i, at, out) };
+    return {
+      at,
+      index: coordinate,
+      indexInto: 'coordinates',
+      answer: ({ oracle }, out, at, _, i) => oracle.partialGradient(i, at, out),
+    };
   if (name === 'l') return { at, answer: ({ oracle, k }, out, at) => oracle.loss(k, at, out) };
   if (index) return { at, index: index[0], answer: ({ oracle }, out, at, _, i) => oracle.component(i, at, out) };
   if (name === 'h' || isOwnFunction(name!))

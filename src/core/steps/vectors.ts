@@ -14,6 +14,9 @@ import { type AskedOfOracle, questionIn } from './questions.js';
 import { summed, type Weighted } from './sums.js';
 import { countOf } from './whole.js';
 
+/** The nodes that a linear combination is made of. */
+const LINEAR = new Set(['+', '-', '*', '/', 'negative', 'name', 'number']);
+
 /** A vector in a sum, with its factor. */
 interface Term {
   readonly by?: Tree;
@@ -61,7 +64,12 @@ export abstract class Vectors extends Numbers {
     else if (is === 'argmin') this.least(tree, out, level);
     else if (BIG.has(is)) this.added(tree, out, level);
     else if (this.isByEntry(tree)) this.entries(tree, out, level);
-    else this.emit(this.sum(out, this.joined(this.terms(tree)).map(this.weighted)), level);
+    else if (LINEAR.has(is)) this.emit(this.sum(out, this.joined(this.terms(tree)).map(this.weighted)), level);
+    else {
+      const hint =
+        'Vectors can be added, scaled, and passed to oracles and to functions such as sqrt, sign, min and max.';
+      this.refuse('an operation that is defined for vectors', tree, hint);
+    }
   }
 
   /** Numbers may be added to the entries of a vector within a root or below a line, as in m/(sqrt(v) + eps), and nowhere else. */
@@ -156,7 +164,7 @@ export abstract class Vectors extends Numbers {
     const { at, index, number, inPlace, isWritten, answer } = question;
     if (!isWritten) this.loops.lasting.delete(out);
     const [x, y] = at.map((one) => this.vectorOf(one));
-    const i = index ? this.place(index) : () => 0;
+    const i = index ? this.checkedIndex(index, question.indexInto) : () => 0;
     const step = number ? this.number(number) : oneOf;
     const also = y ?? x;
     const [from, to] = [placeOf(x), placeOf(out)];

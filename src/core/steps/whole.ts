@@ -10,7 +10,6 @@ export const countOf: Code<number> = (run) => run.indices[COUNT];
 export abstract class Counting extends CodeBlocks {
   private readonly indices = new Map<string, Code<number>>();
   private readonly counts = new Map<string, Code<number>>();
-  private declared: Code<number> | undefined;
 
   protected abstract condition(tree: Tree): Code<boolean>;
 
@@ -22,15 +21,13 @@ export abstract class Counting extends CodeBlocks {
     return slot;
   }
 
-  /** @param isDeclared  whether a line says so of an index, i = 1..M: then others run as far */
-  protected runsUpTo(letter: string, last: Code<number>, isDeclared: boolean): void {
+  protected runsUpTo(letter: string, last: Code<number>): void {
     this.counts.set(letter, last);
-    if (isDeclared) this.declared = last;
   }
 
   /** How far a letter runs: over all components where nothing is said. */
   protected lengthOf(letter: string): Code<number> {
-    return this.counts.get(letter) ?? this.declared ?? this.components();
+    return this.counts.get(letter) ?? this.components();
   }
 
   private components(): Code<number> {
@@ -109,6 +106,18 @@ export abstract class Counting extends CodeBlocks {
     if (index) return index;
     const value = this.whole(tree);
     return (run) => value(run) - 1;
+  }
+
+  /** Compiles the subscript of a component or coordinate, which the problem must have. */
+  protected checkedIndex(tree: Tree, of: 'components' | 'coordinates' = 'components'): Code<number> {
+    const index = this.place(tree);
+    return (run) => {
+      const [i, count] = [index(run), run.oracle[of]];
+      // In a proof the count is a symbol, and an index can only be drawn.
+      if (typeof count !== 'number' || (i >= 0 && i < count)) return i;
+      const hint = 'Write i = 1..n for all, i ~ 1..n for a random one, or i = mod(k, n) + 1 for each in turn.';
+      return this.refuse(`a subscript from 1 to n, the number of ${of} (here ${i + 1} of ${count})`, tree, hint);
+    };
   }
 
   /** A comparison of whole numbers, or of others as `sign` has it. */
