@@ -94,6 +94,17 @@ export function subjectOf(
   own: Own,
 ): { id: string; leaf: Theorem; joined: Library; called?: string } {
   checkFields(own, OPTION_FIELDS, 'options', 'an object of options');
+  // The prover knows the built-in assumptions by their names.
+  const redefined = Object.entries(own.assumptions ?? {}).find(
+    ([name, one]) => (under(assumptions, name) ?? one) !== one,
+  );
+  if (redefined)
+    throw new DefinitionError({
+      where: 'options.assumptions',
+      expected: 'a name that is not built in',
+      received: `"${redefined[0]}"`,
+      advice: 'Choose another name for the assumption.',
+    });
   const joined: Library = {
     theorems,
     scenarios: { ...scenarios, ...own.scenarios },

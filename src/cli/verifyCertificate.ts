@@ -12,7 +12,9 @@ import { isProofFile, verifyProof } from './verifyProof.js';
 /** Checks a certificate again, in exact arithmetic and without the solver. */
 export async function verifyCertificate([path, ...theorems]: string[], { json }: { json?: boolean }): Promise<number> {
   const content = read(path);
-  const { library } = await open(theorems);
+  const { library, from, unreadable } = await open(theorems);
+  const invalid = [...from.values()].flat().find((id) => unreadable[id]);
+  if (invalid) throw unreadable[invalid];
   if (isProofFile(content)) return verifyProof(path, content, library, json);
   const checked = rechecked(path, content, library);
   stdout().write(json ? `${JSON.stringify(checked)}\n` : `${text(checked)}\n`);

@@ -16,10 +16,6 @@ export const quadratic: RealOperator & { value(x: readonly number[]): number } =
 };
 const curvature = (j: number): number => 0.5 + 0.3 * j;
 
-/** Another loss in every round, and what the best decision is said to lose: any numbers will do to see what regret is made of. */
-export const lossAt = (t: number, x: readonly number[]): number => (t + 1) * quadratic.value(x);
-export const bestLoss = (rounds: number): number => rounds / 3;
-
 /** A corner of a set: any point will do. */
 export const cornerAt = (j: number): number => 1.7 - 0.9 * j;
 
@@ -59,8 +55,7 @@ export function realOracle(
     proximalValue: () => 0,
     gradient: (x: Vector, out: Vector) => put(out, gradient(x)),
     loss: (_: number, x: Vector, out: Vector) => put(out, gradient(x)),
-    lossValue: (t: number, x: Vector) => lossAt(t, numbers(x)),
-    bestLoss,
+    lossValue: (_: number, x: Vector) => quadratic.value(numbers(x)),
     sample: (x: Vector, out: Vector) => noisy(x, out, 1),
     inexactGradient: (x: Vector, out: Vector) => noisy(x, out, 1),
     coordinates,

@@ -2,13 +2,13 @@ import { requirement } from '../core/assumption.js';
 import { Refusal } from '../core/errors.js';
 import { compile, type Formula, symbolsOf } from '../core/formula.js';
 import type { Claim, Proof, Theorem } from '../core/theorem.js';
+import { findAmbiguousName } from '../language/reservedNames.js';
 import { compared, isZero, ONE, type Rational, ratio, written, ZERO } from '../worstCase/certificate/rational.js';
 import { cellOf, isPlace, type RationalEnds, type RegionCell } from './cell.js';
 import { type ChosenBy, ChosenStep } from './chosenStep.js';
 import { classOf, type ProofClass } from './classes.js';
 import { atHorizon, HORIZON, isOfHorizon } from './horizon.js';
 import type { SymbolicScope } from './loop.js';
-import { isMeant } from './meaning.js';
 import { Polynomial } from './polynomial.js';
 import { isSum, LEAST, type ProvableClaim, saidBy, saidOfAll } from './provableClaim.js';
 import { type RationalFunction, RationalFunctions } from './rationalFunctions.js';
@@ -122,8 +122,8 @@ export function statementOf(
   if (kind !== 'every-run' && kind !== 'in-expectation')
     throw new Refusal('only claims about every run, or about means, have proofs');
   if (theorem.problem) throw new Refusal('it is about one function, of which its values are all that is known');
-  const own = theorem.measures.find((measure) => !isMeant(measure));
-  if (own) throw new Refusal(`${own.symbol} is not what proofs know by that name`);
+  const ambiguous = findAmbiguousName(theorem);
+  if (ambiguous) throw new Refusal(`${ambiguous} is not what proofs know by that name`);
   const cell = cellOf(Object.fromEntries(Object.entries(given).filter(([name]) => isPlace(name))) as Proof['region']);
   const reading = new Reading(fixed, cell);
   const { ring, scope } = reading;

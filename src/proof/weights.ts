@@ -15,9 +15,6 @@ export const nextWeight = (t: number): number => compile(NEXT, float64, 'proof')
  * (k + 1)/2 and some more from k = 1 on, and k/2 and some more from 0 on.
  */
 export class Weights {
-  /** t_k as a number. */
-  static readonly number = (k: number): number => (k === 0 ? 0 : nextWeight(Weights.number(k - 1)));
-
   readonly least: RationalFunction;
   /** Symbols for sqrt(1 + 4 t_k^2) and sqrt(1 + 4 t_{k+1}^2). */
   readonly roots: readonly number[];

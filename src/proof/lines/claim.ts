@@ -2,12 +2,12 @@ import { Refusal } from '../../core/errors.js';
 import type { Method } from '../../core/method.js';
 import { partsIn } from '../../core/steps/named.js';
 import type { Claim, Theorem } from '../../core/theorem.js';
+import { findAmbiguousName } from '../../language/reservedNames.js';
 import { readLines } from '../../mathematics/lines.js';
 import { read } from '../../mathematics/read.js';
 import { textOf } from '../../mathematics/text.js';
 import { type Line, replaced, type Tree } from '../../mathematics/tree.js';
 import { ONE, ZERO } from '../../worstCase/certificate/rational.js';
-import { isMeant } from '../meaning.js';
 import { isSum, MEANS } from '../provableClaim.js';
 import type { RationalFunction } from '../rationalFunctions.js';
 import { conditionsOf, firstOf } from '../statement.js';
@@ -58,9 +58,10 @@ export function linesOf(theorem: Theorem): { readonly method: Method; readonly l
 }
 
 /** What the names in a theorem's claims are, as texts; of lengths their squares. */
-export function vocabularyOf({ measures, observe }: Theorem): Vocabulary<string> {
-  const own = measures.find((measure) => !isMeant(measure));
-  if (own) throw new Refusal(`${own.symbol} is not what proofs know by that name`);
+export function vocabularyOf(theorem: Theorem): Vocabulary<string> {
+  const { measures, observe } = theorem;
+  const ambiguous = findAmbiguousName(theorem);
+  if (ambiguous) throw new Refusal(`${ambiguous} is not what proofs know by that name`);
   const aliases: Record<string, string> = { ...PLAIN };
   const roots: Record<string, string> = { dist: '|x - x*|^2', ...(observe && { apart: '|x - y|^2' }) };
   for (const { symbol, is: text } of measures) {
