@@ -2,13 +2,15 @@ import { requirement } from '../core/assumption.js';
 import { DefinitionError } from '../core/errors.js';
 import { symbolsOf } from '../core/formula.js';
 import { letters } from '../core/letters.js';
-import { type Method, methodOf } from '../core/method.js';
+import type { Method } from '../core/method.js';
+import { everyLine, namedIn, partsIn, proximalStep } from '../core/steps/named.js';
 import { readLines } from '../mathematics/lines.js';
 import { read } from '../mathematics/read.js';
-import { parts } from '../mathematics/tree.js';
+import { type Line, parts } from '../mathematics/tree.js';
 import * as measures from '../measures/index.generated.js';
 import * as methods from '../methods/index.generated.js';
 import { namedAsked } from './asked.js';
+import { renameIterate } from './iterateName.js';
 import type { AssumptionText, Text } from './text.js';
 
 /** A theorem as one line says it, to a program or to a page: about one method, with one claim. */
@@ -51,14 +53,16 @@ const COMMON = ['k', 'T', 'd', 'D', 'Delta'];
  * @throws FormulaError or DefinitionError for a text that is none, and for a letter of which nothing is known
  */
 export function completed(
-  { title, assumes = [], claim, why, ...said }: SaidTheorem,
+  { title, assumes = [], why, ...said }: SaidTheorem,
   values: Readonly<Record<string, number | '?'>> = {},
 ): CompletedTheorem {
-  const { method, parameters } = namedAsked(said.method, said.parameters) as Required<SaidTheorem>;
+  const spec = { claim: said.claim, ...namedAsked(said.method, said.parameters) };
+  const { method, parameters, claim } = renameIterate(spec) as Required<SaidTheorem>;
   const leaf = namedMethod(method);
   const open = lettersOf(method);
   const given = new Set([...COMMON, ...Object.keys(parameters), ...constantsOf(assumes)]);
-  const steps = stepSizes(method);
+  const constantNames = [...COMMON, ...Object.keys(CONSTANTS), ...constantsOf(assumes)];
+  const steps = stepSizes(method).filter((letter) => !constantNames.includes(letter));
   const ranges = Object.fromEntries(
     open.flatMap((letter) =>
       given.has(letter) || letter in CONSTANTS
@@ -74,11 +78,21 @@ export function completed(
   const constants = Object.entries(CONSTANTS).flatMap(([letter, property]) =>
     spoken.has(letter) && !given.has(letter) ? [property] : [],
   );
-  const minimizer =
-    assumes.includes('minimizer') || !(spokenIn.some(({ mark }) => mark === '*') || [...spoken].some(isFromMinimizer))
-      ? []
-      : ['minimizer'];
-  const all = [...assumes, ...constants, ...minimizer];
+  const setting = [...assumes, ...requiredSetting(leaf?.lines ?? (leaf ? [] : readLines(method)))];
+  if (setting.includes('online-losses') && (constants.length > 0 || assumes.includes('convex')))
+    throw new DefinitionError({
+      where: 'assumptions',
+      expected: 'assumptions on the losses of an online method',
+      received: [...assumes, ...constants].join(', '),
+      advice:
+        'The losses are convex. Assume bounded-set(diam) and lipschitz-losses(G), and give the step size, such as eta=diam/G.',
+    });
+  const usesMinimizer = spokenIn.some(({ mark }) => mark === '*') || [...spoken].some(isFromMinimizer);
+  const definesMinimizer = setting.some((one) => DEFINE_MINIMIZER.includes(one));
+  const added = [
+    ...new Set([...setting, ...constants, ...(usesMinimizer && !definesMinimizer ? ['minimizer'] : [])]),
+  ].filter((one) => !assumes.includes(one) && !(one === 'composite' && setting.includes('constrained')));
+  const all = [...assumes, ...added];
   return {
     text: {
       title,
@@ -89,8 +103,25 @@ export function completed(
       claim,
     },
     file: fileOf({ title, assumes: all, method, parameters: chosen, symbols, claim, why }),
-    supposed: [...constants, ...minimizer, ...Object.entries(ranges).map(([letter, range]) => `${letter}: ${range}`)],
+    supposed: [...added, ...Object.entries(ranges).map(([letter, range]) => `${letter}: ${range}`)],
   };
+}
+
+/** Assumptions that say what x* is. */
+const DEFINE_MINIMIZER = ['minimizer', 'composite', 'constrained', 'splittable', 'online-losses'];
+
+/** Returns the assumptions that provide the projection, proximal step or linear minimization oracle that a method calls. */
+function requiredSetting(lines: readonly Line[]): string[] {
+  const nodes = everyLine(lines).flatMap(partsIn);
+  if (nodes.some(({ is, name }) => is === 'gradient' && name === 'l')) return ['online-losses'];
+  return nodes.flatMap(({ is, name, args }) => {
+    if (is !== 'call') return [];
+    if (name === 'proj') return ['constrained'];
+    if (name === 'lmo') return ['constrained', 'linearly-minimizable'];
+    const target = name === 'prox' ? proximalStep(args[0]).of : undefined;
+    if (target?.name === 'h') return ['composite'];
+    return target?.name === 'f' && !target.index ? ['proximable'] : [];
+  });
 }
 
 /** Names of the library's methods. */
@@ -102,7 +133,8 @@ const namedMethod = (name: string): Method | undefined =>
 
 /** Letters that a method leaves to the theorem. */
 function lettersOf(method: string): string[] {
-  const { parameters } = namedMethod(method) ?? (methodOf(method) as Method);
+  const parameters = namedMethod(method)?.parameters;
+  if (!parameters) return [...namedIn(readLines(method, { where: `method ${method}` })).open];
   return Object.values(parameters).flatMap(([, formula]) => symbolsOf(formula));
 }
 

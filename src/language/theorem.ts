@@ -6,7 +6,7 @@ import { symbolsOf } from '../core/formula.js';
 import { type Letter, letterOf, letters } from '../core/letters.js';
 import { type Measure, withoutPenalty } from '../core/measure.js';
 import { expectParameters, type Method, type MethodText, methodOf, type Tuned } from '../core/method.js';
-import { namedIn } from '../core/steps/named.js';
+import { everyLine, namedIn, partsIn, proximalStep } from '../core/steps/named.js';
 import { nearGradient } from '../core/steps/near.js';
 import { didYouMean, meantBy } from '../core/suggestions.js';
 import {
@@ -21,10 +21,11 @@ import {
 } from '../core/theorem.js';
 import { atStep } from '../mathematics/atStep.js';
 import { treeOf } from '../mathematics/ofNumbers.js';
+import { isOwnFunction } from '../mathematics/ownLetter.js';
 import { read } from '../mathematics/read.js';
 import { textOf } from '../mathematics/text.js';
 import { letterNamed } from '../mathematics/tokens.js';
-import { conjunctsOf, replaced, shape, type Tree } from '../mathematics/tree.js';
+import { conjunctsOf, type Line, replaced, shape, type Tree } from '../mathematics/tree.js';
 import * as library from '../measures/index.generated.js';
 import { abbreviated, aheadIn, type Speaker } from './abbreviations.js';
 import { alongFlow } from './alongFlow.js';
@@ -35,12 +36,14 @@ import { namedAssumption } from './conditions.js';
 import { convexFunctions } from './convexFunctions.js';
 import type { OfCoordinates } from './coordinateMeasure.js';
 import { expectData, GivenData } from './data/givenData.js';
+import { renameIterate } from './iterateName.js';
 import { madeOfOthers } from './madeOfOthers.js';
 import { FUNCTION_FIELDS, OwnFunction } from './ownFunction.js';
 import { ruleOf, spread, wholeRange } from './parameters.js';
 import { caseOf, isPlace, on, type Placeable, type Values } from './place.js';
 import { Quantities } from './quantities.js';
 import { isSequence, type Recursion, recursions, sequenceOf } from './recursion.js';
+import { findShadowingMeasure, isReserved } from './reservedNames.js';
 import { ARRIVES, endsIn, RATE, settling, UNDECIDED, varianceOf } from './settling.js';
 import {
   type AnyExperiment,
@@ -89,10 +92,9 @@ export function theorem<const P extends Rules = Record<never, never>, V = Record
   text: Text<P, V>,
 ): Theorem {
   checkFields(text, THEOREM_FIELDS, titled(text), 'the fields of a theorem');
-  const { symbols, where } = text;
-  const { method, parameters } = namedAsked(text.method, text.parameters);
-  const named = { method, parameters: spelled(parameters), symbols: spelled(symbols), where: spelled(where) };
-  return new Reader(alongFlow(defined({ ...text, ...named }) as unknown as Text<Rules>, titled(text))).theorem();
+  const spec = renameIterate({ ...text, ...namedAsked(text.method, text.parameters) });
+  const named = { parameters: spelled(spec.parameters), symbols: spelled(spec.symbols), where: spelled(spec.where) };
+  return new Reader(alongFlow(defined({ ...spec, ...named }) as unknown as Text<Rules>, titled(text))).theorem();
 }
 
 /** Letters that are above 0: constants of the assumptions, and parameters that say so. */
@@ -199,6 +201,51 @@ class Reader {
     const known = this.data?.names ?? this.function?.constants ?? ['D', 'Delta'];
     this.constants = [...known, ...assumed.flatMap((one) => requirement(one).symbols)];
     for (const one of assumed) this.expectOpen(one);
+    if (!text.method) return;
+    this.rejectReservedNames(assumed, lines);
+    this.rejectUnknownFunctions(assumed, lines);
+  }
+
+  /** Any symbol before parentheses parses as a function, but only an assumption or a definition introduces one. */
+  private rejectUnknownFunctions(assumed: readonly string[], lines: readonly Line[]): void {
+    const known = [...assumed.map((one) => requirement(one).subject), ...Object.keys(this.functions)];
+    const unknown = everyLine(lines)
+      .flatMap(partsIn)
+      .map((part) =>
+        part.name === 'prox' && part.is === 'call' ? { ...proximalStep(part.args[0]).of, is: 'call' } : part,
+      )
+      .find(
+        ({ is, name = '' }) => (is === 'call' || is === 'gradient') && isOwnFunction(name) && !known.includes(name),
+      );
+    if (unknown)
+      this.refuse(
+        this.at('method'),
+        'f, h or a function that has an assumption',
+        `"${unknown.name}"`,
+        `The objective is f. For its second component write i = 2 and then f_i. For another function assume convex@${unknown.name} or the like. A product needs a *.`,
+      );
+  }
+
+  /** The prover, the abbreviations and the compiler of update rules know some quantities by their name alone. */
+  private rejectReservedNames(assumed: readonly string[], lines: readonly Line[]): void {
+    const reject = (field: string, name: string | undefined): void => {
+      if (name === undefined) return;
+      const advice = `Choose another name, or remove the definition to use the built-in ${name}.`;
+      this.refuse(this.at(field), 'a name that is not built in', `"${name}"`, advice);
+    };
+    reject('measures', findShadowingMeasure(this.text.measures ?? [])?.symbol);
+    // In an update rule n is the number of components.
+    const usesN = everyLine(lines).some((line) => partsIn(line).some(({ name }) => name === 'n'));
+    const isTaken = (name: string): boolean => (name === 'n' ? usesN : !this.function && isReserved(name));
+    // where: { D: '|x0 - x*|' } repeats the built-in meaning.
+    const isRepeated = (name: string): boolean => this.short.some(([key, meaning]) => key === name && meaning === name);
+    const definitions = Object.keys(this.text.where ?? {}).filter((name) => !isRepeated(name));
+    reject('where', definitions.find(isTaken));
+    reject('parameters', Object.keys(this.text.parameters ?? {}).find(isTaken));
+    reject(
+      'assumes',
+      assumed.flatMap((one) => requirement(one).symbols).find((name) => name !== 'n' && isTaken(name)),
+    );
   }
 
   /** A value of the text for a constant of an assumption would stand in the claim, and problems would keep their own. */

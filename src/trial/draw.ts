@@ -79,7 +79,9 @@ export function settings(subject: Subject): Setting[] {
     expected: `a scenario that its method and measures can be run on`,
     received: `none: ${lack(all[0])}`,
     advice:
-      'Let the problem of a scenario bring it; `boundlab worst-case` needs none. Of what may be any, only errors of a gradient are drawn.',
+      'Assume what the method calls: constrained for proj and composite for prox of h (both in place of minimizer), proximable for prox of f, ' +
+      'and online-losses with lipschitz-losses(G) for ∇l (in place of all assumptions on f). Otherwise define a scenario that provides it. ' +
+      '`boundlab worst-case` needs no scenario. In an `any` line, only gradient errors are sampled.',
   });
 }
 

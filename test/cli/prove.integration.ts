@@ -23,6 +23,15 @@ describe('boundlab prove --out', () => {
     // True, but not what the theorem says.
     const narrower = await verify('narrower.json', text.replace('"h":"(0, 1]"', '"h":"(0, 1)"'));
     expect(narrower).toMatchObject({ status: 1, stdout: expect.stringMatching(/but not claim 0 of gd\/convex-last/) });
+    const lookalike = `import { measure, theorem } from 'boundlab';
+      const gap = measure({ title: 'gap', symbol: 'gap', is: '2*(f(x) - f*) - <∇f(x), x - x*>/2' });
+      export default theorem({ assumes: ['convex'], method: 'x+ = x', measures: [gap], claim: 'gap <= Delta' });`;
+    writeText(folder, 'lookalike.ts', lookalike);
+    expect(await boundlab(['verify-certificate', 'proof.json', './lookalike.ts'], folder)).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('a name that is not built in, got "gap"'),
+    });
     const beyond = await verify('beyond.json', text.replace('"claim": 0', '"claim": 7'));
     expect(beyond).toMatchObject({ status: 1, stdout: expect.stringMatching(/has no claim 7/) });
     const unknown = await verify('unknown.json', text.replace(GD, 'gd/of-someone-else'));

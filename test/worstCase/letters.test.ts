@@ -88,7 +88,9 @@ describe('functions with letters of their own', () => {
 
   it('are not known of themselves', () => {
     const { assumes: _, ...rest } = mirror;
-    expect(() => worst({ ...rest, assumes: ['convex', 'minimizer'] })).toThrow(/there is no function r/);
+    expect(() => worst({ ...rest, assumes: ['convex', 'minimizer'] })).toThrow(
+      /a function that has an assumption, got "r"/,
+    );
   });
 
   it('have another letter than the proximal part', () => {
