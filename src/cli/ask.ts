@@ -61,7 +61,7 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
     options.out === undefined ? undefined : new KeptFile(options.out, [sourceOf(opened.files), id, options.set]);
   if (kept?.size && !options.quiet) stderr().write(`Resuming: ${kept.size} results are in ${options.out}.\n`);
   const about = subject(id, theorem, opened.library);
-  const answers = answerable(id, () => answerAll(about, calledOf(opened, id), options, kept));
+  const answers = answerAll(about, calledOf(opened, id), options, kept);
   if (options.write)
     for (const answer of answers.filter(({ found }) => found !== undefined))
       writeAnswer(path!, answer, answer.bound === undefined ? undefined : theorem.claims[answer.claim]);
@@ -104,6 +104,10 @@ function answerable<T>(id: string, work: () => T): T {
  * @param called  what the command line calls it
  */
 export function answerAll(about: Subject, called: string, options: Options, kept?: KeptWork): Answer[] {
+  return answerable(about.id, () => answerInOrder(about, called, options, kept));
+}
+
+function answerInOrder(about: Subject, called: string, options: Options, kept?: KeptWork): Answer[] {
   const answers: Answer[] = [];
   const questions = openQuestions(about, options.claim);
   for (let next = questions.next(); !next.done; next = questions.next(answers.at(-1)!)) {

@@ -24,6 +24,10 @@ describe('a theorem said on the command line', () => {
       ['check', STEP, '--assume', '|∇f(x)|^2 <= M*(f(x) - f*)', '--claim', 'gap <= M*D^2'],
       'Nobody has certified a problem',
     ],
+    [
+      ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
+      'expected a theorem that has exact worst cases, got one without: nothing bounds the worst case',
+    ],
     [['prove', STEP, '--claim', 'gap <= D', '--parameters', 'eta'], '--parameters: expected NAME=RANGE'],
   ])('%j is refused: %s', async (args, says) => {
     const { status, stderr } = await boundlab(args);

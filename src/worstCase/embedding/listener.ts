@@ -1,4 +1,4 @@
-import { Refusal } from '../../core/errors.js';
+import { Refusal, refusing } from '../../core/errors.js';
 import type { Oracle } from '../../core/method.js';
 import type { Scalar, Vector } from '../../core/space.js';
 import type { Stream } from '../../random/streams.js';
@@ -9,6 +9,10 @@ import { rowOf } from '../program/gramSpace.js';
 import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './questions.js';
 import { lengthOf, plus, type Real } from './reals.js';
 import type { LearntUnknowns } from './unknowns.js';
+
+/** Only additive noise and sampled components have sample paths that can be enumerated. */
+const otherNoise = refusing('the noise is neither additive nor a sampled component');
+const NO_DRAWS = { sign: otherNoise, uniform: otherNoise, normal: otherNoise };
 
 /** Asks an instance whatever the program's oracle is asked, so that the unknowns in its answers get their real values. */
 export function listener(unknowns: LearntUnknowns): Listener {
@@ -44,7 +48,7 @@ export function listener(unknowns: LearntUnknowns): Listener {
           if (i === question.out) return out;
           if (i === question.at) return on(one as Real);
           if (i === question.along) return name === 'subspaceSearch' ? (one as Real[]).map(on) : on(one as Real);
-          return i === question.out + 1 && name === 'sample' ? { index: () => drawn } : one;
+          return i === question.out + 1 && name === 'sample' ? { ...NO_DRAWS, index: () => drawn } : one;
         };
         of(oracle)[name](...known.map(put));
       });
