@@ -19,5 +19,3 @@ export function recordVerdict(result: Verdict) {
     proofs: result.proofs.map(({ claim, region }) => ({ claim, region })),
   });
 }
-
-export type RecordedVerdict = ReturnType<typeof recordVerdict>;

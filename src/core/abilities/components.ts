@@ -1,17 +1,5 @@
 import { ability, reading } from '../ability.js';
-import { InstanceError } from '../errors.js';
 import type { Scalar, Vector } from '../space.js';
-
-/** Returns the zero-based index of a component, after checking that the objective has such a component. */
-function checkIndex(i: number, count: number): number {
-  if (i >= 0 && i < count) return i;
-  throw new InstanceError({
-    where: `f_${i + 1}`,
-    expected: `a component from f_1 to f_${count}`,
-    received: `the index ${i + 1}`,
-    advice: 'Draw the index from 1..n, or restrict its range with `when`.',
-  });
-}
 
 /** How many functions f is the mean of. */
 export const components = reading<number>({
@@ -22,13 +10,12 @@ export const components = reading<number>({
 /** out = gradient of the i-th component. */
 export const component = ability<(i: number, x: Vector, out: Vector) => void>({
   title: 'components',
-  everywhere: ({ components }) =>
-    components && ((i, x, out) => components.gradient(checkIndex(i, components.count), x, out)),
+  everywhere: ({ components }) => components && ((i, x, out) => components.gradient(i, x, out)),
 });
 
 export const componentValue = ability<(i: number, x: Vector) => Scalar>({
   title: 'components',
-  everywhere: ({ components }) => components && ((i, x) => components.value(checkIndex(i, components.count), x)),
+  everywhere: ({ components }) => components && ((i, x) => components.value(i, x)),
 });
 
 /** f_i(x*), which a method may be told though it does not know x*. */
