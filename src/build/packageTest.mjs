@@ -115,11 +115,10 @@ step('ready to be published', () => {
 });
 
 const started = performance.now();
-const readme = readFileSync(join(root, 'README.md'), 'utf8');
-const { boundlab } = JSON.parse(/```json\n(.*mcpServers.*)\n```/.exec(readme)[1]).mcpServers;
+const { boundlab } = JSON.parse(/```json\n(.*mcpServers.*)\n```/.exec(guide)[1]).mcpServers;
 const client = new Client({ name: 'assistant', version: '1' });
 await client.connect(new StdioClientTransport({ ...boundlab, cwd: folder }));
 const { structuredContent } = await client.callTool({ name: 'find', arguments: { words: 'heavy ball' } });
 await client.close();
 assert.ok(structuredContent.found > 0);
-console.log(`asked by an assistant, set up as in the README (${((performance.now() - started) / 1000).toFixed(1)} s)`);
+console.log(`asked by an assistant, set up as in the guide (${((performance.now() - started) / 1000).toFixed(1)} s)`);

@@ -47,18 +47,21 @@ const runnable = (texts: readonly string[]): string[] => [
   ),
 ];
 
+/** The README's terminal sessions have a test of their own, which also compares their output. */
+const withoutSessions = (page: string): string => page.replace(/^```console\n[\s\S]*?^```$/gm, '');
+
 /** Lines of the program that people are shown: in the help of commands, and in our pages. */
 export const HELPED = COMMANDS.map(({ examples }) => runnable(examples));
 export const WRITTEN = runnable(
   // In blocks, with the way a clone calls it, and between words; there a name alone speaks of the command.
-  PAGES.flatMap((page) => [
+  PAGES.map(withoutSessions).flatMap((page) => [
     ...[...page.matchAll(/^(?:\$ )?(?:npm run -s )?boundlab (?:-- )?([^#\n]+)/gm)].map(([, text]) => text.trim()),
     ...[...page.matchAll(/`(?:boundlab )?([a-z-]+ [^`\n]+)`/g)].map(([, text]) => text),
   ]),
 );
 
 /** Words as a shell takes them apart; none of the lines needs more of one. */
-const wordsOf = (line: string): string[] =>
+export const splitWords = (line: string): string[] =>
   [...line.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g)].map(([word]) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
 
 /** A folder with the files that the lines speak of. */
@@ -86,7 +89,7 @@ export class ExampleFolder {
   async run(line: string): Promise<Ended> {
     if (/^(submit|mcp|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
     this.makeRoom(line);
-    return boundlab(wordsOf(line), this.folder);
+    return boundlab(splitWords(line), this.folder);
   }
 
   /** What `new` writes is there already: another line needs it. */

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import * as schedules from '../../src/language/schedules.js';
 import { library } from '../library.js';
@@ -19,16 +18,6 @@ describe('boundlab list', () => {
     });
     expect(entries.find(({ id }) => id === 'mirror/exponentiated-gradient')?.rungs).not.toContain('exact');
     expect(entries.find(({ id }) => id === 'momentum/heavy-ball-counterexample')?.expected).toBe('violated');
-  });
-
-  it('counts at least as much as the README says', async () => {
-    const { stdout } = await boundlab(['list', '--counts']);
-    const rows = (text: string) =>
-      new Map([...text.matchAll(/^\| (.+?) +\| +(\d+) \|$/gm)].map(([, says, count]) => [says, Number(count)]));
-    const counted = rows(stdout);
-    const told = rows(readFileSync(new URL('../../README.md', import.meta.url), 'utf8'));
-    expect(told.size).toBe(6);
-    for (const [says, count] of told) expect(counted.get(says), says).toBeGreaterThanOrEqual(count);
   });
 
   it('lists the theorems that a pattern selects', async () => {

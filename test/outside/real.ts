@@ -59,9 +59,11 @@ describe('a real optimizer', () => {
     expect(verdict).toMatchObject({ verdict: 'differs', is: as, changes: [{ here: expect.stringMatching(line) }] });
   });
 
-  it('is what the README says', async () => {
-    const [, expression, said] = /boundlab -- optimizer "(.*)"\n([^`]*)```/.exec(page('README.md'))!;
-    expect((await boundlab(['optimizer', expression])).stdout).toContain(said);
+  it('identifies the AdamW of the README', async () => {
+    const [, expression] = /boundlab optimizer "(.*)"/.exec(page('README.md'))!;
+    expect((await boundlab(['optimizer', expression])).stdout).toContain(
+      `${expression} is AdamW\n  lr = 0.01, beta1 = 0.9, beta2 = 0.999, eps = 1e-8, decay = 0.01\n`,
+    );
   });
 
   it('is tested by pytest as the guide says', () => {

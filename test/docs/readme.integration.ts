@@ -1,0 +1,32 @@
+/** Runs the terminal sessions of the README, and compares them and its counts with what the program prints. */
+import { expect, it } from 'vitest';
+import { boundlab, emptyFolder } from '../cli/boundlab.js';
+import { read, splitWords } from '../cli/examples.js';
+
+const readme = read('README.md');
+const sessions = [...readme.matchAll(/^```console\n([\s\S]*?)^```$/gm)].flatMap(([, block]) =>
+  block
+    .split(/^\$ boundlab /m)
+    .slice(1)
+    .map((session) => {
+      const [command, ...output] = session.split('\n');
+      return { command, output: output.filter((line) => !['', '...'].includes(line.trim())) };
+    }),
+);
+
+it('finds a counterexample in its first example', () => {
+  expect(sessions[0].output[0]).toMatch(/^VIOLATED/);
+});
+
+it.each(sessions)('shows the output of boundlab $command', async ({ command, output }) => {
+  const { status, stdout } = await boundlab(splitWords(command), emptyFolder());
+  expect(stdout.split('\n').filter((line) => output.includes(line))).toEqual(output);
+  expect(status).toBe(output[0].startsWith('VIOLATED') ? 1 : 0);
+});
+
+it('quotes the counts of the handbook', async () => {
+  const { stdout } = await boundlab(['list', '--counts']);
+  const counts = [...stdout.matchAll(/(\d+) \|$/gm)].map(([, count]) => count);
+  expect(readme).toContain(`handbook of ${counts[0]} theorems`);
+  expect(readme).toContain(`${counts[1]} also have a PEP, and ${counts.at(-1)} are fully proved`);
+});
