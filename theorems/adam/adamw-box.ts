@@ -37,7 +37,7 @@ export default theorem({
     m_t: 'beta1*m_{t-1} + (1 - beta1)*g_t',
     v_t: 'beta2*v_{t-1} + (1 - beta2)*g_t^2',
     x_t: '(1 - eta*lambda)*x_{t-1} - eta*m_t/sqrt(v_t)',
-    C: 'log((max_{t<=T} v_t)/(min_{t<=T} v_t))',
+    C: 'log((max_{t=1}^{T} v_t)/(min_{t=1}^{T} v_t))',
     U: '(1 - beta1)/sqrt((1 - beta2)*(1 - beta1^2/beta2))',
     r: '(1 - eta*lambda)^T',
   },

@@ -26,7 +26,7 @@ export default theorem({
       wrong: { 'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)': 'a memory of 1/lambda steps' },
     },
     memory: {
-      claim: '|x_T + eta*sum_{t<=m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
+      claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
       says: 'what all but the last m updates add falls exponentially with m',
       near: { 0.9: on({ u: times(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
       wrong: { 'exp(-lambda*m)/lambda': 'a memory of 1/lambda steps' },

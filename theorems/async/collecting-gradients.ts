@@ -9,7 +9,7 @@ export default theorem({
   source: ['tyurin2023, for the upper bound', 'derived here: the lower one'],
 
   parameters: { n: '1..6', t: '[0.1, 10]^n', B: '1..20', c: '(0, 1]' },
-  where: { tau: 'sort(t)', S: 'min_{m<=n} (B + m)/(sum_{i<=m} 1/tau_i)' },
+  where: { tau: 'sort(t)', S: 'min_{m=1}^{n} (B + m)/(sum_{i=1}^{m} 1/tau_i)' },
   symbols: {
     n: 'workers',
     t: 'time that each needs for a gradient',

@@ -19,7 +19,7 @@ export default theorem({
     Sigma: "mean_j (G_j - g)*(G_j - g)'",
     'f(w)': "<g, w> + w'*H*w/2",
     i_b: '~ 1..n',
-    x: '-eta*mean_{b<=B} G_{i_b}',
+    x: '-eta*mean_{b=1}^{B} G_{i_b}',
   },
   symbols: {
     H: 'the Hessian',
@@ -48,7 +48,7 @@ export default theorem({
   },
   without: {
     'independent examples': {
-      where: { x: '-eta*mean_{b<=B} G_{1 + mod(i_1 + b, n)}' },
+      where: { x: '-eta*mean_{b=1}^{B} G_{1 + mod(i_1 + b, n)}' },
       fails: at(3),
       why: 'none drawn twice',
     },

@@ -19,12 +19,12 @@ export default theorem({
   scale: '1',
   claims: {
     withReplacement: {
-      claim: 'E[|mean_{b<=B} g_{i_b} - mu|^2] = sigma2/B',
+      claim: 'E[|mean_{b=1}^{B} g_{i_b} - mu|^2] = sigma2/B',
       wrong: { 'sigma2/B^2': 'the batch size squared' },
       without: { 'examples drawn alike': { where: { i_b: '1' }, why: 'always the first' } },
     },
     withoutReplacement: {
-      claim: 'E[|mean_{b<=B} g_{p_b} - mu|^2] = sigma2/B*(n - B)/(n - 1)',
+      claim: 'E[|mean_{b=1}^{B} g_{p_b} - mu|^2] = sigma2/B*(n - B)/(n - 1)',
       wrong: { 'sigma2/B*(1 - B/n)': 'n in place of n - 1', 'sigma2/B': 'as if examples came again' },
     },
   },

@@ -33,7 +33,7 @@ export default theorem({
     'W_{t+1,l}': 'W_{t,l} - eta*G_{t,l}',
     D_t: "W_{t,j+1}'*W_{t,j+1} - W_{t,j}*W_{t,j}'",
   },
-  when: ['j < N', 'min_{0<=t<k} (L_t - L_{t+1} - eta/2*sum_{l<=N} |G_{t,l}|_F^2) >= 0'],
+  when: ['j < N', 'min_{0<=t<k} (L_t - L_{t+1} - eta/2*sum_{l=1}^{N} |G_{t,l}|_F^2) >= 0'],
   symbols: {
     N: 'layers',
     X: 'inputs',

@@ -16,7 +16,7 @@ export default theorem({
     S: 'g/sqrt((sum_i w_i*a_i^2/3)/(sum_i w_i))',
     p: '(sum_i w_i*max(0, 1 - g/a_i)/2)/(sum_i w_i)',
     C_j: '1 if j = 0 else C_{j-1}*(M + 1 - j)/j',
-    P: 'sum_{j<=m+1} C_{m+j}*p^(m + j)*(1 - p)^(m + 1 - j)',
+    P: 'sum_{j=1}^{m+1} C_{m+j}*p^(m + j)*(1 - p)^(m + 1 - j)',
   },
   symbols: {
     a: 'half widths of the uniform laws',

@@ -19,15 +19,15 @@ export default theorem({
   source: ['nedic2009averaging', 'derived here: the sharp constant'],
 
   parameters: { n: '2..7', z: '[-3, 3]^n', B: '1..3', u: '0..8^(6 x n)', s: '[0.02, 0.48]^6' },
-  when: 'rank(sum_{t<=B} (I - W_t)) = n - 1',
+  when: 'rank(sum_{t=1}^{B} (I - W_t)) = n - 1',
   where: {
-    r_li: 'sum_{j<=n} (1 if u_lj < u_li or u_lj = u_li and j <= i else 0)',
+    r_li: 'sum_{j=1}^{n} (1 if u_lj < u_li or u_lj = u_li and j <= i else 0)',
     'R_{l,i<=n,j<=n}': '1 if j = r_li else 0',
     W_t: 'I + sum_{l=2*t-1}^{2*t} s_l*(R_l - I)',
-    a: 'min(1/2, min_{t<=B} min_{i<=n} min_{j<=n} (W_{t,i,j} if W_{t,i,j} > 0 else 1))',
+    a: 'min(1/2, min_{t=1}^{B} min_{i=1}^{n} min_{j=1}^{n} (W_{t,i,j} if W_{t,i,j} > 0 else 1))',
     x_0: 'z',
     'x_{t+1}': 'W_{t+1}*x_t',
-    'V(x)': 'sum_{i<=n} (x_i - mean_{j<=n} x_j)^2',
+    'V(x)': 'sum_{i=1}^{n} (x_i - mean_{j=1}^{n} x_j)^2',
   },
   symbols: {
     n: 'nodes',

@@ -16,12 +16,12 @@ export default theorem({
     a: '(kappa - 1)/8',
     q: '(sqrt(kappa) - 1)/(sqrt(kappa) + 1)',
     'z_{j<=12}': 'q^j',
-    'u(x)': '(x_1 - 1)^2 + sum_{j<=5} (x_{2*j} - x_{2*j+1})^2 + (1 - q)*x_12^2',
-    'v(x)': 'sum_{j<=6} (x_{2*j-1} - x_{2*j})^2',
+    'u(x)': '(x_1 - 1)^2 + sum_{j=1}^{5} (x_{2*j} - x_{2*j+1})^2 + (1 - q)*x_12^2',
+    'v(x)': 'sum_{j=1}^{6} (x_{2*j-1} - x_{2*j})^2',
     'f_i(x)': '|x|^2/2 + n*a*(u(x) if i = 1 else v(x) if i = n else 0)',
     'y_{0,i}': '0_12',
     'x_{t,i}': 'y_{t,i} - eta*∇f_i(y_{t,i})',
-    'y_{t+1,i}': 'sum_{j<=n} (x_{t,j} if |i - j| <= 1 else 0)/3',
+    'y_{t+1,i}': 'sum_{j=1}^{n} (x_{t,j} if |i - j| <= 1 else 0)/3',
     b_i: 'z if x_{k,i} != 0 else 0',
   },
   symbols: {
@@ -41,19 +41,21 @@ export default theorem({
   },
   claims: {
     rate: {
-      claim: 'min_{i<=n} |b_i - z|^2 >= q^(2*k/(n - 1) + 4)',
+      claim: 'min_{i=1}^{n} |b_i - z|^2 >= q^(2*k/(n - 1) + 4)',
       near: { 0.74: path(3, 4) },
       wrong: { 'q^(k/(n - 1) + 4)': { fails: path(3, 4), why: 'half as fast' } },
     },
     bound: {
-      claim: 'min_{i<=n} |b_i - z|^2 >= sum_{j=2+floor(k/(n - 1))}^{12} q^(2*j)',
+      claim: 'min_{i=1}^{n} |b_i - z|^2 >= sum_{j=2+floor(k/(n - 1))}^{12} q^(2*j)',
       says: 'exactly: one coordinate for each crossing',
       attained: [path(3, 4), path(5, 7)],
       wrong: { 'sum_{j=2+floor(k/(2*(n - 1)))}^{12} q^(2*j)': 'half as fast' },
-      without: { 'neighbours only': { where: { 'y_{t+1,i}': 'mean_{j<=n} x_{t,j}' }, why: 'links between all nodes' } },
+      without: {
+        'neighbours only': { where: { 'y_{t+1,i}': 'mean_{j=1}^{n} x_{t,j}' }, why: 'links between all nodes' },
+      },
     },
     minimizer: {
-      claim: 'sum_{i<=n} ∇f_i(z) = 0',
+      claim: 'sum_{i=1}^{n} ∇f_i(z) = 0',
       scale: 'n*kappa',
       says: 'z is the minimizer',
       wrong: { '∇f_1(z) = 0': 'that of one node' },

@@ -24,7 +24,8 @@ export default theorem({
     Q: 'by how much x_0 and x_t miss the interpolation condition',
     c: 'cosine of the angle between neighbours',
   },
-  claim: 'max_{t<K} Q_t <= 0 <=> eta^2 - 2*(beta - c + (1 - beta*c)/L)*eta + 2*(1 - c)*(1 + beta^2 - 2*beta*c)/L <= 0',
+  claim:
+    'max_{1<=t<K} Q_t <= 0 <=> eta^2 - 2*(beta - c + (1 - beta*c)/L)*eta + 2*(1 - c)*(1 + beta^2 - 2*beta*c)/L <= 0',
 
   tried: on({ K: 3, beta: 0.4, L: 20, eta: 0.14 }),
   wrong: {

@@ -15,7 +15,7 @@ export default theorem({
   where: {
     s: 'sqrt(2*log(1.25/delta))/eps',
     t: 'eps*s + 1/(2*s)',
-    'Phi(z)': '1/2 + z*exp(-z^2/2)/sqrt(2*pi)*(1 + sum_{j<=80} prod_{i<=j} (z^2/(2*i + 1)))',
+    'Phi(z)': '1/2 + z*exp(-z^2/2)/sqrt(2*pi)*(1 + sum_{j=1}^{80} prod_{i=1}^{j} (z^2/(2*i + 1)))',
   },
   symbols: {
     eps: '$\\epsilon$ privacy that is promised',

@@ -23,11 +23,11 @@ export default theorem({
     'w_{i<=5}': 'v_i if i <= s else 0',
     y: 'A*w + e',
     u_t: "x_t + A'*(y - A*x_t)",
-    r_ti: 'sum_{j<=5} (1 if |u_{t,j}| > |u_{t,i}| or |u_{t,j}| = |u_{t,i}| and j <= i else 0)',
+    r_ti: 'sum_{j=1}^{5} (1 if |u_{t,j}| > |u_{t,i}| or |u_{t,j}| = |u_{t,i}| and j <= i else 0)',
     'x_{0,i}': '0',
     'x_{t+1,i<=5}': 'u_{t,i} if r_ti <= s else 0',
     'S_{c,i<=5}': 'mod(floor(c/2^(i - 1)), 2)',
-    delta: "max_{c<=31} (|diag(S_c)*(A'*A - I)*diag(S_c)|_2 if |S_c|_1 = min(3*s, 5) else 0)",
+    delta: "max_{c=1}^{31} (|diag(S_c)*(A'*A - I)*diag(S_c)|_2 if |S_c|_1 = min(3*s, 5) else 0)",
     rho: 'sqrt(3)*delta',
   },
   symbols: {

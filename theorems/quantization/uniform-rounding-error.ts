@@ -18,7 +18,7 @@ export default theorem({
   },
   claims: {
     mean: {
-      claim: '|mean_{i<=n} (r_i - y_i)^2 - q^2/12| <= q^2/(6*n^2)',
+      claim: '|mean_{i=1}^{n} (r_i - y_i)^2 - q^2/12| <= q^2/(6*n^2)',
       attained: [halfway, on(halfway, { n: 5 })],
       wrong: { 'q^2/(6*n^3)': { fails: on(halfway, { n: 5 }), why: 'a remainder of the third order' } },
       without: {
@@ -30,7 +30,7 @@ export default theorem({
       },
     },
     worst: {
-      claim: 'max_{i<=n} |r_i - y_i| <= q/2',
+      claim: 'max_{i=1}^{n} |r_i - y_i| <= q/2',
       attained: halfway,
       wrong: { 'q/4': { fails: halfway, why: 'half the worst error' } },
       without: {

@@ -12,7 +12,7 @@ export default theorem({
 
   parameters: { n: '1..6', e: '[0.2, 1]^n', z: '[0.3, 3]^n', phi: '[0, 1]' },
   where: {
-    'a_{i<=n}': '1 + sum_{j<=i} e_j',
+    'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',
     x_0: 'z',
     H_0: 'I_n',
@@ -56,10 +56,10 @@ export default theorem({
     },
     inverse: { claim: 'H_n = A^-1', wrong: { 'H_{n-1} = A^-1': 'one update too few' } },
     conjugate: {
-      claim: 'max_{t<=n} |x_t - u_t| = 0',
+      claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
       scale: '|z|',
       says: 'the iterates are those of conjugate gradients',
-      wrong: { 'max_{t<=n} |x_t - u_{t-1}| = 0': 'a step behind' },
+      wrong: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
     },
   },
   tried: [four(0), four(1)],

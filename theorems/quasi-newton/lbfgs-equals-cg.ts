@@ -9,7 +9,7 @@ export default theorem({
 
   parameters: { n: '1..6', m: '1..5', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
-    'a_{i<=n}': '1 + sum_{j<=i} e_j',
+    'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',
     x_0: 'z',
     'x_{t+1}': 'x_t + s_t',
@@ -41,9 +41,9 @@ export default theorem({
   },
   claims: {
     iterates: {
-      claim: 'max_{t<=n} |x_t - u_t| = 0',
+      claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
       scale: '|z|',
-      wrong: { 'max_{t<=n} |x_t - u_{t-1}| = 0': 'a step behind' },
+      wrong: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
       without: {
         memory: { where: { p_t: '-A*x_t' }, why: 'without any it is steepest descent' },
         'exact line search': { where: { s_t: 'p_t' }, why: 'unit steps' },

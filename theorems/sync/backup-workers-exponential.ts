@@ -24,8 +24,8 @@ export default theorem({
 
   tried: ten,
   wrong: {
-    'theta*sum_{i<=M} 1/i': { fails: ten, why: 'the wait for all of them' },
-    'theta*sum_{i<=N} 1/i': { fails: ten, why: 'N workers in all' },
+    'theta*sum_{i=1}^{M} 1/i': { fails: ten, why: 'the wait for all of them' },
+    'theta*sum_{i=1}^{N} 1/i': { fails: ten, why: 'N workers in all' },
     '0.9*theta*sum_{i=M-N+1}^{M} 1/i': { fails: ten, why: 'a tenth less' },
   },
   without: {

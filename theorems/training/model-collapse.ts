@@ -35,7 +35,7 @@ export default theorem({
       wrong: { R: 'a model as good as the first', 'k^2*R': 'errors that add up without chance' },
     },
     kept: {
-      claim: 'E[|v_k - z|^2] = R*sum_{j<=k} 1/j^2',
+      claim: 'E[|v_k - z|^2] = R*sum_{j=1}^{k} 1/j^2',
       says: 'generation k adds 1/k^2 of the first error',
       wrong: { 'k*R': 'old data that do not help', R: 'no harm at all' },
     },

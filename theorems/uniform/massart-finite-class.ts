@@ -18,7 +18,7 @@ export default theorem({
     r: 'radius around it',
     sigma: '$\\sigma$ fair signs',
   },
-  claim: 'E[max_j <sigma, a_j>/n] <= r*sqrt(2*log(N))/n',
+  claim: 'E[max_j (<sigma, a_j>/n)] <= r*sqrt(2*log(N))/n',
   scale: '|a|_F',
 
   near: { 0.84: [cube(1), cube(2), cube(3)] },

@@ -15,8 +15,8 @@ export default theorem({
   where: {
     'L_j(t)': 'max_u (c_ju if u >= t else 0)',
     i: '~ 1..m',
-    'R(t)': '(sum_{j<=m} L_j(t) - L_i(t))/(m - 1)',
-    lambda: 'min_{t<=K} (t if (m - 1)/m*R(t) + B/m <= alpha else K + 1)',
+    'R(t)': '(sum_{j=1}^{m} L_j(t) - L_i(t))/(m - 1)',
+    lambda: 'min_{t=1}^{K} (t if (m - 1)/m*R(t) + B/m <= alpha else K + 1)',
   },
   symbols: {
     m: 'examples, the new one included',
