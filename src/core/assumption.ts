@@ -3,7 +3,7 @@ import { latexOfCondition } from '../mathematics/latex.js';
 import { aboutF, linearMapIn, withoutMap } from '../mathematics/ownLetter.js';
 import { read } from '../mathematics/read.js';
 import { textOf } from '../mathematics/text.js';
-import { COMPARISONS, type Tree } from '../mathematics/tree.js';
+import { COMPARISONS, parts, type Tree } from '../mathematics/tree.js';
 import { unread } from '../mathematics/unread.js';
 import { impliedUnits } from '../mathematics/vectorUnits.js';
 import type { Stream } from '../random/streams.js';
@@ -83,6 +83,8 @@ export function conditionsOf(
   return [texts].flat().map((text) => {
     const tree = read(text, { where, numbers: new Set(letters) });
     if (!isTruth(tree)) unread(text, where)('a comparison, such as |∇f(x)| <= G', tree);
+    const euler = parts(tree).find(({ is, args }) => is === '^' && args[0].name === 'e' && !letters.includes('e'));
+    if (euler) unread(text, where)('no power of an undeclared e', euler, 'Write exp(a) for e^a.');
     return { text, tree };
   });
 }

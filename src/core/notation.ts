@@ -8,6 +8,7 @@ const HERE: readonly (readonly [written: RegExp, here: string])[] = [
   [/^(t|n|N|K|i|m)$/, 'k counts the steps taken, T those planned'],
   [/^(kappa|Q|cond)$/, 'the condition number is L/mu'],
   [/^(sigma|sigma_2|variance)$/, 'bounded-variance(sigma2) gives the variance the letter sigma2'],
+  [/^e$/, "Euler's number is exp(1): write exp(a) for e^a"],
   [/^ln$|\bln\s*\(/, 'the natural logarithm is log'],
 ];
 

@@ -14,7 +14,7 @@ function startError({ space, start, minimizer, oracle }: RunView): { error: Scal
 /** x_{k,i} - x*_i, coordinate by coordinate. */
 export const coordinateErrors = measure({
   title: 'errors of the coordinates',
-  symbol: 'e',
+  symbol: 'coordError',
   dimension: 'X',
   latex: 'x_{k,i} - x^\\star_i',
   signed: true,

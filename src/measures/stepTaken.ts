@@ -1,3 +1,4 @@
+import { DefinitionError } from '../core/errors.js';
 import { measure } from '../core/measure.js';
 import type { Scalar } from '../core/space.js';
 
@@ -8,6 +9,13 @@ export const stepTaken = measure({
   dimension: 'X^2/F',
   latex: '\\eta_{k-1}',
   start({ space, views }) {
+    if (typeof views.s !== 'function')
+      throw new DefinitionError({
+        where: 'claim',
+        expected: 'a method that records its step size as s',
+        received: '"step"',
+        advice: 'Write the name that the method has for its step size.',
+      });
     const taken = views.s as () => Scalar;
     return (_x, k) => (k === 0 ? space.scalar.of(0) : taken());
   },
