@@ -87,9 +87,10 @@ export function compileTree<N>(tree: Tree, A: Arithmetic<N>, text = textOf(tree)
     if (name === 'pi') return () => A.pi;
     if (name === 'Infinity') return () => A.of(Number.POSITIVE_INFINITY);
     const symbol = symbolOf(tree)!;
+    const isInherited = symbol in Object.prototype;
     return (scope) => {
       const value = scope[symbol];
-      if (value === undefined) throw unknownSymbol(symbol, text, Object.keys(scope), where);
+      if (value === undefined || isInherited) throw unknownSymbol(symbol, text, Object.keys(scope), where);
       return value;
     };
   }

@@ -15,7 +15,7 @@ export interface ClaimParts {
 }
 
 const FORMS =
-  "'gap <= ...', 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', 'P[for all Q: ...] >= 1 - delta', 'gap = O(k^-1)', 'gap -> ...'";
+  "'gap <= ...', 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', 'P[for all Q: ...] >= 1 - delta', 'gap -> ...'";
 
 function refuse(where: string, expected: string, received: string): never {
   throw new DefinitionError({ where, expected, received: `"${received}"` });
@@ -61,8 +61,6 @@ function statementOf(text: string, where: string): ClaimParts {
     } as const;
     return { left: part(a), is: holding as Relation, right: part(b), quantifier };
   }
-  if (right.is === 'call' && right.name === 'O')
-    return { left: part(left), is: '<=', right: exponentOf(right.args[0], part, where), quantifier: { kind: 'rate' } };
   if (left.is !== 'E') return { left: part(left), is: is as Relation, right: part(right), quantifier: everyRun };
   const quantifier = { kind: 'in-expectation', ...(hasMean(right) && { isOfBothSides: true }) } as const;
   return { left: part(left.args[0]), is: is as Relation, right: withinMean(part(right), where), quantifier };
@@ -99,17 +97,6 @@ function failure(likely: Tree, part: (tree: Tree) => string): string {
 
 /** Fewer than a difference is off by. */
 const DIGITS = 12;
-
-/** The power of k that a rate is: -1 of k^-1 and of 1/k, -1/2 of 1/sqrt(k). */
-function exponentOf(tree: Tree, part: (tree: Tree) => string, where: string): string {
-  const { is, args, name } = tree;
-  const [a, b] = args;
-  if (is === 'name' && name === 'k') return '1';
-  if (is === '^' && a.name === 'k') return part(b);
-  if (name === 'sqrt' && a.name === 'k') return '1/2';
-  if (is === '/' && a.name === '1') return `-${exponentOf(b, part, where)}`;
-  return refuse(where, "a power of k, as in 'gap = O(k^-1)'", part(tree));
-}
 
 function split(text: string): [statement: string, when?: string] {
   const at = ` ${text}`.indexOf(' when ');

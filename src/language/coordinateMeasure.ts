@@ -2,6 +2,7 @@ import { DefinitionError } from '../core/errors.js';
 import { type Measure, measure, type Observer, type RunView } from '../core/measure.js';
 import type { Field, Scalar, Vector } from '../core/space.js';
 import { atNow, isOverSteps, stepLetterOf } from '../core/steps/overSteps.js';
+import { usesName } from '../mathematics/ambiguity.js';
 import { EntryShapes, runningIn } from '../mathematics/entryShapes.js';
 import { latexOfTree } from '../mathematics/latex.js';
 import { letter } from '../mathematics/made.js';
@@ -92,8 +93,8 @@ class CoordinateCode {
     private readonly text: string,
     private readonly known: OfCoordinates,
   ) {
+    for (const part of parts(whole)) expectCoordinates(part, known);
     const now = replaced(whole, (part) => {
-      // Others run over coordinates, and say so themselves if they do not end at a place.
       if (!isOverSteps(part) || part.is.startsWith('arg') || part.index![0].args[1].name !== 'k') return undefined;
       const isNow = part.index![0].is === '<=';
       const name = `#${this.past.length}`;
@@ -195,6 +196,8 @@ class CoordinateCode {
         return letter('f(x*)');
       }
       if ((is !== 'gradient' && is !== 'call') || name !== 'f') return undefined;
+      if (part.index || (is === 'call' && args.length > 1))
+        refuseClaim('f of one point, without a subscript', part, 'Write f(x) or ∇f(x).');
       const key = `${is === 'call' ? '' : '∇'}f(${textOf(args[0])})`;
       const at = pointNamed(textOf(args[0]));
       this.sources.set(key, (run, x) => {
@@ -218,6 +221,42 @@ class CoordinateCode {
     return all;
   }
 }
+
+function refuseClaim(expected: string, part: Tree, advice: string): never {
+  throw new DefinitionError({ where: 'claim', expected, received: `"${textOf(part)}"`, advice });
+}
+
+/** Refuses a subscript that would be evaluated as a coordinate although it may well mean a step. */
+function expectCoordinates(part: Tree, known: OfCoordinates): void {
+  if (part.is === 'length' && !known.isOfOne) {
+    const points = termsOf(part.args[0]);
+    if (
+      points.every(({ is, name }) => is === 'name' && /^x\d*$/.test(name!)) &&
+      points.some(({ name }) => name !== 'x')
+    )
+      refuseClaim(
+        'the norm of a vector',
+        part,
+        'Here x_1 is the first coordinate: write abs(x_1). For the first iterate write |x| and "when k = 1".',
+      );
+  }
+  if (part.is === 'name' && part.index?.some((one) => usesName(one, 'k') || usesName(one, 'T')))
+    refuseClaim('a coordinate as the subscript', part, 'Iterates are x, x- and x0, and x_j in a sum over j < k.');
+  if (!isOverSteps(part)) return;
+  const limit = part.index![0].args[1];
+  if (limit.name === 'k' && !part.is.startsWith('arg')) return;
+  const isOverRun =
+    !usesName(limit, 'd') && parts(part.args[0]).some((one) => isOfRun(one, known) && !known.lists.has(one.name!));
+  if (isOverRun || usesName(limit, 'k') || usesName(limit, 'T'))
+    refuseClaim(
+      'steps up to k, or coordinates up to d',
+      part,
+      'Write sum_{j<k} or sum_{j<=k} over steps, with "when k = T" for the last one; sum_i or sum_{i<=d} over coordinates.',
+    );
+}
+
+const termsOf = (tree: Tree): readonly Tree[] =>
+  tree.is === '+' || tree.is === '-' ? tree.args.flatMap(termsOf) : [tree];
 
 /** A point of a run, or a number that its method goes by, by its name in the text. */
 function pointNamed(name: string): Source {

@@ -7,16 +7,17 @@ import { choice, integer, list, record, type Shape, tuple } from '../core/shape.
 import type { ParameterRule } from '../core/theorem.js';
 import { type FunctionText, functionText } from '../mathematics/functionText.js';
 import { latexOfTree } from '../mathematics/latex.js';
+import { symbolOf } from '../mathematics/ofNumbers.js';
 import { read } from '../mathematics/read.js';
 import { textOf } from '../mathematics/text.js';
-import { type Line, replaced, type Tree } from '../mathematics/tree.js';
+import { type Line, parts, replaced, type Tree } from '../mathematics/tree.js';
 import { unread } from '../mathematics/unread.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { written } from '../pieces/written.js';
 import { type Stream, stream } from '../random/streams.js';
 import { floatField } from '../spaces/float64.js';
 import type { OfCoordinates } from './coordinateMeasure.js';
-import { listed, ruleOf, tableOf } from './parameters.js';
+import { listed, ruleOf, tableOf, wholeRange } from './parameters.js';
 import type { Place } from './place.js';
 import { between } from './shapes.js';
 
@@ -57,14 +58,23 @@ export class OwnFunction {
   ) {
     const where = at("where['f(x)']");
     const { 'f(x)': f = NONE } = said;
+    const declared = new Set(Object.keys({ ...rules, ...short }).filter((name) => name !== 'x0'));
     this.trees = Object.fromEntries(
       Object.entries({ 'f(x)': f, ...said }).map(([name, text]) => [
         name,
-        inFull(read(text, { where: at(`where['${name}']`) }), short, at),
+        inFull(read(text, { where: at(`where['${name}']`), numbers: declared }), short, at, declared),
       ]),
     );
-    this.text = functionText(this.trees['f(x)']!, unread(f, where), rules.d !== undefined);
+    const vectors = Object.keys(rules).filter((name) => tableOf(String(rules[name])).lengths.length > 0);
+    this.text = functionText(this.trees['f(x)']!, unread(f, where), rules.d !== undefined, vectors);
     const { dim, lists, numbers } = this.text;
+    if (dim === 1 && rules.d !== undefined && wholeRange(String(rules.d))?.[1] !== 1)
+      throw new DefinitionError({
+        where,
+        expected: `a function of a vector, since d is ${rules.d}`,
+        received: `"${f}", in which x is a number`,
+        advice: 'Write x_i in a sum, |x| or <c, x>; or leave out d.',
+      });
     const starts = listed(rules.x0).map((text) => ruleOf(this.entryOf('x0', text || START), at('parameters.x0')));
     const isComputed = starts.some((one) => one.kind === 'formula' && symbolsOf(one.formula).length > 0);
     this.start = isComputed ? listed(rules.x0).map((text) => read(text, { where: at('parameters.x0') })) : undefined;
@@ -77,6 +87,13 @@ export class OwnFunction {
     });
     const size = this.rangeOf('d', dim === undefined ? SIZES : `${dim}..${dim}`);
     const [low, high] = size.kind === 'range' ? [Number(size.low), Number(size.high)] : [dim ?? 1, dim ?? 1];
+    if (low < this.text.largestCoordinate)
+      throw new DefinitionError({
+        where: at('parameters.d'),
+        expected: `at least ${this.text.largestCoordinate} coordinates, as f(x) has`,
+        received: shown(rules.d ?? low),
+        advice: 'Raise d, or leave it out.',
+      });
     this.scenario = scenario<Data>({
       title: said['f(x)'] === undefined ? 'a start' : `f(x) = ${f}`,
       satisfies: said['x*'] === undefined ? '' : 'minimizer',
@@ -159,7 +176,17 @@ export class OwnFunction {
         return typeof value === 'number' ? [[name, value]] : value.map((one, i) => [`${name}${i + 1}`, one]);
       }),
     );
-    const number = (tree: Tree): number => written(tree, 0, letters).float64(plainKernels).value(new Float64Array());
+    const number = (tree: Tree): number => {
+      const unknown = parts(tree).find((part) => symbolOf(part) && !Object.hasOwn(letters, symbolOf(part)!));
+      if (unknown)
+        throw new DefinitionError({
+          where: this.at('where'),
+          expected: 'x0, x* and f* in terms of the parameters of f(x)',
+          received: `"${textOf(unknown)}"`,
+          advice: 'Write a number, or a parameter that f(x) uses.',
+        });
+      return written(tree, 0, letters).float64(plainKernels).value(new Float64Array());
+    };
     const start = this.start?.map(number) ?? ([data.x0].flat() as number[]);
     const dim = start.length;
     const objective = written(this.text.inNumbers(this.trees['f(x)']!, dim), dim, letters);
@@ -214,7 +241,7 @@ export class OwnFunction {
       where: at("where['f(x)']"),
       expected: `values of ${name}`,
       received: 'none',
-      advice: `Write parameters: { ${name}: '[1, 10]' }.`,
+      advice: name === 'e' ? 'Write exp(a) for e^a.' : `Write parameters: { ${name}: '[1, 10]' }.`,
     });
   }
 
@@ -252,11 +279,16 @@ export class OwnFunction {
 }
 
 /** A tree with what names of `where` stand for in their place. One that speaks of itself stays a letter there. */
-function inFull(tree: Tree, short: Readonly<Record<string, string>>, at: (field: string) => string): Tree {
+function inFull(
+  tree: Tree,
+  short: Readonly<Record<string, string>>,
+  at: (field: string) => string,
+  numbers: ReadonlySet<string>,
+): Tree {
   return replaced(tree, ({ is, name = '', mark, index }) => {
     if (is !== 'name' || mark || index || !Object.hasOwn(short, name)) return undefined;
     const { [name]: meaning, ...others } = short;
-    return inFull(read(meaning, { where: at(`where.${name}`) }), others, at);
+    return inFull(read(meaning, { where: at(`where.${name}`), numbers }), others, at, numbers);
   });
 }
 

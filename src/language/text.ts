@@ -31,7 +31,7 @@ export type TriedPlaces<P> =
 type Reason = string | { readonly why: string; readonly fails: Placeable };
 
 export interface ClaimText<P, V = object> {
-  /** 'gap <= L*D^2 / (4*k*h + 2) when k >= 1'; E[...], P[...] >= 1 - delta, O(k^-1), <=>, ->, min[c] sup[...] */
+  /** 'gap <= L*D^2 / (4*k*h + 2) when k >= 1'; E[...], P[...] >= 1 - delta, <=>, ->, min[c] sup[...] */
   readonly claim: string;
   /** What this claim says, in words. */
   readonly says?: string;

@@ -1,5 +1,5 @@
 import { isLatex, type Token, tokensOf } from './tokens.js';
-import type { Operation, Tree } from './tree.js';
+import { isPoint, type Operation, type Tree } from './tree.js';
 import { type Unread, unread } from './unread.js';
 
 /** Readings of a tree go as deep as it is, and that of a sum is as deep as it is long. */
@@ -9,6 +9,8 @@ const LONGEST = 2000;
 const ENDING = /^(if|else|and|or|not|when|for|in|times|mod|otherwise)$/;
 /** Signs behind which nothing can stand that a sign before them would join. */
 const CLOSING = /^([)\]},;:=>~⟩⌋⌉*/^']|<=|>=|!=|->|<=>|\.\.)$/;
+
+const ASYMPTOTIC = new Set(['O', 'o', 'Theta', 'Omega'].flatMap((name) => [name, `${name}tilde`]));
 
 export const CONDITION = 'The condition of a claim follows "when".';
 
@@ -26,13 +28,35 @@ export class Cursor {
     where: string,
     /** Whether k counts steps; in a text about tables it is an index like any other. */
     protected readonly hasSteps = true,
+    /** Symbols that are declared as numbers. */
+    protected readonly numbers: ReadonlySet<string> = new Set(),
   ) {
     this.unread = unread(text, where);
     this.isLatex = isLatex(text);
     const tokens = tokensOf(text, this.unread);
-    this.tokens = hasSteps ? countedByK(tokens) : tokens;
+    this.tokens = hasSteps && !numbers.has('t') ? countedByK(tokens) : tokens;
     const rest = this.tokens[LONGEST];
     if (rest) this.unread(`at most ${LONGEST} signs`, { from: rest.from, to: text.length });
+    this.refuseAsymptotics();
+  }
+
+  /** No finite run can confirm or refute O(1/k). The tokens are searched, so that every spelling gets this message. */
+  private refuseAsymptotics(): void {
+    for (const [i, token] of this.tokens.entries()) {
+      if (!ASYMPTOTIC.has(token.text) || this.numbers.has(token.text)) continue;
+      // Skips the subscript of O_p(1) and O_{L,D}(1), and the brace of \tilde{\mathcal{O}}(1).
+      let next = i + 1;
+      if (this.is('_', next))
+        next = this.is('{', next + 1) ? this.tokens.findIndex(({ text }, j) => j > next && text === '}') : next + 2;
+      if (this.is('}', next)) next++;
+      // Omega(x) is a function of a point.
+      if (this.is('(', next) && (token.text === 'O' || !isPoint(this.tokens[next + 1]?.text ?? '')))
+        this.unread(
+          'a bound with an explicit constant, not asymptotic notation',
+          token,
+          'Write the constant, as in "gap <= L*D^2/(2*k)", or "?" in its place for `boundlab ask`: "gap <= ?*L*D^2/k".',
+        );
+    }
   }
 
   protected get now(): Token | undefined {
@@ -105,7 +129,11 @@ const OPENED = new Map(['()', '[]', '{}', '<>', '<⟩'].map(([open, close]) => [
 
 /** Papers count steps by t as well as by k: x_{t+1} = x_t - ... */
 function countedByK(tokens: Token[]): Token[] {
-  const written = tokens.map(({ text }) => text).join('');
-  const isByT = /[_^]\{t\+1\}/.test(written) && !tokens.some(({ text }) => text === 'k');
+  const texts = tokens.map(({ text }) => text);
+  // 0.5^{t+1} and c^{t+1} are powers, unless they are assigned to.
+  const isNextStep = (text: string, i: number): boolean =>
+    (text === '_' || (text === '^' && (isPoint(texts[i - 1] ?? '') || texts[i + 6] === '='))) &&
+    texts.slice(i + 1, i + 6).join('') === '{t+1}';
+  const isByT = texts.some(isNextStep) && !texts.includes('k');
   return isByT ? tokens.map((token) => (token.text === 't' ? { ...token, text: 'k' } : token)) : tokens;
 }

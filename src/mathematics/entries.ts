@@ -1,4 +1,5 @@
 import { didYouMean } from '../core/suggestions.js';
+import { expectEntrywise } from './ambiguity.js';
 import { EntryShapes, exponentOf, LENGTHS, runningIn, type Shapes } from './entryShapes.js';
 import { functions } from './functions.js';
 import { called, letter, made, number, power } from './made.js';
@@ -29,6 +30,8 @@ export class Entries {
   number(tree: Tree, lengths: Lengths, at: Places = {}): Tree {
     const { is, args, name = '' } = tree;
     const [a, b] = args;
+    if (/^(gradient|hessian|argmin|argmax|E|P|every|->|in|when|<=>)$/.test(is))
+      this.refuse('a formula of numbers', tree);
     if (BIG.has(is)) return this.isVector(tree) ? this.refuse('a number', tree) : this.over(tree, lengths, at);
     if (is === 'name') return this.named(tree, lengths, at);
     if (is === 'inner') {
@@ -49,7 +52,7 @@ export class Entries {
     // |x|^2 has a gradient at 0, which the root has not.
     if (is === '^' && a.is === 'length' && !a.name && b.name === '2' && this.isVector(a.args[0]))
       return total(this.all(a.args[0], lengths, at).map((one) => power(one, 2)));
-    if (/^(gradient|hessian|argmin|argmax|E|P|every|->)$/.test(is)) this.refuse('a formula of numbers', tree);
+    if (is === 'length' && name && name !== 'inf' && !exponentOf(tree)) this.refuse(LENGTHS, tree);
     if (is === 'call' && name === 'sign') return signOf(this.number(a, lengths, at));
     if (is === 'call' && !Object.hasOwn(functions, name))
       this.refuse(
@@ -62,10 +65,7 @@ export class Entries {
 
   /** Entry i of a vector, counted from 1. */
   entry(tree: Tree, i: number, lengths: Lengths, at: Places = {}): Tree {
-    const { is, args, name = '', index = [] } = tree;
-    if (!this.isVector(tree)) return this.number(tree, lengths, at);
-    if (is !== 'name') return this.number({ ...tree, args: args.map((arg) => this.marked(arg, i)) }, lengths, at);
-    return this.named({ ...tree, name, index: [...index, number(i)] }, lengths, at);
+    return this.number(this.marked(tree, i), lengths, at);
   }
 
   private isVector(tree: Tree): boolean {
@@ -77,6 +77,7 @@ export class Entries {
   /** Vectors inside an expression, each at entry i. */
   private marked(tree: Tree, i: number): Tree {
     if (!this.isVector(tree)) return tree;
+    expectEntrywise(tree, (arg) => this.isVector(arg), this.refuse);
     const { is, args, index = [] } = tree;
     return is === 'name'
       ? { ...tree, index: [...index, number(i)] }
@@ -87,7 +88,16 @@ export class Entries {
     const { name = '', mark, index = [] } = tree;
     const places = index.map((one) => this.place(one, lengths, at));
     const shape = this.shapes.of(tree);
-    if (!shape) return name in at ? number(at[name]) : name in lengths ? number(lengths[name]) : tree;
+    if (places.length > (shape?.length ?? 0)) this.refuse(`fewer subscripts of ${name}`, tree);
+    const outside = places.find((i, axis) => !(Number.isInteger(i) && i >= 1 && i <= lengths[shape![axis]]));
+    if (outside !== undefined)
+      this.refuse(
+        `an index from 1 to d, not ${outside}`,
+        tree,
+        'Give the sum its limits, as in sum_{i=1}^{d-1} x_{i+1}.',
+      );
+    if (!shape)
+      return Object.hasOwn(at, name) ? number(at[name]) : Object.hasOwn(lengths, name) ? number(lengths[name]) : tree;
     if (shape.length > places.length) return this.refuse('a number', tree, `Write ${name}_i, or |${name}|.`);
     return places.length > 0 || mark ? letter(entryName(`${name}${mark ?? ''}`, places)) : tree;
   }
@@ -114,6 +124,7 @@ export class Entries {
     const all = Array.from({ length: Math.max(0, to) }, (_, j) =>
       this.number(args[0], lengths, { ...at, [name]: j + 1 }),
     );
+    if (all.length === 0 && is !== 'sum' && is !== 'prod') this.refuse(`at least one term in the ${is}`, tree);
     if (is === 'min' || is === 'max') return called(is, ...all);
     if (all.length === 0) return number(is === 'prod' ? 1 : 0);
     const joined = is === 'prod' ? all.reduce((a, b) => made('*', a, b)) : total(all);
@@ -131,7 +142,7 @@ export class Entries {
     const [a, b] = args;
     if (is === '+') return this.place(a, lengths, at) + this.place(b, lengths, at);
     if (is === '-') return this.place(a, lengths, at) - this.place(b, lengths, at);
-    return this.refuse('a place, such as i of sum_i, i + 1 or d', tree);
+    return this.refuse('an index such as i, i + 1 or d', tree, 'The number of coordinates is d: write sum_{i=1}^d.');
   }
 }
 

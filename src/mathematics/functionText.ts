@@ -1,6 +1,7 @@
+import { expectLowerLimit, INNER_PRODUCT, isRaisedToT } from './ambiguity.js';
 import { Entries } from './entries.js';
-import { runningIn, type Shapes } from './entryShapes.js';
-import { BIG, replaced, type Tree } from './tree.js';
+import { exponentOf, runningIn, type Shapes } from './entryShapes.js';
+import { BIG, parts, replaced, type Tree } from './tree.js';
 import type { Unread } from './unread.js';
 
 /** A function of x as a text says it: 'log(1 + exp(-x))', 'sum_i lambda_i*x_i^2/2', '|x - c|^2', 'x_1^2*x_2'. */
@@ -11,6 +12,8 @@ export interface FunctionText {
   readonly lists: ReadonlySet<string>;
   /** Other letters. */
   readonly numbers: ReadonlySet<string>;
+  /** The largest coordinate that is named by its number: 2 of x_1*x_2. */
+  readonly largestCoordinate: number;
   readonly entries: Entries;
   /** The function, or something else of its letters, as a formula of numbers in x1, x2, lambda1, lambda2, ... */
   inNumbers(tree: Tree, dim: number): Tree;
@@ -19,13 +22,31 @@ export interface FunctionText {
 const isCoordinate = (name: string): boolean => /^x\d+$/.test(name);
 const isKnown = (name: string): boolean => name === 'x' || isCoordinate(name) || /^(d|pi|Infinity)$/.test(name);
 
-/** @param isLong  whether x may have more coordinates than are named */
-export function functionText(tree: Tree, refuse: Unread, isLong = false): FunctionText {
+/**
+ * @param isLong  whether x may have more coordinates than are named
+ * @param vectors  parameters that are declared with an entry for each coordinate
+ */
+export function functionText(
+  tree: Tree,
+  refuse: Unread,
+  isLong = false,
+  vectors: readonly string[] = [],
+): FunctionText {
+  for (const part of parts(tree)) {
+    if (part.is === 'name' && part.mark)
+      refuse(
+        'a function of x and of parameters',
+        part,
+        'Give a constant a name of its own, such as c; coordinates are x_1 to x_d.',
+      );
+    expectLowerLimit(part, refuse);
+    if (isRaisedToT(part)) refuse('no ^T in a function', part, `${INNER_PRODUCT} A power is a^(T).`);
+  }
   const isOfOne = hasPlain(tree);
   // Of one coordinate x is the first.
   const told = (one: Tree): Tree =>
     isOfOne ? replaced(one, (part) => (isX(part) ? { ...part, name: 'x1' } : undefined)) : one;
-  const lists = listsIn(tree, isOfOne);
+  const lists = listsIn(tree, isOfOne, vectors);
   const numbers = numbersIn(tree, new Set()).filter((name) => !lists.has(name));
   const shapes: Shapes = new Map(['x', ...lists].map((name) => [name, ['d']]));
   const entries = new Entries(shapes, refuse);
@@ -33,7 +54,7 @@ export function functionText(tree: Tree, refuse: Unread, isLong = false): Functi
   const inNumbers = (one: Tree, d: number): Tree => entries.number(told(one), { d });
   // What is no formula is said at once.
   inNumbers(tree, dim ?? 2);
-  return { dim, lists, numbers: new Set(numbers), entries, inNumbers };
+  return { dim, lists, numbers: new Set(numbers), largestCoordinate: largestCoordinate(tree), entries, inNumbers };
 }
 
 const isX = ({ is, name, index }: Tree): boolean => is === 'name' && name === 'x' && !index;
@@ -50,28 +71,40 @@ function largestCoordinate({ is, args, name = '' }: Tree): number {
   return Math.max(own, ...args.map(largestCoordinate));
 }
 
-/** Letters with an index, and those that x is added to or multiplied with as a vector. */
-function listsIn(whole: Tree, isOfOne: boolean): Set<string> {
-  const lists = new Set<string>();
+/** Symbols that are declared as vectors, have an index, or are added to or paired with a vector. */
+function listsIn(whole: Tree, isOfOne: boolean, declared: readonly string[]): Set<string> {
+  const names = parts(whole).filter(({ is, name }) => is === 'name' && name !== 'x' && !isCoordinate(name!));
+  const lists = new Set(
+    names.flatMap(({ name, index }) => (index || (!isOfOne && declared.includes(name!)) ? name! : [])),
+  );
   const isList = ({ is, args, name = '', index }: Tree): boolean =>
-    is === 'name' ? !index && (name === 'x' || lists.has(name)) : /^([-+*/]|negative)$/.test(is) && args.some(isList);
+    is === 'name'
+      ? !index && (name === 'x' || lists.has(name))
+      : is !== 'length' && is !== 'inner' && args.some(isList);
   const look = (tree: Tree, isVector: boolean): void => {
-    const { is, args, name = '', index } = tree;
+    const { is, args, name = '' } = tree;
     const [a, b] = args;
-    if (is === 'name' && name !== 'x' && !isCoordinate(name) && (index || isVector)) lists.add(name);
-    if (!isOfOne && (is === 'length' || is === 'inner')) for (const arg of args) look(arg, !largestCoordinate(arg));
+    if (is === 'name' && isVector && !isKnown(name)) lists.add(name);
+    if (!isOfOne && (is === 'length' || is === 'inner'))
+      for (const arg of args) look(arg, is === 'inner' || isList(arg));
     else if (isVector && (is === '*' || is === '/')) {
-      const isFirst = is === '/' || isList(a);
+      const isFirst = isList(a) || (is === '/' && !isList(b));
       look(a, isFirst);
       look(b, !isFirst);
     } else for (const arg of args) look(arg, isVector && /^([+-]|negative)$/.test(is));
   };
-  look(whole, false);
+  // |b - c| is a norm once another term shows that c is a vector.
+  for (let count = -1; count < lists.size; look(whole, false)) count = lists.size;
   return lists;
 }
 
 function numbersIn({ is, args, name = '', index, ...tree }: Tree, running: ReadonlySet<string>): string[] {
   const own = BIG.has(is) ? new Set([...running, runningIn({ is, args, index, ...tree }).name!]) : running;
   const isOpen = is === 'name' && !index && !isKnown(name) && !own.has(name);
-  return [...(isOpen ? [name] : []), ...args.flatMap((arg) => numbersIn(arg, own))];
+  // p of |x|_p
+  const isExponent = is === 'length' && name !== 'inf' && exponentOf({ ...tree, is, args, name })?.is === 'name';
+  return [
+    ...(isOpen || (isExponent && !isKnown(name) && !own.has(name)) ? [name] : []),
+    ...args.flatMap((arg) => numbersIn(arg, own)),
+  ];
 }

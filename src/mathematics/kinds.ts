@@ -1,4 +1,5 @@
 import { letters } from '../core/letters.js';
+import { expectEntrywise, INNER_PRODUCT } from './ambiguity.js';
 import { textOf } from './text.js';
 import { COMPARISONS, isPoint, type Tree } from './tree.js';
 import type { Unread } from './unread.js';
@@ -8,7 +9,7 @@ export type Kind = 'number' | 'vector';
 /** Functions whose values are vectors. */
 const VECTORS = /^([gdABCT]|prox|proj|steepest|lmo)$/;
 /** Those whose value is of the kind of what they are taken of. */
-const ENTRYWISE = /^(sqrt|square|min|max|sign)$/;
+const ENTRYWISE = /^(abs|sqrt|square|min|max|sign)$/;
 
 /**
  * What a tree is, or nothing where that depends on a letter which nothing is known of.
@@ -44,13 +45,10 @@ export function kindOf(tree: Tree, numbers: ReadonlySet<string>): Kind | undefin
 export function kindsIn(tree: Tree, numbers: ReadonlySet<string>, refuse: Unread): void {
   const { is, args } = tree;
   for (const arg of args) kindsIn(arg, numbers, refuse);
+  expectEntrywise(tree, (arg) => kindOf(arg, numbers) === 'vector', refuse);
   const [a, b] = args.map((arg) => kindOf(arg, numbers));
   if (is === '*' && a === 'vector' && b === 'vector')
-    refuse(
-      'a product of numbers, or of a number and a vector',
-      tree,
-      'Write the inner product of two vectors as <u, v>.',
-    );
+    refuse('a product of numbers, or of a number and a vector', tree, INNER_PRODUCT);
   if (!(is === '+' || is === '-' || COMPARISONS.has(is)) || !a || !b || a === b || args[1].name === '0') return;
   const [number, vector] = a === 'number' ? args : [args[1], args[0]];
   const instead = hasValue(number) ? 'The gradient is ∇f(x).' : `The length of a vector is |x|.`;

@@ -21,18 +21,17 @@ interface Named {
 }
 
 const NOBODY: ReadonlySet<string> = new Set();
+const SCALAR_FUNCTIONS = new Set(['f', 'h', 'l']);
 
 /** Reads names with what stands below, above and right behind them: W_ij, x^{k+1}, x*. */
 export abstract class NameParser extends Cursor {
-  private readonly numbers: ReadonlySet<string>;
   private readonly functions: ReadonlySet<string>;
-  private readonly tables: ReadonlySet<string>;
+  protected readonly tables: ReadonlySet<string>;
   /** Whether steps are counted above letters: x^{k+1} = x^k - ... */
   private readonly isAbove: boolean;
 
   constructor(text: string, { where = 'formula', numbers = NOBODY, functions = NOBODY, tables }: ReadingOptions) {
-    super(text, where, tables === undefined);
-    this.numbers = numbers;
+    super(text, where, tables === undefined, numbers);
     this.functions = functions;
     this.tables = tables ?? NOBODY;
     const begins = this.tokens.slice(0, 8).map(({ text }) => text);
@@ -52,6 +51,13 @@ export abstract class NameParser extends Cursor {
     return isPoint(name) && !this.numbers.has(name);
   }
 
+  /** Whether an expression is surely a vector. Norms, inner products and function values are numbers. */
+  protected isVector({ is, name = '', args }: Tree): boolean {
+    if (is === 'name') return this.isPoint(name) || (isPoint(name) && this.tables.has(name));
+    const isScalar = is === 'length' || is === 'inner' || (is === 'call' && SCALAR_FUNCTIONS.has(name));
+    return is === 'gradient' || (!isScalar && args.some((arg) => this.isVector(arg)));
+  }
+
   /** The rest of a name whose first letters are read. */
   protected named(text: string): Named {
     const found: Named = { name: text, index: [] };
@@ -68,6 +74,7 @@ export abstract class NameParser extends Cursor {
 
   /** Whether a prime behind a name is a part of it; behind a table it transposes. */
   private hasPrime(found: Named): boolean {
+    if (this.text[this.now!.from] === 'ᵀ') return false;
     return !this.hasEntries(found) || this.numbers.has(`${found.name}'`);
   }
 

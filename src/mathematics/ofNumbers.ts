@@ -2,11 +2,11 @@ import { saidHere } from '../core/notation.js';
 import { didYouMean, meantBy } from '../core/suggestions.js';
 import { functions } from './functions.js';
 import { read } from './read.js';
-import { COMPARISONS, type Tree } from './tree.js';
+import { COMPARISONS, replaced, type Tree } from './tree.js';
 import { FormulaError, type Unread, unread } from './unread.js';
 
 /** Operations on numbers and on truths, beside comparisons. */
-const OPERATIONS = /^([-+*/^]|number|negative|length|if|and|or|not)$/;
+const OPERATIONS = /^([-+*/^]|number|negative|if|and|or|not)$/;
 const CONSTANTS = new Set(['pi', 'Infinity']);
 
 const known = new Map<string, Tree>();
@@ -19,12 +19,16 @@ const known = new Map<string, Tree>();
 export function treeOf(text: string, where = 'formula'): Tree {
   let tree = known.get(text);
   if (!tree) {
-    tree = read(text, { where });
+    tree = replaced(read(text, { where }), withBars);
     expectNumbers(tree, unread(text, where), saidHere(text));
     known.set(text, tree);
   }
   return tree;
 }
+
+/** Of a number abs(a) is |a|. */
+const withBars = ({ name, ...part }: Tree): Tree | undefined =>
+  part.is === 'call' && name === 'abs' ? { ...part, is: 'length' } : undefined;
 
 /** What a name is called in a scope; nothing for constants, and for what is no name. */
 export function symbolOf({ is, name = '', mark }: Tree): string | undefined {
@@ -35,15 +39,15 @@ export function symbolOf({ is, name = '', mark }: Tree): string | undefined {
 function expectNumbers(tree: Tree, refuse: Unread, advice: string): void {
   const { is, args, name = '', mark, index } = tree;
   if (is === 'call') {
-    const called = Object.hasOwn(functions, name) ? functions[name] : undefined;
-    if (!called)
+    if (!Object.hasOwn(functions, name))
       refuse(
         `functions among ${Object.keys(functions).join(', ')}`,
         tree,
         `${advice}${didYouMean(name, Object.keys(functions))}A product needs a *.`,
       );
-    else if (called.arity !== 'any' && args.length !== called.arity)
-      refuse(`${called.arity} arguments of ${name}`, tree);
+  } else if (is === 'length') {
+    if (!['', '1', '2', 'inf'].includes(name))
+      refuse('the absolute value of a number without a subscript', tree, 'Write |a|.');
   } else if (is === 'name') {
     if (index || (mark && mark !== '0' && name !== '?')) refuse('letters that stand for numbers', tree, advice.trim());
   } else if (!OPERATIONS.test(is) && !(COMPARISONS.has(is) && is !== '->' && is !== 'in'))

@@ -1,20 +1,12 @@
 import { shown } from '../core/errors.js';
+import { under } from '../core/suggestions.js';
+import { commutesWith, INNER_PRODUCT, indexName, trailingFactors, usesName } from './ambiguity.js';
 import { oneLater, upToStep } from './atStep.js';
 import { CONDITION } from './cursor.js';
+import { functions } from './functions.js';
 import { NameParser, type ReadingOptions } from './names.js';
 import type { Token } from './tokens.js';
-import {
-  BIG,
-  type Big,
-  COMPARISONS,
-  isPoint,
-  LISTED,
-  type Operation,
-  parts,
-  SEVERAL,
-  TRANSPOSED,
-  type Tree,
-} from './tree.js';
+import { BIG, type Big, COMPARISONS, LISTED, type Operation, parts, SEVERAL, TRANSPOSED, type Tree } from './tree.js';
 import { FormulaError } from './unread.js';
 
 /**
@@ -48,6 +40,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   ln: 'The natural logarithm is log.',
 };
 
+const DOTS = new Set(['·', '⋅', '\\cdot']);
+
 /** Functions that papers write without brackets. */
 const BRACKETLESS = /^(log|exp|sin|cos|cosh|tanh|acos|sqrt)$/;
 
@@ -57,6 +51,8 @@ const DEEPEST = 200;
 /** Each method reads what binds tighter than that of the one before. */
 export class FormulaParser extends NameParser {
   private depth = 0;
+  /** The last factors of the latest sum that do not depend on its index, and the token position behind them. */
+  private trailing?: { readonly factors: readonly Tree[]; readonly end: number };
 
   /** A claim: a condition, or two that are equivalent, and when it holds. */
   statement(): Tree {
@@ -128,21 +124,21 @@ export class FormulaParser extends NameParser {
     let isBelow = false;
     for (;;) {
       if (this.take('*')) {
-        all = this.times(all, this.signed());
+        const { from, to } = this.tokens[this.i - 1];
+        all = this.times(all, this.signed(), DOTS.has(this.text.slice(from, to)));
         isBelow = false;
       } else if (this.take('/')) {
-        const below = this.signed();
+        const below = this.tight(() => this.signed());
         // 1/2 x is clear; a/b c is a c/b to some and a/(b c) to others, and so is 1/2k.
-        const isGlued = this.now?.is === 'word' && this.now.isGlued;
-        isBelow = all.is !== 'number' || below.is !== 'number' || isGlued;
+        isBelow = all.is !== 'number' || below.is !== 'number' || this.now?.isGlued === true;
         all = this.node('/', [all, below]);
-      } else if (this.take('mod')) all = this.node('call', [all, this.signed()], { name: 'mod' });
+      } else if (this.take('mod')) all = this.node('call', [all, this.tight(() => this.signed())], { name: 'mod' });
       else if (!this.begins()) return all;
       else if (isBelow) {
         const { i, now } = this;
         const right = this.power();
-        // Nothing is divided by a vector: 1/L ∇f(x) is clear, and so is k/(k + 3) (x - y).
-        if (!parts(right).some(isVectorial)) {
+        // Nothing is divided by a vector: 1/L ∇f(x) is clear, and so is k/(k + 3) (x - y). The x of 1/2x may be a number.
+        if (!this.isVector(right) || (now!.is === 'word' && now!.isGlued && this.tokens[i - 1].is === 'number')) {
           this.i = i;
           this.refuse(
             'a * or brackets',
@@ -155,12 +151,27 @@ export class FormulaParser extends NameParser {
     }
   }
 
+  /** Parses a divisor, an exponent or a radicand. A sum in it must not take in the factors behind it: a/sum_j b_j*c. */
+  private tight(parse: () => Tree): Tree {
+    const tree = parse();
+    if (this.trailing?.end === this.i) this.refuseFactor(this.trailing.factors[0]);
+    return tree;
+  }
+
+  private refuseFactor(factor: Tree): never {
+    return this.unread(
+      'brackets that show where the sum, product, minimum or maximum ends',
+      factor,
+      'Write (prod_i a_i)*c if the factor is outside of it, prod_i (a_i*c) if it is inside.',
+    );
+  }
+
   /** 2*10^-9 is a number, as 2e-9 is. */
-  private times(a: Tree, b: Tree): Tree {
+  private times(a: Tree, b: Tree, isDot = false): Tree {
     const isPower = a.is === 'number' && b.is === 'number' && b.name!.startsWith('1e') && !/e/i.test(a.name!);
     return isPower
       ? this.node('number', [], { name: `${a.name}${b.name!.slice(1)}`, from: a.from })
-      : this.node('*', [a, b]);
+      : this.node('*', [a, b], isDot ? { isDot } : {});
   }
 
   /** Whether an operand follows without a sign before it, as in 2 L and eta ∇f(x). */
@@ -198,10 +209,12 @@ export class FormulaParser extends NameParser {
     let base = this.atom();
     while (this.transposes()) base = this.node('call', [base], { name: TRANSPOSED });
     if (!this.take('^')) return base;
-    const exponent = this.isLatex || this.is('{') ? this.argument() : this.deeper(() => this.signed());
+    const exponent = this.tight(() =>
+      this.isLatex || this.is('{') ? this.argument() : this.deeper(() => this.signed()),
+    );
     if (endsTransposed(exponent))
       this.unread('an exponent that is not transposed', exponent, "The transpose of a power is (A^2)'.");
-    const power = base.name === '10' ? integerOf(exponent) : undefined;
+    const power = base.is === 'number' && base.name === '10' ? integerOf(exponent) : undefined;
     if (power !== undefined) return this.node('number', [], { name: `1e${power}`, from: base.from });
     return this.node('^', [base, exponent]);
   }
@@ -209,7 +222,8 @@ export class FormulaParser extends NameParser {
   /** Takes the sign of a transpose, if one follows: A' or A^\top, in a text about tables. */
   private transposes(): boolean {
     const signs = [["'"], ['^', '⊤'], ['^', '{', '⊤', '}']].find((all) => all.every((sign, i) => this.is(sign, i)));
-    if (this.hasSteps || !signs) return false;
+    if (!signs) return false;
+    if (this.hasSteps) this.refuse('no transpose outside of a theorem about data', INNER_PRODUCT);
     this.i += signs.length;
     return true;
   }
@@ -279,7 +293,7 @@ export class FormulaParser extends NameParser {
       case '?':
         return this.node('name', [], { name: text, mark: this.named(text).mark, from });
       case '√':
-        return this.node('call', [this.power()], { name: 'sqrt', from });
+        return this.root(from);
       case '∇':
         return this.gradient(from);
       case '\\frac': {
@@ -292,6 +306,14 @@ export class FormulaParser extends NameParser {
         this.i--;
         return this.refuse('a number, a letter or a bracket');
     }
+  }
+
+  private root(from: number): Tree {
+    const isBracketed = this.is('(') || this.is('{');
+    const radicand = this.tight(() => this.power());
+    if (!isBracketed && this.now?.isGlued && this.begins())
+      this.refuse('brackets that show where the root ends', 'Write √(a*b) or √(a)*b.');
+    return this.node('call', [radicand], { name: 'sqrt', from });
   }
 
   private inner(close: string, from: number): Tree {
@@ -361,28 +383,74 @@ export class FormulaParser extends NameParser {
     }
     // A sum ends at the next + or -.
     const over = BIG.has(text) && this.is('_') ? this.indices() : undefined;
-    if (over) return this.big(text as Big, over, from);
+    if (over) return this.scoped(this.big(text as Big, over, from));
+    if (text === 'log' && this.is('_')) return this.logarithm(from);
     const { name, mark, index } = this.named(text);
-    if (/^[EP]$/.test(name) && this.take('['))
-      return this.node(name as 'E' | 'P', [this.closed(']', () => this.statement())], { from });
-    // E‖x - x*‖² is the mean of the square.
-    if (name === 'E' && /^[‖|⟨(]$/.test(this.now?.text ?? '')) return this.node('E', [this.power()], { from });
+    const isMean = name === 'E' && !this.numbers.has(name) && /^[‖|⟨(]$/.test(this.now?.text ?? '');
+    if (isMean || (/^[EP]$/.test(name) && this.is('['))) {
+      if (mark || index.length > 0)
+        this.unread(
+          `${name} without a subscript`,
+          { from, to: this.now!.from },
+          `${name}[...] is over all that is random.`,
+        );
+      return this.expectation(name as 'E' | 'P', from);
+    }
     if (upright === 'function' && BRACKETLESS.test(name) && index.length === 0 && !this.calls(name, upright))
       return this.node('call', [this.lone(name)], { name, from });
     if (mark || !this.calls(name, upright))
       return this.node('name', [], { name, ...(mark && { mark }), ...some(index), from });
     const args = this.list(this.tokens[this.i++].text === '(' ? ')' : '}');
-    // Of a table it is taken entry by entry.
-    if (name === 'abs' && this.hasSteps) return this.node('length', args, { from });
     // prox_{eta h}(x) is prox(eta h, x).
-    return name === 'prox'
-      ? this.node('call', [...index, ...args], { name, from })
-      : this.node('call', args, { name, ...some(index), from });
+    if (name === 'prox') return this.node('call', [...index, ...args], { name, from });
+    return this.checkedCall(this.node('call', args, { name, ...some(index), from }));
+  }
+
+  /** Refuses arguments and subscripts that a built-in function would ignore or lack. */
+  private checkedCall(call: Tree): Tree {
+    const { name = '', args, index } = call;
+    const arity = name === 'sign' ? 1 : under(functions, name)?.arity;
+    if (arity === undefined || this.tables.has(name)) return call;
+    if (index) this.unread(`${name} without a subscript`, call);
+    if (arity === 'any' && args.length < 2)
+      this.unread(
+        `at least 2 arguments of ${name}`,
+        call,
+        `Over the entries of a vector it is ${name}_i x_i; the largest absolute entry is |x|_inf.`,
+      );
+    if (arity !== 'any' && args.length !== arity)
+      this.unread(
+        `${arity} argument${arity > 1 ? 's' : ''} of ${name}`,
+        call,
+        name === 'log' ? 'Write the logarithm to base b as log_b(x).' : undefined,
+      );
+    return call;
+  }
+
+  /** log_b(x) is log(x)/log(b). */
+  private logarithm(from: number): Tree {
+    const [base, extra] = this.indices();
+    if (extra) this.unread('one base of the logarithm', extra);
+    const close = this.take('(') ? ')' : this.take('{') ? '}' : undefined;
+    const log = (args: readonly Tree[], name = 'log'): Tree =>
+      this.checkedCall(this.node('call', args, { name, from }));
+    const args = close ? this.list(close) : [this.lone('log')];
+    return base.is === 'number' && base.name === '2' ? log(args, 'log2') : this.node('/', [log(args), log([base])]);
+  }
+
+  /** E[z], P[z > 0], E(z), and E‖x - x*‖², which is the mean of the square. */
+  private expectation(is: 'E' | 'P', from: number): Tree {
+    if (this.take('[')) return this.node(is, [this.closed(']', () => this.statement())], { from });
+    const isBracketed = this.is('(');
+    const inside = isBracketed ? this.atom() : this.power();
+    if (isBracketed && this.is('^'))
+      this.refuse('square brackets that show what the mean is taken of', 'The mean of a square is E[(z)^2].');
+    return this.node(is, [inside], { from });
   }
 
   /** What a function is taken of without brackets: the k of \log k. Where more follows, readers differ on how much is meant. */
   private lone(name: string): Tree {
-    const of = this.power();
+    const of = this.tight(() => this.power());
     if (this.is('/') || this.begins()) this.refuse(`brackets around what the ${name} is taken of`);
     return of;
   }
@@ -392,8 +460,16 @@ export class FormulaParser extends NameParser {
    * sum_{i=1}^n is over all components, and sum_{i,j} is sum_i sum_j.
    */
   private big(is: Big, over: readonly Tree[], from: number): Tree {
-    if (over.length > 1 && !is.startsWith('arg') && over.every((one) => one.is === 'name'))
+    for (const range of over) this.expectRange(range);
+    if (over.length > 1) {
+      if (is.startsWith('arg') || over.some((one) => one.is !== 'name'))
+        this.unread(
+          'one index with its limits',
+          over[1],
+          `Write both limits in one condition, as in ${is}_{1<=j<=k}, or nest two sums.`,
+        );
       return over.reduceRight((body, one) => this.node(is, [body], { index: [one], from }), this.product());
+    }
     const [first, upTo] = this.endsOf(over[0]) ?? [];
     if (!first || !upTo)
       return this.node(is, [this.product()], { index: this.hasSteps ? over.map(upToStep) : over, from });
@@ -409,12 +485,45 @@ export class FormulaParser extends NameParser {
     const [j, last] = range.args;
     const isOfSteps = this.hasSteps && parts(last).some(({ name }) => name === 'k');
     const isLater = isOfSteps && first.name === '1' && range.is === '<=' && last.name === 'k';
-    if (j.is !== 'name' || over.length > 1 || !(isLater || first.name === (isOfSteps ? '0' : '1')))
+    if (!(isLater || first.name === (isOfSteps ? '0' : '1')))
       this.unread('steps from 0 to k or k - 1, or from 1 to k; or entries from 1', { from: over[0].from, to: last.to });
     const body = this.product();
     if (isLater) return this.node(is, [oneLater(body, j.name!)], { index: [{ ...range, is: '<' }], from });
-    const isAll = this.hasSteps && range.is === '<=' && last.name === 'n';
-    return this.node(is, [body], { index: [isAll ? j : range], from });
+    const isAll = this.hasSteps && range.is === '<=' && last.name === 'n' && !this.numbers.has('n');
+    return this.node(is, [body], { index: [isAll ? j : range], from, hasLowerLimit: true });
+  }
+
+  /** Refuses a range whose index is not a plain symbol: 2*j < k, j_1 < k, or k where it counts the steps. */
+  private expectRange(range: Tree): void {
+    const upper = range.is === 'and' ? range.args[1] : range;
+    const index = upper.args[0] ?? upper;
+    const lower = range.is === 'and' ? range.args[0] : undefined;
+    const isInterval = !lower || (lower.is === '<=' && lower.args[1].name === index.name);
+    if (index.is !== 'name' || index.mark || index.index || !isInterval)
+      this.unread('an index and its limits', range, 'Write sum_i, sum_{j<k}, sum_{0<=j<k} or sum_{j=1}^{k}.');
+    if (this.hasSteps && index.name === 'k')
+      this.unread(
+        'another index than k, which counts the steps',
+        range,
+        'Write sum_{j<k} over steps, sum_i over entries.',
+      );
+  }
+
+  /** Refuses prod_i a_i*c, where it matters whether c is inside. Of a sum that depends on where it stands: see `tight`. */
+  private scoped(operator: Tree): Tree {
+    let body = operator.args[0];
+    const indices = [indexName(operator)];
+    // sum_{i,j} is two sums that begin at the same token.
+    for (; BIG.has(body.is) && body.from === operator.from; body = body.args[0]) indices.push(indexName(body));
+    const own = trailingFactors(body, indices, ({ args, to }) => args[1].to === to);
+    const inner = this.trailing?.end === this.i ? this.trailing.factors : own;
+    // In a method the whole product behind argmin is minimized.
+    const isObjective = this.hasSteps && operator.is.startsWith('arg');
+    const factors = isObjective ? [] : inner.filter((factor) => !indices.some((name) => usesName(factor, name)));
+    const ambiguous = factors.find((factor) => !commutesWith(operator, factor));
+    if (ambiguous) this.refuseFactor(ambiguous);
+    this.trailing = factors.length > 0 ? { factors, end: this.i } : undefined;
+    return operator;
   }
 
   /** Where a sum begins, if it says so, and j <= its end. */
@@ -431,6 +540,8 @@ export class FormulaParser extends NameParser {
     const { is, text, from } = this.now ?? this.refuse('where the sum ends');
     if (is === 'sign') this.refuse('where the sum ends');
     this.i++;
+    if ((this.is('+') || this.is('-')) && this.now!.isGlued)
+      this.refuse('braces around the upper limit', 'Write sum_{j=0}^{k-1}.');
     return this.node(is === 'number' ? 'number' : 'name', [], { name: text, from });
   }
 
@@ -447,17 +558,16 @@ export class FormulaParser extends NameParser {
   }
 }
 
-/** Points and gradients. */
-const isVectorial = ({ is, name = '' }: Tree): boolean => is === 'gradient' || (is === 'name' && isPoint(name));
-
 /** 2' and -1' */
 const endsTransposed = ({ is, name, args }: Tree): boolean =>
   is === 'negative' ? endsTransposed(args[0]) : name === TRANSPOSED;
 
 /** The value of a whole number, or of one with a minus. */
-function integerOf({ is, name = '', args }: Tree): number | undefined {
-  if (is === 'negative') return args[0].is === 'number' ? -Number(args[0].name) : undefined;
-  return is === 'number' && /^\d+$/.test(name) ? Number(name) : undefined;
+function integerOf(tree: Tree): number | undefined {
+  const { is, args } = tree;
+  const digits = is === 'negative' ? args[0] : tree;
+  if (digits.is !== 'number' || !/^\d{1,9}$/.test(digits.name!)) return undefined;
+  return is === 'negative' ? -Number(digits.name) : Number(digits.name);
 }
 
 const some = (index: readonly Tree[]): Pick<Tree, 'index'> => (index.length > 0 ? { index } : {});

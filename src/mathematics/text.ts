@@ -1,3 +1,4 @@
+import { commutesWith, indexName, trailingFactors } from './ambiguity.js';
 import { BIG, COMPARISONS, LISTED, SEVERAL, TRANSPOSED, type Tree } from './tree.js';
 
 /** How tightly an operation binds; others bind tightest. */
@@ -17,7 +18,7 @@ export function textOf(tree: Tree): string {
   };
   const below = index.length > 0 ? `_{${index.map(textOf).join(',')}}` : '';
   const [a, b, c] = args;
-  if (BIG.has(is)) return `${is}${below} ${within(a, 6)}`;
+  if (BIG.has(is)) return `${is}${below} ${within(a, needsBrackets(tree) ? 7 : 6)}`;
   switch (is) {
     case 'number':
       return name;
@@ -56,8 +57,13 @@ export function textOf(tree: Tree): string {
       return `${within(a, 9)}^${within(b, 7)}`;
     case '*':
     case '/':
-      return `${within(a, level)}${is}${within(b, level + 1)}`;
+      return `${within(a, level)}${tree.isDot ? '·' : is}${within(b, level + 1)}`;
     default:
       return `${within(a, level)} ${is} ${within(b, level + 1)}`;
   }
+}
+
+/** Whether the body of a product or maximum ends in a factor that could be read as outside of it. */
+function needsBrackets(operator: Tree): boolean {
+  return trailingFactors(operator.args[0], [indexName(operator)]).some((factor) => !commutesWith(operator, factor));
 }

@@ -21,6 +21,7 @@ const LETTERS: Readonly<Record<string, string>> = {
       .map(([name, letter]) => [letter, name]),
   ),
   ...{ ϵ: 'eps', ε: 'eps', ϕ: 'phi', ℓ: 'l', '∞': 'Infinity', '∑': 'sum', '∏': 'prod', 𝔼: 'E', ℙ: 'P' },
+  ...{ Õ: 'Otilde', 𝒪: 'O' },
 };
 
 /** The name of a letter that is typed as itself: 'eta' of 'η', 'beta1' of 'β1'. */
@@ -31,7 +32,7 @@ export const letterNamed = (written: string): string =>
 const PLAIN = "<=> <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ? '".split(' ');
 /** Others as they are typed or pasted, and what they are here. */
 const OTHERS =
-  "|| ‖, ∥ ‖, =< <=, ** ^, := =, == =, ← =, ≤ <=, ≥ >=, ≠ !=, → ->, ⇔ <=>, … .., ... .., · *, × *, ⋅ *, − -, – -, ★ ⋆, ᵀ '";
+  "|| ‖, ∥ ‖, =< <=, ** ^, := =, == =, ← =, ≤ <=, ≥ >=, ≠ !=, ∈ in, → ->, ⇔ <=>, … .., ... .., · *, × *, ⋅ *, − -, – -, ★ ⋆, ᵀ '";
 const SIGNS = new Map([
   ...PLAIN.map((sign) => [sign, sign] as const),
   ...OTHERS.split(', ').map((pair) => pair.split(' ') as [string, string]),
@@ -66,6 +67,7 @@ const UPRIGHT = /\\(mathrm|operatorname\*?|text|mathbb|mathcal|mathbf)\s*\{([^{}
 const ACCENT = /\\(bar|hat|tilde|overline)\s*(?:\{\s*\\?([A-Za-z]+)\s*\}|\\([A-Za-z]+)|([A-Za-z]))/y;
 const ENVIRONMENT = /\\(begin|end)\s*\{\w*\}/y;
 const COMMAND = /\\([A-Za-z]+|[\s\S]|$)/y;
+const COMBINING_TILDE = '\u0303';
 const SPACE = /[ \t\r$]+/y;
 const LATEX_SPACE = /[ \t\r&$]+/y;
 
@@ -122,9 +124,16 @@ class Lexer {
     if (number) this.push('number', number, number.length);
     else if (word) this.push('word', word, word.length);
     else if (Object.hasOwn(LETTERS, letter)) this.letter(letter);
+    else if (letter === COMBINING_TILDE && this.tokens.at(-1)?.is === 'word') this.addTilde();
     else if (ABOVE.includes(letter)) this.raised(ABOVE, '^');
     else if (BELOW.includes(letter)) this.raised(BELOW, '_');
     else this.sign(letter);
+  }
+
+  private addTilde(): void {
+    const last = this.tokens.pop()!;
+    this.end = ++this.at;
+    this.tokens.push({ ...last, text: `${last.text}tilde`, to: this.at });
   }
 
   private sign(letter: string): void {

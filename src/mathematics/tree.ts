@@ -44,6 +44,10 @@ export interface Tree {
   readonly isFixed?: boolean;
   /** Of a length: whether it is one of a vector or a matrix, where that is known. */
   readonly isNorm?: boolean;
+  /** Of a product: whether it was written with a dot, which between vectors is an inner product. */
+  readonly isDot?: boolean;
+  /** Of a sum: whether its lower limit 1 was written. */
+  readonly hasLowerLimit?: boolean;
   /** What stands below: i and j of W_ij, j < k of a sum. */
   readonly index?: readonly Tree[];
   /** Where it stands in its text. */

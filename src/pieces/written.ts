@@ -71,6 +71,7 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
 
 /** Others are made of these. */
 const MADE: Readonly<Record<string, (...args: readonly Tree[]) => Tree>> = {
+  abs: (a) => made('length', a),
   log2: (a) => made('/', called('log', a), called('log', number(2))),
   cosh: (a) => made('/', made('+', called('exp', a), called('exp', made('negative', a))), number(2)),
   acosh: (a) => called('log', made('+', a, called('sqrt', made('-', called('square', a), number(1))))),
@@ -133,7 +134,8 @@ class Slopes {
     const { A, zero } = this;
     if (is === 'if' || is === 'max' || is === 'min') return this.chosen(is, args);
     const apply = applyOf(is);
-    const rules = RULES[is];
+    // Comparisons and logic are piecewise constant.
+    const rules = RULES[is] ?? [flat, flat];
     const [first, second] = args;
     let [a, b, value] = [zero, zero, zero];
     return {

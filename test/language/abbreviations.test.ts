@@ -48,8 +48,6 @@ describe('a claim as a paper writes it', () => {
   it.each([
     ['E‖∇f(x)‖² <= L*Delta', 'in-expectation', 'gradSquared <= L*Delta'],
     ['P[f(x) - f* <= L*D^2] >= 1 - delta', 'with-probability', 'gap <= L*D^2'],
-    ['f(x) - f* = O(1/k^2)', 'rate', 'gap = O(k^-2)'],
-    ['f(x) - f* = O(1/sqrt(k))', 'rate', 'gap = O(k^(-1/2))'],
     ['|x - x*| → 0', 'limit', 'dist = 0'],
   ])('%s holds %s', (written, kind, known) => {
     const claim = claimOf(written);

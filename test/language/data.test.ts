@@ -19,7 +19,7 @@ describe('a theorem about data', () => {
     const pascal = theorem({
       parameters: { n: '1..6' },
       where: { p_ti: '1 if i = 1 or i = t else q_{t-1,i} + p_{t-1,i-1}', q_ti: 'p_ti' },
-      claim: 'sum_{i<=n} q_{n,i} = 2^(n - 1)',
+      claim: 'sum_{i=1}^n q_{n,i} = 2^(n - 1)',
     });
     expect(run(pascal, { instance: { own: { n: 5 } } }).rows[0].claims).toMatchObject([{ left: 16, right: 16 }]);
   });
@@ -40,7 +40,7 @@ describe('a theorem about data', () => {
         where: { p_i: '<z_i, u>', largest: 'max_i |p_i|' },
         claims: {
           sums: { claim: 'sum_i c*p_i = mean_i |z_i|^2' },
-          vectors: { claim: '|mean_i p_i*z_i|_inf = largest + sum_{i<=n} i' },
+          vectors: { claim: '|mean_i p_i*z_i|_inf = largest + sum_{i=1}^n i' },
         },
       }),
       { instance, params: { c: 2 } },

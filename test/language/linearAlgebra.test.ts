@@ -115,7 +115,7 @@ describe('a formula of vectors and matrices', () => {
     ['tr(I_{1.5})', /I_n for a length n/],
     ["|A^-1'*y|", /The transpose of a power/],
     ['|y - max(y)|', /max_i x_i/],
-    ['log_n(y_1)', /nothing below it/],
+    ['exp_n(y_1)', /without a subscript/],
     ['sum_i y_i*w_i', /all of one length/],
     ['sum_{k<=2} |1_k|_1', /1_n for a length n/],
   ])('is refused where it is %s', (formula, message) => {
@@ -137,7 +137,7 @@ describe('a sequence of data', () => {
   });
 
   it('needs no start where it is a sum over the steps before', () => {
-    expect(value('x_{3,1}', { x_t: 'sum_{s<t} g_s/2', g_t: 'y + A*x_t' })).toBe(1);
+    expect(value('x_{3,1}', { x_t: 'sum_{1<=s<t} g_s/2', g_t: 'y + A*x_t' })).toBe(1);
   });
 
   it('may be long', () => {
@@ -285,7 +285,7 @@ describe('a theorem in matrices', () => {
     const said = theorem({
       parameters,
       where: { s_0: '1', 's_{t+1}': 's_t' },
-      claim: 'sum_{t<k} s_t <= sum_{i<n} y_i',
+      claim: 'sum_{1<=t<k} s_t <= sum_{i<n} y_i',
     });
     expect(writtenClaim(said, said.claims[0]).latex).toBe('\\sum_{1 \\le t < k} s_t \\le \\sum_{i < n} y_i');
   });

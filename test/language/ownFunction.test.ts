@@ -125,7 +125,7 @@ describe('a theorem about a function of its own', () => {
     [{ where: { 'f(x)': 'a*x^2' } }, /expected values of a, got none. Write parameters: \{ a:/],
     [{ parameters: { h: '[1, 2]^d', eta: '1' } }, /parameters.h: expected a number/],
     [{ where: { 'f(x)': 'foo(x)' } }, /functions among .*"foo\(x\)"/],
-    [{ where: { 'f(x)': 'sum_i x_i^2 + a_i' } }, /a place, such as i of sum_i.*"i"/],
+    [{ where: { 'f(x)': 'sum_i x_i^2 + a_i' } }, /an index such as i, .*"i"/],
     [{ parameters: { h: '[0.5, 2]', x0: '[1, h]', eta: '1' } }, /numbers: the function is chosen before anything else/],
   ] as const)('says what is missing or wrong: %j', (change, message) => {
     expect(() => theorem({ ...parabola, ...(change as object) })).toThrow(message);

@@ -476,7 +476,7 @@ export const experiments: Readonly<
   },
   'landscape/limit-sharpness-two-over-eta': {
     lines: ['r = u*v - 1', 'u+ = u - eta*r*v', 'v+ = v - eta*r*u'],
-    claims: ['u^2 + v^2 <= 2/eta when abs(u*v - 1) < 1e-9'],
+    claims: ['u^2 + v^2 <= 2/eta when |u*v - 1| < 1e-9'],
   },
   'landscape/sgd-linear-stability': {
     lines: ['i = 1..B', 'x+ = x - eta*mean_i g_i(x)'],
@@ -488,7 +488,7 @@ export const experiments: Readonly<
   },
   'local/scaffold-quadratic': {
     lines: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
-    claims: ['|x+ - x*|/|x - x*| -> abs(mean_i (1 - h*(1 - (1 - eta*h_i)^H)/h_i))'],
+    claims: ['|x+ - x*|/|x - x*| -> |mean_i (1 - h*(1 - (1 - eta*h_i)^H)/h_i)|'],
   },
   'normalization/auto-rate-tuning-gd': {
     lines: ['x+ = x - eta*∇f(x)'],

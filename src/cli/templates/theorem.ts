@@ -18,7 +18,7 @@ export default theorem({
   parameters: { h: '(0, 1]', eta: 'h/L' },
 
   // In every run, at every step k. Known here as well: D = |x_0 - x*|, Delta = f(x_0) - f*, d, and T steps planned.
-  // Other forms: 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', 'gap = O(k^-1)', '... when k >= 1'.
+  // Other forms: 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', '... when k >= 1'.
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
 
   // Where the bound is attained, if you know: then one a thousandth smaller must be refuted there.

@@ -44,6 +44,7 @@ export function roundingOf(tree: Tree, isVector: (tree: Tree) => boolean): Tree 
       case 'if':
         return made('if', off(a), b, off(c));
       case 'call':
+        if (name === 'abs') return off(a);
         if (name === 'sqrt')
           return made('if', made('/', off(a), times(number(2), one)), made('>', a, number(0)), number(0));
         if (name === 'f') return plus(size(one), times(size({ ...one, is: 'gradient' }), off(a)));

@@ -1,3 +1,4 @@
+import { expectEntrywise } from '../../mathematics/ambiguity.js';
 import { functions } from '../../mathematics/functions.js';
 import { made, number } from '../../mathematics/made.js';
 import { textOf } from '../../mathematics/text.js';
@@ -303,6 +304,7 @@ export abstract class Vectors extends Numbers {
   private entries(tree: Tree, out: Code<Vector>, level: number): void {
     const value = entryOf(tree, (part) => {
       if (!this.isVector(part)) return { number: this.factor(part) };
+      expectEntrywise(part, this.isVector, this.refuse);
       return this.isByEntry(part) ? undefined : { vector: this.vectorOf(part) };
     });
     this.emit(this.loops.add(written(out, value), out, value), level);

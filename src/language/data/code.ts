@@ -1,6 +1,7 @@
 import { applyOf, compileTree } from '../../core/formula.js';
 import type { Field, Scalar } from '../../core/space.js';
 import { didYouMean, under } from '../../core/suggestions.js';
+import { expectEntrywise } from '../../mathematics/ambiguity.js';
 import { exponentOf } from '../../mathematics/entryShapes.js';
 import { functions } from '../../mathematics/functions.js';
 import { textOf } from '../../mathematics/text.js';
@@ -10,7 +11,7 @@ import { differentiating } from '../../spaces/differentiating.js';
 import { floatField } from '../../spaces/float64.js';
 import { type DataLine, type DefinedLetter, fullName, isBare, isDrawn } from './definitions.js';
 import { type DataPlace, entriesAt, openEntries, remembered, withIndices } from './entries.js';
-import { type DataLetters, type LetterForm, lengthBehind, rangeOf, tableLengths } from './letters.js';
+import { type DataLetters, type LetterForm, lengthBehind, rangeOf, startsAtOne, tableLengths } from './letters.js';
 import { matrixWords, wordTerm } from './matrixWords.js';
 import * as operations from './operations.js';
 import { termOver } from './sums.js';
@@ -160,6 +161,14 @@ export class DataCode {
     }
     const all = args.map((arg) => this.code(arg, inside));
     const [a, b] = all;
+    const hasEntries = (arg: Tree): boolean => all[args.indexOf(arg)].lengths.length > 0;
+    if (is === '^' || all.every((one) => one.is === 'vector'))
+      expectEntrywise(
+        tree,
+        hasEntries,
+        inside.refuse,
+        "Write A' for the transpose, <u, v> for an inner product, A^(T) for a power.",
+      );
     switch (is) {
       case '+':
       case '-':
@@ -344,7 +353,13 @@ export class DataCode {
     if (!last && size === undefined)
       refuse(
         `something that has an entry for each ${name}, and all of one length`,
-        `Or write ${tree.is}_{${name}<=n}.`,
+        `Or write ${tree.is}_{${name}=1}^{n}.`,
+      );
+    const isOpen = tree.index![0].is !== 'and' && last && !tree.hasLowerLimit;
+    if (isOpen && this.letters.defined && !this.isInferring && !startsAtOne(name, of, this.letters, inside.given))
+      refuse(
+        'a lower limit',
+        `Write ${tree.is}_{${name}=0}^{${textOf(last)}} or ${tree.is}_{${name}=1}^{${textOf(last)}}.`,
       );
     const slot = this.slots++;
     const body = this.code(of, { ...inside, running: new Map([...inside.running, [name, slot]]) });

@@ -187,7 +187,7 @@ export class GivenData {
           isOne(name) || /^[01]$/.test(name) || isOne(fullName(part)) || (name === 'I' && this.letters.hasIdentity)
         );
       return is === 'call'
-        ? (!Object.hasOwn(functions, name) && name !== 'O') || part.index !== undefined
+        ? !Object.hasOwn(functions, name) || part.index !== undefined
         : BIG.has(is) || /^(gradient|hessian)$/.test(is);
     });
   }

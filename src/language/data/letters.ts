@@ -1,7 +1,7 @@
 import { under } from '../../core/suggestions.js';
 import { runningIn, type Shapes } from '../../mathematics/entryShapes.js';
 import { number } from '../../mathematics/made.js';
-import { BIG, type Tree } from '../../mathematics/tree.js';
+import { BIG, parts, type Tree } from '../../mathematics/tree.js';
 import { type DefinedLetter, fullName, isBare } from './definitions.js';
 import type { DataForm } from './term.js';
 
@@ -33,6 +33,31 @@ export function rangeOf(tree: Tree): { readonly name: string; readonly first: Tr
   const { name, last } = runningIn({ ...tree, index: [upTo] });
   const isRange = !from || (from.is === '<=' && from.args[1].name === name && last);
   return name && isRange && !more ? { name, first: from?.args[0] ?? number(1), last } : undefined;
+}
+
+/** Whether an index cannot be 0 in an expression, because it selects from something that has no such entry. */
+export function startsAtOne(
+  running: string,
+  body: Tree,
+  letters: DataLetters,
+  parameters: ReadonlyMap<string, DataForm>,
+): boolean {
+  return parts(body).some((part) => {
+    if (BIG.has(part.is)) return false;
+    const name = fullName(part);
+    const defined = parameters.has(name) ? undefined : letters.defined?.get(name);
+    const firstEntry = (axis: number): number => {
+      if (!defined || axis >= defined.indices.length) return 1;
+      const starts = defined.cases.flatMap(({ what }) =>
+        what.index![axis].is === 'number' ? Number(what.index![axis].name) : [],
+      );
+      const isVector = letters.forms![name].ends[axis] !== undefined;
+      return Math.min(...starts, isVector ? 1 : defined.indices[axis].shift);
+    };
+    return part.index?.some(({ is, name, args: [a, b] }, axis) =>
+      is === 'name' ? name === running && firstEntry(axis) >= 1 : is === '-' && a.name === running && b.is === 'number',
+    );
+  });
 }
 
 /**

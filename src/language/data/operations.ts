@@ -165,6 +165,7 @@ export function lengthOf(
   const sizes = (scope: Parameters<DataTerm['code']>[0]): Coordinates => (a.code(scope) as Coordinates).map(A.abs);
   if (which === '1' || which === 'inf') return numberTerm((scope) => (which === '1' ? total : largest)(sizes(scope)));
   const exponent = p() ?? refuse(LENGTHS);
+  if (!isNumber(exponent)) refuse(LENGTHS, 'Write the norm of x in the metric A as sqrt(<x, A*x>).');
   return numberTerm((scope) => {
     const power = exponent.code(scope) as Scalar;
     return rootOf(total(sizes(scope).map((one) => A.pow(one, power))), (sum) => A.pow(sum, A.div(A.of(1), power)));
