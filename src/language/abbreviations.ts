@@ -1,6 +1,7 @@
 import { DefinitionError } from '../core/errors.js';
 import { withoutPenalty } from '../core/measure.js';
 import { atNow, isOverSteps, stepLetterOf } from '../core/steps/overSteps.js';
+import { expectLowerLimit, indexName, usesName } from '../mathematics/ambiguity.js';
 import { atStep } from '../mathematics/atStep.js';
 import { functions } from '../mathematics/functions.js';
 import { kindsIn } from '../mathematics/kinds.js';
@@ -9,7 +10,7 @@ import { isOwnFunction } from '../mathematics/ownLetter.js';
 import { read } from '../mathematics/read.js';
 import { textOf } from '../mathematics/text.js';
 import { BIG, COMPARISONS, FUNCTIONS, isPoint, parts, replaced, shape, type Tree } from '../mathematics/tree.js';
-import { unread } from '../mathematics/unread.js';
+import { type Unread, unread } from '../mathematics/unread.js';
 import * as library from '../measures/index.generated.js';
 import { divergenceIn } from './convexFunctions.js';
 import { isOfRun, isOfStart, type OfCoordinates } from './coordinateMeasure.js';
@@ -56,11 +57,31 @@ function usual(part: Tree): Tree | undefined {
   return isTurned ? { ...part, args: [{ ...of, args: [of.args[1], of.args[0]] }] } : undefined;
 }
 
+const COMPOSITE_GAP = 'Here f* is the minimum of f + h: write gap, f(x) + h(x) - f* or f(x) + h(x) - f(x*) - h(x*).';
+
+const calls = (tree: Tree, name: string): boolean =>
+  parts(tree).some((part) => part.is === 'call' && part.name === name);
+
+/** In a composite problem f* is f(x*) + h(x*), and f(x*) alone has no name. */
+function withOptimalValue(tree: Tree, refuse: Unread): Tree {
+  const [f, h] = ['f(x*)', 'h(x*)'].map((text) => shape(read(text)));
+  const isPair = (a: Tree, b: Tree): boolean => [f, h].every((one) => shape(a) === one || shape(b) === one);
+  const joined = replaced(tree, (part) => {
+    const [a, b] = part.args;
+    const optimum: Tree = { is: 'name', name: 'f', mark: '*', args: [], from: part.from, to: part.to };
+    if (part.is === '+' && isPair(a, b)) return optimum;
+    const isChain = (part.is === '+' || part.is === '-') && a.is === part.is && isPair(a.args[1], b);
+    return isChain ? { ...part, args: [a.args[0], optimum] } : undefined;
+  });
+  const alone = parts(joined).find((part) => shape(part) === f);
+  return alone ? refuse('f(x*) next to h(x*)', alone, COMPOSITE_GAP) : joined;
+}
+
 /** What formulas of numbers are written in; f(x) is about a vector. */
 const isPlain = (text: string): boolean =>
-  /^[\w\s.+*/^()<>=!,:[\]?-]*$/.test(text) &&
-  !/[a-zA-Z]\*(\s*([)<>=]|$)|\s[-+])|\w[+-](\s*([)\]<>=*/^,]|$)|\s[-+]\s)|(^|[-+*/(=])\s*<(?!=)/.test(text) &&
-  [...text.matchAll(/\b([a-zA-Z]\w*)\(/g)].every(([, name]) => Object.hasOwn(functions, name) || name === 'O');
+  /^[A-Za-z\d\s.+*/^()<>=!,:[\]?-]*$/.test(text) &&
+  !/\bx\b|[a-zA-Z]\*(\s*([)<>=]|$)|\s[-+])|\w[+-](\s*([)\]<>=*/^,]|$)|\s[-+]\s)|(^|[-+*/(=])\s*<(?!=)/.test(text) &&
+  [...text.matchAll(/\b([a-zA-Z]\w*)\(/g)].every(([, name]) => Object.hasOwn(functions, name));
 
 /** What a theorem knows beside the library. */
 export interface Speaker {
@@ -80,6 +101,10 @@ export interface Speaker {
   readonly meaningOf: (name: string) => Tree | undefined;
   /** Short forms that speak of the next step, as they were written: what they stand in is about that step, too. */
   readonly ahead: ReadonlyMap<string, Tree>;
+  /** Whether the theorem gives a name another meaning than the library does. */
+  readonly isRedefined: (name: string) => boolean;
+  /** Whether the objective is f + h. */
+  readonly isComposite: boolean;
   /** Where quantities are read coordinate by coordinate: x may be a number then. */
   readonly coordinates?: OfCoordinates;
 }
@@ -105,14 +130,35 @@ export function abbreviated(written: string, where: string, speaker: Speaker, be
       received: `"${written}"`,
       advice: 'Write the whole claim.',
     });
-  const tree = plainly(isAhead ? oneStepBack(said, speaker) : said, isMeasured);
   const refuse = unread(formula, where);
-  if (!coordinates) kindsIn(tree, numbers, refuse);
+  const tree = plainly(isAhead ? oneStepBack(said, speaker, refuse) : said, isMeasured);
+  if (coordinates) for (const part of parts(tree)) expectLowerLimit(part, refuse);
+  else kindsIn(tree, numbers, refuse);
   const fixed = (part: Tree): Tree =>
     isOfStart(part, coordinates!) ? named(part, nameOf) : isOfF(part) ? part : { ...part, args: part.args.map(fixed) };
-  const known = shortened(replaced(coordinates ? fixed(tree) : tree, usual));
+  expectNoCapture(tree, speaker, refuse);
+  const whole = speaker.isComposite ? withOptimalValue(tree, refuse) : tree;
+  const known = shortened(replaced(coordinates ? fixed(whole) : whole, usual), speaker, refuse);
   const short = coordinates ? byCoordinates(known, nameOf, coordinates) : quantified(known, speaker);
-  return `${when}${textOf(short)}`;
+  return `${when}${textOf(replaced(short, ({ isDot, ...part }) => (isDot ? part : undefined)))}`;
+}
+
+/** Refuses a declared symbol where it would lose its value: as the index of a sum, and n inside a quantity of the run. */
+function expectNoCapture(tree: Tree, { valued, coordinates }: Speaker, refuse: Unread): void {
+  for (const part of parts(tree)) {
+    if (BIG.has(part.is) && valued.has(indexName(part)!))
+      refuse(`another index than the declared symbol ${indexName(part)}`, part, 'Rename one of them.');
+    const isQuantity =
+      BIG.has(part.is) || (!JOINS.test(part.is) && part.args.some((arg) => parts(arg).some(isVectorial)));
+    if (
+      !coordinates &&
+      valued.has('n') &&
+      isQuantity &&
+      !Object.hasOwn(functions, part.name ?? '') &&
+      usesName(part, 'n')
+    )
+      refuse('no declared n inside a quantity, where n is the number of components', part, 'Rename the parameter.');
+  }
 }
 
 /** A text as a tree, if it speaks of the next step. */
@@ -134,9 +180,18 @@ function inFull(text: string, where: string, speaker: Speaker): Tree {
     if (is === 'name') return mark === 'k' && !index ? ahead.get(name) : undefined;
     // Nobody means a power of a point by x^k or x^0.
     const [base, above] = args;
-    const isOfPoint = is === '^' && !coordinates && isPoint(base.name ?? '') && !numbers.has(base.name!);
-    if (!isOfPoint || base.is !== 'name' || base.mark || !/^(0|k|k [-+] 1)$/.test(textOf(above))) return undefined;
-    return { ...base, mark: read(`x_{${textOf(above)}}`).mark };
+    const isOfPoint = is === '^' && isPoint(base.name ?? '') && !numbers.has(base.name!);
+    if (!isOfPoint || base.is !== 'name' || base.mark) return undefined;
+    // Of a function of one variable, and of a coordinate, it is a power.
+    if (coordinates && (coordinates.isOfOne || base.index || /\d$/.test(base.name!))) return undefined;
+    if (/^(0|k|k [-+] 1)$/.test(textOf(above))) return { ...base, mark: read(`x_{${textOf(above)}}`).mark };
+    if (textOf(above) === '1' || usesName(above, 'k'))
+      unread(text, where)(
+        'one of the iterates x^0, x^k, x^{k-1} and x^{k+1}',
+        part,
+        'For the first iterate write x and "when k = 1".',
+      );
+    return undefined;
   });
 }
 
@@ -178,7 +233,17 @@ function withWordsAtSteps(tree: Tree, { meaningOf }: Speaker): Tree {
 }
 
 /** |x+ - x*| <= |x - x*| as it is told of the step before; V+ <= V becomes V <= VPrev. */
-function oneStepBack(tree: Tree, { isMeasured, isOfLines, valued }: Speaker): Tree {
+function oneStepBack(tree: Tree, { isMeasured, isOfLines, valued }: Speaker, refuse: Unread): Tree {
+  for (const part of parts(tree)) {
+    if (part.is !== 'name' || (part.mark !== '-' && !part.name!.endsWith('Prev'))) continue;
+    const name = part.name!.replace(/Prev$/, '');
+    if (isMeasured(name) || isOfLines(name))
+      refuse(
+        'quantities of two consecutive steps',
+        part,
+        `Write ${name}+ with ${name}, or ${name} with ${textOf(part)}.`,
+      );
+  }
   const changing = replaced(tree, (part) =>
     part.is === 'name' && !part.mark && !part.index && (isMeasured(part.name!) || isOfLines(part.name!))
       ? { ...part, mark: 'k' }
@@ -215,7 +280,7 @@ function quantified(tree: Tree, speaker: Speaker): Tree {
   if (/^(<=>|and|or|not)$/.test(is))
     return { ...tree, args: args.map((arg) => (arg.is === '->' ? named(arg, own) : quantified(arg, speaker))) };
   const isWhole = isSquare || isOwnFunction(divergenceIn(tree) ?? '');
-  const isJoin = (!isWhole && JOINS.test(is)) || (is === 'call' && (name === 'O' || Object.hasOwn(functions, name)));
+  const isJoin = (!isWhole && JOINS.test(is)) || (is === 'call' && Object.hasOwn(functions, name));
   const isPlainLength = is === 'length' && !isOfVectors(args[0]);
   if (isJoin || isPlainLength) return { ...tree, args: args.map((arg) => quantified(arg, speaker)) };
   return isNumberOf(tree) ? tree : named(unshortened(tree), own);
@@ -227,7 +292,7 @@ function byCoordinates(tree: Tree, own: (quantity: Tree) => string, known: OfCoo
   const isRead = (part: Tree): boolean => BIG.has(part.is) || isOfRun(part, known) || known.lists.has(part.name ?? '');
   if (!parts(tree).some(isRead)) return tree;
   const isSquare = is === '^' && args[0].is === 'length';
-  const isJoin = (!isSquare && JOINS.test(is)) || (is === 'call' && (name === 'O' || Object.hasOwn(functions, name)));
+  const isJoin = (!isSquare && JOINS.test(is)) || (is === 'call' && Object.hasOwn(functions, name));
   if (isJoin || (is === 'length' && known.isOfOne && !name))
     return { ...tree, args: args.map((arg) => byCoordinates(arg, own, known)) };
   return named(replaced(unshortened(tree), unquoted), own);
@@ -253,9 +318,12 @@ const isVectorial = ({ is, name = '', mark }: Tree): boolean =>
   (is === 'name' && (isPoint(name) || mark !== undefined));
 
 /** A tree with short names for its largest parts that have one. */
-function shortened(tree: Tree): Tree {
+function shortened(tree: Tree, speaker: Speaker, refuse: Unread): Tree {
   const known = names().get(shape(tree));
-  if (!known) return { ...tree, args: tree.args.map(shortened) };
+  const { name = '' } = known?.args[0] ?? known ?? {};
+  if (!known || speaker.isRedefined(name) || speaker.isRedefined(name.replace(/(Prev|0)$/, '')))
+    return { ...tree, args: tree.args.map((arg) => shortened(arg, speaker, refuse)) };
+  if (speaker.isComposite && calls(tree, 'f') && !calls(tree, 'h')) refuse('f together with h', tree, COMPOSITE_GAP);
   const short = { ...known };
   if (!/^(D|Delta)\b/.test(textOf(short))) longForms.set(short, tree);
   return short;

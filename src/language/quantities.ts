@@ -55,6 +55,14 @@ export class Quantities {
   name = (said: Tree): string => {
     const tree = replaced(said, this.marked);
     this.expectSteps(tree);
+    const random = parts(tree).find(({ is }) => is === 'E' || is === 'P');
+    if (random)
+      throw new DefinitionError({
+        where: 'claim',
+        expected: `${random.is}[...] around the whole left side`,
+        received: `"${textOf(tree)}"`,
+        advice: 'Write E[|x - x*|^2] <= ... or E[sum_{j<k} gap_j] <= ...; a function of a mean is not supported.',
+      });
     // A short form in k is of the step that it was written for.
     const plain = textOf(tree);
     const isCounted = counts(this.inFull(plain)) > counts(plain);
@@ -142,7 +150,13 @@ export class Quantities {
   /** Lengths, squares, divergences, and what is made of them by sums and products; also numbers that the lines set to such. */
   private isNeverNegative(tree: Tree, supposed: ReadonlySet<string>): boolean {
     const { is, args, name = '', mark } = tree;
-    if (is === 'length' || (is === 'number' && Number(name) >= 0) || name === 'Infinity') return true;
+    if (
+      is === 'length' ||
+      (is === 'call' && name === 'abs') ||
+      (is === 'number' && Number(name) >= 0) ||
+      name === 'Infinity'
+    )
+      return true;
     if (this.signs.convex.has(divergenceIn(tree) ?? '') || (is === 'name' && this.signs.positive.has(name)))
       return true;
     const areAll = (all: readonly Tree[], known = supposed): boolean =>

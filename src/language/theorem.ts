@@ -20,6 +20,7 @@ import {
   type Theorem,
 } from '../core/theorem.js';
 import { atStep } from '../mathematics/atStep.js';
+import { functions } from '../mathematics/functions.js';
 import { treeOf } from '../mathematics/ofNumbers.js';
 import { isOwnFunction } from '../mathematics/ownLetter.js';
 import { read } from '../mathematics/read.js';
@@ -36,6 +37,7 @@ import { namedAssumption } from './conditions.js';
 import { convexFunctions } from './convexFunctions.js';
 import type { OfCoordinates } from './coordinateMeasure.js';
 import { expectData, GivenData } from './data/givenData.js';
+import { expectDeclarable } from './declaredNames.js';
 import { renameIterate } from './iterateName.js';
 import { madeOfOthers } from './madeOfOthers.js';
 import { FUNCTION_FIELDS, OwnFunction } from './ownFunction.js';
@@ -73,6 +75,9 @@ interface Read extends ClaimParts {
   /** Whether the sides were written the other way round. */
   readonly isTurned: boolean;
 }
+
+/** Quoted quantities, numerals and names: the c of 2c is a name, the e3 of 1e3 is not. */
+const OPERANDS = /‹[^›]*›\w*|[\d.]+(?:e[-+]?\d+(?!\w))?|[a-z_]\w*'*/gi;
 
 /** Steps planned where a theorem does not say. */
 const HORIZON = '1..40';
@@ -165,6 +170,7 @@ class Reader {
     const ofFunction = Object.fromEntries(Object.entries(said).filter(isOfFunction));
     this.own = Object.fromEntries(Object.entries(symbols).map(([name, words]) => [name, letterOf(words)]));
     this.valued = new Set([where, parameters].flatMap((names) => Object.keys(names)));
+    expectDeclarable({ ...text, where }, (field) => this.at(field));
     if (ofFunction['f(x)'] !== undefined || (text.method && parameters.x0 !== undefined))
       this.function = new OwnFunction(ofFunction, parameters, (field) => this.at(field), where);
     const { lines = [] } = text.method ? (this.tuned(text.method).method as Method) : {};
@@ -289,6 +295,7 @@ class Reader {
     // Their texts are read when somebody asks: here an author is told of one that is none.
     for (const one of measures) dimension(one.dimension);
     if (this.function) this.expectLeast(measures);
+    this.expectNotMeasured([...this.parameters, ...(this.function?.letters ?? [])], measures);
     const silent = this.silent([...spoken, ...this.parameters], measures);
     const tight = [
       ...evidence.flatMap((one) => one.tight),
@@ -549,10 +556,15 @@ class Reader {
 
   /** Puts the meaning of short forms in their place. */
   private written(text: string): string {
-    // What stands in quotes is a name.
-    const whole = (name: string): RegExp => new RegExp(`‹[^›]*›|(?<![\\w.])${name}(?!\\w)`, 'g');
-    const put = (meaning: string) => (found: string) => (found.startsWith('‹') ? found : `(${meaning})`);
-    return this.short.reduce((now, [name, meaning]) => now.replace(whole(name), put(meaning)), text);
+    return this.short.reduce(
+      (now, [name, meaning]) =>
+        now.replace(OPERANDS, (found, at: number) => {
+          // A definition named floor leaves floor(a) alone.
+          const isCall = Object.hasOwn(functions, name) && now[at + found.length] === '(';
+          return found === name && !isCall ? `(${meaning})` : found;
+        }),
+      text,
+    );
   }
 
   private each<T extends Readonly<Record<string, string>>>(formulas: T): T {
@@ -753,6 +765,7 @@ class Reader {
       ...brought,
       ...this.constants,
       ...this.parameters,
+      ...(this.function?.letters ?? []),
       ...bySymbol.keys(),
       ...this.quantities.names(),
     ];
@@ -772,7 +785,12 @@ class Reader {
 
   /** Measures of the library behind symbols that nothing in the text explains: 'dist', 'distPrev', 'consensus0'. */
   private measuresOf(symbols: readonly string[]): Measure[] {
-    const own = [...this.constants, ...this.parameters, ...Object.keys(this.sequences)];
+    const own = [
+      ...this.constants,
+      ...this.parameters,
+      ...(this.function?.letters ?? []),
+      ...Object.keys(this.sequences),
+    ];
     const found = symbols.flatMap((symbol) =>
       own.includes(base(symbol)) ? [] : (this.measureOf(symbol) ?? this.measureOf(base(symbol)) ?? []),
     );
@@ -781,9 +799,12 @@ class Reader {
 
   private get speaker(): Speaker {
     const { numbers, quantities } = this;
-    const { parameters = {} } = this.text;
+    const isRedefined = (name: string): boolean =>
+      Object.hasOwn(this.text.parameters ?? {}, name) ||
+      name in this.sequences ||
+      this.short.some(([own, meaning]) => own === name && meaning !== name);
     const isMeasured = (name: string): boolean =>
-      (this.measureOf(name) !== undefined && !quantities.ofStep.has(name) && !Object.hasOwn(parameters, name)) ||
+      (this.measureOf(name) !== undefined && !quantities.ofStep.has(name) && !isRedefined(name)) ||
       name in this.sequences ||
       this.twoBefore.includes(`${name}Prev`) ||
       this.short.some(([own]) => own === `${name}Prev`);
@@ -795,12 +816,20 @@ class Reader {
       valued: this.valued,
       nameOf: quantities.name,
       isMeasured,
+      isRedefined,
       isVector,
       isOfLines,
       meaningOf,
       ahead: this.ahead,
       coordinates: this.coordinates,
+      isComposite: this.isComposite,
     };
+  }
+
+  /** Whether the theorem, or one of its claims, is about f + h. */
+  private get isComposite(): boolean {
+    const claims = Object.values(this.text.claims ?? {}).flatMap((claim) => named(claim?.assumes));
+    return [...this.assumed, ...claims].some((one) => ['composite', 'splittable'].includes(requirement(one).property));
   }
 
   /** What a short form or a word of the library says of a run, in full. */
@@ -844,6 +873,18 @@ class Reader {
     const usual = isPure ? {} : letters;
     const known = [...Object.keys({ ...usual, ...this.own }), ...this.constants, ...measures.map((one) => one.symbol)];
     return [...new Set(spoken)].filter((symbol) => !known.includes(symbol) && !known.includes(base(symbol)));
+  }
+
+  /** A measure would overwrite a parameter of the same name in every row of a run. */
+  private expectNotMeasured(parameters: readonly string[], measures: readonly Measure[]): void {
+    const name = parameters.find((one) => measures.some(({ symbol }) => symbol === one || symbol === base(one)));
+    if (name !== undefined)
+      this.refuse(
+        this.at(`parameters.${name}`),
+        'a name that no measure of the theorem has',
+        `"${name}"`,
+        'Rename the parameter.',
+      );
   }
 
   /** Nobody guesses where a function that is given is least. */
