@@ -13,7 +13,8 @@ export function indexName({ index }: Tree): string | undefined {
 export function usesName(tree: Tree, name: string | undefined): boolean {
   if (BIG.has(tree.is) && indexName(tree) === name) return false;
   const operands = [...tree.args, ...(tree.index ?? [])];
-  return (tree.is === 'name' && tree.name === name) || operands.some((operand) => usesName(operand, name));
+  const isSymbol = tree.is === 'name' || tree.is === 'call';
+  return (isSymbol && tree.name === name) || operands.some((operand) => usesName(operand, name));
 }
 
 /** Refuses sum_{i<4} i, which may start at 0 or at 1. Steps start at 0, and a subscript that selects a coordinate at 1. */

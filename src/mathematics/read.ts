@@ -497,6 +497,8 @@ export class FormulaParser extends NameParser {
   private expectRange(range: Tree): void {
     const upper = range.is === 'and' ? range.args[1] : range;
     const index = upper.args[0] ?? upper;
+    // A maximum over a ball, |u| <= r, can be printed; no evaluator takes it.
+    if (index.is === 'length' && !index.name && !usesName(range, 'k')) return;
     const lower = range.is === 'and' ? range.args[0] : undefined;
     const isInterval = !lower || (lower.is === '<=' && lower.args[1].name === index.name);
     if (index.is !== 'name' || index.mark || index.index || !isInterval)

@@ -199,6 +199,8 @@ describe('limits of sums', () => {
     onData('sum_{j<T} 1/(j + 1)'),
     onFunction(HALF_SQUARE, 'sum_{j<3} 1/(j + 1)', 0),
   );
+  refuses('steps up to k', onRun('gap <= max_{|u| <= D} f(x + u)'));
+  refuses('what it runs over', onData('max_{|w| <= 1} <w, u>'));
   refuses('braces around the upper limit', onRun('gap <= sum_{j=0}^k-1 |x_j|^2'));
   refuses('another index than k', onFunction('sum_k x_k^2', 'f(x)', 0));
 });

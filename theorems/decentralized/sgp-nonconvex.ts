@@ -66,7 +66,7 @@ export default theorem({
     sigma: '$\\sigma$ standard deviation of a node’s gradient [F/X]',
     r: 'the same in units of G',
     squared:
-      '$\\frac{1}{T} \\sum_{k < T} \\|\\nabla f(\\bar x_k)\\|^2$ mean squared gradient at the mean of the nodes [F^2/X^2]',
+      '$\\frac{1}{T} \\sum_{j<T} \\|\\nabla f(\\bar x_j)\\|^2$ mean squared gradient at the mean of the nodes [F^2/X^2]',
   },
   claim: 'E[squared] <= 2*Delta/(eta*T) + eta*L*sigma^2/n + (eta*L*S/delta)^2*(G^2 + sigma^2)',
   given: '0 <= squared <= G^2',

@@ -21,7 +21,7 @@ export default theorem({
     B: 'range of the losses [F]',
     b: 'the same in units of G^2/L',
   },
-  claim: 'E[min(B, max_i abs(f_i(x) - f_i(y)))] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
+  claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
   near: { 0.45: opposed },
   wrong: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of it' },
 });

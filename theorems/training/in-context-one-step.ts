@@ -39,7 +39,7 @@ export default theorem({
     n: 'examples',
     d: 'dimension of the inputs',
     Q: 'product of the matrices of keys and queries',
-    error: '$\\mathbb{E}(\\hat y - y)^2$ mean squared error of the answer',
+    error: '$\\mathbb{E}[(\\hat y - y)^2]$ mean squared error of the answer',
     away: '$\\|Q - \\frac{n}{n + d + 1} I\\|_F^2$ squared distance from that step',
   },
   claim: 'error = d*(d + 1)/(n + d + 1) + (n + d + 1)/n*away',
