@@ -20,21 +20,21 @@ export function expectDeclarable(
   const isOfData = !method && !experiment;
   for (const [field, names] of Object.entries({ parameters, where }))
     for (const name of Object.keys(names)) {
-      const refuse = (expected: string, advice: string): never => {
+      const reject = (expected: string, advice: string): never => {
         throw new DefinitionError({ where: at(`${field}.${name}`), expected, received: `"${name}"`, advice });
       };
       const [symbol] = name.split('(');
       const isBuiltIn = CONSTANTS.includes(name) || name in Object.prototype || (method && OF_METHODS.includes(name));
       if (isBuiltIn || (symbol !== name && Object.hasOwn(functions, symbol)))
-        refuse('a name that is not built in', `Rename it, for example to ${symbol}1.`);
+        reject('a name that is not built in', `Rename it, for example to ${symbol}1.`);
       // In a theorem about data `where` defines entries, and checks its keys itself.
       if (field === 'where' && isOfData) continue;
       if (field === 'where' && Object.hasOwn(parameters, name))
-        refuse('a name that is not also a parameter', 'Remove or rename one of them.');
+        reject('a name that is not also a parameter', 'Remove or rename one of them.');
       if (!/[_₀-₉]/.test(name)) continue;
       const parsed = read(name, { where: at(field) });
       const isPlain = parsed.is === 'name' && !parsed.mark && !parsed.index;
-      refuse(
+      reject(
         'a name without a subscript',
         isPlain ? `Declare it as ${parsed.name}; formulas may still write ${name}.` : 'Leave the subscript out.',
       );

@@ -1,4 +1,4 @@
-/** Detects notation that has two readings, so that the parser and the evaluators refuse it alike. */
+/** Detects notation that has two readings, so that the parser and the evaluators reject it alike. */
 import { BIG, parts, type Tree } from './tree.js';
 import type { Unread } from './unread.js';
 
@@ -17,14 +17,14 @@ export function usesName(tree: Tree, name: string | undefined): boolean {
   return (isSymbol && tree.name === name) || operands.some((operand) => usesName(operand, name));
 }
 
-/** Refuses sum_{i<4} i, which may start at 0 or at 1. Steps start at 0, and a subscript that selects a coordinate at 1. */
-export function expectLowerLimit(tree: Tree, refuse: Unread): void {
+/** Rejects sum_{i<4} i, which may start at 0 or at 1. Steps start at 0, and a subscript that selects a coordinate at 1. */
+export function expectLowerLimit(tree: Tree, reject: Unread): void {
   const range = BIG.has(tree.is) ? tree.index![0] : undefined;
   if (!range || (range.is !== '<' && range.is !== '<=') || tree.hasLowerLimit || usesName(range, 'k')) return;
   const name = indexName(tree);
   const isSubscript = (part: Tree): boolean =>
     part.is === 'name' && (part.index ?? []).some((one) => usesName(one, name));
-  if (!parts(tree.args[0]).some(isSubscript)) refuse('a lower limit', tree, `Write ${tree.is}_{${name}=1}^{...}.`);
+  if (!parts(tree.args[0]).some(isSubscript)) reject('a lower limit', tree, `Write ${tree.is}_{${name}=1}^{...}.`);
 }
 
 /**
@@ -59,17 +59,17 @@ export function isRaisedToT({ is, args: [, exponent] }: Tree): boolean {
 export const INNER_PRODUCT = 'Write the inner product of two vectors as <u, v>.';
 
 /**
- * Refuses `u^T` and `u·v` of vectors or matrices, which would be evaluated entry by entry.
+ * Rejects `u^T` and `u·v` of vectors or matrices, which would be evaluated entry by entry.
  *
  * @param isVector - Whether an operand has entries.
  */
 export function expectEntrywise(
   tree: Tree,
   isVector: (operand: Tree) => boolean,
-  refuse: Unread,
+  reject: Unread,
   advice = INNER_PRODUCT,
 ): void {
-  if (isRaisedToT(tree) && isVector(tree.args[0])) refuse('no ^T behind a vector or a matrix', tree, advice);
+  if (isRaisedToT(tree) && isVector(tree.args[0])) reject('no ^T behind a vector or a matrix', tree, advice);
   if (tree.isDot && tree.args.every(isVector))
-    refuse('no dot between two vectors', tree, `${INNER_PRODUCT} The product entry by entry is u*v.`);
+    reject('no dot between two vectors', tree, `${INNER_PRODUCT} The product entry by entry is u*v.`);
 }
