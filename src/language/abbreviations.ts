@@ -80,7 +80,7 @@ function withOptimalValue(tree: Tree, refuse: Unread): Tree {
 /** What formulas of numbers are written in; f(x) is about a vector. */
 const isPlain = (text: string): boolean =>
   /^[A-Za-z\d\s.+*/^()<>=!,:[\]?-]*$/.test(text) &&
-  !/\bx\b|[a-zA-Z]\*(\s*([)<>=]|$)|\s[-+])|\w[+-](\s*([)\]<>=*/^,]|$)|\s[-+]\s)|(^|[-+*/(=])\s*<(?!=)/.test(text) &&
+  !/\bx\^T|[a-zA-Z]\*(\s*([)<>=]|$)|\s[-+])|\w[+-](\s*([)\]<>=*/^,]|$)|\s[-+]\s)|(^|[-+*/(=])\s*<(?!=)/.test(text) &&
   [...text.matchAll(/\b([a-zA-Z]\w*)\(/g)].every(([, name]) => Object.hasOwn(functions, name));
 
 /** What a theorem knows beside the library. */

@@ -416,7 +416,7 @@ export class FormulaParser extends NameParser {
       this.unread(
         `at least 2 arguments of ${name}`,
         call,
-        `Over the entries of a vector it is ${name}_i x_i; the largest absolute entry is |x|_inf.`,
+        `Over the entries of a vector it is ${name}_i v_i; the largest absolute entry is |v|_inf.`,
       );
     if (arity !== 'any' && args.length !== arity)
       this.unread(
@@ -461,8 +461,14 @@ export class FormulaParser extends NameParser {
    */
   private big(is: Big, over: readonly Tree[], from: number): Tree {
     for (const range of over) this.expectRange(range);
+    if (over.length > 1 && is.startsWith('arg'))
+      this.unread(
+        `${is} over one unconstrained variable`,
+        over[1],
+        `Write ${is}_u (...), or proj(...) for a constraint.`,
+      );
     if (over.length > 1) {
-      if (is.startsWith('arg') || over.some((one) => one.is !== 'name'))
+      if (over.some((one) => one.is !== 'name'))
         this.unread(
           'one index with its limits',
           over[1],

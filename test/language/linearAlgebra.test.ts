@@ -114,7 +114,7 @@ describe('a formula of vectors and matrices', () => {
     ['trace(A)', /functions among/],
     ['tr(I_{1.5})', /I_n for a length n/],
     ["|A^-1'*y|", /The transpose of a power/],
-    ['|y - max(y)|', /max_i x_i/],
+    ['|y - max(y)|', /max_i v_i/],
     ['exp_n(y_1)', /without a subscript/],
     ['sum_i y_i*w_i', /all of one length/],
     ['sum_{k<=2} |1_k|_1', /1_n for a length n/],

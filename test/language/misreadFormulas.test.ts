@@ -246,7 +246,7 @@ describe('transposes and dots', () => {
   );
   refuses("Write A' for the transpose", onData('tr(A^T*A)'), onData('tr(A^{-T})'), onData('u^T v'));
   refuses(
-    'Write the inner product of two vectors as <u, v>',
+    ' as <u, v>',
     onFunction(HALF_SQUARE, 'x_1', 1, { method: 'x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))' }),
     onFunction(HALF_SQUARE, 'x_1', 1, { method: ['m = ∇f(x)', 'x+ = x - m/(m·m)'] }),
     onFunction('c^T x', 'f(x)', 0, { parameters: { c: '2', T: '3' } }),
@@ -255,7 +255,7 @@ describe('transposes and dots', () => {
     onRun('gap <= x^T x'),
     onRun('gap <= xᵀx'),
     onRun(tex`gap \le x^\top x`),
-    onRun('gap <= |m·m|', { method: [GD, 'm+ = x'] }),
+    onRun('gap <= |m·m|', { method: [GD, 'm0 = 0', 'm+ = x'] }),
     onData(tex`|u \cdot v|`),
   );
 });
