@@ -119,7 +119,7 @@ describe('check', () => {
     ],
     [{ assumes: ['convexx', 'smooth(L)', 'minimizer'] }, /a known assumption/],
     [{ assumes: ['convex', 'smooth(L, M)', 'minimizer'] }, /smooth\(L\)/],
-    [{ parameters: { gap: '[0, 1]', h: '[0.1, 1]', eta: 'h/L' } }, /one meaning for each symbol/],
+    [{ parameters: { gap: '[0, 1]', h: '[0.1, 1]', eta: 'h/L' } }, /"gap".*built-in|built in.*"gap"/],
   ] as [TestText, RegExp][])('rejects an ill-formed theorem %#', (changes, complaint) => {
     expect(() => judged(changes)).toThrow(complaint);
   });
@@ -186,10 +186,11 @@ describe('checkRescaling', () => {
   it('finds a measure that is not what its dimension says', () => {
     const halfGap = measure({
       ...gap,
+      symbol: 'rootGap',
       start: (run) => (x) =>
         run.space.scalar.sqrt((gap.start(run) as unknown as (x: never, k: number) => never)(x as never, 0)),
     });
-    const wrong = stated({ ...text, measures: [halfGap] });
+    const wrong = stated({ ...text, measures: [halfGap], claim: 'rootGap <= L*D^2', wrong: {} });
     const trial = {
       instance: { objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 2], start: [1, 1] } } },
       parameters: { h: 0.5, T: 5 },

@@ -1,4 +1,5 @@
 /** Rejects update rules that would otherwise run with a meaning other than the one that is written. */
+import { expectEntrywise } from '../../mathematics/ambiguity.js';
 import { textOf } from '../../mathematics/text.js';
 import { BIG, type Line, parts, type Tree } from '../../mathematics/tree.js';
 import { type Unread, unread } from '../../mathematics/unread.js';
@@ -19,7 +20,7 @@ export function validateUpdateRule(lines: readonly Line[], named: Named, text: s
   for (const line of all) {
     validateTarget(line, reject);
     if (line.value) validateExpression(line.value, reject);
-    for (const part of partsIn(line)) validateOperands(part, named, text, reject);
+    for (const part of partsIn(line)) validateOperands(part, named, reject);
   }
   if (!assignments.some(({ what }) => keyOf(what) === 'x' && what.mark === '+'))
     reject(
@@ -62,26 +63,20 @@ function validateTarget(line: Line, reject: Unread): void {
 }
 
 /** Checks the nodes whose meaning depends on which operands are vectors. */
-function validateOperands(tree: Tree, { kinds }: Named, text: string, reject: Unread): void {
+function validateOperands(tree: Tree, { kinds }: Named, reject: Unread): void {
   const { is, name, args, index = [] } = tree;
   const [a, b] = args;
   const isVector = (part: Tree): boolean => kindIn(part, kinds) === 'vector';
-  const innerProduct = 'Write an inner product as <u, v>, and an entrywise product as u*v.';
+  expectEntrywise(tree, isVector, reject);
   if (is === '^' && isVector(a)) {
-    if (b.name === 'T') reject('an exponent other than T on a vector', tree, innerProduct);
     // x0^0 is a vector of ones, but x^0 could be the initial point.
     if ((b.name === '0' && a.mark !== '0') || parts(b).some((part) => part.name === 'k'))
       reject('a constant exponent on a vector', tree, 'Write the iteration as a subscript: x_k, x_{k+1}, x_0.');
   }
-  // The lexer reads every multiplication sign as *, but a dot between vectors is an inner product.
-  if (is === '*' && isVector(a) && isVector(b) && DOTS.some((dot) => text.slice(a.to, b.from).includes(dot)))
-    reject('no dot between two vectors', tree, innerProduct);
   if (is === 'name' && index.length > (name === 'W' ? 2 : 1))
     reject(`fewer subscripts on ${name}`, tree, `Write ${name}_i.`);
   if (is === 'gradient' && b && isVector(b)) reject('a coordinate as the subscript of ∇', b, 'Write ∇f(x).');
 }
-
-const DOTS = ['·', '⋅', '\\cdot'];
 
 /** Checks that names are assigned before they are used, and that no assignment overwrites a value that it still needs. */
 function validateOrder(lines: readonly Line[], reject: Unread): void {
