@@ -22,7 +22,6 @@ export interface Telling {
 
 /** What the theorem is called, as if it stood in a file. */
 const PATH = './my-bound.ts';
-const WHY = { sensitive: 'a line says no wrong variants; `boundlab new theorem` writes a file, which does' };
 
 /**
  * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the arguments with a file in the place of
@@ -41,7 +40,7 @@ export async function withSaid<T extends SaidOptions>(
       received: claim === undefined ? 'none' : String(claim),
     });
   const method = methodAmong(args);
-  const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim, why: WHY }, others.set);
+  const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim }, others.set);
   theorem(text);
   if (supposed.length > 0) stderr().write(`Taken as well: ${supposed.join(', ')}.\n`);
   const said = { ...(await bundleText(PATH, file)), called: lineOf({ ...text, method, claim } as SaidTheorem) };

@@ -86,7 +86,7 @@ export function check(id: string, theorem: Theorem, library: Library, options: C
     ...extreme.mutants,
   ];
   const counterexamples = theorem.counterexamples.map((example) => judgeCounterexample(about, example, runner));
-  rungs.sensitive = sensitiveRung(theorem, mutants, counterexamples, why);
+  rungs.sensitive = sensitiveRung(mutants, counterexamples, why);
 
   rungs.exact = exact.outcome;
   if (exact.why) why.exact ??= exact.why;

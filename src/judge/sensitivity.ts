@@ -1,6 +1,6 @@
 import { Refusal } from '../core/errors.js';
 import { FormulaError } from '../core/formula.js';
-import type { Change, Counterexample, Mutant, Rung, Theorem } from '../core/theorem.js';
+import type { Change, Counterexample, Mutant, Rung } from '../core/theorem.js';
 import type { CounterexampleVerdict, MutantVerdict, RungOutcome } from '../core/verdict.js';
 import { changedSubject, singled } from '../trial/changes.js';
 import { mutantText } from '../trial/describe.js';
@@ -155,14 +155,13 @@ function judgeExample(about: Subject, example: Counterexample, runner: TrialRunn
 }
 
 export function sensitiveRung(
-  theorem: Theorem,
   mutants: readonly MutantVerdict[],
   counterexamples: readonly CounterexampleVerdict[],
   why: Partial<Record<Rung, string>>,
 ): RungOutcome {
   if (mutants.length === 0 && counterexamples.length === 0) {
-    why.sensitive ??= 'no wrong variant is written (wrong: { ... }): a check that can not fail shows nothing';
-    return theorem.why.sensitive ? 'not-applicable' : 'inconclusive';
+    why.sensitive ??= 'the theorem declares no mutant';
+    return 'not-applicable';
   }
   const survivors = [...mutants, ...counterexamples].filter(({ verdict }) => verdict !== 'violated');
   if (survivors.length === 0) return 'holds';

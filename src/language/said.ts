@@ -21,8 +21,6 @@ export interface SaidTheorem {
   readonly method: string;
   readonly parameters?: Readonly<Record<string, string>>;
   readonly claim: string;
-  /** Why a rung of the evidence does not apply. */
-  readonly why?: Readonly<Record<string, string>>;
 }
 
 /** The same with what was left out. */
@@ -53,7 +51,7 @@ const COMMON = ['k', 'T', 'd', 'D', 'Delta'];
  * @throws FormulaError or DefinitionError for a text that is none, and for a letter of which nothing is known
  */
 export function completed(
-  { title, assumes = [], why, ...said }: SaidTheorem,
+  { title, assumes = [], ...said }: SaidTheorem,
   values: Readonly<Record<string, number | '?'>> = {},
 ): CompletedTheorem {
   const spec = { claim: said.claim, ...namedAsked(said.method, said.parameters) };
@@ -102,7 +100,7 @@ export function completed(
       symbols,
       claim,
     },
-    file: fileOf({ title, assumes: all, method, parameters: chosen, symbols, claim, why }),
+    file: fileOf({ title, assumes: all, method, parameters: chosen, symbols, claim }),
     supposed: [...added, ...Object.entries(ranges).map(([letter, range]) => `${letter}: ${range}`)],
   };
 }
@@ -185,7 +183,6 @@ function fileOf({
   parameters,
   symbols,
   claim,
-  why,
 }: SaidTheorem & Pick<Text<object>, 'symbols'>): string {
   const name = namedMethod(method) && method;
   const record = (field: string, entries: object = {}): string[] => {
@@ -202,7 +199,6 @@ function fileOf({
     ...record('parameters', parameters),
     ...record('symbols', symbols),
     `  claim: ${quoted(claim)},`,
-    ...record('why', why),
     '});',
     '',
   ].join('\n');
