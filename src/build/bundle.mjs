@@ -58,6 +58,8 @@ const program = {
   target: 'es2022',
   minifyWhitespace: true,
   minifySyntax: true,
+  // Node prints the source line of an uncaught error, which would otherwise be an entire chunk.
+  lineLimit: 120,
   chunkNames: 'chunks/[name]-[hash]',
   external: ['node:*', 'commander', 'esbuild', 'piscina', 'playwright-core', 'vitest'],
   define: { BOUNDLAB_VERSION: JSON.stringify(version) },

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, URL } from 'node:url';
-import { BoundlabError } from '../core/errors.js';
+import { BoundlabError, Refusal } from '../core/errors.js';
 
 /** What went wrong with one theorem, or with the program; `stack` only where the fault is the program's own. */
 export interface WorkerFault {
@@ -11,17 +11,21 @@ export interface WorkerFault {
 
 /** Errors lose their class on the way between threads; the sentence stays. */
 export function faultOf(error: unknown): WorkerFault {
-  if (error instanceof BoundlabError) return { message: error.message };
+  if (error instanceof BoundlabError || error instanceof Refusal) return { message: error.message };
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
   const own = ownPlace(stack);
   if (own) return { message: `${own}: expected code that runs, got ${name}: ${message}.` };
   return { message: message || 'an error without a message', stack };
 }
 
-/** The sentence of an error; for a fault of the program how to report it, with where it happened. */
+/** Formats an error for the user. An internal error says how to report it, and has its stack only with BOUNDLAB_DEBUG=1. */
 export function faultText(id: string, { message, stack }: WorkerFault): string {
   if (stack !== undefined)
-    return `${id}: a fault of the program, not yours. Please report it with the line that you ran and those below.\n${stack}`;
+    return [
+      `${id}: internal error: ${message}`,
+      'This is a bug in boundlab. Please report it with your command and input files.',
+      process.env.BOUNDLAB_DEBUG === '1' ? stack : 'Set BOUNDLAB_DEBUG=1 to print the stack trace for the report.',
+    ].join('\n');
   return message.includes(id) ? message : `${id}: ${message}`;
 }
 

@@ -90,7 +90,7 @@ function expectFiles(args: readonly string[]): void {
     });
 }
 
-/** One sentence on stderr for whatever a user can cause; a stack only for faults of the program. */
+/** Prints an error on stderr and returns the exit status, which is never that of a verdict. */
 export function complain(error: unknown): number {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return EXIT.asExpected;

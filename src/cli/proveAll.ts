@@ -1,5 +1,6 @@
 import type { Theorem } from '../core/theorem.js';
 import { claimText } from '../trial/describe.js';
+import { faultText } from './fault.js';
 import { type OpenedLibrary, open, select } from './open.js';
 import type { Shard } from './options.js';
 import { ownPart, type Piece, piecesOf, type WorkPlan } from './pieces.js';
@@ -65,7 +66,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     take(piece, outcome) {
       const name = nameOf(piece);
       if ('value' in outcome) found.set(name, outcome.value);
-      else faults.push(`${name}: ${outcome.fault.stack ?? outcome.fault.message}`);
+      else faults.push(faultText(name, outcome.fault));
       return `${name}: ${'value' in outcome ? whatCame(outcome.value) : 'error'}`;
     },
     keep: (piece, proving) => results?.keep(piece, proving),

@@ -2,7 +2,7 @@ import type { Claim } from '../core/theorem.js';
 import type { Exploration } from '../judge/explore.js';
 import { claimText } from '../trial/describe.js';
 import { refutationLines } from '../views/explain.js';
-import type { WorkerFault } from './fault.js';
+import { faultText, type WorkerFault } from './fault.js';
 import { type OpenedLibrary, open, selectOne } from './open.js';
 import type { Shard } from './options.js';
 import { ownPart, type Piece, piecesOf, ROUND, type WorkPlan } from './pieces.js';
@@ -82,7 +82,7 @@ export async function search(args: string[], options: Options): Promise<number> 
     keep: (piece, exploration) => results?.keep(piece, exploration),
   });
   if (fault ?? failure) {
-    stderr().write(`${fault?.stack ?? (fault ?? failure)?.message}\n`);
+    stderr().write(`${fault ? faultText(id, fault) : failure?.message}\n`);
     return EXIT.usage;
   }
   const status = searchReport(found, { seed, json, claims: opened.library.theorems[id].claims });

@@ -12,10 +12,33 @@ it('names the line of a file that throws when nobody waits for it', async () => 
   });
 });
 
-it('says how to report a fault of the program, with its stack and no line of the bundle', () => {
+/** Runs the CLI in a process that throws from code that belongs to no user file. */
+function crash(debug: string): { status: number | null; stderr: string } {
   const late = "process.once('beforeExit', () => { throw new Error('late'); })";
   const args = ['--import', `data:text/javascript,${encodeURIComponent(late)}`, MAIN, '--version'];
-  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(status).toBe(2);
-  expect(stderr).toMatch(/^boundlab: a fault of the program, .*report it.*\nError: late\n {4}at /);
+  const env = { ...process.env, BOUNDLAB_DEBUG: debug };
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', env });
+  return { status, stderr };
+}
+
+it('reports an internal error without a stack trace, with exit status 2', () => {
+  expect(crash('')).toEqual({
+    status: 2,
+    stderr: [
+      'boundlab: internal error: late',
+      'This is a bug in boundlab. Please report it with your command and input files.',
+      'Set BOUNDLAB_DEBUG=1 to print the stack trace for the report.\n',
+    ].join('\n'),
+  });
+});
+
+it('prints the stack trace of an internal error with BOUNDLAB_DEBUG=1', () => {
+  expect(crash('1')).toEqual({ status: 2, stderr: expect.stringMatching(/\nError: late\n {4}at /) });
+});
+
+it('keeps the report of an uncaught library error short', () => {
+  const script = `import { theorem } from '${new URL('../../dist/index.js', import.meta.url)}'; theorem({ claim: 'gap <=' });`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  expect(stderr).toContain('DefinitionError');
+  expect(stderr.length).toBeLessThan(4000);
 });
