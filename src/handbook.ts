@@ -11,10 +11,10 @@ import type { ReadingOrder } from './core/readingOrder.js';
 import type { Scenario } from './core/scenario.js';
 import { didYouMean, under } from './core/suggestions.js';
 import type { Theorem } from './core/theorem.js';
-import type { Verdict } from './core/verdict.js';
+import type { Refutation, Verdict } from './core/verdict.js';
 import { engines } from './engines.js';
 import { type CheckOptions, check as checkIn } from './judge/check.js';
-import { type Replay, type ReplayOptions, replay as replayIn } from './judge/replay.js';
+import { type Replay, type ReplayOptions, replay as replayIn, replayInputs } from './judge/replay.js';
 import { idOf } from './language/leaf.js';
 import { leaves } from './leaves.js';
 import { OPTION_FIELDS } from './optionFields.js';
@@ -37,7 +37,7 @@ export { unreadable };
 
 /** What a theorem of one's own brings along. */
 export interface Own {
-  /** Its file, such as './my-bound.ts': then replay lines name it, and runs are those of `boundlab check` on it. */
+  /** Its file, such as './my-bound.ts': then suggested commands name it, and runs are those of `boundlab check` on it. */
   readonly file?: string;
   readonly scenarios?: Readonly<Record<string, Scenario>>;
   readonly assumptions?: Readonly<Record<string, Assumption>>;
@@ -54,8 +54,18 @@ export function check(theorem: string | Theorem, options: CheckOptions & Own = {
   });
 }
 
-/** Makes one comparison again, in float64 and with many digits. */
-export function replay(theorem: string | Theorem, options: ReplayOptions & Own): Replay {
+/**
+ * Recomputes one comparison, in float64 and with 60 digits.
+ *
+ * @param testCase - The `counterexample` of a verdict, or an instance with its parameters.
+ * @example replay(myTheorem, check(myTheorem).counterexample!)
+ */
+export function replay(theorem: string | Theorem, testCase: (ReplayOptions | Refutation) & Own): Replay {
+  const { file, scenarios, assumptions } = testCase ?? {};
+  const isCounterexample = (testCase as Partial<Refutation> | undefined)?.measured !== undefined;
+  const options = isCounterexample
+    ? { ...replayInputs(testCase as Refutation), file, scenarios, assumptions }
+    : (testCase as ReplayOptions & Own);
   const { id, leaf, joined } = subjectOf(theorem, options);
   return replayIn(id, leaf, joined, options);
 }
@@ -124,7 +134,7 @@ export function subjectOf(
   });
 }
 
-/** The id and the name in replay lines: of the handbook, of the file, or made of the title. */
+/** The id and the name in suggested commands: of the handbook, of the file, or made of the title. */
 function named(theorem: Theorem, { file }: Own): { id: string; called?: string } {
   const known = idOf(theorem);
   if (known !== undefined) return { id: known };

@@ -24,7 +24,7 @@ export { ratesOf, type ShapeOptions } from './schedules/shapes.js';
 export { auditScenario, type ScenarioAudit } from './trial/audit.js';
 export type { Level } from './trial/effort.js';
 export type { Library } from './trial/library.js';
-export { explanation, type Standing, standing } from './views/explain.js';
+export { type ExplanationOptions, explanation, type Standing, standing } from './views/explain.js';
 export type { RunOptions, RunTable } from './views/run.js';
 export type { Scan, ScanAxis, ScanOptions } from './views/scan.js';
 export type { Series, SeriesOptions } from './views/series.js';

@@ -4,14 +4,15 @@ import type { Verdict } from './core/verdict.js';
 import { check, type Own } from './handbook.js';
 import type { CheckOptions } from './judge/check.js';
 import type { OptimizerSource } from './outside/program.js';
-import { explanation, refutationLines, standing } from './views/explain.js';
+import { explanation, standing } from './views/explain.js';
+import { formatRatio } from './views/layout.js';
 
 /** Options of a check, and scenarios or assumptions of one's own. */
 export type TheoremOptions = CheckOptions & Own;
 
 /** What the check of a theorem can be expected to show. Theorems are given as such, or by their ids in the handbook. */
 export interface TheoremMatchers {
-  /** No claim is refuted or left open, and every rung that applies holds, sensitivity included. */
+  /** No claim is violated or inconclusive, every declared mutant is killed, and every given proof checks. */
   toHold(options?: TheoremOptions): Promise<void>;
   /** Some claim is refuted. */
   toBeViolated(options?: TheoremOptions): Promise<void>;
@@ -67,14 +68,6 @@ function result(pass: boolean, verdict: Verdict, wanted: string, told: string): 
   return { pass, message: () => `expected ${verdict.id} ${pass ? 'not ' : ''}${wanted}\n\n${told}` };
 }
 
-function seen(verdict: Verdict): string {
-  const { id, counterexample } = verdict;
-  if (standing(verdict) !== 'as expected') return explanation(verdict);
-  return [`${id}: ${verdict.verdict}, as expected`, ...(counterexample ? refutationLines(counterexample) : [])].join(
-    '\n',
-  );
-}
-
 /** Largest ratio of the inequalities; an equality that holds is attained. */
 function largest({ claims, tightness, worstCases }: Verdict): number {
   const exact = worstCases
@@ -86,21 +79,21 @@ function largest({ claims, tightness, worstCases }: Verdict): number {
 function tight(verdict: Verdict, ratio: number, wanted: string): Result {
   const found = largest(verdict);
   const told = verdict.tightness
-    ? `largest measured/bound ${found}, on ${verdict.tightness.scenario}: ${JSON.stringify(verdict.tightness.instance)}`
+    ? `largest measured/bound ${formatRatio(found)}, on ${verdict.tightness.scenario}`
     : 'no ratio was measured';
   const sound = verdict.verdict !== 'violated';
-  return result(sound && found >= ratio, verdict, wanted, sound ? told : seen(verdict));
+  return result(sound && found >= ratio, verdict, wanted, sound ? told : explanation(verdict));
 }
 
 expect.extend({
   async toHold(theorem: string | Theorem, options?: TheoremOptions): Promise<Result> {
     const verdict = judged(theorem, options);
     const holds = verdict.verdict === 'holds' && standing(verdict) === 'as expected';
-    return result(holds, verdict, 'to hold', seen(verdict));
+    return result(holds, verdict, 'to hold', explanation(verdict));
   },
   async toBeViolated(theorem: string | Theorem, options?: TheoremOptions): Promise<Result> {
     const verdict = judged(theorem, options);
-    return result(verdict.verdict === 'violated', verdict, 'to be violated', seen(verdict));
+    return result(verdict.verdict === 'violated', verdict, 'to be violated', explanation(verdict));
   },
   async toBeTight(theorem: string | Theorem, ratio: number, options?: TheoremOptions): Promise<Result> {
     return tight(judged(theorem, options), ratio, `to be tight to ${ratio}`);

@@ -6,14 +6,16 @@ import type { Level } from '../trial/effort.js';
 import { subject } from '../trial/experiment.js';
 import { answerAll } from './ask.js';
 import { auditReport } from './auditReport.js';
-import { checkReport, statusOf, writeReports } from './checkReport.js';
+import { checkReport, mapViolation, statusOf, writeReports } from './checkReport.js';
+import { verdictsOf } from './checkSummary.js';
+import { saveCounterexample } from './counterexampleFile.js';
 import { expectWritable } from './files.js';
 import { type JudgedTheorems, judgeAll } from './judging.js';
 import { calledOf, type OpenedLibrary, open, select } from './open.js';
 import type { Shard } from './options.js';
 import { ownPart, piecesOf, type WorkPlan } from './pieces.js';
 import { Results, sourceOf } from './results.js';
-import type { Telling } from './said.js';
+import { printInferred, type Telling } from './said.js';
 import { judgeSeeds } from './seeds.js';
 import { stderr, stdout } from './streams.js';
 import { EXIT } from './usage.js';
@@ -37,6 +39,7 @@ interface Options extends CheckPlanOptions, Telling {
   readonly out?: string;
   readonly json?: boolean;
   readonly junit?: string;
+  readonly verbose?: boolean;
   readonly quiet?: boolean;
 }
 
@@ -49,6 +52,7 @@ export async function check(args: string[], options: Options): Promise<number> {
   const results = options.out ? Results.open<Verdict>(options.out, conditions, sourceOf(opened.files)) : undefined;
   if (conditions.seeds !== undefined) {
     const seeds = { first: conditions.seed, count: conditions.seeds, drawn: options.fresh !== undefined };
+    printInferred(options.said);
     return judgeSeeds(pieces, seeds, opened, options, results);
   }
   const all = pieces.map(({ id }) => id);
@@ -58,9 +62,21 @@ export async function check(args: string[], options: Options): Promise<number> {
   const audits = opened.scenarios.map((name) => auditScenario(name, opened.library, { seed: options.seed }));
   if (audits.length > 0) stdout().write(auditReport(audits, opened.library, options.json));
   const judged = await judgeAll(ids, opened, options, results);
-  if (judged.reports.length > 0) {
+  const reports = judged.reports.map((report) =>
+    mapViolation(report, (counterexample, { id, claims }) =>
+      saveCounterexample(
+        counterexample,
+        { id, statement: claims[counterexample.claim].statement },
+        opened,
+        options.out,
+      ),
+    ),
+  );
+  // The text report of a verdict lists the inferred assumptions.
+  if (options.json || verdictsOf(reports).length === 0) printInferred(options.said);
+  if (reports.length > 0) {
     const seconds = (performance.now() - started) / 1000;
-    writeReports(judged.reports, options, () => checkReport(judged.reports, seconds));
+    writeReports(reports, options, () => checkReport(reports, { ...options, opened, seconds }));
   }
   if (judged.failure) stderr().write(`${judged.failure.message}\n`);
   if (judged.signal) {

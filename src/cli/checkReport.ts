@@ -1,15 +1,27 @@
-import { RUNGS, type Rung } from '../core/theorem.js';
-import type { RungOutcome, Verdict } from '../core/verdict.js';
-import { expectedText, explanation, refutationLines, searchText, standing, unguardedText } from '../views/explain.js';
+/** Prints the results of `check` and `merge`, and computes their exit status. */
+import type { Refutation, Verdict } from '../core/verdict.js';
+import { type ExplanationOptions, explanation, standing } from '../views/explain.js';
+import { formatCount, joinSections, plural } from '../views/layout.js';
+import {
+  COLORS,
+  controlLines,
+  evidenceLines,
+  familyTable,
+  hasPassed,
+  theoremTable,
+  verdictsOf,
+  warningLines,
+} from './checkSummary.js';
 import { faultText } from './fault.js';
 import { writeWhole } from './files.js';
 import { junit, type Report } from './junit.js';
+import type { OpenedLibrary } from './open.js';
 import { stderr, stdout } from './streams.js';
-import { bold, columns, dim, green, red, shortNumber, type TableCell, yellow } from './table.js';
+import { bold } from './table.js';
 import { EXIT } from './usage.js';
 
-const MARKS: Record<RungOutcome, string> = { holds: '✓', violated: '✗', inconclusive: '?', 'not-applicable': '·' };
-const LEGEND = `rungs: ${RUNGS.join(', ')}  (· does not apply)`;
+/** More theorems than this are summarized. */
+const MAX_DETAILED = 3;
 
 /** Writes reports where they are wanted: on stdout as lines of JSON or as text, faults on stderr, JUnit into its file. */
 export function writeReports(
@@ -44,162 +56,79 @@ export function statusOf(reports: readonly Report[]): number {
   return states.includes('inconclusive') ? EXIT.inconclusive : EXIT.asExpected;
 }
 
-/** The table of a check, then a paragraph for whatever is not as expected, and a line of totals. */
-export function checkReport(reports: readonly Report[], seconds: number): string {
-  const verdicts = reports.flatMap((report) => ('verdict' in report ? [report.verdict] : []));
-  const errata = verdicts.filter((v) => v.expected === 'violated' && standing(v) === 'as expected' && v.counterexample);
-  const off = verdicts.filter((verdict) => standing(verdict) !== 'as expected');
-  return [
-    ...(verdicts.length > 0 ? [table(reports), dim(LEGEND)] : []),
-    ...errata.map(refuted),
-    ...off.map(explanation),
-    ...verdicts.flatMap(vacuousLines),
-    ...verdicts.flatMap(luckyLines),
-    ...(verdicts.length === 1 ? searchedLines(verdicts[0]) : []),
-    totals(reports, seconds),
-  ].join('\n\n');
+interface ReportOptions {
+  readonly opened: OpenedLibrary;
+  readonly seed: number;
+  readonly level: string;
+  readonly seconds: number;
+  readonly verbose?: boolean;
 }
 
-function table(reports: readonly Report[]): string {
-  const header = ['theorem', 'verdict', 'tightness', 'bound/worst', 'mutants', 'counterex.', 'rungs', 'seconds'];
-  const rows = reports.map(row);
-  const align = header.map((title) => (['theorem', 'verdict', 'rungs'].includes(title) ? 'left' : 'right'));
-  const shown = header.flatMap((title, i) =>
-    title === 'bound/worst' && rows.every((cells) => cells[i] === '-') ? [] : [i],
-  );
-  return columns(
-    shown.map((i) => header[i]),
-    rows.map((cells) => shown.map((i) => cells[i])),
-    shown.map((i) => align[i]),
-  );
+/** Explains each of a few theorems in full. Of many, it explains the unexpected results and summarizes the rest. */
+export function checkReport(reports: readonly Report[], options: ReportOptions): string {
+  const { opened, seed, level, seconds, verbose = false } = options;
+  const verdicts = verdictsOf(reports);
+  const explain = (verdict: Verdict): string[] => [
+    explanation(verdict, { ...presentation(opened, verdict.id), highlight: COLORS[standing(verdict)] }),
+  ];
+  const time = `${seconds.toFixed(1)} s`;
+  const counts = countResults(reports);
+  if (reports.length <= MAX_DETAILED) {
+    const totals = countsText(counts.filter(([count]) => count > 0));
+    return joinSections([...verdicts.map(explain), [`${bold(totals)} (seed ${seed}, ${time})`]]);
+  }
+  const totals = countsText(counts.filter(([count], i) => count > 0 || i < 3));
+  return joinSections([
+    [`Checked ${plural(reports.length, 'theorem')} (level ${level}, seed ${seed})`],
+    ...verdicts.filter((verdict) => !hasPassed(verdict)).map(explain),
+    verbose ? theoremTable(reports) : familyTable(reports),
+    evidenceLines(verdicts),
+    controlLines(verdicts),
+    warningLines(verdicts, verbose),
+    [
+      `${bold(`${OUTCOMES[statusOf(reports)]}  ${totals}`)} (${time})`,
+      ...(verbose ? [] : ['Use --verbose for one row per theorem.']),
+    ],
+  ]);
 }
 
-function row(report: Report): TableCell[] {
-  if ('fault' in report) return [report.id, { text: 'error', paint: red }, '-', '-', '-', '-', '', '-'];
-  const { verdict } = report;
+const OUTCOMES: Readonly<Record<number, string>> = {
+  [EXIT.asExpected]: 'PASS',
+  [EXIT.wrong]: 'FAIL',
+  [EXIT.usage]: 'ERROR',
+  [EXIT.inconclusive]: 'INCONCLUSIVE',
+};
+
+/** Names a theorem as the user did: by its update rule, its file or its id. */
+export function presentation({ files, from, calls }: OpenedLibrary, id: string): ExplanationOptions & { name: string } {
+  const { inline, inferred } = files.find(({ path }) => from.get(path)?.includes(id)) ?? {};
+  return { name: inline?.method.replaceAll('\n', '; ') ?? calls.get(id)?.replace(/^\.\//, '') ?? id, inferred };
+}
+
+type ResultCount = readonly [count: number, result: string];
+
+function countResults(reports: readonly Report[]): ResultCount[] {
+  const states = verdictsOf(reports).map(standing);
+  const count = (state: string): number => states.filter((other) => other === state).length;
   return [
-    report.id,
-    verdictCell(verdict),
-    shortNumber(tightness(verdict)),
-    looseness(verdict),
-    rejected(verdict.mutants),
-    rejected(verdict.counterexamples),
-    RUNGS.map((rung) => MARKS[verdict.rungs[rung]]).join(''),
-    verdict.seconds.toFixed(1),
+    [count('as expected'), 'passed'],
+    [count('wrong'), 'failed'],
+    [count('inconclusive'), 'inconclusive'],
+    [reports.length - states.length, 'could not be checked'],
   ];
 }
 
-function verdictCell(verdict: Verdict): TableCell {
-  const state = standing(verdict);
-  if (state === 'as expected') return { text: expectedText(verdict), paint: green };
-  if (state === 'inconclusive') return { text: 'inconclusive', paint: yellow };
-  return { text: wrongText(verdict), paint: red };
+const countsText = (counts: readonly ResultCount[]): string =>
+  counts.map(([count, result]) => `${formatCount(count)} ${result}`).join(', ');
+
+/** Replaces the counterexample of a report, if it violates a claim that was expected to hold. */
+export function mapViolation(
+  report: Report,
+  change: (counterexample: Refutation, verdict: Verdict) => Refutation,
+): Report {
+  if (!('verdict' in report)) return report;
+  const { id, verdict } = report;
+  const { counterexample, claims } = verdict;
+  if (!counterexample || claims[counterexample.claim].expected !== 'holds') return report;
+  return { id, verdict: { ...verdict, counterexample: change(counterexample, verdict) } };
 }
-
-function wrongText({ verdict, claims, rungs }: Verdict): string {
-  if (claims.some((claim) => claim.verdict !== claim.expected))
-    return verdict === 'violated' ? 'VIOLATED' : 'HOLDS, unexpected';
-  const failed: Rung | undefined = RUNGS.find((rung) => rungs[rung] === 'violated');
-  if (failed === 'proved') return 'PROOF FAILS';
-  return failed === 'sensitive' ? 'NOT SENSITIVE' : `${failed} violated`.toUpperCase();
-}
-
-/** Equalities have no ratio below 1: theirs is 1 where they hold. */
-function tightness({ tightness: record, claims }: Verdict): number | null {
-  const isRefuted = claims.some(({ verdict, expected }) => verdict === 'violated' && expected === 'holds');
-  // The record is of what stays within the bound.
-  if (record && !isRefuted) return record.ratio;
-  const known = claims.flatMap((claim) => (claim.tightness === null ? [] : [claim.tightness]));
-  return known.length > 0 ? Math.max(...known) : null;
-}
-
-/** A bound over the worst case below this is one that the worst case may exceed, by more than rounding. */
-const CLOSE = 1 - 1e-6;
-
-/** Between which numbers the bound over the exact worst case lies, over horizons, draws and the claims that ought to hold. */
-function looseness({ worstCases, claims }: Verdict): TableCell {
-  const open = worstCases.filter(
-    ({ claim, says, boundOverWorst }) =>
-      claims[claim].expected === 'holds' && says === 'at most' && boundOverWorst < CLOSE,
-  );
-  if (open.length > 0) {
-    const most = Math.max(...open.map(({ boundOverWorst }) => 1 / boundOverWorst));
-    return { text: `not excluded: up to ${shortNumber(most, 3)} of the bound`, paint: yellow };
-  }
-  const all = worstCases.flatMap(({ claim, boundOverWorst }) =>
-    claims[claim].expected === 'holds' && Number.isFinite(boundOverWorst) ? [boundOverWorst] : [],
-  );
-  if (all.length === 0) return '-';
-  const [low, high] = [Math.min(...all), Math.max(...all)].map((x) => shortNumber(x, 3));
-  return low === high ? low : `${low} to ${high}`;
-}
-
-function rejected(all: readonly { verdict: string }[]): string {
-  return all.length === 0 ? '-' : `${all.filter(({ verdict }) => verdict === 'violated').length}/${all.length}`;
-}
-
-function vacuousLines({ id, claims }: Verdict): string[] {
-  return claims.flatMap(({ index, text, vacuous }) =>
-    vacuous
-      ? [`${id}, claim ${index}: ${text} says nothing: it is never below ${vacuous}, known before the first step.`]
-      : [],
-  );
-}
-
-function searchedLines(verdict: Verdict): string[] {
-  const { id, claims } = verdict;
-  const text = searchText(verdict);
-  const open = claims.flatMap((claim) => {
-    const numbers = unguardedText(claim);
-    return numbers === undefined ? [] : [`${id}${claims.length > 1 ? `, claim ${claim.index}` : ''}: ${numbers}`];
-  });
-  return [...(text === undefined ? [] : [`${id}: ${text}`]), ...open];
-}
-
-function luckyLines({ id, mutants }: Verdict): string[] {
-  return mutants.flatMap(({ claim, refuters }) =>
-    refuters
-      ? [
-          `${id}: ${refuters} of the trials refute the wrong variant "${claim}". Name a place where it fails, or another seed may let it pass.`,
-        ]
-      : [],
-  );
-}
-
-function refuted(verdict: Verdict): string {
-  const { id, claims, counterexample } = verdict;
-  const claim = claims[counterexample!.claim];
-  return [
-    `${id}: ${expectedText(verdict)}. The false claim ${claim.text} fails:`,
-    ...refutationLines(counterexample!),
-  ].join('\n');
-}
-
-function totals(reports: readonly Report[], seconds: number): string {
-  const states = reports.map((report) => ('verdict' in report ? standing(report.verdict) : 'not judged'));
-  const count = (state: string): number => states.filter((other) => other === state).length;
-  const parts = ['wrong', 'inconclusive', 'not judged'].flatMap((state) =>
-    count(state) > 0 ? [`${count(state)} ${state}`] : [],
-  );
-  const text = [
-    `${reports.length} theorem${reports.length === 1 ? '' : 's'}: ${count('as expected')} as expected`,
-    ...parts,
-  ].join(', ');
-  return `${bold(text)} (${seconds.toFixed(1)} s)${evidence(reports)}`;
-}
-
-/** How far up the ladder claims got: what is known beyond simulation, where there are several theorems. */
-function evidence(reports: readonly Report[]): string {
-  const verdicts = reports.flatMap((report) => ('verdict' in report ? [report.verdict] : []));
-  if (verdicts.length < 2) return '';
-  const passed = (rung: Rung): number => verdicts.filter(({ rungs }) => rungs[rung] === 'holds').length;
-  const met = EVIDENCE.filter(([rung]) => passed(rung) > 0);
-  return `\n${met.map(([rung, says]) => `${passed(rung)} ${says}`).join(', ')}`;
-}
-
-const EVIDENCE: readonly (readonly [Rung, string])[] = [
-  ['simulated', 'simulated'],
-  ['exact', 'against the exact worst case'],
-  ['certified', 'certified at some points'],
-  ['proved', 'proved for every k'],
-];

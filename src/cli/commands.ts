@@ -6,9 +6,13 @@ type Action = (args: string[], options: never) => Promise<number>;
 export interface CommandText {
   readonly usage: string;
   readonly says: string;
+  /** Lines that --help prints after the options. */
+  readonly details?: readonly string[];
   /** Shown by --help; a test runs each. */
   readonly examples: readonly string[];
   readonly options: readonly OptionName[];
+  /** Whether its report includes the inferred assumptions of a one-line theorem. */
+  readonly reportsInferred?: boolean;
   /** Imports what the command needs: starting one costs nothing for the others. */
   readonly load: () => Promise<Action>;
 }
@@ -38,7 +42,22 @@ export const COMMANDS: readonly CommandText[] = [
   },
   {
     usage: 'check [ids...]',
-    says: 'judge theorems: ids, patterns such as "gd/*", or .ts files',
+    says: 'Search for counterexamples to theorems, and check their proofs',
+    details: [
+      'Give handbook ids, patterns such as "gd/*", .ts files, or an update rule with --claim.',
+      'Without an argument, the entire handbook is checked.',
+      '',
+      'Verdicts:',
+      '  PROVED           Every claim has a proof that was checked in exact arithmetic.',
+      '  HOLDS            No counterexample was found. This is evidence, not a proof.',
+      '  VIOLATED         A counterexample was found. It is saved as NAME.counterexample.json.',
+      '  INCONCLUSIVE     The tests could not decide. The report gives the reason.',
+      '  MUTANT SURVIVED  A variant that the theorem declares false was not refuted.',
+      '  PROOF REJECTED   The proof in the theorem does not check.',
+      '',
+      'Exit status: 0 passed, 1 failed, 2 invalid input or internal error, 3 inconclusive.',
+    ],
+    reportsInferred: true,
     examples: [
       'check',
       'check gd/pl-linear',
@@ -63,6 +82,7 @@ export const COMMANDS: readonly CommandText[] = [
       'timeless',
       'falseAlarm',
       'known',
+      'verbose',
       'quiet',
     ],
     load: async () => (await import('./check.js')).check,
@@ -112,25 +132,16 @@ export const COMMANDS: readonly CommandText[] = [
     load: async () => (await import('./run.js')).run,
   },
   {
-    usage: 'replay <id> [files...]',
-    says: 'one comparison again, in float64 and with many digits',
-    examples: [
-      `replay gd/pl-linear --instance '{"objective":{"scenario":"strongly-convex/quadratic","instance":{"spectrum":[1],"start":[1]}}}' --params '{"h":0.5,"T":3}' --at 3`,
+    usage: 'replay <file>',
+    says: 'Recompute a counterexample that `check` saved, with 60-digit arithmetic',
+    details: [
+      'The file names the theorem, so no other argument is needed. A theorem file is loaded as it is',
+      'now: after you correct a bound, replay shows whether the counterexample still violates it.',
+      '',
+      'Exit status: 0 not violated, 1 violated, 2 invalid input, 3 inconclusive.',
     ],
-    options: [
-      'assume',
-      'parameters',
-      'claimed',
-      'instance',
-      'params',
-      'at',
-      'run',
-      'seed',
-      'level',
-      'runs',
-      'outside',
-      'json',
-    ],
+    examples: ['replay my-bound.counterexample.json'],
+    options: ['json'],
     load: async () => (await import('./replay.js')).replay,
   },
   {
@@ -291,7 +302,7 @@ export const COMMANDS: readonly CommandText[] = [
     usage: 'merge <dirs...>',
     says: 'join the results of shards; with .ts files of theorems that the handbook does not hold',
     examples: ['merge results-1 results-2'],
-    options: ['json', 'junit', 'timeless'],
+    options: ['json', 'junit', 'timeless', 'verbose'],
     load: async () => (await import('./merge.js')).merge,
   },
   {

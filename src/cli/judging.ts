@@ -1,7 +1,6 @@
 import type { Verdict } from '../core/verdict.js';
 import type { EffortOptions } from '../trial/effort.js';
 import type { Library } from '../trial/library.js';
-import { expectedText, standing } from '../views/explain.js';
 import type { Report } from './junit.js';
 import type { OpenedLibrary } from './open.js';
 import type { Results } from './results.js';
@@ -67,10 +66,7 @@ function bySize(ids: readonly string[], { theorems }: Library): string[] {
   return [...ids].sort((a, b) => rank(a) - rank(b));
 }
 
+/** A line of progress. The verdict itself belongs to the report. */
 function reportLine(report: Report): string {
-  if ('fault' in report) return `${report.id}: error`;
-  const { id, verdict } = report;
-  const state = standing(verdict);
-  const outcome = state === 'as expected' ? expectedText(verdict) : state === 'wrong' ? 'NOT AS EXPECTED' : state;
-  return `${id}: ${outcome}, ${verdict.seconds.toFixed(1)} s`;
+  return 'fault' in report ? `${report.id}: error` : `checked ${report.id} (${report.verdict.seconds.toFixed(1)} s)`;
 }

@@ -56,5 +56,5 @@ function caseOf(report: Report): JUnitCase {
   if (state === 'as expected') return named;
   const text = explanation(verdict);
   const [message] = text.split('\n');
-  return { ...named, reason: state === 'inconclusive' ? { is: 'skipped', message } : { is: 'failure', message, text } };
+  return { ...named, reason: { is: state === 'inconclusive' ? 'skipped' : 'failure', message, text } };
 }

@@ -1,9 +1,9 @@
-import type { Verdict } from '../core/verdict.js';
+import { existsSync } from 'node:fs';
+import type { Refutation, Verdict } from '../core/verdict.js';
 import type { Exploration } from '../judge/explore.js';
-import type { Library } from '../trial/library.js';
-import { checkReport, statusOf, writeReports } from './checkReport.js';
-import type { Report } from './junit.js';
-import { open } from './open.js';
+import { checkReport, mapViolation, statusOf, writeReports } from './checkReport.js';
+import { counterexamplePath, withFile } from './counterexampleFile.js';
+import { type OpenedLibrary, open } from './open.js';
 import { type Piece, piecesOf } from './pieces.js';
 import { proveReport } from './proveAll.js';
 import type { CoveringRecord, ProvingRecord } from './proving.js';
@@ -17,14 +17,16 @@ interface Options {
   readonly json?: boolean;
   readonly junit?: string;
   readonly timeless?: boolean;
+  readonly verbose?: boolean;
 }
 
 /** Joins folders of `--out`, and reports as one run of the command would have; with the files that it was about. */
 export async function merge(args: string[], options: Options): Promise<number> {
-  const { library, files } = await open(args);
-  const all = joined<KeptResult>(args.filter((path) => !files.some((file) => file.path === path)));
+  const opened = await open(args);
+  const folders = args.filter((path) => !opened.files.some((file) => file.path === path));
+  const all = joined<KeptResult>(folders);
   const missing: Piece[] = [];
-  const status = reported(all, library.theorems, (piece) => missing.push(piece), options);
+  const status = reported(all, { opened, folders }, (piece) => missing.push(piece), options);
   if (missing.length === 0) return status;
   const count = piecesOf(all.conditions).length;
   const some = missing.slice(0, 5).map(nameOf).join(', ');
@@ -41,11 +43,16 @@ export async function merge(args: string[], options: Options): Promise<number> {
 /** Prints what is there, by what was done; returns the exit status. */
 function reported(
   { conditions, results }: Joined<KeptResult>,
-  known: Library['theorems'],
+  { opened, folders }: { readonly opened: OpenedLibrary; readonly folders: readonly string[] },
   miss: (piece: Piece) => void,
   options: Options,
 ): number {
-  const { work, seed, seeds, theorems } = conditions;
+  const { work, seed, seeds, level } = conditions;
+  // The shard that found a counterexample saved it next to its results.
+  const locate = (counterexample: Refutation, { id }: { readonly id: string }): Refutation => {
+    const file = folders.map((folder) => counterexamplePath(folder, id)).find((path) => existsSync(path));
+    return file === undefined ? counterexample : withFile(counterexample, file);
+  };
   function* there<T>(): Generator<readonly [Piece, T]> {
     for (const [piece, result] of results())
       if (result) yield [piece, result as T];
@@ -54,17 +61,17 @@ function reported(
   if (work === 'search')
     return searchReport(
       [...there<Exploration>()].map(([, round]) => round),
-      { seed, json: options.json, claims: known[theorems[0]]?.claims },
+      { seed, json: options.json, opened, save: locate },
     );
   if (work === 'prove')
     return proveReport(
       [...there<ProvingRecord | CoveringRecord>()].map(([, one]) => one),
-      { ...options, theorems: known },
+      { ...options, theorems: opened.library.theorems },
     );
   if (seeds === undefined) {
-    const reports = [...there<Verdict>()].map(([{ id }, verdict]): Report => ({ id, verdict }));
+    const reports = [...there<Verdict>()].map(([{ id }, verdict]) => mapViolation({ id, verdict }, locate));
     const seconds = reports.reduce((sum, report) => sum + ('verdict' in report ? report.verdict.seconds : 0), 0);
-    writeReports(reports, options, () => checkReport(reports, seconds));
+    writeReports(reports, options, () => checkReport(reports, { ...options, opened, seed, level, seconds }));
     return statusOf(reports);
   }
   const findings = new Findings({ first: seed, count: seeds, drawn: false });

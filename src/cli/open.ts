@@ -99,7 +99,7 @@ export async function join(files: readonly UserFile[]): Promise<OpenedLibrary> {
   return { library: joined, files, calls, bringing, scenarios: own, from, unreadable };
 }
 
-/** What replay lines call a theorem: its id or file, and the files that its scenarios may come from. */
+/** What suggested commands call a theorem: its id or file, and the files that its scenarios may come from. */
 export function calledOf({ calls, bringing }: OpenedLibrary, id: string): string {
   const own = calls.get(id) ?? id;
   return [own, ...bringing.filter((path) => path !== own.split('#')[0])].join(' ');

@@ -65,15 +65,6 @@ function json(flag: string): (text: string) => unknown {
   };
 }
 
-/** '10', 'k=10,i=2' */
-function row(text: string): Record<string, number> {
-  const named = text.includes('=') ? text : `k=${text}`;
-  const entries = named.split(',').map((part) => part.split('='));
-  if (entries.every(([symbol, value]) => symbol && /^\d+$/.test(value ?? '')))
-    return Object.fromEntries(entries.map(([symbol, value]) => [symbol, Number(value)]));
-  throw rejected('--at', 'a step such as 10, or a row such as k=10,i=2', shown(text));
-}
-
 /** 'eta=0.5', once or several times. */
 function assignments<T>(
   flag: string,
@@ -101,23 +92,27 @@ const option = <T>(flags: string, says: string, parse: (text: string) => T): Opt
 
 /** Every option by its name; a command takes those it needs. */
 export const OPTIONS = {
-  json: () => new Option('--json', 'one line of JSON for each result'),
-  seed: () => option('--seed <n>', 'seed of everything random', whole('--seed', 0)).default(1),
+  json: () => new Option('--json', 'Print one line of JSON for each result'),
+  seed: () => option('--seed <n>', 'Use this random seed', whole('--seed', 0)).default(1),
   fresh: () =>
-    option(
-      '--fresh <n>',
-      'judge on n seeds drawn now, and count what is not as expected',
-      whole('--fresh', 1),
-    ).conflicts(['seed', 'seeds', 'out', 'json', 'junit']),
+    option('--fresh <n>', 'Repeat with n random seeds and list the unexpected results', whole('--fresh', 1)).conflicts([
+      'seed',
+      'seeds',
+      'out',
+      'json',
+      'junit',
+    ]),
   seeds: () =>
     option(
       '--seeds <n>',
-      'judge on n seeds, from --seed on, and count what is not as expected',
+      'Repeat with n consecutive seeds, starting at --seed, and list the unexpected results',
       whole('--seeds', 1),
     ).conflicts(['json', 'junit']),
-  level: () => option('--level <level>', 'how hard to try: quick, full or deep', level).default('quick'),
-  runs: () => option('--runs <n>', 'most runs of a sampled experiment', whole('--runs', 1)),
-  workers: () => option('--workers <n>', 'threads', whole('--workers', 1)).default(availableParallelism(), 'all cores'),
+  level: () =>
+    option('--level <level>', 'Set the effort: quick, full (adds certificates) or deep', level).default('quick'),
+  runs: () => option('--runs <n>', 'Limit the number of sampled runs', whole('--runs', 1)),
+  workers: () =>
+    option('--workers <n>', 'Use n threads', whole('--workers', 1)).default(availableParallelism(), 'all cores'),
   oneThread: () =>
     option('--workers <n>', 'taken as by check, without effect: one point is one thread', whole('--workers', 1)),
   cells: () =>
@@ -127,31 +122,32 @@ export const OPTIONS = {
       whole('--cells', 1),
     ),
   rounds: () => option('--shard <i/n>', 'only every n-th round, from the i-th on', shard),
-  shard: () => option('--shard <i/n>', 'only the i-th of n parts', shard),
-  out: () => new Option('--out <dir>', 'keep a file for each verdict there; the same command resumes'),
+  shard: () => option('--shard <i/n>', 'Do only the i-th of n parts of the work', shard),
+  out: () =>
+    new Option(
+      '--out <dir>',
+      'Save results and counterexamples in this folder; the same command resumes an interrupted run',
+    ),
   proof: () =>
     new Option('--out <file>', 'write the proof as a file that verify-certificate checks; of several, a folder'),
   page: () => new Option('--out <file>', 'the page').default('handbook.html'),
   site: () => new Option('--site <dir>', 'pages for a web server, in the place of one file').conflicts(['out']),
   url: () => new Option('--url <address>', 'with --site: where it will stand; adds a site map'),
-  timeless: () =>
-    new Option('--timeless', 'with --json: 0 for every time taken, so that equal results are equal bytes'),
-  junit: () => new Option('--junit <file>', 'write a JUnit report'),
-  known: () =>
-    new Option(
-      '--known',
-      'own theorems were judged before: like those of the handbook, without the seconds of search that new ones get',
-    ),
+  timeless: () => new Option('--timeless', 'With --json, set all timings to 0 so that the output is reproducible'),
+  junit: () => new Option('--junit <file>', 'Write a JUnit report'),
+  known: () => new Option('--known', 'Skip the long counterexample search that theorems outside the handbook get'),
   falseAlarm: () =>
     option(
       '--false-alarm <p>',
-      'chance that the whole suite calls a true claim violated (default: 1e-6)',
+      'Limit the probability that the statistical tests reject any true claim (default: 1e-6)',
       positive('--false-alarm', 1),
     ),
   counts: () => new Option('--counts', 'only how much is known of how many, as a table').conflicts(['json']),
   survey: () =>
     new Option('--survey <work>', 'list the theorems for a survey: wang2025 or sun2019').conflicts(['counts']),
-  quiet: () => new Option('--quiet', 'no progress'),
+  verbose: () =>
+    new Option('--verbose', 'Print one row per theorem in the summary of more than 3 theorems').conflicts(['json']),
+  quiet: () => new Option('--quiet', 'Do not print progress'),
   noProgress: () => new Option('--quiet', 'taken as by check, without effect: there is no progress to tell'),
   noAlarm: () =>
     option(
@@ -164,19 +160,19 @@ export const OPTIONS = {
   params: () => option('--params <json>', 'values of the parameters', json('--params')),
   scenario: () => new Option('--scenario <name>', 'one of the scenarios that fit'),
   horizon: () => option('--horizon <n>', 'steps', whole('--horizon', 0)),
-  at: () => option('--at <k>', 'the row: a step k, or k=10,i=2', row),
   claim: () => option('--claim <i>', 'index of the claim', whole('--claim', 0)),
   claimed: () =>
     option('--claim <claim>', 'index of the claim; after a method, what is claimed: "gap <= L*D^2/2"', claimed),
-  claimOfMethod: () => new Option('--claim <claim>', 'after a method: what is claimed, as in "gap <= L*D^2/2"'),
-  assume: () => new Option('--assume <properties...>', 'after a method: what is assumed, as in convex "|∇f(x)| <= G"'),
+  claimOfMethod: () =>
+    new Option('--claim <claim>', 'State the claim about an update rule, as in "f(x) - f* <= L*D^2/2"'),
+  assume: () =>
+    new Option('--assume <properties...>', 'State the assumptions for an update rule, as in convex "|∇f(x)| <= G"'),
   parameters: () =>
     option(
       '--parameters <name=range...>',
-      'after a method: where its letters are taken from, as in "eta=(0, 1/L]"',
+      'Give parameter ranges for an update rule, as in "eta=(0, 1/L]"',
       assignments('--parameters', 'NAME=RANGE, such as "eta=(0, 1/L]"', (text) => text),
     ),
-  run: () => option('--run <n>', 'number of the run, for random ones', whole('--run', 0)),
   set: () =>
     option(
       '--set <name=value...>',

@@ -12,6 +12,7 @@ import type { RunRow, RunTable } from '../views/run.js';
 import type { Certificate } from '../worstCase/certificate/certificate.js';
 import type { Rechecked } from '../worstCase/certificate/recheck.js';
 import type { CheckError } from './checkReport.js';
+import type { CounterexampleFile } from './counterexampleFile.js';
 import type { LeanAnswer } from './lean.js';
 import type { ListEntry } from './listEntry.js';
 import type { OptimizerOutput } from './optimizer.js';
@@ -56,6 +57,8 @@ export type WordsJson = LanguageWord;
 export type VerifyCertificateJson = Rechecked | VerifiedProof;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
+/** The file that `check` saves and `replay` reads. */
+export type CounterexampleJson = CounterexampleFile;
 /** The file of `prove --out`. */
 export type ProofJson = ProofFile;
 

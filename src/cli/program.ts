@@ -37,8 +37,9 @@ function program(end: (status: number) => void): Command {
     .showSuggestionAfterError()
     .exitOverride()
     .configureOutput({ outputError: () => {}, writeOut: (text) => stdout().write(text) });
-  for (const { usage, says, examples, options, load } of COMMANDS) {
+  for (const { usage, says, examples, details, options, reportsInferred, load } of COMMANDS) {
     const added = all.command(usage).description(says).exitOverride();
+    if (details) added.addHelpText('after', `\n${details.join('\n')}`);
     added.addHelpText('after', `\nFor example:\n${examples.map((example) => `  boundlab ${example}\n`).join('')}`);
     refuseRepeated(withOptions(added, ...options));
     added.action(async (...given: unknown[]) => {
@@ -49,7 +50,7 @@ function program(end: (status: number) => void): Command {
       if (/ \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
       expectCompanions(given.at(-2) as object);
       const asked = isSaid(given.at(-2) as SaidOptions)
-        ? await (await import('./said.js')).withSaid(args, given.at(-2) as SaidOptions)
+        ? await (await import('./said.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
         : undefined;
       const action = await load();
       end(await action(asked?.args ?? args, (asked?.options ?? given.at(-2)) as never));

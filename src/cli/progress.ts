@@ -1,6 +1,6 @@
 import { stderr } from './streams.js';
 
-/** How far a check has come, on stderr: a bar on a terminal, a line for each theorem elsewhere. */
+/** How far a check has come, on stderr: a bar on a terminal, some lines elsewhere. */
 export interface Progress {
   done(what: string): void;
   /** Clears the bar. */
@@ -8,6 +8,8 @@ export interface Progress {
 }
 
 const WIDTH = 24;
+/** Up to this many tasks get a line each. More get a line for each tenth of the work. */
+const MAX_LINES = 20;
 
 export function showProgress(total: number, quiet: boolean): Progress {
   if (quiet || total === 0) return { done: () => {}, stop: () => {} };
@@ -19,7 +21,8 @@ function lines(total: number): Progress {
   return {
     done(what) {
       count++;
-      stderr().write(`[${count}/${total}] ${what}\n`);
+      const isDue = total <= MAX_LINES || count === 1 || count === total || count % Math.ceil(total / 10) === 0;
+      if (isDue) stderr().write(`[${count}/${total}] ${what}\n`);
     },
     stop: () => {},
   };

@@ -1,50 +1,80 @@
-import { replay as again, type Replay, type ReplayOptions } from '../judge/replay.js';
-import { open, selectOne } from './open.js';
-import type { Telling } from './said.js';
+/** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
+import { BoundlabError } from '../core/errors.js';
+import type { Theorem } from '../core/theorem.js';
+import { type Replay, replay as recompute, replayInputs } from '../judge/replay.js';
+import { completed } from '../language/said.js';
+import { theorem as defineTheorem } from '../language/theorem.js';
+import { atText, sideRows, testCaseRows } from '../views/counterexample.js';
+import { type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from '../views/explain.js';
+import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../views/layout.js';
+import { type CounterexampleFile, locateSource, readCounterexample } from './counterexampleFile.js';
+import { type OpenedLibrary, open, selectOne } from './open.js';
 import { stdout } from './streams.js';
-import { columns, shortNumber } from './table.js';
-import { EXIT } from './usage.js';
+import { green, red, yellow } from './table.js';
+import { EXIT, FileError } from './usage.js';
 
-interface Options extends ReplayOptions, Telling {
-  readonly json?: boolean;
+export async function replay([path]: string[], { json }: { readonly json?: boolean }): Promise<number> {
+  const saved = readCounterexample(path);
+  const opened = await open(saved.files.map((source) => locateSource(path, source)));
+  const { theorem, result } = replaySaved(path, saved, opened);
+  const name = saved.inline?.method ?? opened.calls.get(saved.id) ?? saved.id;
+  stdout().write(`${json ? JSON.stringify(result) : replayText(result, theorem, saved, name)}\n`);
+  if (result.verdict === 'inconclusive') return EXIT.inconclusive;
+  return result.verdict === theorem.claims[result.claim.index].expected ? EXIT.asExpected : EXIT.wrong;
 }
 
-/** Makes one comparison again and says what it shows. */
-export async function replay([argument, ...files]: string[], { json, said, ...options }: Options): Promise<number> {
-  const opened = await open([argument, ...files], said);
-  const { id, theorem } = selectOne(opened, argument);
-  const made = again(id, theorem, opened.library, options);
-  stdout().write(json ? `${JSON.stringify(made)}\n` : `${text(made)}\n`);
-  if (made.verdict === 'inconclusive') return EXIT.inconclusive;
-  return made.verdict === theorem.claims[made.claim.index].expected ? EXIT.asExpected : EXIT.wrong;
+function replaySaved(
+  path: string,
+  saved: CounterexampleFile,
+  opened: OpenedLibrary,
+): { theorem: Theorem; result: Replay } {
+  try {
+    const theorem = saved.inline ? defineTheorem(completed(saved.inline).text) : selectOne(opened, saved.id).theorem;
+    return { theorem, result: recompute(saved.id, theorem, opened.library, replayInputs(saved)) };
+  } catch (error) {
+    if (!(error instanceof BoundlabError) || error instanceof FileError) throw error;
+    const advice = 'If the theorem has changed since the file was saved, run `boundlab check` again.';
+    throw new FileError({ ...error, where: `${path}, ${error.where}`, advice });
+  }
 }
 
-function text(made: Replay): string {
-  const { id, claim, scenario, at, run, params, sides, sampled, verdict, reason } = made;
-  const row = Object.entries({ ...at, ...(run > 0 ? { run } : {}) }).map(([symbol, value]) => `${symbol} = ${value}`);
-  const where = [scenario, ...Object.entries(params).map(([name, value]) => `${name} = ${value}`)];
-  return [
-    `${id}, claim ${claim.index}: ${claim.text}${claim.when ? `, when ${claim.when}` : ''}`,
-    `on ${where.join(', ')}`,
-    ...(row.length > 0 ? [`at ${row.join(', ')}`] : []),
-    '',
-    ...sides.map(({ arithmetic, measured, bound, ratio }) =>
-      [arithmetic, `  measured  ${measured}`, `  bound     ${bound}`, `  ratio     ${ratio}`].join('\n'),
-    ),
-    ...(sampled ? [sampledTable(sampled)] : []),
-    '',
-    `${verdict}${reason ? `: ${reason}` : ''}`,
-  ].join('\n');
-}
+const HEADLINES: Readonly<Record<Replay['verdict'], readonly [Headline, (text: string) => string]>> = {
+  violated: [VIOLATED, red],
+  holds: [{ label: 'NOT VIOLATED', remark: 'on this test case only' }, green],
+  inconclusive: [INCONCLUSIVE, yellow],
+};
 
-/** Means in units of the bound, with their limits. */
-function sampledTable(sampled: NonNullable<Replay['sampled']>): string {
-  const rows = sampled.map(({ at, runs, mean, lower, upper }) => [
-    Object.entries(at)
-      .map(([symbol, value]) => `${symbol} = ${value}`)
-      .join(', '),
-    String(runs),
-    ...[mean, lower, upper].map((x) => shortNumber(x)),
+function replayText(result: Replay, theorem: Theorem, saved: CounterexampleFile, name: string): string {
+  const { claim, instance, description, at, verdict, reason, sides } = result;
+  const [headline, color] = HEADLINES[verdict];
+  const precise = sides.at(-1);
+  const arithmetic = sides.length > 1 ? 'with 60-digit arithmetic' : 'in float64';
+  const rows: LabeledRow[] = [
+    ...testCaseRows(instance, description),
+    ...(precise ? sideRows(precise, theorem.claims[claim.index].is, verdict === 'violated') : sampleRows(result)),
+    ['note', ...(reason ? [reason] : [])],
+  ];
+  const { statement } = saved.recorded;
+  return joinSections([
+    [
+      ...headlineLines(headline, name, color),
+      `  ${claim.statement}`,
+      ...(statement === claim.statement ? [] : [`  The claim has changed; it was: ${statement}`]),
+    ],
+    [
+      `  ${verdict === 'violated' ? 'Counterexample' : 'Test case'}${atText(at)} (${precise ? `recomputed ${arithmetic}` : 'statistical test, repeated'})`,
+      ...formatRows(rows, 4),
+    ],
   ]);
-  return columns(['row', 'runs', 'mean/bound', 'lower', 'upper'], rows, ['left', 'right', 'right', 'right', 'right']);
+}
+
+/** The sampled mean or failure frequency at the saved index, relative to its bound. */
+function sampleRows({ sampled = [], at, claim }: Replay): LabeledRow[] {
+  const interval = sampled.find((row) => Object.entries(at).every(([symbol, value]) => row.at[symbol] === value));
+  if (!interval) return [];
+  const [mean, lower, upper] = [interval.mean, interval.lower, interval.upper].map((x) => formatNumber(x, 4));
+  const statistic = claim.quantifier === 'in-expectation' ? 'mean/bound' : 'failure frequency/allowed';
+  return [
+    ['sample', `${statistic} = ${mean} in ${plural(interval.runs, 'run')} (confidence interval ${lower} to ${upper})`],
+  ];
 }

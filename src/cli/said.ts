@@ -4,7 +4,7 @@ import { completed, methodNames, type SaidTheorem } from '../language/said.js';
 import { theorem } from '../language/theorem.js';
 import { stderr } from './streams.js';
 import { isCodeFile, UsageError } from './usage.js';
-import { bundleText, type UserFile } from './userFile.js';
+import { bundleText, type InlineTheorem, type UserFile } from './userFile.js';
 
 /** Options that make a theorem of a method, in the place of a file. */
 export interface SaidOptions extends Pick<SaidTheorem, 'parameters'> {
@@ -25,13 +25,15 @@ const PATH = './my-bound.ts';
 
 /**
  * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the arguments with a file in the place of
- * the method, and the options without those that say what it claims. Says what was taken where nothing was said.
+ * the method, and the options without those that say what it claims.
  *
+ * @param reportsInferred - Whether the command prints the inferred assumptions itself.
  * @throws BoundlabError where no theorem can be made of it
  */
 export async function withSaid<T extends SaidOptions>(
   args: readonly string[],
   { assume, parameters, claim, ...others }: T,
+  reportsInferred = false,
 ): Promise<{ args: string[]; options: object }> {
   if (typeof claim !== 'string')
     throw new UsageError({
@@ -42,9 +44,15 @@ export async function withSaid<T extends SaidOptions>(
   const method = methodAmong(args);
   const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim }, others.set);
   theorem(text);
-  if (supposed.length > 0) stderr().write(`Taken as well: ${supposed.join(', ')}.\n`);
-  const said = { ...(await bundleText(PATH, file)), called: lineOf({ ...text, method, claim } as SaidTheorem) };
+  const inline = { method, assumes: text.assumes, parameters: text.parameters, claim } as InlineTheorem;
+  const said = { ...(await bundleText(PATH, file)), called: lineOf(inline), inline, inferred: supposed };
+  if (!reportsInferred) printInferred(said);
   return { args: args.map((arg) => (arg === method ? PATH : arg)), options: { ...others, said } };
+}
+
+/** Prints the assumptions that were inferred for a one-line theorem on stderr. */
+export function printInferred({ inferred = [] }: Pick<UserFile, 'inferred'> = {}): void {
+  if (inferred.length > 0) stderr().write(`Inferred assumptions: ${inferred.join(', ')}\n`);
 }
 
 /** The one argument that is no file of scenarios or assumptions. */

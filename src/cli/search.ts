@@ -1,7 +1,10 @@
-import type { Claim } from '../core/theorem.js';
+import type { Refutation } from '../core/verdict.js';
 import type { Exploration } from '../judge/explore.js';
-import { claimText } from '../trial/describe.js';
-import { refutationLines } from '../views/explain.js';
+import { atText, counterexampleLines, testCaseRows } from '../views/counterexample.js';
+import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../views/explain.js';
+import { formatRatio, formatRows, joinSections, plural } from '../views/layout.js';
+import { presentation } from './checkReport.js';
+import { saveCounterexample } from './counterexampleFile.js';
 import { faultText, type WorkerFault } from './fault.js';
 import { type OpenedLibrary, open, selectOne } from './open.js';
 import type { Shard } from './options.js';
@@ -85,7 +88,12 @@ export async function search(args: string[], options: Options): Promise<number> 
     stderr().write(`${fault ? faultText(id, fault) : failure?.message}\n`);
     return EXIT.usage;
   }
-  const status = searchReport(found, { seed, json, claims: opened.library.theorems[id].claims });
+  const status = searchReport(found, {
+    seed,
+    json,
+    opened,
+    save: (counterexample, claim) => saveCounterexample(counterexample, claim, opened, out),
+  });
   return signal ? EXIT[signal] : status;
 }
 
@@ -104,17 +112,24 @@ function* rounds(id: string, { index, count }: Shard = { index: 1, count: 1 }): 
 interface About {
   readonly seed: number;
   readonly json?: boolean;
-  /** Of the theorem, where it is known. */
-  readonly claims?: readonly Claim[];
+  readonly opened: OpenedLibrary;
+  /** Returns a counterexample with the file that it is saved in. */
+  save(counterexample: Refutation, claim: { readonly id: string; readonly statement: string }): Refutation;
 }
 
 /** Prints the largest ratio that rounds found; returns the exit status. */
-export function searchReport(found: readonly Exploration[], { seed, json, claims = [] }: About): number {
+export function searchReport(found: readonly Exploration[], { seed, json, opened, save }: About): number {
   const largest = best(found);
   const evaluations = found.reduce((sum, { evaluations: spent }) => sum + spent, 0);
-  const output: SearchOutput = { ...largest, evaluations, rounds: found.length, seed };
-  if (json) stdout().write(`${JSON.stringify(output)}\n`);
-  else stdout().write(`${text(claims.map(claimText), largest, evaluations)}\n`);
+  const { id = '', statement = '', counterexample } = largest ?? {};
+  const output: SearchOutput = {
+    ...largest,
+    ...(counterexample && { counterexample: save(counterexample, { id, statement }) }),
+    evaluations,
+    rounds: found.length,
+    seed,
+  };
+  stdout().write(`${json ? JSON.stringify(output) : searchText(output, presentation(opened, id).name)}\n`);
   return { violated: EXIT.wrong, inconclusive: EXIT.inconclusive, holds: EXIT.asExpected }[largest?.verdict ?? 'holds'];
 }
 
@@ -132,20 +147,19 @@ function best(found: readonly Exploration[]): Exploration | undefined {
   return [...found].sort((a, b) => score(b) - score(a) || a.round - b.round)[0];
 }
 
-function text(claims: readonly string[], largest: Exploration | undefined, evaluations: number): string {
-  if (!largest?.best) return `${largest?.id}: no trial could be evaluated without sampling`;
-  const { id, best: record, verdict, counterexample, reason } = largest;
-  const row = Object.entries(record.at).map(([symbol, value]) => `${symbol} = ${value}`);
-  const where = [
-    record.scenario,
-    ...Object.entries(record.params).map(([name, value]) => `${name} = ${value}`),
-    ...row,
-  ];
-  return [
-    `${id}: ${evaluations} evaluations, largest measured/bound ${record.ratio}`,
-    `  claim ${record.claim}${claims.length > 0 ? `: ${claims[record.claim]}` : ''}`,
-    `  on ${where.join(', ')}: ${JSON.stringify(record.instance)}`,
-    ...(verdict === 'violated' && counterexample ? ['violated:', ...refutationLines(counterexample)] : []),
-    ...(verdict === 'inconclusive' ? [`inconclusive: ${reason}`] : []),
-  ].join('\n');
+function searchText(output: SearchOutput, name: string): string {
+  const { best: record, statement, description, verdict = 'holds', counterexample, reason, evaluations, seed } = output;
+  if (!record || !description) return `${name}: the search found no test case that can be evaluated without sampling`;
+  const headline = { holds: HOLDS, violated: VIOLATED, inconclusive: INCONCLUSIVE }[verdict];
+  const replay = counterexample && replayCommand(counterexample);
+  const rows = [...testCaseRows(record.instance, description), ['measured/bound', formatRatio(record.ratio)] as const];
+  return joinSections([
+    [...headlineLines(headline, name), `  ${statement}`],
+    formatRows(reason ? [['Reason', reason]] : [], 2),
+    counterexample
+      ? counterexampleLines('Counterexample', counterexample)
+      : [`  Closest to the bound${atText(record.at)}`, ...formatRows(rows, 4)],
+    replay ? [`  Reproduce:  ${replay}`] : [],
+    [`${plural(evaluations, 'evaluation')} (seed ${seed})`],
+  ]);
 }

@@ -13,6 +13,14 @@ import { unparsed } from '../language/leaf.js';
 import { ownPlace } from './fault.js';
 import { FileError, systemReason } from './usage.js';
 
+/** A theorem that is given on the command line. */
+export interface InlineTheorem {
+  readonly method: string;
+  readonly assumes: readonly string[];
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly claim: string;
+}
+
 /** A theorem file of the user's, bundled: what workers need to load it as well. */
 export interface UserFile {
   /** As the user gave it. */
@@ -21,8 +29,11 @@ export interface UserFile {
   readonly fault?: ErrorFacts;
   /** URL of the bundled module. */
   readonly module: string;
-  /** What replay lines call it, where it is no file. */
+  /** What suggested commands call it, if it is a one-line theorem. */
   readonly called?: string;
+  readonly inline?: InlineTheorem;
+  /** The assumptions and ranges of `inline` that the user did not give. */
+  readonly inferred?: readonly string[];
   /** Of everything it is made of. */
   readonly fingerprint: string;
 }

@@ -59,6 +59,8 @@ export type Relation = '<=' | '>=' | '=' | '<=>';
 export interface Claim {
   /** What a theorem of several claims calls this one: it survives an edit, where positions do not. */
   readonly name?: string;
+  /** The claim as its author wrote it, for reports. Missing if its sides were swapped. */
+  readonly statement?: string;
   readonly left: Formula;
   /** '<=>' compares two conditions. */
   readonly is: Relation;
@@ -324,7 +326,7 @@ export function changed(theorem: Theorem, change: Change & { readonly on?: unkno
   return {
     ...theorem,
     assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
-    claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
+    claims: [{ ...claim, ...edits, statement: undefined, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
     method: change.method ?? theorem.method,
     with: change.with ?? theorem.with,
     parameters: { ...theorem.parameters, ...change.parameters },

@@ -1,4 +1,5 @@
-import type { Rung } from './theorem.js';
+import type { Axis } from './assumption.js';
+import type { Relation, Rung } from './theorem.js';
 
 export type Outcome = 'holds' | 'violated' | 'inconclusive';
 export type RungOutcome = Outcome | 'not-applicable';
@@ -16,6 +17,17 @@ export interface TightnessRecord {
   readonly at: Readonly<Record<string, number>>;
 }
 
+/** What a report needs, besides the instance, to describe a test case. */
+export interface CaseDescription {
+  /** The title of each component's scenario. */
+  readonly titles: Readonly<Partial<Record<Axis, string>>>;
+  readonly initialPoint?: readonly number[];
+  /** The constants of the problem that the theorem uses, such as L and D. */
+  readonly constants: Readonly<Record<string, number>>;
+  /** All parameters, including computed ones. */
+  readonly parameters: Readonly<Record<string, number>>;
+}
+
 /** A violated comparison, and how to see it again. */
 export interface Refutation {
   readonly claim: number;
@@ -28,6 +40,17 @@ export interface Refutation {
   readonly bound: string;
   /** Significant digits of the arithmetic that confirmed it. */
   readonly digits: number;
+  readonly relation: Relation;
+  readonly description: CaseDescription;
+  /** The options of the check that a replay must repeat. */
+  readonly seed: number;
+  readonly level: string;
+  readonly runs?: number;
+  /** Whether the test case is outside the theorem's declared ranges. */
+  readonly outside?: boolean;
+  /** The file that the command line saved it in. */
+  readonly file?: string;
+  /** A command that reproduces it: `boundlab replay` if there is a file, otherwise `boundlab run`. */
   readonly replay: string;
 }
 
@@ -35,6 +58,11 @@ export interface ClaimVerdict {
   readonly index: number;
   /** 'gap <= L*D^2 / (4*k*h + 2)' */
   readonly text: string;
+  /** The claim in its author's notation, with E[...], P[...] and its condition. */
+  readonly statement: string;
+  readonly relation: Relation;
+  /** Assumptions of this claim in addition to the theorem's. */
+  readonly assumes?: readonly string[];
   readonly verdict: Outcome;
   readonly expected: 'holds' | 'violated';
   readonly tightness: number | null;
@@ -164,6 +192,8 @@ export interface Verdict {
   readonly schema: typeof VERDICT_SCHEMA;
   readonly id: string;
   readonly title: string;
+  /** The command-line arguments that select the theorem, if its id does not. */
+  readonly argument?: string;
   readonly verdict: Outcome;
   readonly expected: 'holds' | 'violated';
   readonly seed: number;

@@ -7,7 +7,7 @@ import {
   type Verdict,
 } from '../core/verdict.js';
 import { auditTrial } from '../trial/audit.js';
-import { claimText } from '../trial/describe.js';
+import { claimStatement, claimText } from '../trial/describe.js';
 import { type EffortOptions, effortOf } from '../trial/effort.js';
 import { type Subject, subject } from '../trial/experiment.js';
 import type { Library } from '../trial/library.js';
@@ -33,7 +33,7 @@ import { checkWellFormed } from './wellFormed.js';
 
 export interface CheckOptions extends EffortOptions, SeedlessEngines {
   readonly seed?: number;
-  /** What the replay line calls the theorem, such as the path of its file; its id where missing. */
+  /** What suggested commands call the theorem, such as the path of its file; its id where missing. */
   readonly called?: string;
   /** The verdict on another seed, at the same level: what no seed enters is taken from it. */
   readonly before?: Verdict;
@@ -120,6 +120,9 @@ export function check(id: string, theorem: Theorem, library: Library, options: C
     return {
       index,
       text: claimText(claim),
+      statement: claimStatement(claim),
+      relation: claim.is,
+      ...(claim.assumes.length > 0 ? { assumes: claim.assumes } : {}),
       verdict,
       expected: claim.expected,
       tightness: tightnessOf(claim, finding, unexpected?.comparedRow ?? searched.highest.get(index)),
@@ -138,6 +141,7 @@ export function check(id: string, theorem: Theorem, library: Library, options: C
     schema: VERDICT_SCHEMA,
     id,
     title: theorem.title,
+    ...(called === id ? {} : { argument: called }),
     verdict: overall(judged, Object.values(rungs)),
     expected: theorem.claims.some((claim) => claim.expected === 'violated') ? 'violated' : 'holds',
     seed,

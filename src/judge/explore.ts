@@ -1,10 +1,12 @@
 import { InstanceError } from '../core/errors.js';
 import type { Theorem } from '../core/theorem.js';
-import type { Outcome, Refutation, TightnessRecord } from '../core/verdict.js';
+import type { CaseDescription, Outcome, Refutation, TightnessRecord } from '../core/verdict.js';
 import { auditTrial } from '../trial/audit.js';
 import type { ComparedRow } from '../trial/comparedRows.js';
+import { claimStatement } from '../trial/describe.js';
+import { describeCase } from '../trial/describeCase.js';
 import { type EffortOptions, effortOf } from '../trial/effort.js';
-import { subject } from '../trial/experiment.js';
+import { subject, type Trial } from '../trial/experiment.js';
 import type { Library } from '../trial/library.js';
 import { caseEntries } from '../trial/pool.js';
 import { TrialRunner } from '../trial/trialRunner.js';
@@ -31,6 +33,10 @@ export interface Exploration {
   readonly verdict: Outcome;
   readonly reason?: string;
   readonly best: TightnessRecord | null;
+  /** The claim of `best`, in its author's notation. */
+  readonly statement?: string;
+  /** The test case of `best`. */
+  readonly description?: CaseDescription;
   readonly counterexample?: Refutation;
 }
 
@@ -54,20 +60,28 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
   const seen = round === 0 ? caseEntries(library, theorem.tight) : [];
   const { highest, refuted, open } = search(runner, goals, { work: evaluations, seen, round });
   const header = { schema: 'boundlab/search@1' as const, id, round, evaluations };
+  const described = (best: TightnessRecord | null): Pick<Exploration, 'best' | 'statement' | 'description'> =>
+    best
+      ? {
+          best,
+          statement: claimStatement(theorem.claims[best.claim]),
+          description: describeCase(about, { instance: best.instance, parameters: best.params } as Trial),
+        }
+      : { best };
   for (const { index, claim } of goals) {
     const refuting = refuted.get(index);
     if (!refuting) continue;
     const small = shrink(runner, claim, refuting, runner.effort.shrink);
     auditTrial(about, small.comparedRow.entry.trial);
     const counterexample = refutation(about, { ...small, claim: index }, { seed, level, called });
-    return { ...header, verdict: 'violated', best: recordOf(index, small.comparedRow), counterexample };
+    return { ...header, verdict: 'violated', ...described(recordOf(index, small.comparedRow)), counterexample };
   }
   const found = [...highest].map(([index, comparedRow]) => recordOf(index, comparedRow));
   const best = found.reduce<TightnessRecord | null>((a, b) => (a && a.ratio >= b.ratio ? a : b), null);
   const [reason] = open.values();
   return reason === undefined
-    ? { ...header, verdict: 'holds', best }
-    : { ...header, verdict: 'inconclusive', reason, best };
+    ? { ...header, verdict: 'holds', ...described(best) }
+    : { ...header, verdict: 'inconclusive', reason, ...described(best) };
 }
 
 function recordOf(claim: number, { comparison, entry, at }: ComparedRow): TightnessRecord {

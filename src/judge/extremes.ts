@@ -30,7 +30,14 @@ export function judgeExtremes(
   const mutants: MutantVerdict[] = [];
   const verdicts = extremes.map((extreme, i): ClaimVerdict => {
     const { text, right, is, wrong, best } = extreme;
-    const header = { index: claims.length + i, text, expected: 'holds', flags: [] } as const;
+    const header = {
+      index: claims.length + i,
+      text,
+      statement: text,
+      relation: is,
+      expected: 'holds',
+      flags: [],
+    } as const;
     const points = engine
       ? refusable(() => engine(about, extreme, level))
       : 'nothing that computes exact worst cases was given';

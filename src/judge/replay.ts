@@ -1,9 +1,10 @@
 import { InstanceError, Refusal } from '../core/errors.js';
 import { averagedIn, type Claim, type Theorem } from '../core/theorem.js';
-import type { Outcome, SampledInterval } from '../core/verdict.js';
+import type { CaseDescription, Outcome, Refutation, SampledInterval } from '../core/verdict.js';
 import { type ComparedRow, comparedRows, type Directness } from '../trial/comparedRows.js';
-import { claimText } from '../trial/describe.js';
-import { type EffortOptions, effortOf } from '../trial/effort.js';
+import { claimStatement, claimText } from '../trial/describe.js';
+import { describeCase } from '../trial/describeCase.js';
+import { type EffortOptions, effortOf, type Level } from '../trial/effort.js';
 import { placeName, subject } from '../trial/experiment.js';
 import type { Library } from '../trial/library.js';
 import { type Entry, refusable, TrialRunner } from '../trial/trialRunner.js';
@@ -18,6 +19,17 @@ export interface ReplayOptions extends UserPoint, EffortOptions {
   /** Number of the run, for random ones. */
   readonly run?: number;
   readonly seed?: number;
+}
+
+/** The fields of a counterexample that determine its replay. */
+export type ReplayInputs = Pick<
+  Refutation,
+  'claim' | 'instance' | 'params' | 'at' | 'run' | 'seed' | 'level' | 'runs' | 'outside'
+>;
+
+export function replayInputs(counterexample: ReplayInputs): ReplayInputs & { readonly level: Level } {
+  const { claim, instance, params, at, run, seed, level, runs, outside } = counterexample;
+  return { claim, instance, params, at, run, seed, level: level as Level, runs, outside };
 }
 
 /** One comparison in one arithmetic. */
@@ -35,12 +47,15 @@ export interface Replay {
   readonly claim: {
     readonly index: number;
     readonly text: string;
+    /** The claim in its author's notation. */
+    readonly statement: string;
     readonly when?: string;
     readonly quantifier: string;
   };
   readonly scenario: string;
   readonly instance: unknown;
   readonly params: Readonly<Record<string, number>>;
+  readonly description: CaseDescription;
   readonly at: Readonly<Record<string, number>>;
   readonly run: number;
   readonly verdict: Outcome;
@@ -62,10 +77,17 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
   const header = {
     schema: 'boundlab/replay@1' as const,
     id,
-    claim: { index, text: claimText(claim), when: claim.when, quantifier: claim.quantifier.kind },
+    claim: {
+      index,
+      text: claimText(claim),
+      statement: claimStatement(claim),
+      when: claim.when,
+      quantifier: claim.quantifier.kind,
+    },
     scenario: entry.place,
     instance: trial.instance,
     params: trial.parameters,
+    description: describeCase(about, trial),
   };
   const as = directness(runner, claim, entry);
   if (as) return { ...header, run, ...compareAgain(runner, claim, { entry, run, as, at: options.at }) };
@@ -128,6 +150,6 @@ function noSuchRow(claim: Claim, at: Readonly<Record<string, number>> | undefine
     where: 'at',
     expected: `a row the claim speaks of${claim.when ? `, one with ${claim.when}` : ''}`,
     received: at ? JSON.stringify(at) : 'a run without any',
-    advice: 'Rows go from k = 0 to the horizon T of --params.',
+    advice: 'Rows go from k = 0 to the horizon T.',
   });
 }

@@ -498,6 +498,7 @@ class Reader {
       const said = this.measured(read, text, at, claim);
       return {
         ...said,
+        statement: claim,
         assumes: named(assumes),
         expected: 'violated',
         says: source.startsWith('folklore') ? source : `published: ${source}`,
@@ -651,7 +652,7 @@ class Reader {
     return { tight, mutants: [...(isBound ? [...attained, ...near] : []), ...wrong] };
   }
 
-  private judgedAs({ text, name, at, isTurned: _, ...said }: Read): EngineClaim {
+  private judgedAs({ text, name, at, isTurned, ...said }: Read): EngineClaim {
     const { says, unproved, assumes } = text;
     const proof = text.proof && ([text.proof].flat() as ProofText[]).map((part) => this.proofOf(part, `${at}.proof`));
     // A single claim is the theorem: what it says and assumes stands there.
@@ -661,6 +662,7 @@ class Reader {
     return defined({
       ...this.measured(said, text, at, text.claim),
       ...own,
+      statement: isTurned ? undefined : text.claim,
       expected: 'holds' as const,
       unproved,
       proof,

@@ -8,7 +8,7 @@ import { latexOf } from '../mathematics/latex.js';
 import { boundLatex, claimLatex, meaningsOf } from '../trial/claimLatex.js';
 import { mutantText, quantifierText } from '../trial/describe.js';
 import { knownAssumption, type Library } from '../trial/library.js';
-import { unguardedText } from '../views/explain.js';
+import { insensitiveConstantsText } from '../views/evidence.js';
 import { breaksOf } from './breaks.js';
 import { citedLatex } from './cited.js';
 import {
@@ -125,7 +125,7 @@ function claimEntries(
       how: judged?.how,
       reason: judged?.reason && prose(judged.reason),
       flags: judged?.flags ?? [],
-      unguarded: judged && unguardedText(judged),
+      unguarded: judged && insensitiveConstantsText(judged),
       why,
       idea: isTold ? words?.why?.map(typesetText) : undefined,
       proof: proofEntry(theorem, i, claim, verdict),

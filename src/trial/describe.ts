@@ -11,6 +11,12 @@ export function claimText(claim: Pick<Claim, 'left' | 'is' | 'right'> & Partial<
   );
 }
 
+/** Returns a claim in its author's notation where that is known, on one line. */
+export function claimStatement(claim: Claim): string {
+  const fallback = claim.when ? `${claimText(claim)} when ${spoken(claim.when)}` : claimText(claim);
+  return (claim.statement ?? fallback).replaceAll(/\s+/g, ' ').trim();
+}
+
 /** Quantities without the quotes that make names of them; sums in brackets where they are multiplied. */
 export const spoken = (formula: string): string =>
   formula.replaceAll(

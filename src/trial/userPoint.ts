@@ -8,7 +8,7 @@ import { brokenConditions, drawTrial, type Setting, settings } from './draw.js';
 import { buildWorld, type Composed, factsOf, type Located, type Subject, type Trial, trialOf } from './experiment.js';
 import { candidates, requirementsOf, scenarioNamed } from './library.js';
 
-/** A point of a theorem as a person gives it: JSON data from a replay line, or parts of it to be completed. */
+/** A point of a theorem as a person gives it: JSON data from a counterexample, or parts of it to be completed. */
 export interface UserPoint {
   /** `{ objective: { scenario, instance }, ... }`; with `scenario`, the instance of that scenario alone. */
   readonly instance?: unknown;
@@ -23,7 +23,7 @@ export interface UserPoint {
 const PARTS = [...AXES, 'own'] as const;
 const numbers = recordOf(number, 'a number');
 
-/** The trial that a replay line names: nothing is drawn, so instance and parameters must be complete. */
+/** The trial of a replay: nothing is drawn, so instance and parameters must be complete. */
 export function exactTrial(about: Subject, given: UserPoint): Trial {
   const instance = composedOf(about, given);
   if (!instance)
@@ -42,7 +42,7 @@ export function exactTrial(about: Subject, given: UserPoint): Trial {
       where: 'params',
       expected: 'a horizon T, the number of steps',
       received: shown(parameters),
-      advice: 'Replay lines give it.',
+      advice: 'Add T to the parameters.',
     });
   return inRegion(about, { instance, parameters }, given, ruledOut);
 }
@@ -71,7 +71,7 @@ function longest(cases: readonly Case[]): Case | undefined {
   );
 }
 
-const SEE = 'Instances look like those of `boundlab show ID` and of the replay lines of `boundlab check`.';
+const SEE = 'Instances look like those of `boundlab show ID` and of a saved counterexample.';
 
 function neededParts({ theorem, library, id }: Subject): (typeof PARTS)[number][] {
   const axes = candidates(library, theorem, `theorem ${id}`).map(({ axis }) => axis);

@@ -1,7 +1,19 @@
+/** Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command. */
 import { RUNGS } from '../core/theorem.js';
 import type { ClaimVerdict, Refutation, Verdict } from '../core/verdict.js';
+import { shellWord } from '../judge/refutation.js';
+import { counterexampleLines } from './counterexample.js';
+import {
+  assertedClaims,
+  claimPrefix,
+  evidenceRows,
+  insensitiveConstantsText,
+  isClaimProved,
+  ratioText,
+} from './evidence.js';
+import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from './layout.js';
 
-/** What a verdict means for whoever asked: wrong ones turn a build red, inconclusive ones don't. */
+/** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
 export type Standing = 'as expected' | 'wrong' | 'inconclusive';
 
 export function standing({ claims, rungs }: Verdict): Standing {
@@ -11,96 +23,167 @@ export function standing({ claims, rungs }: Verdict): Standing {
   return off.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
 }
 
-/** A verdict that is as expected, in words: a theorem does not look violated because a false claim stands beside it. */
-export function expectedText({ expected, claims }: Verdict): string {
-  if (expected === 'holds') return 'holds';
-  return claims.some((claim) => claim.expected === 'holds') ? 'holds; erratum refuted' : 'violated, as expected';
+/** The first words of a report, and a remark on what they mean. */
+export interface Headline {
+  readonly label: string;
+  readonly remark?: string;
 }
 
-/** Why a verdict is not as expected: what failed, by how much, on which instance, and the line that shows it again. */
-export function explanation(verdict: Verdict): string {
-  const { id, claims, rungs, why, counterexample } = verdict;
-  const off = claims.filter((claim) => claim.verdict !== claim.expected);
-  const lines = [`${id}: ${headline(verdict)}`];
-  for (const claim of off) {
-    lines.push(...claimLines(claim));
-    if (counterexample?.claim === claim.index) lines.push(...refutationLines(counterexample).map(indented));
-  }
-  for (const rung of RUNGS) {
-    const told = rung === 'simulated' || (rung === 'searched' && counterexample !== undefined);
-    if ((rungs[rung] === 'violated' || rungs[rung] === 'inconclusive') && !(told && off.length > 0))
-      lines.push(`  ${rung}: ${why[rung] ?? rungs[rung]}`);
-  }
-  return lines.join('\n');
+export const HOLDS: Headline = { label: 'HOLDS', remark: 'no counterexample found; not proved' };
+export const VIOLATED: Headline = { label: 'VIOLATED' };
+export const INCONCLUSIVE: Headline = { label: 'INCONCLUSIVE', remark: 'neither refuted nor passed' };
+
+const isViolated = (verdict: Verdict): boolean => assertedClaims(verdict).some((claim) => claim.verdict === 'violated');
+
+export function headline(verdict: Verdict): Headline {
+  const { claims, rungs, mutants } = verdict;
+  if (isViolated(verdict)) return VIOLATED;
+  if (claims.some((claim) => claim.expected === 'violated' && claim.verdict === 'holds'))
+    return { label: 'NOT REFUTED', remark: 'a claim that is declared false has no counterexample' };
+  if (rungs.proved === 'violated')
+    return { label: 'PROOF REJECTED', remark: 'no counterexample found, but the proof does not check' };
+  if (rungs.sensitive === 'violated')
+    return mutants.some((mutant) => mutant.verdict !== 'violated')
+      ? { label: 'MUTANT SURVIVED', remark: 'a variant that is declared false was not refuted' }
+      : { label: 'ABLATION SURVIVED', remark: 'an assumption was not shown to be necessary' };
+  const state = standing(verdict);
+  if (state === 'wrong') return { label: 'CHECK FAILED', remark: 'no counterexample found, but a stage failed' };
+  if (state === 'inconclusive') return INCONCLUSIVE;
+  const asserted = assertedClaims(verdict);
+  if (asserted.length === 0) return { label: 'REFUTED AS EXPECTED', remark: 'a known false claim' };
+  const proved = asserted.filter((claim) => isClaimProved(verdict, claim)).length;
+  if (proved === asserted.length) return { label: 'PROVED' };
+  if (proved === 0) return HOLDS;
+  return { ...HOLDS, remark: `no counterexample found; ${proved} of ${asserted.length} claims proved` };
 }
 
-/** How hard violations were looked for, where none was found: what 'holds' is worth. */
-export function searchText({ claims, searched, statistics }: Verdict): string | undefined {
-  if (!searched || claims.every(({ verdict }) => verdict === 'violated')) return undefined;
-  const { trials, families, longest, most } = searched;
-  const count = (n: number, one: string, many: string): string => `${n.toLocaleString('en')} ${n === 1 ? one : many}`;
-  const where = `${count(trials, 'problem', 'problems')} of ${count(families, 'family', 'families')}`;
-  const steps = longest > 0 ? `, up to ${count(longest, 'step', 'steps')}` : '';
-  const nearest = most === null ? '' : `; at most ${Number(most.toPrecision(3))} of the bound`;
-  const beyond = Math.max(0, ...(statistics.intervals ?? []).map(({ upper }) => upper - 1));
-  const resolution = beyond > 0 ? `; what was sampled, to ${Number((100 * beyond).toPrecision(1))} %` : '';
-  return `looked for violations in ${where}${steps}${nearest}${resolution}`;
+/** How a caller presents a theorem. */
+export interface ExplanationOptions {
+  /** The name in the headline (default: the theorem's id). */
+  readonly name?: string;
+  /** Assumptions and parameter ranges that were inferred for a one-line theorem. */
+  readonly inferred?: readonly string[];
+  /** Styles the verdict, for example with a color. */
+  readonly highlight?: (label: string) => string;
 }
 
-/** Which numbers of a bound nothing guards that was tried. */
-export function unguardedText({ unguarded = [] }: Pick<ClaimVerdict, 'unguarded'>): string | undefined {
-  const numbers = [...new Set(unguarded)];
-  if (numbers.length === 0) return undefined;
-  const named = numbers.join(', ').replace(/, ([^,]*)$/, ' and $1');
-  return `nothing that was tried would tell half or twice the ${named} of the bound from the right ${numbers.length > 1 ? 'ones' : 'one'}`;
+export function headlineLines({ label, remark }: Headline, name: string, highlight = (text: string) => text): string[] {
+  const first = `${highlight(label)}  ${name}`;
+  if (remark === undefined) return [first];
+  return `${label}  ${name}  (${remark})`.length <= COLUMNS ? [`${first}  (${remark})`] : [first, `  (${remark})`];
 }
 
-function headline(verdict: Verdict): string {
-  const { expected, rungs } = verdict;
-  const off = verdict.claims.some((claim) => claim.verdict !== claim.expected);
-  if (off) return `${verdict.verdict}, expected ${expected === 'holds' ? 'to hold' : 'to be violated'}`;
-  const failed = RUNGS.filter((rung) => rungs[rung] === 'violated' || rungs[rung] === 'inconclusive');
-  const standing = expected === 'holds' ? 'holds wherever it was tried' : expectedText(verdict);
-  return `${standing}, but not every rung of the evidence does: ${failed.join(', ')}`;
-}
-
-function claimLines({ index, text, verdict, expected, reason, how }: ClaimVerdict): string[] {
-  const state = verdict === expected ? verdict : `${verdict}${expected === 'violated' ? ', expected violated' : ''}`;
-  return [`  claim ${index}: ${text} (${how || 'not compared'}): ${state}${reason ? `; ${reason}` : ''}`];
-}
-
-function indented(line: string): string {
-  return `  ${line}`;
-}
-
-const MOST_SHOWN = 240;
-
-/** The violated comparison, the instance and the replay line. */
-export function refutationLines(refutation: Refutation): string[] {
-  const { scenario, instance, params, at, digits, replay } = refutation;
-  const { measured, bound } = sidesText(refutation);
-  const row = Object.entries(at).map(([symbol, value]) => `${symbol} = ${value}`);
-  const where = [scenario, ...Object.entries(params).map(([name, value]) => `${name} = ${value}`)].join(', ');
-  return [
-    `  measured ${measured}, bound ${bound}${row.length > 0 ? ` at ${row.join(', ')}` : ''} (${digits} digits)`,
-    `  on ${where}: ${cut(JSON.stringify(instance))}`,
-    `  ${replay}`,
+/** Formats a verdict as `boundlab check` prints it. */
+export function explanation(verdict: Verdict, { name, inferred = [], highlight }: ExplanationOptions = {}): string {
+  const header = [
+    ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
+    ...claimLines(verdict),
+    ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
   ];
+  const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];
+  const hasEvidence = !isViolated(verdict) && assertedClaims(verdict).length > 0;
+  const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
+  return joinSections([
+    header,
+    formatRows([reasons, ...evidence], 2),
+    counterexampleSection(verdict),
+    nextSteps(verdict),
+  ]);
 }
 
-/** Enough of an instance to see what it is like; the replay line has all of it. */
-function cut(text: string): string {
-  return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN - 3)}...` : text;
+/** A single claim is printed alone. Several are numbered as for `--claim`, each with its own result. */
+function claimLines(verdict: Verdict): string[] {
+  const { claims } = verdict;
+  const formula = ({ statement, assumes = [] }: ClaimVerdict): string =>
+    assumes.length > 0 ? `${statement}   (assuming ${assumes.join(', ')})` : statement;
+  if (claims.length === 1) return [`  ${formula(claims[0])}`];
+  return formatRows(
+    claims.map((claim) => [`claim ${claim.index}`, { verbatim: formula(claim) }, claimResult(verdict, claim)]),
+    2,
+  );
 }
 
-/** The two sides to as many digits as it takes to tell them apart, six at least, and their ratio. */
-export function sidesText({ measured, bound }: Pick<Refutation, 'measured' | 'bound'>): {
-  measured: string;
-  bound: string;
-} {
-  const [a, b] = [Number(measured), Number(bound)];
-  if (Number.isNaN(a) || Number.isNaN(b)) return { measured, bound };
-  const digits = [6, 10, 16].find((count) => a.toPrecision(count) !== b.toPrecision(count));
-  if (digits === undefined) return { measured, bound };
-  return { measured: String(Number(a.toPrecision(digits))), bound: String(Number(b.toPrecision(digits))) };
+function claimResult(verdict: Verdict, claim: ClaimVerdict): string {
+  if (claim.expected === 'violated')
+    return `known false claim, ${claim.verdict === 'violated' ? 'refuted as expected' : 'NOT refuted'}`;
+  if (claim.verdict !== 'holds') return claim.verdict.toUpperCase();
+  const result = isClaimProved(verdict, claim) ? 'proved' : 'no counterexample found';
+  return [result, ratioText(claim) ?? []].flat().join('; ');
 }
+
+/** Stages whose results have rows of their own, or are repeated in the reason of a claim. */
+const STAGES_WITH_ROWS: readonly string[] = ['sensitive', 'certified', 'proved'];
+const STAGES_OF_CLAIMS: readonly string[] = ['searched', 'exact'];
+
+/** Explains each unexpected result that neither the counterexample nor the evidence shows. */
+function reasonsOf(verdict: Verdict): string[] {
+  const { claims, rungs, why, counterexample } = verdict;
+  const unexpected = claims.filter((claim) => claim.verdict !== claim.expected);
+  const ofClaims = unexpected.flatMap(({ index, reason }) =>
+    reason && index !== counterexample?.claim ? `${claimPrefix(verdict, index)}${reason}` : [],
+  );
+  if (isViolated(verdict)) return ofClaims;
+  const ofStages = RUNGS.flatMap((stage) => {
+    const [outcome, reason] = [rungs[stage], why[stage]];
+    if (!reason || STAGES_WITH_ROWS.includes(stage) || ofClaims.some((text) => text.includes(reason))) return [];
+    const isRepeated = STAGES_OF_CLAIMS.includes(stage) && ofClaims.length > 0;
+    return outcome === 'violated' || (outcome === 'inconclusive' && !isRepeated) ? reason : [];
+  });
+  return [...ofClaims, ...ofStages];
+}
+
+function noteRow(verdict: Verdict): LabeledRow {
+  const notes = verdict.claims.flatMap((claim) => {
+    const text = isClaimProved(verdict, claim) ? undefined : insensitiveConstantsText(claim);
+    return text ? `${claimPrefix(verdict, claim.index)}${text}` : [];
+  });
+  return ['Note', ...notes];
+}
+
+function counterexampleSection({ claims, counterexample }: Verdict): string[] {
+  if (!counterexample) return [];
+  const { index, expected } = claims[counterexample.claim];
+  const heading = expected === 'violated' ? 'Expected counterexample' : 'Counterexample';
+  return counterexampleLines(claims.length > 1 ? `${heading} to claim ${index}` : heading, counterexample);
+}
+
+/** The command that recomputes a saved counterexample. */
+export function replayCommand({ file }: Pick<Refutation, 'file'>): string | undefined {
+  if (file === undefined) return undefined;
+  return `boundlab replay ${/^\w[\w./-]*$|^[./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
+}
+
+function nextSteps(verdict: Verdict): string[] {
+  const { id, argument = id, seed, level, counterexample, worstCases } = verdict;
+  const command = (name: string, ...flags: string[]): string => ['boundlab', name, argument, ...flags].join(' ');
+  const seedFlag = seed === 1 ? [] : [`--seed ${seed}`];
+  const step = (label: string, text: string): string => `  ${label}:  ${text}`;
+  const hint = (text: string): string[] => wrap(`Hint: ${text}`, COLUMNS - 2).map((line) => `  ${line}`);
+  const { label } = headline(verdict);
+  if (label === VIOLATED.label) {
+    const check = command('check', ...seedFlag, ...(level === 'quick' ? [] : [`--level ${level}`]));
+    const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
+    return [
+      step('Reproduce', (counterexample && replayCommand(counterexample)) ?? check),
+      ...(canInfer ? hint('replace the bound with ? and run `boundlab ask` to infer a valid one.') : []),
+    ];
+  }
+  if (label === INCONCLUSIVE.label) {
+    const { rungs, why, scenarios } = verdict;
+    const isUntested = why.simulated !== undefined || scenarios.every(({ comparisons }) => comparisons === 0);
+    if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
+    if (rungs.exact === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
+    return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'quick' ? 'full' : 'deep'}`))];
+  }
+  if (label === HOLDS.label)
+    return verdict.argument !== undefined && worstCases.length > 0 ? [step('Look for a proof', command('prove'))] : [];
+  return label in HINTS ? hint(HINTS[label]) : [];
+}
+
+const HINTS: Readonly<Record<string, string>> = {
+  'NOT REFUTED': 'if the claim is false, add a test case that violates it with `tried: on(...)`.',
+  'PROOF REJECTED': 'correct the proof, or remove it and run `boundlab prove` to search for a new one.',
+  'MUTANT SURVIVED':
+    'if the mutant is true, remove it. If it is false, the tests are too weak: give it a test case with `fails: on(...)`.',
+  'ABLATION SURVIVED': 'choose a test case for `fails` that violates the claim and only the named assumption.',
+};

@@ -1,7 +1,7 @@
 import { RUNGS, type Rung } from '../../core/theorem.js';
 import type { Verdict } from '../../core/verdict.js';
 import { check as judge } from '../../handbook.js';
-import { sidesText } from '../../views/explain.js';
+import { sidesText } from '../../views/counterexample.js';
 import type { Questions } from '../protocol.js';
 import { named, short } from './named.js';
 
@@ -19,8 +19,8 @@ export function evidence(verdict: Verdict): Readonly<Record<string, unknown>> {
   return {
     verdict: verdict.verdict,
     means: meaning(verdict),
-    claims: claims.map(({ text, verdict: outcome, expected, tightness, reason, vacuous }) => ({
-      claim: text,
+    claims: claims.map(({ statement, verdict: outcome, expected, tightness, reason, vacuous }) => ({
+      claim: statement,
       verdict: outcome,
       ...(expected === 'violated' ? { expected: 'violated: a claim that is published, or told, and false' } : {}),
       largestRatio: short(tightness),

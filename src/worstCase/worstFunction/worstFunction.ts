@@ -1,6 +1,6 @@
 import { DefinitionError, InstanceError, Refusal } from '../../core/errors.js';
 import type { Noise, Problem } from '../../core/problem.js';
-import { replayLine } from '../../judge/refutation.js';
+import { runLine } from '../../judge/refutation.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { floatField } from '../../spaces/float64.js';
 import { comparedRows } from '../../trial/comparedRows.js';
@@ -17,7 +17,7 @@ import { interpretFloat } from '../../trial/interpret.js';
 import { scenarioNamed } from '../../trial/library.js';
 import { trajectory } from '../../trial/trajectory.js';
 import { TrialRunner } from '../../trial/trialRunner.js';
-import { claimNumber, outsideTheorem } from '../../trial/userPoint.js';
+import { claimNumber, outsideTheorem, ruledOut } from '../../trial/userPoint.js';
 import type { Functions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';
 import { NoNoise } from '../functions/noNoise.js';
@@ -68,7 +68,7 @@ export function worstFunction(
   { called = subject.id, rough = false }: WorstFunctionOptions = {},
 ): WorstFunction {
   const { value } = solution;
-  const { functions, symbols } = posed;
+  const { functions } = posed;
   const { noise, losses, operators, inexact, stored } = functions;
   if (losses) throw new Refusal('losses that change from round to round are not constructed yet');
   if (Object.keys(functions.letters).length > 0) throw new Refusal('functions beside f and h are not constructed');
@@ -110,14 +110,14 @@ export function worstFunction(
   const attained = measured(posed, seen);
   if (Number.isNaN(attained)) throw new Refusal('on the function that was found both sides of the claim are 0');
   const { start } = small as { start: readonly number[] };
-  const line = { claim: posed.claim, instance: trial.instance, params: parameters, at: { k: symbols.T }, run: 0 };
+  const outside = ruledOut(subject, trial) !== undefined;
   return {
     dimension: start.length,
     simulated: attained,
     start,
     scenario: placeName(trial.instance),
     trial,
-    replay: replayLine(subject, line, { seed: 1, level: 'quick', called }),
+    replay: runLine(called, { instance: trial.instance, params: parameters, outside }),
   };
 }
 

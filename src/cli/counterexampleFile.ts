@@ -1,0 +1,156 @@
+/** Writes and reads NAME.counterexample.json, which holds everything that `boundlab replay` needs. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { BoundlabError } from '../core/errors.js';
+import { type Check, flag, listOf, number, record, recordOf, text } from '../core/fields.js';
+import type { Refutation } from '../core/verdict.js';
+import { type ReplayInputs, replayInputs } from '../judge/replay.js';
+import { LEVELS } from '../trial/effort.js';
+import { replayCommand } from '../views/explain.js';
+import { writeWhole } from './files.js';
+import type { OpenedLibrary } from './open.js';
+import { fileOf } from './pieces.js';
+import { stderr } from './streams.js';
+import { FileError, isCodeFile, systemReason } from './usage.js';
+import type { InlineTheorem } from './userFile.js';
+
+const SCHEMA = 'boundlab/counterexample@1';
+
+/** A source file by two paths, so that it is found after the project or the counterexample alone has moved. */
+export interface SourcePath {
+  /** From the folder of the counterexample file; preferred if it exists. */
+  readonly relative: string;
+  readonly absolute: string;
+}
+
+/** A saved counterexample. */
+export interface CounterexampleFile extends ReplayInputs {
+  readonly schema: typeof SCHEMA;
+  /** The theorem's id in the handbook, or its name in one of `files`. */
+  readonly id: string;
+  /** The definition of a one-line theorem, including the inferred assumptions. */
+  readonly inline?: InlineTheorem;
+  /** The files that define the theorem, or scenarios and assumptions that it uses. */
+  readonly files: readonly SourcePath[];
+  /** The claim and its two sides at the time of saving. A replay uses the theorem as it is now. */
+  readonly recorded: { readonly statement: string; readonly measured: string; readonly bound: string };
+}
+
+export const counterexamplePath = (folder: string, id: string): string =>
+  join(folder, `${fileOf({ id })}.counterexample.json`);
+
+/** Points a counterexample to the file that it is saved in. */
+export const withFile = (counterexample: Refutation, file: string): Refutation => ({
+  ...counterexample,
+  file,
+  replay: replayCommand({ file })!,
+});
+
+/**
+ * Saves a counterexample in a folder. If that fails, it prints a warning and returns the counterexample unchanged.
+ *
+ * @param statement - The violated claim.
+ */
+export function saveCounterexample(
+  counterexample: Refutation,
+  { id, statement }: { readonly id: string; readonly statement: string },
+  opened: OpenedLibrary,
+  folder = '.',
+): Refutation {
+  const path = counterexamplePath(folder, id);
+  const source = opened.files.find((file) => opened.from.get(file.path)?.includes(id));
+  const sources = new Set([...(source && !source.inline ? [source.path] : []), ...opened.bringing]);
+  const { measured, bound } = counterexample;
+  const content: CounterexampleFile = {
+    schema: SCHEMA,
+    id,
+    inline: source?.inline,
+    files: [...sources].map((file) => ({ relative: relative(folder, file), absolute: resolve(file) })),
+    recorded: { statement, measured, bound },
+    ...replayInputs(counterexample),
+  };
+  try {
+    writeWhole(path, `${JSON.stringify(content, null, 2)}\n`);
+  } catch (error) {
+    if (!(error instanceof BoundlabError)) throw error;
+    stderr().write(`warning: the counterexample was not saved to ${path}: ${error.received}.\n`);
+    return counterexample;
+  }
+  return withFile(counterexample, path);
+}
+
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined ? undefined : check(value);
+const integer =
+  (minimum: number): Check =>
+  (value) =>
+    Number.isSafeInteger(value) && (value as number) >= minimum ? undefined : `an integer >= ${minimum}`;
+const object =
+  (fields: Readonly<Record<string, Check>>): Check =>
+  (value) =>
+    record(value) || Object.entries(fields).some(([name, check]) => check((value as Record<string, unknown>)[name]))
+      ? `an object with ${Object.keys(fields).join(', ')}`
+      : undefined;
+const codeFile: Check = (value) => (typeof value === 'string' && isCodeFile(value) ? undefined : 'a .ts or .js file');
+
+const FIELDS: Readonly<Record<keyof CounterexampleFile, Check>> = {
+  schema: (value) => (value === SCHEMA ? undefined : `"${SCHEMA}"`),
+  id: text,
+  inline: optional(
+    object({ method: text, assumes: listOf(text, 'a list'), parameters: recordOf(text, 'a range'), claim: text }),
+  ),
+  files: listOf(
+    object({ relative: codeFile, absolute: codeFile }),
+    'a list of .ts or .js files, each with a relative and an absolute path',
+  ),
+  recorded: object({ statement: text, measured: text, bound: text }),
+  claim: integer(0),
+  instance: record,
+  params: recordOf(number, 'a number'),
+  at: recordOf(number, 'a number'),
+  run: integer(0),
+  seed: integer(0),
+  level: (value) =>
+    typeof value === 'string' && Object.hasOwn(LEVELS, value) ? undefined : Object.keys(LEVELS).join(' or '),
+  runs: optional(integer(1)),
+  outside: optional(flag),
+};
+
+const ADVICE = '`boundlab check` saves NAME.counterexample.json when it finds a violation.';
+
+/** @throws FileError if the file cannot be read or is not a saved counterexample */
+export function readCounterexample(path: string): CounterexampleFile {
+  const invalid = (expected: string, received: string): FileError =>
+    new FileError({ where: path, expected, received, advice: ADVICE });
+  let content: Record<string, unknown>;
+  try {
+    content = JSON.parse(readFileSync(path, 'utf8'));
+  } catch (error) {
+    throw invalid('a saved counterexample', error instanceof SyntaxError ? 'invalid JSON' : systemReason(error));
+  }
+  if (record(content)) throw invalid('a saved counterexample', 'JSON that is not an object');
+  for (const [name, check] of Object.entries(FIELDS)) {
+    const expected = check(content[name]);
+    if (expected)
+      throw invalid(`${expected} in the field "${name}"`, name in content ? 'another value' : 'no such field');
+  }
+  return content as unknown as CounterexampleFile;
+}
+
+/**
+ * Finds a source file of the counterexample at `path`.
+ *
+ * @throws FileError if it is at neither of its paths
+ */
+export function locateSource(path: string, source: SourcePath): string {
+  const found = [join(dirname(path), source.relative), source.absolute].find((file) => existsSync(file));
+  if (found !== undefined) return found;
+  throw new FileError({
+    where: path,
+    expected: `the source file ${source.relative}`,
+    received: 'no such file',
+    advice: 'If it has moved, correct its path in the field "files".',
+  });
+}

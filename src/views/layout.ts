@@ -1,0 +1,67 @@
+/** Formats numbers and labeled rows for text reports: at most 100 columns and 6 significant digits. */
+
+export const COLUMNS = 100;
+export const DIGITS = 6;
+
+/** A formula or a command, which is never broken across lines. */
+export interface Verbatim {
+  readonly verbatim: string;
+}
+
+/** A label and its paragraphs. A row without paragraphs is not printed. */
+export type LabeledRow = readonly [label: string, ...paragraphs: (string | Verbatim)[]];
+
+/** Aligns the paragraphs of all rows in one column, to the right of their labels. */
+export function formatRows(rows: readonly LabeledRow[], indent: number): string[] {
+  const visible = rows.filter((row) => row.length > 1);
+  const width = Math.max(0, ...visible.map(([label]) => label.length)) + 2;
+  return visible.flatMap(([label, ...paragraphs]) =>
+    paragraphs
+      .flatMap((text) => (typeof text === 'string' ? wrap(text, COLUMNS - indent - width) : [text.verbatim]))
+      .map((line, i) => `${' '.repeat(indent)}${(i === 0 ? label : '').padEnd(width)}${line}`),
+  );
+}
+
+/** Breaks text at spaces, but not next to an equals sign. */
+export function wrap(text: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(/(?<!=) (?![<>]?=)/))
+    if (lines.length > 0 && lines[lines.length - 1].length + 1 + word.length <= width)
+      lines[lines.length - 1] += ` ${word}`;
+    else lines.push(word);
+  return lines;
+}
+
+/** Rounds to significant digits, without trailing zeros: 0.166667, 1.5e-7, 2e9. */
+export function formatNumber(x: number, digits = DIGITS): string {
+  if (Math.abs(x) >= Number.MAX_VALUE) return x > 0 ? 'infinity' : '-infinity';
+  const rounded = Number(x.toPrecision(digits));
+  const isExtreme = rounded !== 0 && (Math.abs(rounded) < 1e-4 || Math.abs(rounded) >= 10 ** DIGITS);
+  return isExtreme ? rounded.toExponential().replace('e+', 'e') : String(rounded);
+}
+
+/** Formats measured/bound with 4 digits, or with 6 if it would otherwise look like 1. */
+export function formatRatio(ratio: number): string {
+  if (formatNumber(ratio) === '1') return '1.000';
+  return formatNumber(ratio, formatNumber(ratio, 4) === '1' ? DIGITS : 4);
+}
+
+/** 'h = 1, L = 0.5' */
+export function formatValues(values: Readonly<Record<string, number>>): string {
+  return Object.entries(values)
+    .map(([symbol, value]) => `${symbol} = ${formatNumber(value)}`)
+    .join(', ');
+}
+
+export const formatCount = (count: number): string => count.toLocaleString('en');
+
+/** '1 instance', '2,073 instances' */
+export const plural = (count: number, noun: string): string => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Joins groups of lines, with an empty line between those that are not empty. */
+export function joinSections(sections: readonly (readonly string[])[]): string {
+  return sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}
