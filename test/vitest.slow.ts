@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import '../src/vitest.js';
+import { theorem } from '../src/language/theorem.js';
 import { theorems } from '../theorems/index.generated.js';
 
 const exact = theorems['gd/convex-last-iterate-exact'];
@@ -24,21 +25,27 @@ describe('the matchers', () => {
     await expect(tooSmall).not.toHold({ isNew: false });
   });
 
-  it('fail with the paragraph of the command line, and a line that replays', async () => {
+  it('pass a true claim that declares no mutant', async () => {
+    await expect(theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' })).toHold({ isNew: false });
+  });
+
+  it('fail with the paragraph of the command line, and a command that reproduces it', async () => {
     const failure = expect(tooSmall).toHold({ file: './mine.ts', isNew: false });
     await expect(failure).rejects.toThrow(
-      /^expected mine to hold\n\nmine: violated, expected to hold\n {2}claim 0: gap <= .*\n {4}measured .*, bound .* at k = .*\n {4}on .*\n {4}boundlab replay \.\/mine\.ts --instance '\{/,
+      /^expected mine to hold\n\nVIOLATED {2}mine\n {2}gap <= .*\n\n {2}Counterexample at k = .*\n {2}Reproduce: {2}boundlab check \.\/mine\.ts\n/s,
     );
   });
 
   it('say where a bound that is not tight was closest to it', async () => {
     await expect(expect(loose).toBeTight(0.999, { isNew: false })).rejects.toThrow(
-      /largest measured\/bound 0\.\d+, on .*: \{"objective"/,
+      /largest measured\/bound 0\.\d+, on \S+$/,
     );
   });
 
   it('do not take an erratum for a theorem that holds', async () => {
-    await expect(expect('momentum/heavy-ball-counterexample').toHold()).rejects.toThrow(/violated, as expected/);
+    await expect(expect('momentum/heavy-ball-counterexample').toHold()).rejects.toThrow(
+      /known false claim, refuted as expected/,
+    );
   });
 
   it('tell an optimizer from others, with the line that differs', async () => {

@@ -14,6 +14,7 @@ const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
  */
 export const convexInterpolant = scenario({
   title: 'Convex interpolant',
+  formula: 'f(x) = max(0, <slopes_i, x> - offsets_i)',
   satisfies: 'convex lipschitz proximable minimizer',
   instance: wide(shape),
 

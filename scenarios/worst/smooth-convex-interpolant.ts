@@ -12,6 +12,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
  */
 export const smoothConvexInterpolant = scenario({
   title: 'Smooth convex interpolant',
+  formula: 'f(x) = convex envelope of min(L/2*|x|^2, L/2*|x - anchors_i|^2 + heights_i)',
   satisfies: 'convex smooth minimizer',
   instance: wide(shape),
 

@@ -16,6 +16,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
  */
 export const smoothStronglyConvexInterpolant = scenario({
   title: 'Smooth strongly convex interpolant',
+  formula: 'f(x) = mu/2*|x|^2 + convex envelope of min((L - mu)/2*|x|^2, (L - mu)/2*|x - anchors_i|^2 + heights_i)',
   satisfies: 'strongly-convex smooth minimizer',
   instance: wide(shape),
 

@@ -44,9 +44,10 @@ export function familyTable(reports: readonly Report[]): string[] {
 
 /** One row for each theorem, with a legend. */
 export function theoremTable(reports: readonly Report[]): string[] {
-  const header = ['theorem', 'verdict', 'max ratio', 'worst/bound', 'mutants', 'ablations'];
+  const header = ['theorem', 'result', 'max ratio', 'worst/bound', 'mutants', 'ablations'];
   const legend: LabeledRow[] = [
     ['HOLDS', 'no counterexample found; not proved'],
+    ['OPEN', 'inconclusive'],
     ['max ratio', 'largest measured/bound in the tests; above 1 is a violation or sampling error'],
     ['worst/bound', 'largest worst case of the performance estimation problem (PEP), over the bound'],
     ['mutants', 'deliberately false variants of a claim: killed/declared'],

@@ -7,6 +7,7 @@ import { theorem as defineTheorem } from '../language/theorem.js';
 import { atText, sideRows, testCaseRows } from '../views/counterexample.js';
 import { type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from '../views/explain.js';
 import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../views/layout.js';
+import { presentation } from './checkReport.js';
 import { type CounterexampleFile, locateSource, readCounterexample } from './counterexampleFile.js';
 import { type OpenedLibrary, open, selectOne } from './open.js';
 import { stdout } from './streams.js';
@@ -17,7 +18,7 @@ export async function replay([path]: string[], { json }: { readonly json?: boole
   const saved = readCounterexample(path);
   const opened = await open(saved.files.map((source) => locateSource(path, source)));
   const { theorem, result } = replaySaved(path, saved, opened);
-  const name = saved.inline?.method ?? opened.calls.get(saved.id) ?? saved.id;
+  const name = saved.inline?.method ?? presentation(opened, saved.id).name;
   stdout().write(`${json ? JSON.stringify(result) : replayText(result, theorem, saved, name)}\n`);
   if (result.verdict === 'inconclusive') return EXIT.inconclusive;
   return result.verdict === theorem.claims[result.claim.index].expected ? EXIT.asExpected : EXIT.wrong;

@@ -19,6 +19,8 @@ interface Parts {
 export interface Scenario<I = unknown, X extends Axis = Axis> {
   readonly axis: X;
   readonly title: string;
+  /** A formula in the fields of an instance, which reports print if the title does not determine the function. */
+  readonly formula?: string;
   /** Properties every built instance has facts about: 'convex smooth finite-sum smooth@each'. */
   readonly satisfies: readonly string[];
   /** What the problem must satisfy for this part to be built for it, such as 'finite-sum'; only objectives have none. */
@@ -64,6 +66,7 @@ const isShape: Check = (value) =>
 
 const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
   title: text,
+  formula: text,
   satisfies: words,
   needs: words,
   idle: flag,

@@ -59,8 +59,8 @@ export type Relation = '<=' | '>=' | '=' | '<=>';
 export interface Claim {
   /** What a theorem of several claims calls this one: it survives an edit, where positions do not. */
   readonly name?: string;
-  /** The claim as its author wrote it, for reports. Missing if its sides were swapped. */
-  readonly statement?: string;
+  /** The claim as its author wrote it, and the parts it was parsed to. Reports use it as long as the parts are unchanged. */
+  readonly original?: { readonly text: string } & Pick<Claim, 'left' | 'is' | 'right' | 'when'>;
   readonly left: Formula;
   /** '<=>' compares two conditions. */
   readonly is: Relation;
@@ -326,7 +326,7 @@ export function changed(theorem: Theorem, change: Change & { readonly on?: unkno
   return {
     ...theorem,
     assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
-    claims: [{ ...claim, ...edits, statement: undefined, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
+    claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
     method: change.method ?? theorem.method,
     with: change.with ?? theorem.with,
     parameters: { ...theorem.parameters, ...change.parameters },

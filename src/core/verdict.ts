@@ -21,6 +21,8 @@ export interface TightnessRecord {
 export interface CaseDescription {
   /** The title of each component's scenario. */
   readonly titles: Readonly<Partial<Record<Axis, string>>>;
+  /** The objective as a formula in the fields of the instance, if its scenario gives one. */
+  readonly formula?: string;
   readonly initialPoint?: readonly number[];
   /** The constants of the problem that the theorem uses, such as L and D. */
   readonly constants: Readonly<Record<string, number>>;

@@ -59,6 +59,6 @@ export function tameOnly(about: Subject): string | undefined {
   );
   return (
     found &&
-    `all functions that it was tried on are ${found[1]}, which is not assumed: assume '${found[0]}', or bring a scenario without it`
+    `all tested functions are ${found[1]}, which is not assumed: assume '${found[0]}', or add a scenario without that property`
   );
 }

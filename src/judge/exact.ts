@@ -51,7 +51,7 @@ export interface ExactRung {
 
 /** A sentence of the reasons why claims have no worst case, each named once. */
 export function unanalysable(reasons: readonly string[]): string {
-  return `not analysable exactly because ${[...new Set(reasons)].join(', and because ')}`;
+  return `no PEP formulation: ${[...new Set(reasons)].join('; ')}`;
 }
 
 /** The rungs of exact worst cases and of their certificates. An erratum may hold at the points that were tried. */
@@ -70,13 +70,14 @@ export function exactRung(runner: TrialRunner, level: Level, engine: ExactEngine
   );
   if (found.length === 0) {
     const reasons = answers.flatMap((answer) => ('why' in answer ? [answer.why] : []));
-    return { outcome: 'not-applicable', why: unanalysable(reasons), ...none };
+    const ofAsserted = reasons.filter((_, index) => claims[index].expected === 'holds');
+    return { outcome: 'not-applicable', why: unanalysable(ofAsserted.length > 0 ? ofAsserted : reasons), ...none };
   }
   const faults = found.flatMap(({ claim, fault }) => (fault ? [`claim ${claim}: ${fault}`] : []));
   if (faults.length > 0)
     return {
       outcome: 'violated',
-      why: `a fault of the modelling, which says nothing of the theorem: ${faults.join('; ')}`,
+      why: `the PEP does not model the theorem correctly (a bug in boundlab; please report it): ${faults.join('; ')}`,
       ...none,
     };
   const off = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
@@ -87,12 +88,12 @@ export function exactRung(runner: TrialRunner, level: Level, engine: ExactEngine
     why: told.length > 0 ? told.map(({ claim, reason }) => `claim ${claim}: ${reason}`).join('; ') : undefined,
     refuted: new Map(
       found.flatMap(({ claim, reason, refuting }) =>
-        refuting ? [[claim, { reason: `the exact worst case: ${reason}`, refuting }] as const] : [],
+        refuting ? [[claim, { reason: `worst case (PEP): ${reason}`, refuting }] as const] : [],
       ),
     ),
     open: new Map(
       off.flatMap(({ claim, verdict, reason }) =>
-        verdict === 'inconclusive' && reason !== undefined ? [[claim, `the exact worst case: ${reason}`] as const] : [],
+        verdict === 'inconclusive' && reason !== undefined ? [[claim, `worst case (PEP): ${reason}`] as const] : [],
       ),
     ),
     worst: found.flatMap(({ worst }) => worst),
@@ -115,7 +116,7 @@ function confirmed(runner: TrialRunner, finding: ExactFinding & { claim: number 
     return comparedRow && decide(runner, claim, [comparedRow], as);
   });
   if (seen && !(seen instanceof Refusal) && seen.outcome === 'violated') return { ...finding, refuting: seen.refuting };
-  const doubt = 'the method, run on the worst function, does not exceed the bound beyond doubt';
+  const doubt = 'a run on the worst-case function did not confirm the violation';
   return { ...finding, verdict: 'inconclusive', reason: `${finding.reason}; ${doubt}` };
 }
 

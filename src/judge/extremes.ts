@@ -45,7 +45,7 @@ export function judgeExtremes(
       return { ...header, verdict: 'inconclusive', tightness: null, how: 'exact worst cases', reason: points };
     for (const [variant, why] of Object.entries(wrong)) {
       const verdict = judged(points, variant, is);
-      const reason = verdict === 'violated' ? undefined : 'it holds at the horizons that were tried';
+      const reason = verdict === 'violated' ? undefined : 'it holds at the tested horizons';
       mutants.push({
         claim: `${text.split(/ [<>]=? /)[0]} ${is} ${variant}`,
         why,
@@ -57,7 +57,7 @@ export function judgeExtremes(
     const verdict = judged(points, right, is);
     const seen = points.map(
       ({ horizon, worst, best: at }) =>
-        `${worst} after ${steps(horizon)}${at === undefined ? '' : `, ${best} = ${at}`}`,
+        `${Number(worst.toPrecision(6))} after ${steps(horizon)}${at === undefined ? '' : `, ${best} = ${Number(at.toPrecision(6))}`}`,
     );
     return {
       ...header,

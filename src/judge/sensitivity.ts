@@ -113,7 +113,7 @@ function judgeOn(
     ratio: violationRatio(finding),
     scenario: finding.refuting?.comparedRow.entry.place,
     refuters: finding.refuters,
-    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'it holds wherever it was tried'),
+    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'no counterexample found'),
   };
 }
 
@@ -150,7 +150,7 @@ function judgeExample(about: Subject, example: Counterexample, runner: TrialRunn
     ...said,
     verdict: finding.verdict,
     ratio: violationRatio(finding),
-    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'the claim holds there'),
+    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'the claim holds on the given test case'),
   };
 }
 

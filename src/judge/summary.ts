@@ -30,7 +30,9 @@ export function finite(x: number | undefined): number | null {
 export function tightnessOf(claim: Claim, finding: Finding, further: ComparedRow | undefined): number | null {
   if (claim.is === '<=>') return null;
   if (claim.is === '=') return finding.verdict === 'holds' ? 1 : null;
-  const means = finding.sampled?.intervals.map(({ mean }) => (claim.is === '>=' ? 1 / mean : mean)) ?? [];
+  // A failure frequency is bounded from above, whatever the relation inside the event.
+  const isLowerBound = claim.is === '>=' && claim.quantifier.kind === 'in-expectation';
+  const means = finding.sampled?.intervals.map(({ mean }) => (isLowerBound ? 1 / mean : mean)) ?? [];
   const exact = [finding.best, further].flatMap((seen) => seen?.comparison.ratio ?? []);
   const ratios = exact.length > 0 ? exact : means;
   return ratios.length === 0 ? null : finite(Math.max(...ratios));

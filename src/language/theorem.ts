@@ -118,6 +118,9 @@ function spelled<T extends object>(all: T | undefined): T | undefined {
 
 const named = (assumes: readonly string[] = []): string[] => assumes.map(namedAssumption);
 
+const originalClaim = (text: string, { left, is, right, when }: ClaimParts): Claim['original'] =>
+  defined({ text, left, is, right, when });
+
 const titled = (text: unknown): string => {
   const title = (text as { title?: unknown } | undefined)?.title;
   return typeof title === 'string' ? `theorem "${title}"` : 'theorem';
@@ -498,7 +501,7 @@ class Reader {
       const said = this.measured(read, text, at, claim);
       return {
         ...said,
-        statement: claim,
+        original: originalClaim(claim, said),
         assumes: named(assumes),
         expected: 'violated',
         says: source.startsWith('folklore') ? source : `published: ${source}`,
@@ -662,7 +665,7 @@ class Reader {
     return defined({
       ...this.measured(said, text, at, text.claim),
       ...own,
-      statement: isTurned ? undefined : text.claim,
+      original: isTurned ? undefined : originalClaim(text.claim!, said),
       expected: 'holds' as const,
       unproved,
       proof,

@@ -35,5 +35,5 @@ export type ProcessLine =
   | { readonly answer: Readonly<Record<string, unknown>> }
   | { readonly error: string };
 
-/** What a text is called in replay lines and in errors. */
+/** What a text is called in suggested commands and in errors. */
 export const TEXT = './theorem.ts';

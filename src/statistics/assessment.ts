@@ -116,7 +116,7 @@ export function tooFew(runs: number): string {
 
 /** The reason of a claim that is neither refuted nor resolved. */
 export function tooWide(resolution: number, allowed: number): string {
-  return `the mean may be ${rounded(resolution)} beyond the bound, and ${rounded(allowed)} is allowed`;
+  return `the confidence interval reaches ${rounded(100 * resolution)}% beyond the bound, and at most ${rounded(100 * allowed)}% is accepted`;
 }
 
 /** A number as a reader of a verdict wants it. */

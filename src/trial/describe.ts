@@ -13,8 +13,11 @@ export function claimText(claim: Pick<Claim, 'left' | 'is' | 'right'> & Partial<
 
 /** Returns a claim in its author's notation where that is known, on one line. */
 export function claimStatement(claim: Claim): string {
-  const fallback = claim.when ? `${claimText(claim)} when ${spoken(claim.when)}` : claimText(claim);
-  return (claim.statement ?? fallback).replaceAll(/\s+/g, ' ').trim();
+  const { original, when } = claim;
+  if (original && (['left', 'is', 'right', 'when'] as const).every((part) => original[part] === claim[part]))
+    return original.text.replaceAll(/\s+/g, ' ').trim();
+  const quantifier = claim.quantifier.kind === 'every-run' ? '' : `, ${quantifierText(claim.quantifier)}`;
+  return `${claimText(claim)}${when ? ` when ${spoken(when)}` : ''}${quantifier}`;
 }
 
 /** Quantities without the quotes that make names of them; sums in brackets where they are multiplied. */

@@ -22,7 +22,10 @@ export function describeCase(subject: Subject, testCase: Trial): CaseDescription
     const name = testCase.instance[axis]?.scenario;
     return name === undefined ? [] : [[axis, library.scenarios[name].title]];
   });
+  const { objective } = testCase.instance;
+  const formula = objective && library.scenarios[objective.scenario].formula;
   return {
+    ...(formula && { formula }),
     titles: Object.fromEntries(titles),
     ...(setup.objective && { initialPoint: [...setup.objective.start] }),
     constants: valuesOf([...assumed, ...mentioned].filter((symbol) => !parameters.includes(symbol))),

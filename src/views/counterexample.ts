@@ -27,7 +27,7 @@ export const atText = (at: Refutation['at']): string => (Object.keys(at).length 
 
 /** Splits a sampled left side, 'mean 0.51' or 'frequency 0.2', into the statistic and its value. */
 function sampledStatistic(measured: string): { statistic?: string; value: string } {
-  const [, statistic, value = measured] = /^(mean|frequency) (.*)$/.exec(measured) ?? [];
+  const [, statistic, value = measured] = /^(mean|frequency) (?:beyond )?(.*)$/.exec(measured) ?? [];
   return { statistic, value };
 }
 
@@ -38,7 +38,7 @@ function confirmation({ measured, digits }: Refutation): string {
 
 /** One row for each component of the problem, then the constants and the parameters. */
 export function testCaseRows(instance: unknown, description: CaseDescription): LabeledRow[] {
-  const { titles, initialPoint, constants, parameters } = description;
+  const { titles, formula, initialPoint, constants, parameters } = description;
   const components = instance as Composed;
   const symbols: Record<string, unknown> = { ...constants, ...parameters };
   // The initial point and the theorem's symbols have rows of their own.
@@ -55,7 +55,14 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
     if (!component) return [];
     const dimension = axis === 'objective' && initialPoint ? `, dimension ${initialPoint.length}` : '';
     const origin = axis === 'objective' && component.scenario.startsWith('worst/') ? ' (worst case of the PEP)' : '';
-    return [[axis, `${titles[axis]}${dimension}${origin}`, ...fieldsOf(component.instance)]];
+    return [
+      [
+        axis,
+        `${titles[axis]}${dimension}${origin}`,
+        ...(axis === 'objective' && formula ? [formula] : []),
+        ...fieldsOf(component.instance),
+      ],
+    ];
   });
   return [
     ...componentRows,

@@ -53,12 +53,13 @@ function testLines(verdict: Verdict): string[] {
     scenarios.reduce((sum, scenario) => sum + scenario.instances, 0),
   );
   if (instances === 0) return [];
-  const families = Math.max(searched?.families ?? 0, scenarios.length);
+  const families = Math.min(instances, Math.max(searched?.families ?? 0, scenarios.length));
   const origin = families > 1 ? ` from ${plural(families, 'scenario')}` : '';
-  const horizon = searched?.longest ? `, up to ${plural(searched.longest, 'iteration')}` : '';
   const ratio = claims.length === 1 ? ratioText(claims[0]) : undefined;
   const asserted = assertedClaims(verdict);
   const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
+  const longest = Math.max(searched?.longest ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
+  const horizon = longest > 1 ? `, up to ${plural(longest, 'iteration')}` : '';
   return [
     `${plural(instances, 'instance')}${origin}${horizon}`,
     ...(ratio ? [ratio] : []),
@@ -89,7 +90,8 @@ function worstCaseLines(verdict: Verdict): string[] {
     const records = worstCases.filter(({ claim }) => claim === index);
     return records.length > 0 ? [`${claimPrefix(verdict, index)}${worstCaseText(records)}`] : [];
   });
-  return lines.length === 0 && rungs.exact === 'not-applicable' && why.exact ? [why.exact] : lines;
+  if (lines.length > 0) return [...lines, 'computed numerically by performance estimation (PEP)'];
+  return rungs.exact === 'not-applicable' && why.exact ? [why.exact] : [];
 }
 
 function worstCaseText(records: readonly ExactRecord[]): string {
@@ -109,7 +111,7 @@ function worstCaseText(records: readonly ExactRecord[]): string {
     isExact && ratios.every((ratio) => Math.abs(ratio - 1) <= TOLERANCE)
       ? 'equals the bound'
       : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
-  return `${result} at k = ${horizons.join(', ')}${values} (${isExact ? 'PEP' : 'relaxed PEP'}, numerical)`;
+  return `${result} at k = ${horizons.join(', ')}${values}${isExact ? '' : ' (a relaxation)'}`;
 }
 
 /** Inverts bound/worst, which is not a finite number if the worst case is 0. */

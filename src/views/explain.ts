@@ -31,9 +31,15 @@ export interface Headline {
 
 export const HOLDS: Headline = { label: 'HOLDS', remark: 'no counterexample found; not proved' };
 export const VIOLATED: Headline = { label: 'VIOLATED' };
-export const INCONCLUSIVE: Headline = { label: 'INCONCLUSIVE', remark: 'neither refuted nor passed' };
+export const INCONCLUSIVE: Headline = {
+  label: 'INCONCLUSIVE',
+  remark: 'no counterexample confirmed, but the tests did not pass',
+};
 
 const isViolated = (verdict: Verdict): boolean => assertedClaims(verdict).some((claim) => claim.verdict === 'violated');
+
+const wasTested = ({ scenarios, claims }: Verdict): boolean =>
+  scenarios.some(({ comparisons }) => comparisons > 0) || claims.some(({ verdict }) => verdict === 'holds');
 
 export function headline(verdict: Verdict): Headline {
   const { claims, rungs, mutants } = verdict;
@@ -81,7 +87,7 @@ export function explanation(verdict: Verdict, { name, inferred = [], highlight }
     ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
   ];
   const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];
-  const hasEvidence = !isViolated(verdict) && assertedClaims(verdict).length > 0;
+  const hasEvidence = wasTested(verdict) && !isViolated(verdict) && assertedClaims(verdict).length > 0;
   const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
   return joinSections([
     header,
@@ -119,9 +125,11 @@ const STAGES_OF_CLAIMS: readonly string[] = ['searched', 'exact'];
 function reasonsOf(verdict: Verdict): string[] {
   const { claims, rungs, why, counterexample } = verdict;
   const unexpected = claims.filter((claim) => claim.verdict !== claim.expected);
-  const ofClaims = unexpected.flatMap(({ index, reason }) =>
-    reason && index !== counterexample?.claim ? `${claimPrefix(verdict, index)}${reason}` : [],
-  );
+  const explained = unexpected.filter(({ index, reason }) => reason && index !== counterexample?.claim);
+  const isCommon = explained.length === claims.length && explained.every(({ reason }) => reason === claims[0].reason);
+  const ofClaims = isCommon
+    ? [claims[0].reason!]
+    : explained.map(({ index, reason }) => `${claimPrefix(verdict, index)}${reason}`);
   if (isViolated(verdict)) return ofClaims;
   const ofStages = RUNGS.flatMap((stage) => {
     const [outcome, reason] = [rungs[stage], why[stage]];
@@ -150,7 +158,7 @@ function counterexampleSection({ claims, counterexample }: Verdict): string[] {
 /** The command that recomputes a saved counterexample. */
 export function replayCommand({ file }: Pick<Refutation, 'file'>): string | undefined {
   if (file === undefined) return undefined;
-  return `boundlab replay ${/^\w[\w./-]*$|^[./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
+  return `boundlab replay ${/^[\w./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
 }
 
 function nextSteps(verdict: Verdict): string[] {
@@ -169,8 +177,8 @@ function nextSteps(verdict: Verdict): string[] {
     ];
   }
   if (label === INCONCLUSIVE.label) {
-    const { rungs, why, scenarios } = verdict;
-    const isUntested = why.simulated !== undefined || scenarios.every(({ comparisons }) => comparisons === 0);
+    const { rungs, why } = verdict;
+    const isUntested = why.simulated !== undefined || !wasTested(verdict);
     if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
     if (rungs.exact === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
     return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'quick' ? 'full' : 'deep'}`))];

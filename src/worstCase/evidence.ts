@@ -79,7 +79,7 @@ function answersAt(
 ): { answers: SolvedWorstCase[]; why: string } {
   const answers: SolvedWorstCase[] = [];
   const spoken = spokenHorizons(about, claim, horizons);
-  let why = spoken.length > 0 ? '' : 'the claim speaks of no number of steps that is tried';
+  let why = spoken.length > 0 ? '' : 'the claim applies to none of the tested horizons';
   for (const draw of draws)
     for (const horizon of spoken)
       try {
@@ -147,8 +147,12 @@ function judged(about: Subject, claim: number, level: Level): ExactFinding | { w
   if (loosest && !(loosest.boundOverWorst > 0))
     return { why: `no upper limit of the worst case is found: ${loosest.relaxed}` };
   if (loosest) {
-    const upTo = `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} of the bound`;
-    return { verdict: 'inconclusive', worst: worst.map(recordOf), reason: `not excluded: ${upTo}; ${loosest.relaxed}` };
+    const upTo = `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} times the bound`;
+    return {
+      verdict: 'inconclusive',
+      worst: worst.map(recordOf),
+      reason: `a relaxation allows ${upTo}; ${loosest.relaxed}`,
+    };
   }
   // One witness refutes the claim; each is many runs.
   const seen: ReturnType<typeof witnessed>[] = [];
@@ -313,20 +317,19 @@ function recordOf({ claim, horizon, symbols, value, bound, boundOverWorst, says,
   return { claim, horizon, symbols, value, bound, boundOverWorst, says, ...(relaxed === undefined ? {} : { relaxed }) };
 }
 
-/** Digits enough to tell a worst case from the bound that it exceeds. */
-const shortened = (x: number): number => Number(x.toPrecision(10));
-
 function reasonOf(worst: WorstCase, verdict: 'violated' | 'inconclusive'): string {
   const { horizon, symbols, value, bound, lower, upper, status, relaxed, reason, classes } = worst;
   const at = Object.entries(symbols)
     .filter(([symbol]) => symbol !== 'T')
     .map(([symbol, x]) => `${symbol} = ${Number(x.toPrecision(6))}`);
   const place = `after ${steps(horizon)}, with ${at.join(', ')}`;
+  // More than 6 digits are printed only to tell the worst case from the bound.
+  const digits = value.toPrecision(6) === bound.toPrecision(6) ? 10 : 6;
+  const shortened = (x: number): number => Number(x.toPrecision(digits));
   if (status === 'unbounded')
-    return `${place}, the program over ${classes.join(' + ')} seems unbounded; no function was run that shows it`;
+    return `${place}, the worst case over ${classes.join(' + ')} seems unbounded, but no counterexample was constructed`;
   if (verdict === 'violated')
     return `${place}, the worst case over ${classes.join(' + ')} is ${shortened(value)}, the bound ${shortened(bound)}`;
-  const doubt =
-    reason ?? relaxed ?? `no function was run that exceeds it; the estimated bracket is [${lower}, ${upper}]`;
-  return `${place}, the worst case is estimated to be at most ${upper}, the bound ${bound}; ${doubt}`;
+  const doubt = reason ?? relaxed ?? `no counterexample was constructed (lower estimate ${shortened(lower)})`;
+  return `${place}, the worst case is estimated to be at most ${shortened(upper)}, the bound ${shortened(bound)}; ${doubt}`;
 }

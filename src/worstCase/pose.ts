@@ -92,7 +92,7 @@ export function pose(
   if (variance !== undefined) started.push(varianceAtMinimizer(functions, variance));
   const bounded = ['lipschitz', 'bounded-set', 'feasible-radius'].some((fact) => premises.implies(fact));
   if (started.length === 0 && measuredRight === 'none' && goal.bound !== 0 && !bounded)
-    throw new Refusal('the bound speaks of no start: neither D, nor Delta, nor a measure at the step before');
+    throw new Refusal('the bound has no initial condition, such as D, Delta or a value at the previous iteration');
 
   const asked = everyOne(functions);
   const ofMaps = functions.maps.flatMap((map) => [...map.conditions()]);

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { ExampleFolder, HELPED, read, WRITTEN } from './examples.js';
+import { ExampleFolder, expectedStatus, HELPED, read, WRITTEN } from './examples.js';
 
 const folder = new ExampleFolder();
 
@@ -10,7 +10,10 @@ describe('every line that is shown', () => {
     { timeout: 120_000 },
     async (line) => {
       const ended = await folder.run(line);
-      expect(ended, ended.stderr).toMatchObject({ status: 0, stderr: expect.not.stringContaining('    at ') });
+      expect(ended, ended.stderr).toMatchObject({
+        status: expectedStatus(line),
+        stderr: expect.not.stringContaining('    at '),
+      });
     },
   );
 });

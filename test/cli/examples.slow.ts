@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../src/cli/commands.js';
 import { boundlab } from './boundlab.js';
-import { ExampleFolder, HELPED, PAGES, read } from './examples.js';
+import { ExampleFolder, expectedStatus, HELPED, PAGES, read } from './examples.js';
 
 const folder = new ExampleFolder();
 
@@ -9,7 +9,7 @@ describe('a command', () => {
   // With the program as it is installed; everyExample.slow.ts has the other lines.
   it.each(HELPED.flatMap(([first]) => first ?? []))('boundlab %s', { timeout: 120_000 }, (line) => {
     expect(folder.shell(`boundlab ${line}`)).toMatchObject({
-      status: 0,
+      status: expectedStatus(line),
       stderr: expect.not.stringContaining('    at '),
     });
   });

@@ -60,6 +60,9 @@ export const WRITTEN = runnable(
   ]),
 );
 
+/** A replayed counterexample is a violation; all other examples pass. */
+export const expectedStatus = (line: string): number => (line.startsWith('replay ') ? 1 : 0);
+
 /** Words as a shell takes them apart; none of the lines needs more of one. */
 export const splitWords = (line: string): string[] =>
   [...line.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g)].map(([word]) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
@@ -136,5 +139,8 @@ export class ExampleFolder {
       'check gd/pl-linear --out results',
     ];
     for (const line of prepared) expect(await this.run(line), line).toMatchObject({ status: 0 });
+    // This saves my-bound.counterexample.json.
+    const violated = 'check gradientDescent --assume convex --claim "gap <= L*D^2/100" --known';
+    expect(await this.run(violated), violated).toMatchObject({ status: 1 });
   }
 }

@@ -59,7 +59,7 @@ describe('boundlab check --out', () => {
     );
     const { status, stdout, stderr } = await boundlab(['check', IDS[2], '--out', out], folder);
     expect(status).toBe(2);
-    expect(stdout).toContain('1 theorem: 1 as expected');
+    expect(stdout).toContain('1 passed (seed 1, ');
     expect(stderr).toContain('quantization--stochastic-rounding.json: expected to write there, got a folder');
     expect(readdirSync(out).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });

@@ -8,11 +8,15 @@ describe('a theorem said on the command line', () => {
     const said = ['--assume', 'convex', '--claim', 'gap <= L*D^2/(4*eta*L*k + 2)'];
     const { status, stdout, stderr } = await boundlab(['worst-case', STEP, ...said, '--horizon', '2']);
     expect(status).toBe(0);
-    expect(stderr).toBe('Taken as well: smooth(L), minimizer, eta: (0, 1/L].\n');
+    expect(stderr).toBe('Inferred assumptions: smooth(L), minimizer, eta: (0, 1/L]\n');
     expect(stdout).toMatch(/^worst case {4}0\.1\d*/m);
-    const [, replay] = /boundlab (replay .*)/.exec(stdout)!;
-    const args = [...replay.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
-    expect(await boundlab(args)).toMatchObject({ status: 0, stderr: '', stdout: expect.stringMatching(/\nholds\n$/) });
+    const [, command] = /boundlab (run .*)/.exec(stdout)!;
+    const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
+    expect(await boundlab(args)).toMatchObject({
+      status: 0,
+      stderr: '',
+      stdout: expect.stringMatching(/\n2 +0\.1 +0\.1 +0\.1 +1\n$/),
+    });
   });
 
   it.each([

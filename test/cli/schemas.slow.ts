@@ -13,6 +13,8 @@ const BOWL = '{"objective":{"scenario":"strongly-convex/quadratic","instance":{"
 /** Command lines, one after the other, with the schema of what each prints. */
 const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['check', 'check gd/pl-linear quantization/stochastic-rounding adam/gradient-jump-overshoot'],
+  ['check', 'check gradientDescent --assume convex --claim gap<=L*D^2/100 --known'],
+  ['replay', 'replay my-bound.counterexample.json'],
   ['list', 'list'],
   ['coverage', 'coverage'],
   ['show', `show ${GD}`],
@@ -71,10 +73,11 @@ describe('JSON Schemas of the package', () => {
       expect({ line, faults: stdout ? faults(name, stdout) : stderr }).toEqual({ line, faults: [] });
       seen.add(name);
     }
-    for (const name of ['certificate', 'proof']) {
-      expect(faults(name, readFileSync(join(folder, `${name}.json`), 'utf8').replaceAll('\n', ''))).toEqual([]);
+    for (const file of ['certificate.json', 'proof.json', 'my-bound.counterexample.json']) {
+      const name = file.split('.').at(-2)!;
+      expect(faults(name, readFileSync(join(folder, file), 'utf8').replaceAll('\n', ''))).toEqual([]);
       seen.add(name);
     }
-    expect([...schemas.keys()].filter((name) => !seen.has(name))).toEqual(['replay']);
+    expect([...schemas.keys()].filter((name) => !seen.has(name))).toEqual([]);
   }, 300_000);
 });

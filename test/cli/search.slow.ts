@@ -31,8 +31,9 @@ describe('boundlab search', () => {
     const path = writeTheorem(folder, 'close', [[BOUND, 'L*D^2 / (4*k*h + 2.001)']]);
     const { status, stdout } = await boundlab(['search', path, '--budget', '1', '--quiet'], folder);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/largest measured\/bound 1\.0/);
-    expect(stdout).toContain(`boundlab replay ${path} --instance`);
+    expect(stdout).toMatch(/^VIOLATED {2}close\.ts\n.*\(exceeded by 0\.0\d+%\)/s);
+    expect(stdout).toContain('boundlab replay close.counterexample.json');
+    expect(await boundlab(['replay', 'close.counterexample.json'], folder)).toMatchObject({ status: 1 });
   });
 
   it('says why a theorem has nothing to climb', async () => {

@@ -23,7 +23,7 @@ describe('boundlab show', () => {
     const shown = worstCases.map(({ claim, horizon }: { claim: number; horizon: number }) => [claim, horizon]);
     expect(shown).toEqual([0, 1].flatMap((claim) => [1, 2, 5].map((horizon) => [claim, horizon])));
     const other = await boundlab(['show', 'mirror/exponentiated-gradient']);
-    expect(other.stdout).toContain('not analysable exactly because');
+    expect(other.stdout).toContain('no PEP formulation: ');
   });
 
   it('says what of a claim is not proved, for readers and as data', async () => {

@@ -45,7 +45,7 @@ describe('boundlab submit --kubernetes, on a real control plane', () => {
     console.log(report.trimEnd().split('\n').at(-1));
     const whole = await boundlab(`check ${THEOREMS} --json --timeless --quiet`);
     expect(readFileSync(join(out, 'results.jsonl'), 'utf8')).toBe(whole.stdout);
-    expect(report).toMatch(/ as expected/);
+    expect(report).toMatch(/\d passed/);
     expect(kubernetes.ask('get', 'pods')).toMatch(/Error|Failed/);
   });
 

@@ -68,7 +68,7 @@ describe('boundlab submit, on a real Slurm', () => {
     console.log(lastLines(again.stdout));
     expect(first).toMatchObject({ status: 2, stderr: expect.stringMatching(/Missing: .*Finish their shards first/) });
     expect(again.stderr).toMatch(/^\d+ of \d+ results are to be made, by [123] of 20 parts: /);
-    expect(again).toMatchObject({ status: 0, stdout: expect.stringMatching(/ as expected/) });
+    expect(again).toMatchObject({ status: 0, stdout: expect.stringMatching(/\d passed/) });
   });
 
   it('searches for proofs and for the largest ratio in parts', async () => {

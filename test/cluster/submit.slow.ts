@@ -66,7 +66,7 @@ describe('boundlab submit', () => {
     rmSync(join(folder, 'boundlab-check', 'quantization--stochastic-rounding.json'));
     const again = shell(folder, `${line} --wait`);
     expect(again.stderr).toMatch(/^1 of 3 results are to be made, by 1 of 3 parts/);
-    expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 theorems: 3 as expected') });
+    expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 passed (seed 1, ') });
     expect(kept()).toBe(whole.stdout);
   }, 300_000);
 

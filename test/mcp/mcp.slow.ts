@@ -52,6 +52,12 @@ describe('boundlab mcp', () => {
     }
   });
 
+  it('passes a true claim that declares no mutant', PATIENCE, async () => {
+    const theorem =
+      "import { theorem } from 'boundlab';\nexport default theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' });";
+    expect((await call(client, 'check', { theorem })).structuredContent).toMatchObject({ verdict: 'holds' });
+  });
+
   it('refutes a false bound, with an instance and the line that replays it', PATIENCE, async () => {
     // 'After k steps of gradient descent the gap is at most L D^2/(k + 1)^2.'
     const theorem = claiming('gap <= L*D^2 / (k + 1)^2');
@@ -63,7 +69,10 @@ describe('boundlab mcp', () => {
     writeText(folder, 'theorem.ts', theorem);
     const line = replay.replace(/^boundlab/, `'${process.execPath}' '${MAIN}'`);
     const again = spawnSync('bash', ['--norc', '-c', line], { cwd: folder, encoding: 'utf8' });
-    expect(again).toMatchObject({ status: 1, stdout: expect.stringMatching(/\nviolated\n$/) });
+    expect(again.status).toBe(0);
+    const [left, right] = again.stdout.trim().split(/\s+/).slice(-3).map(Number);
+    expect(left / Number(measured)).toBeCloseTo(1, 3);
+    expect(right / Number(bound)).toBeCloseTo(1, 3);
   });
 
   it('finds a bound that nobody states, with a proof', PATIENCE, async () => {

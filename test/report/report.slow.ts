@@ -114,7 +114,7 @@ describe('theoremEntries', () => {
     const { state, refutation, opening } = entryOf('momentum/heavy-ball-counterexample');
     expect(state).toBe('refuted');
     expect(refutation!.ratio).toBeGreaterThan(1);
-    expect(refutation!.command).toMatch(/^boundlab replay momentum\/heavy-ball-counterexample /);
+    expect(refutation!.command).toMatch(/^boundlab run momentum\/heavy-ball-counterexample /);
     expect('none' in opening ? undefined : opening.reading.broken).toBeDefined();
   });
 

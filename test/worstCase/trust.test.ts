@@ -203,7 +203,7 @@ describe('a worst case', () => {
     const [finding] = exactEvidence({ ...others, theorem: lower }, 'quick');
     expect(finding).toMatchObject({
       verdict: 'inconclusive',
-      reason: expect.stringMatching(/^not excluded: up to 1\.\d+ of the bound/),
+      reason: expect.stringMatching(/^a relaxation allows up to 1\.\d+ times the bound/),
     });
   });
 

@@ -24,7 +24,7 @@ export default theorem({
   // Where the bound is attained, if you know: then one a thousandth smaller must be refuted there.
   attained: [kinked(1, 10), kinked(0.5, 4)],
 
-  // Wrong variants that the check must reject: a check that can't fail shows nothing.
+  // Optional mutants: false variants that the check must refute, which shows that it is able to fail.
   wrong: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
 
   // What fails when an assumption is dropped, or a parameter leaves its range.

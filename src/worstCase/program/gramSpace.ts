@@ -20,7 +20,7 @@ const sumOf = (p: number, q: number): number => {
   const sum = p + q;
   return Math.abs(sum) <= LEFT * Math.max(Math.abs(p), Math.abs(q)) ? 0 : sum;
 };
-const NO_COORDINATES = 'a coordinate of a vector is asked for; the worst case is over functions of any dimension';
+const NO_COORDINATES = 'it uses a coordinate of a vector, but a PEP covers all dimensions';
 
 /** What an unknown length, an unknown gradient and a function value are about as large as. */
 export interface GramUnits {

@@ -102,7 +102,7 @@ export class Premises {
     for (const need of [...this.needs, ...Object.values(this.ofLetters).flat()]) {
       const { axis } = this.assumption(need);
       if (axis !== 'objective' && !STRUCTURE.has(need.property) && !NOISE.has(need.property))
-        throw new Refusal(`it assumes ${need.fact}, and of ${axis} no class of functions says anything`);
+        throw new Refusal(`the ${axis} assumption ${need.fact} has no interpolation condition`);
       this.expectMinimizer(need);
     }
     if (this.components > 0 && this.states('bounded-below') && !this.implies('minimizer'))

@@ -57,8 +57,8 @@ export function readQuestion(subject: Subject, question: WorstCaseQuestion): Rea
   const { horizon, symbols: given = {}, draw, silent } = question;
   const { theorem, id } = subject;
   expectHorizon(id, horizon);
-  if (!theorem.method) throw new Refusal('it brings an experiment of its own instead of a method');
-  if (theorem.problem) throw new Refusal('it is about one function, and a worst case is one over many');
+  if (!theorem.method) throw new Refusal('the theorem has no `method`');
+  if (theorem.problem) throw new Refusal('the theorem is about one function, not a class');
   const { [TAKEN]: taken, ...others } = given;
   const speaks = (one: Claim): boolean => speaksOf(readClaim(subject, one), horizon, others);
   const index = question.claim ?? (theorem.claims.length > 1 ? Math.max(0, theorem.claims.findIndex(speaks)) : 0);
@@ -95,7 +95,7 @@ export function readQuestion(subject: Subject, question: WorstCaseQuestion): Rea
  * @throws Refusal unless the claim is one that a worst case over functions decides
  */
 function expectJudgeable({ is, quantifier: { kind } }: Claim, certain = false): void {
-  if (is !== '<=' && is !== '>=') throw new Refusal('the claim is no inequality, and has no worst case');
+  if (is !== '<=' && is !== '>=') throw new Refusal('the claim is not an inequality');
   const decided = ['every-run', 'in-expectation', ...(certain ? ['with-probability', 'almost-surely'] : [])];
   if (!decided.includes(kind))
     throw new Refusal(

@@ -120,7 +120,7 @@ function defaultOf(
 export function valueIn(formula: Formula, symbols: Symbols, where: string): number {
   const missing = symbolsOf(formula, where).find((symbol) => !(symbol in symbols));
   if (missing === 'd') throw new Refusal('it speaks of the dimension, and the worst case is over functions of any');
-  if (missing !== undefined) throw new Refusal(`it speaks of ${missing}, which belongs to an instance, not to a class`);
+  if (missing !== undefined) throw new Refusal(`it uses ${missing}, which is not a constant of the function class`);
   return compile(formula, floatField, where)(symbols as unknown as Record<string, Scalar>) as unknown as number;
 }
 

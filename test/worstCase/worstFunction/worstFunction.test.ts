@@ -56,9 +56,7 @@ describe('the worst function', () => {
       scenario: 'worst/smooth-convex-interpolant',
       instance: { L: 1, anchors: [[0.9091]], heights: [expect.closeTo(0.0826, 4)], start: [1] },
     });
-    expect(worstFunction!.replay).toMatch(
-      /^boundlab replay gd\/convex-last-iterate-exact --instance '.*' --params '.*' --at 5 --claim 0$/,
-    );
+    expect(worstFunction!.replay).toMatch(/^boundlab run gd\/convex-last-iterate-exact --instance '.*' --params '.*'$/);
   });
 
   it.each<[string, string, string, number[]]>([
