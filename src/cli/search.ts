@@ -150,7 +150,11 @@ function best(found: readonly Exploration[]): Exploration | undefined {
 function searchText(output: SearchOutput, name: string): string {
   const { best: record, statement, description, verdict = 'holds', counterexample, reason, evaluations, seed } = output;
   if (!record || !description) return `${name}: the search found no test case that can be evaluated without sampling`;
-  const headline = { holds: HOLDS, violated: VIOLATED, inconclusive: INCONCLUSIVE }[verdict];
+  const headline = {
+    holds: { ...HOLDS, remark: 'this search found no counterexample' },
+    violated: VIOLATED,
+    inconclusive: INCONCLUSIVE,
+  }[verdict];
   const replay = counterexample && replayCommand(counterexample);
   const rows = [...testCaseRows(record.instance, description), ['measured/bound', formatRatio(record.ratio)] as const];
   return joinSections([

@@ -33,7 +33,7 @@ export const HOLDS: Headline = { label: 'HOLDS', remark: 'no counterexample foun
 export const VIOLATED: Headline = { label: 'VIOLATED' };
 export const INCONCLUSIVE: Headline = {
   label: 'INCONCLUSIVE',
-  remark: 'no counterexample confirmed, but the tests did not pass',
+  remark: 'the tests could not decide',
 };
 
 const isViolated = (verdict: Verdict): boolean => assertedClaims(verdict).some((claim) => claim.verdict === 'violated');
