@@ -9,7 +9,7 @@ import type { Composed } from '../trial/experiment.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from './layout.js';
 
 /** Arrays with more entries than this are described by their size. */
-const MAX_ENTRIES = 12;
+const MAX_ENTRIES = 25;
 
 type Sides = Pick<Refutation, 'measured' | 'bound'>;
 
@@ -54,11 +54,10 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
     const component = components[axis];
     if (!component) return [];
     const dimension = axis === 'objective' && initialPoint ? `, dimension ${initialPoint.length}` : '';
-    const origin = axis === 'objective' && component.scenario.startsWith('worst/') ? ' (worst case of the PEP)' : '';
     return [
       [
         axis,
-        `${titles[axis]}${dimension}${origin}`,
+        `${titles[axis]}${dimension}`,
         ...(axis === 'objective' && formula ? [formula] : []),
         ...fieldsOf(component.instance),
       ],

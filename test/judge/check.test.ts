@@ -96,8 +96,8 @@ describe('check', () => {
     expect(verdict.why.sensitive).toContain('survives');
   });
 
-  it('does not show a theorem without mutants as checked', () => {
-    expect(judged({ wrong: {} }).rungs.sensitive).toBe('inconclusive');
+  it('passes a true theorem without mutants, and skips its mutation tests', () => {
+    expect(judged({ wrong: {} })).toMatchObject({ verdict: 'holds', rungs: { sensitive: 'not-applicable' } });
   });
 
   it('takes divergence as an observation', () => {

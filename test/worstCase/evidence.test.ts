@@ -65,7 +65,7 @@ describe('the rung of exact worst cases', () => {
     const [finding] = exactEvidence(subject('x', free, library), 'quick');
     expect(finding).toMatchObject({
       verdict: 'inconclusive',
-      reason: expect.stringMatching(/seems unbounded; no function/),
+      reason: expect.stringMatching(/seems unbounded, but no counterexample/),
     });
   });
 

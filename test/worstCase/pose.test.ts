@@ -90,7 +90,7 @@ describe('what is refused', () => {
   });
 
   it('a bound that speaks of no start', () => {
-    expect(refused({ ...base, method: gradientDescent, claim: 'gradNorm <= 1/eta' })).toMatch(/no start/);
+    expect(refused({ ...base, method: gradientDescent, claim: 'gradNorm <= 1/eta' })).toMatch(/no initial condition/);
   });
 
   it('a measured bound at a step where it is infinite', () => {
