@@ -32,7 +32,7 @@ describe('the matchers', () => {
   it('fail with the paragraph of the command line, and a command that reproduces it', async () => {
     const failure = expect(tooSmall).toHold({ file: './mine.ts', isNew: false });
     await expect(failure).rejects.toThrow(
-      /^expected mine to hold\n\nVIOLATED {2}mine\n {2}gap <= .*\n\n {2}Counterexample at k = .*\n {2}Reproduce: {2}boundlab check \.\/mine\.ts\n/s,
+      /^expected mine to hold\n\nVIOLATED {2}mine\n {2}claim 0 {2}gap <= .*\n\n {2}Counterexample to claim 0 at k = .*\n {2}Reproduce: {2}boundlab check \.\/mine\.ts\n/s,
     );
   });
 

@@ -76,7 +76,7 @@ export async function check(args: string[], options: Options): Promise<number> {
   if (options.json || verdictsOf(reports).length === 0) printInferred(options.said);
   if (reports.length > 0) {
     const seconds = (performance.now() - started) / 1000;
-    writeReports(reports, options, () => checkReport(reports, { ...options, opened, seconds }));
+    writeReports(reports, options, () => checkReport(reports, { ...options, opened, seconds, total: ids.length }));
   }
   if (judged.failure) stderr().write(`${judged.failure.message}\n`);
   if (judged.signal) {

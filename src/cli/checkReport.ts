@@ -61,23 +61,27 @@ interface ReportOptions {
   readonly seed: number;
   readonly level: string;
   readonly seconds: number;
+  /** The number of theorems to check, which exceeds the number of reports after an interruption. */
+  readonly total: number;
   readonly verbose?: boolean;
 }
 
 /** Explains each of a few theorems in full. Of many, it explains the unexpected results and summarizes the rest. */
 export function checkReport(reports: readonly Report[], options: ReportOptions): string {
-  const { opened, seed, level, seconds, verbose = false } = options;
+  const { opened, seed, level, seconds, total, verbose = false } = options;
   const verdicts = verdictsOf(reports);
   const explain = (verdict: Verdict): string[] => [
     explanation(verdict, { ...presentation(opened, verdict.id), highlight: COLORS[standing(verdict)] }),
   ];
   const time = `${seconds.toFixed(1)} s`;
-  const counts = countResults(reports);
-  if (reports.length <= MAX_DETAILED) {
+  const counts: ResultCount[] = [...countResults(reports), [total - reports.length, 'not finished']];
+  if (total <= MAX_DETAILED) {
     const totals = countsText(counts.filter(([count]) => count > 0));
     return joinSections([...verdicts.map(explain), [`${bold(totals)} (seed ${seed}, ${time})`]]);
   }
   const totals = countsText(counts.filter(([count], i) => count > 0 || i < 3));
+  const status = statusOf(reports);
+  const outcome = status === EXIT.asExpected && reports.length < total ? 'INCOMPLETE' : OUTCOMES[status];
   return joinSections([
     [`Checked ${plural(reports.length, 'theorem')} (level ${level}, seed ${seed})`],
     ...verdicts.filter((verdict) => !hasPassed(verdict)).map(explain),
@@ -85,10 +89,7 @@ export function checkReport(reports: readonly Report[], options: ReportOptions):
     evidenceLines(verdicts),
     controlLines(verdicts),
     warningLines(verdicts, verbose),
-    [
-      `${bold(`${OUTCOMES[statusOf(reports)]}  ${totals}`)} (${time})`,
-      ...(verbose ? [] : ['Use --verbose for one row per theorem.']),
-    ],
+    [`${bold(`${outcome}  ${totals}`)} (${time})`, ...(verbose ? [] : ['Use --verbose for one row per theorem.'])],
   ]);
 }
 

@@ -71,7 +71,9 @@ function reported(
   if (seeds === undefined) {
     const reports = [...there<Verdict>()].map(([{ id }, verdict]) => mapViolation({ id, verdict }, locate));
     const seconds = reports.reduce((sum, report) => sum + ('verdict' in report ? report.verdict.seconds : 0), 0);
-    writeReports(reports, options, () => checkReport(reports, { ...options, opened, seed, level, seconds }));
+    writeReports(reports, options, () =>
+      checkReport(reports, { ...options, opened, seed, level, seconds, total: conditions.theorems.length }),
+    );
     return statusOf(reports);
   }
   const findings = new Findings({ first: seed, count: seeds, drawn: false });

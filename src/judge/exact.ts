@@ -77,7 +77,7 @@ export function exactRung(runner: TrialRunner, level: Level, engine: ExactEngine
   if (faults.length > 0)
     return {
       outcome: 'violated',
-      why: `the PEP does not model the theorem correctly (a bug in boundlab; please report it): ${faults.join('; ')}`,
+      why: `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${faults.join('; ')}`,
       ...none,
     };
   const off = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');

@@ -16,7 +16,7 @@ describe('boundlab new', () => {
     });
     const { status, stdout } = await boundlab(['check', './mine/my-bound.ts'], folder);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/my-bound +holds +1 +1 +3\/3 +1\/1/);
+    expect(stdout).toMatch(/^HOLDS {2}mine\/my-bound\.ts .*Mutants +3 of 3 killed.*Ablations +1 of 1 /s);
   });
 
   it('writes a scenario whose audits pass', async () => {
@@ -32,7 +32,7 @@ describe('boundlab new', () => {
     const folder = emptyFolder();
     await boundlab(['new', kind, 'my-own'], folder);
     const { status, stdout } = await boundlab(['check', './my-own.ts'], folder);
-    expect(stdout).toMatch(/my-own +holds .* \d\/\d .*✓✓✓✓✓✓/);
+    expect(stdout).toMatch(/^HOLDS {2}my-own\.ts .*\(PEP\)\n {2}Mutants +(\d) of \1 killed/s);
     expect(status).toBe(0);
   });
 
@@ -42,8 +42,8 @@ describe('boundlab new', () => {
     const text = readFileSync(join(folder, 'my-own.ts'), 'utf8');
     writeText(folder, 'my-own.ts', text.replace('|∇f(x) - ∇f(y)|^2/(2*M)', '|∇f(x) - ∇f(y)|^2/M'));
     const { status, stdout } = await boundlab(['check', './my-own.ts'], folder);
-    expect(stdout).toMatch(
-      /exact: a fault of the modelling, .*: a run of 1 steps on .* is not among those of the program/,
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(
+      /^CHECK FAILED .* the PEP does not model the theorem correctly.*: a run of 1 steps on .* is not among those of the program/,
     );
     expect(status).toBe(1);
   });

@@ -82,7 +82,7 @@ describe('boundlab check --out', () => {
     expect(stderr).toMatch(
       /SIGINT: \d+ of \d+ verdicts were finished; they are in results, and the same command resumes\.\n$/,
     );
-    expect(stdout).toMatch(/\d+ theorems?: /);
+    expect(stdout).toMatch(/^INCOMPLETE {2}\d+ passed, .* \d+ not finished/m);
     for (const name of kept(out)) expect(JSON.parse(readFileSync(join(out, name), 'utf8'))).toHaveProperty('verdict');
   });
 });
