@@ -60,8 +60,9 @@ export const WRITTEN = runnable(
   ]),
 );
 
-/** A replayed counterexample is a violation; all other examples pass. */
-export const expectedStatus = (line: string): number => (line.startsWith('replay ') ? 1 : 0);
+/** Examples pass, except for replays of a counterexample and commands that a page shows with the verdict VIOLATED. */
+export const expectedStatus = (line: string): number =>
+  line.startsWith('replay ') || PAGES.some((page) => page.includes(`boundlab ${line}\nVIOLATED`)) ? 1 : 0;
 
 /** Words as a shell takes them apart; none of the lines needs more of one. */
 export const splitWords = (line: string): string[] =>
