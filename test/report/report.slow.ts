@@ -109,13 +109,15 @@ describe('theoremEntries', () => {
     expect(packed).toBeLessThan(1_400_000);
   });
 
-  it('shows a theorem without a verdict as not judged, and an erratum with the run that breaks it', () => {
+  it('shows a theorem without a verdict as not judged, and a known false claim with its counterexample', () => {
     expect(entryOf('gd/pl-linear')).toMatchObject({ state: 'not judged', verdict: undefined });
     const { state, refutation, opening } = entryOf('momentum/heavy-ball-counterexample');
     expect(state).toBe('refuted');
     expect(refutation!.ratio).toBeGreaterThan(1);
     expect(refutation!.command).toMatch(/^boundlab run momentum\/heavy-ball-counterexample /);
-    expect('none' in opening ? undefined : opening.reading.broken).toBeDefined();
+    // The page opens on the true claim.
+    expect(opening).toMatchObject({ claim: 0, reading: { worst: expect.anything() } });
+    expect(opening).not.toHaveProperty('reading.broken');
   });
 
   it('opens a claim where its bound is attained', () => {
