@@ -23,7 +23,7 @@ export default theorem({
       wrong: { 'gap + s*before^2/2 <= gapPrev': 'the decrease of a quadratic' },
       without: {
         'self-concordant': { fails: on(barrier(3), { s: 2 }), why: 'a barrier half as stiff as claimed' },
-        'short steps': { method: newton, why: 'a full step overshoots' },
+        'short steps': { method: newton, fails: barrier(1.9), why: 'a full step overshoots' },
       },
     },
     gap: {
