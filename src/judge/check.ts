@@ -8,6 +8,7 @@ import {
 } from '../core/verdict.js';
 import { auditTrial } from '../trial/audit.js';
 import { claimStatement, claimText } from '../trial/describe.js';
+import { NoTestCase } from '../trial/draw.js';
 import { type EffortOptions, effortOf } from '../trial/effort.js';
 import { type Subject, subject } from '../trial/experiment.js';
 import type { Library } from '../trial/library.js';
@@ -43,17 +44,83 @@ export interface CheckOptions extends EffortOptions, SeedlessEngines {
 
 /** All rungs of the ladder that fit the level, for one theorem. */
 export function check(id: string, theorem: Theorem, library: Library, options: CheckOptions = {}): Verdict {
+  const about = subject(id, theorem, library);
+  const started = options.now?.() ?? 0;
+  const pool = validatedPool(about, options);
+  checkDimensions(about);
+  return pool instanceof NoTestCase ? untested(about, pool, options) : checkStages(about, pool, started, options);
+}
+
+function validatedPool(about: Subject, options: CheckOptions): Entry[] | NoTestCase {
+  try {
+    const pool = drawPool(about, options.seed ?? 1, effortOf(options));
+    checkWellFormed(about, pool);
+    return pool;
+  } catch (error) {
+    if (error instanceof NoTestCase) return error;
+    throw error;
+  }
+}
+
+/** The verdict if no test case satisfies the assumptions: a check that can't fail shows nothing. */
+function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOptions): Verdict {
+  const reason = `nothing was tested: expected ${error.expected}, got ${error.received}. ${error.advice}`;
+  const outcomes: Partial<Record<Rung, RungOutcome>> = {
+    'well-formed': 'holds',
+    dimensions: 'holds',
+    simulated: 'inconclusive',
+  };
+  const skipped = RUNGS.filter((stage) => !outcomes[stage]);
+  const claims = [
+    ...theorem.claims.map((claim) => ({
+      text: claimText(claim),
+      statement: claimStatement(claim),
+      relation: claim.is,
+      expected: claim.expected,
+    })),
+    ...theorem.extremes.map(({ text, is }) => ({ text, statement: text, relation: is, expected: 'holds' as const })),
+  ];
+  return {
+    schema: VERDICT_SCHEMA,
+    id,
+    title: theorem.title,
+    verdict: 'inconclusive',
+    expected: claims.some(({ expected }) => expected === 'violated') ? 'violated' : 'holds',
+    seed: options.seed ?? 1,
+    level: options.level ?? 'quick',
+    seconds: 0,
+    rungs: Object.fromEntries(RUNGS.map((stage) => [stage, outcomes[stage] ?? 'not-applicable'])) as Verdict['rungs'],
+    why: { simulated: reason, ...Object.fromEntries(skipped.map((stage) => [stage, 'there is no test case'])) },
+    claims: claims.map((claim, index) => ({
+      ...claim,
+      index,
+      verdict: 'inconclusive',
+      tightness: null,
+      how: '',
+      reason,
+      flags: [],
+    })),
+    tightness: null,
+    scenarios: [],
+    mutants: [],
+    counterexamples: [],
+    rate: null,
+    whyNoRate: 'there is no test case',
+    statistics: { evalue: null, level: null, runs: 0 },
+    worstCases: [],
+    certificates: [],
+    proofs: [],
+  };
+}
+
+function checkStages(about: Subject, pool: readonly Entry[], started: number, options: CheckOptions): Verdict {
+  const { id, theorem } = about;
   const { seed = 1, level = 'quick', runs, called = id, now = () => 0 } = options;
   const effort = effortOf(options);
-  const started = now();
-  const about = subject(id, theorem, library);
   const rungs: Partial<Record<Rung, RungOutcome>> = {};
   const why: Partial<Record<Rung, string>> = { ...theorem.why };
 
-  const pool = drawPool(about, seed, effort);
-  checkWellFormed(about, pool);
   rungs['well-formed'] = 'holds';
-  checkDimensions(about);
   const twin = checkRescaling(
     about,
     pool.slice(0, 3).map(({ trial }) => trial),

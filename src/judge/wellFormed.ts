@@ -1,9 +1,11 @@
 import { DefinitionError } from '../core/errors.js';
 import { compile } from '../core/formula.js';
 import type { Claim, ObservedRow } from '../core/theorem.js';
+import { NoTestCase } from '../trial/draw.js';
 import { effortOf } from '../trial/effort.js';
 import { assumedName, buildWorld, claimFormulas, floatField, type Subject, scopeOf } from '../trial/experiment.js';
 import { type Entry, TrialRunner } from '../trial/trialRunner.js';
+import { checkOraclesAreUsed } from './unusedOracles.js';
 
 /** Every symbol of every formula is supplied. */
 export function checkWellFormed(about: Subject, pool: readonly Entry[]): void {
@@ -27,14 +29,15 @@ export function checkWellFormed(about: Subject, pool: readonly Entry[]): void {
     for (const formula of claimFormulas(claim)) compile(formula, floatField, where)(everything(entry) as never);
   }
   for (const condition of theorem.where) compile(condition, floatField, where)(everything(pool[0]) as never);
+  checkOraclesAreUsed(about, pool);
 }
 
 function holds(assumed: readonly string[], scope: ObservedRow): boolean {
   return assumed.every((name) => name in scope);
 }
 
-function untried(where: string, claim: Claim): DefinitionError {
-  return new DefinitionError({
+function untried(where: string, claim: Claim): NoTestCase {
+  return new NoTestCase({
     where,
     expected: `a scenario that satisfies what the claim on "${claim.left}" assumes: ${claim.assumes.join(', ')}`,
     received: 'none among those of the theorem',

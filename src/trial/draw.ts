@@ -21,7 +21,7 @@ import {
   type Trial,
 } from './experiment.js';
 import { lackOf } from './lacking.js';
-import { candidates, type Library, requirementsOf, satisfiesAll } from './library.js';
+import { candidates, following, GRADIENT_LENGTHS, type Library, requirementsOf, satisfiesAll } from './library.js';
 
 /** A combination of scenarios, one for each axis the theorem needs. */
 export interface Setting {
@@ -47,18 +47,16 @@ export function settings(subject: Subject): Setting[] {
       advice: 'Write its constants as numbers: eta: "(0, 1/4]".',
     });
   if (empty) {
-    const wanted = requirementsOf(library, theorem, `theorem ${id}`)
-      .filter(({ assumption }) => assumption.axis === empty.axis)
+    const needs = requirementsOf(library, theorem, `theorem ${id}`);
+    // Assumptions on the noise restrict the objective too.
+    const wanted = needs
+      .filter(({ assumption: { axis } }) => axis === empty.axis || (axis === 'noise' && empty.axis === 'objective'))
       .map(({ requirement }) => requirement.fact);
-    const said = wanted.filter(isCondition).map((text) => `"${text}"`);
-    throw new DefinitionError({
+    throw new NoTestCase({
       where: `theorem ${id}`,
       expected: `a scenario of the ${empty.axis} axis that satisfies ${wanted.join(', ')}`,
       received: 'none in the library',
-      advice:
-        said.length > 0
-          ? `Nobody has certified a problem for ${said.join(', ')}. \`boundlab worst-case\` bounds the claim over all functions of which that holds; an assumption() of your own may say from what it follows.`
-          : 'Add one, or check the spelling of the assumptions.',
+      advice: adviceWithoutScenario(library, wanted),
     });
   }
   const plain = axes.map(({ axis, scenarios }) => ({
@@ -83,6 +81,18 @@ export function settings(subject: Subject): Setting[] {
       'and online-losses with lipschitz-losses(G) for ∇l (in place of all assumptions on f). Otherwise define a scenario that provides it. ' +
       '`boundlab worst-case` needs no scenario. In an `any` line, only gradient errors are sampled.',
   });
+}
+
+function adviceWithoutScenario(library: Library, facts: readonly string[]): string {
+  const conditions = facts.filter(isCondition).map((text) => `"${text}"`);
+  if (conditions.length > 0)
+    return `Nobody has certified a problem for ${conditions.join(', ')}. \`boundlab worst-case\` bounds the claim over all functions of which that holds; an assumption() of your own may say from what it follows.`;
+  const implied = following(library, facts);
+  const isBoundedEverywhere =
+    implied.has('lipschitz') || (!implied.has('constrained') && GRADIENT_LENGTHS.some((fact) => implied.has(fact)));
+  if (implied.has('strongly-convex') && isBoundedEverywhere)
+    return "The assumptions contradict each other: the gradient of a strongly convex function is unbounded. Assume 'constrained', and bound the gradient on the feasible set only, as in 'lipschitz(G)@set'.";
+  return 'The assumptions may contradict each other. If they do not, add a scenario that satisfies them.';
 }
 
 type Candidates = ReturnType<typeof candidates>;
@@ -128,11 +138,14 @@ function hosted(library: Library, axes: Candidates): Setting['parts'][] {
   );
 }
 
+/** No test case satisfies the assumptions and conditions of a theorem. For `check` this is an inconclusive result. */
+export class NoTestCase extends DefinitionError {}
+
 /**
  * A setting in which no trial is admissible: a theorem that excludes all its problems, or scenarios that hardly ever fit together,
  * such as a network of another size than the problem has workers. Others may do.
  */
-export class NeverFits extends DefinitionError {}
+export class NeverFits extends NoTestCase {}
 
 /** How many times a point is drawn again before the admissible region counts as empty, or parts as never fitting together. */
 const ATTEMPTS = 200;
@@ -261,6 +274,10 @@ export function* brokenConditions(subject: Subject, trial: Trial, world: World):
     const broken = brokenRule(name, rule, scope[name] as unknown as number, value);
     if (broken !== undefined) yield broken;
   }
+  // A scenario certifies an infinite constant where it has no bound: the assumption is false there.
+  for (const { requirement } of requirementsOf(subject.library, theorem, `theorem ${id}`))
+    for (const symbol of requirement.symbols)
+      if (floatField.toNumber(scope[symbol]) === Number.POSITIVE_INFINITY) yield `${symbol} = Infinity`;
   // Steps of 1/L, or of h_k/L, have no length where L = 0. A schedule may lack its first one alone, which is not used.
   const letters: Record<string, Scalar> = {};
   const atSteps = [0, 1].map((k) => ({ ...scope, k: floatField.of(k) }));

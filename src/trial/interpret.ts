@@ -66,7 +66,7 @@ function coordinated(world: World, { A, space, items, evaluate, evaluateAll }: C
     stacked: noise?.sampling && components instanceof StackedRidges ? components : undefined,
     quadratic: Boolean(diagonal || form || problem?.facts.quadratic),
     minimum: problem?.minimum === undefined ? undefined : A.of(problem.minimum),
-    weights: network?.weights.map((row) => row.map(A.of)),
+    weights: network?.weights?.map((row) => row.map(A.of)),
     part: (of) => broughtBy(problem, of),
     problem,
     noise,

@@ -130,7 +130,7 @@ export function candidates(
       ([, scenario]) =>
         scenario.axis === axis &&
         satisfiesAll(library, scenario, facts) &&
-        !hasForeignSet(library, scenario, facts, needs.get('noise')),
+        !isForeign(library, scenario, facts, needs.get('noise')),
     ),
   }));
 }
@@ -160,17 +160,24 @@ const AWARE = [...SMALL, 'composite', 'linearly-minimizable', 'proximable', 'spl
 /** Facts about the length of stochastic gradients, which noise takes from the slopes of a problem on its set. */
 export const GRADIENT_LENGTHS = ['bounded-second-moment', 'surely-bounded-gradient'];
 
-/** Whether a problem has a set of which the theorem knows nothing: its method would leave it. */
-function hasForeignSet(
+/** Whether an objective is outside the theorem although it has every assumed fact. */
+function isForeign(
   library: Library,
   scenario: Scenario,
   assumed: readonly string[],
   ofNoise: readonly string[] = [],
 ): boolean {
+  if (scenario.axis !== 'objective') return false;
   const names = factNames(library, scenario);
-  const isSteepBeyond =
-    names.has('lipschitz@set') && !names.has('lipschitz') && ofNoise.some((fact) => GRADIENT_LENGTHS.includes(fact));
-  if (!isSteepBeyond && !SMALL.some((fact) => names.has(fact))) return false;
+  // Stochastic gradients are bounded only where the gradient is.
+  const needsBoundedGradient = ofNoise.some((fact) => [...GRADIENT_LENGTHS, 'bounded-moment'].includes(fact));
+  if (needsBoundedGradient && !names.has('lipschitz@set')) return true;
+  // With a penalty or a feasible set, x* and f* are those of f + h. A scenario that also certifies `minimizer` has h = 0.
+  const isRestricted =
+    SMALL.some((fact) => names.has(fact)) ||
+    (names.has('composite') && !names.has('minimizer')) ||
+    (needsBoundedGradient && !names.has('lipschitz'));
+  if (!isRestricted) return false;
   const known = closureOfNames(assumed, rules(library));
   return !AWARE.some((fact) => known.has(fact)) && !assumed.some((fact) => fact.endsWith('@set'));
 }

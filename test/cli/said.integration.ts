@@ -19,15 +19,19 @@ describe('a theorem said on the command line', () => {
     });
   });
 
+  it('is inconclusive if no scenario is known to satisfy a condition', async () => {
+    const args = ['check', STEP, '--assume', '|∇f(x)|^2 <= M*(f(x) - f*)', '--claim', 'gap <= M*D^2', '--json'];
+    expect(await boundlab(args)).toMatchObject({
+      status: 3,
+      stdout: expect.stringContaining('Nobody has certified a problem'),
+    });
+  });
+
   it.each([
     [['check', STEP], 'expected what is claimed of this method'],
     [['check', STEP, '--assume', 'convex'], '--assume: expected --claim beside it'],
     [['check', 'gd/pl-linear', '--claim', 'gap <= 1'], '--claim: expected one method that it is about'],
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],
-    [
-      ['check', STEP, '--assume', '|∇f(x)|^2 <= M*(f(x) - f*)', '--claim', 'gap <= M*D^2'],
-      'Nobody has certified a problem',
-    ],
     [
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
       'expected a theorem that has exact worst cases, got one without: nothing bounds the worst case',

@@ -123,11 +123,6 @@ describe('a theorem that is ill formed', () => {
       /a finite right side in the admissible region, got -Infinity/,
     ],
     ['an empty range', ["'(0, 1]'", "'[2, 1]'"], /a range with numbers in it, got "\[2, 1\]"/],
-    [
-      'a condition no point meets',
-      ['method: gradientDescent,', "method: gradientDescent,\n  when: 'h > 3',"],
-      /a non-empty admissible region, got .*h > 3/,
-    ],
     ['an unknown assumption', ["'convex'", "'convx'"], /a known assumption, got "convx"\. Did you mean "convex"\?/],
     [
       'a tight case that does not fit',

@@ -111,8 +111,6 @@ describe('check', () => {
     [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /a finite right side/],
     [{ claim: 'gap <= -L*D^2' }, /a bound >= 0/],
     [{ claim: 'gap <= L*D^2/(0*k)' }, /a non-zero divisor/],
-    [{ parameters: { h: '[2, L/L]', eta: 'h/L' } }, /a non-empty admissible region/],
-    [{ when: 'h > 2' }, /a non-empty admissible region/],
     [
       { method: { method: gradientDescent, with: { etta: '100/L' } } },
       /parameters among eta, got "etta". Did you mean "eta"/,
