@@ -57,12 +57,15 @@ export const float64: Arithmetic<number> = {
   pi: Math.PI,
 };
 
+/** Up is away from zero, down is towards zero. */
+const ROUNDING = { nearest: Decimal.ROUND_HALF_EVEN, up: Decimal.ROUND_UP, down: Decimal.ROUND_DOWN };
+
 /**
  * Arithmetic with the given number of significant decimal digits.
  * @internal
  */
-export function decimals(digits: number): Arithmetic<Decimal> {
-  const D = Decimal.clone({ precision: digits, rounding: Decimal.ROUND_HALF_EVEN, minE: -9e15, maxE: 9e15 });
+export function decimals(digits: number, rounding: keyof typeof ROUNDING = 'nearest'): Arithmetic<Decimal> {
+  const D = Decimal.clone({ precision: digits, rounding: ROUNDING[rounding], minE: -9e15, maxE: 9e15 });
   return {
     name: `${digits} digits`,
     epsilon: 10 ** (1 - digits),

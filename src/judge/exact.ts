@@ -4,8 +4,8 @@ import { comparedRows, type Directness } from '../trial/comparedRows.js';
 import type { Level } from '../trial/effort.js';
 import { placeName, type Subject, type Trial } from '../trial/experiment.js';
 import { refusable, type TrialRunner } from '../trial/trialRunner.js';
+import { decide } from './confirm.js';
 import type { Refuting } from './finding.js';
-import { decide } from './judge.js';
 
 /** What exact worst cases say of one claim, where they apply to it. */
 export interface ExactFinding {

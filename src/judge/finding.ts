@@ -48,7 +48,11 @@ export interface Refuting {
 }
 
 /** What is found of a claim that speaks of none of the trials. */
-export const UNMET = { verdict: 'inconclusive', reason: 'no row was compared', unmet: true } as const;
+export const UNMET = {
+  verdict: 'inconclusive',
+  reason: 'nothing was tested: in every test case the condition of the claim is false, or its bound is infinite',
+  unmet: true,
+} as const;
 
 export function placeOf(places: Map<string, PlaceTally>, { place }: Entry): PlaceTally {
   let found = places.get(place);

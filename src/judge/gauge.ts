@@ -5,8 +5,8 @@ import { auditTrial } from '../trial/audit.js';
 import { type ComparedRow, comparedRows, type Directness } from '../trial/comparedRows.js';
 import { placeName, type Trial } from '../trial/experiment.js';
 import { type Entry, TrialRunner } from '../trial/trialRunner.js';
+import { decide, FLOAT_MARGIN } from './confirm.js';
 import type { Refuting } from './finding.js';
-import { decide, FLOAT_MARGIN } from './judge.js';
 import { attempt } from './moves.js';
 import { glimpse } from './sampled.js';
 import { GLIMPSE, Sieve } from './sieve.js';
@@ -95,11 +95,11 @@ export class Gauge {
     const seen = comparedRows(runner, claim, entry, { run: 0, as }).filter(
       ({ comparison }) => comparison.outcome !== 'skipped',
     );
-    const excesses = seen.filter(({ comparison }) => comparison.outcome === 'violated');
+    const excesses = seen.filter(isSuspect);
     if (excesses.length > 0) this.decide(runner, target, excesses, as);
     // At k = 0 many bounds are attained by definition, which says nothing of how tight they are; unless the claim is about that.
     const later = seen.filter(({ at }) => at.k !== 0);
-    const others = (later.length > 0 ? later : seen).filter(({ comparison }) => comparison.outcome !== 'violated');
+    const others = (later.length > 0 ? later : seen).filter((row) => !isSuspect(row));
     for (const comparedRow of others)
       if (comparedRow.comparison.ratio > (this.highest.get(index)?.comparison.ratio ?? -1))
         this.highest.set(index, comparedRow);
@@ -156,6 +156,9 @@ export class Gauge {
     else this.open.set(index, decided.reason);
   }
 }
+
+const isSuspect = ({ comparison: { outcome } }: ComparedRow): boolean =>
+  outcome === 'violated' || outcome === 'undefined';
 
 /** How a claim can be compared on a trial: directly, by an exact expectation, or by samples only. */
 function routeOf(runner: TrialRunner, claim: Claim, trial: Trial): Directness | 'sampled' {

@@ -1,46 +1,12 @@
 import { Refusal } from '../core/errors.js';
-import { symbolsOf } from '../core/formula.js';
-import type { Scalar } from '../core/space.js';
 import { averagedIn, type Claim } from '../core/theorem.js';
-import { treeOf } from '../mathematics/ofNumbers.js';
-import { textOf } from '../mathematics/text.js';
-import { conjunctsOf, type Tree } from '../mathematics/tree.js';
-import type { Comparison } from '../trial/compare.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../trial/comparedRows.js';
-import { type Precision, preciseField } from '../trial/experiment.js';
+import { auditTrial } from '../trial/audit.js';
+import { type ComparedRow, comparedRows, type Directness } from '../trial/comparedRows.js';
 import { drawPool } from '../trial/pool.js';
-import { type Entry, refusable, type TrialRunner } from '../trial/trialRunner.js';
+import type { Entry, TrialRunner } from '../trial/trialRunner.js';
+import { decide, PRECISE_DIGITS } from './confirm.js';
 import { type Finding, FLOAT_DIGITS, type PlaceTally, placeOf, type Refuting, UNMET } from './finding.js';
-import { survivesJitter } from './jitter.js';
-import { placeSize } from './placeSize.js';
 import { judgeSampled } from './sampled.js';
-
-/** Digits of the arithmetic that decides. */
-const PRECISE_DIGITS = 60;
-/** What a comparison is made again in, where float64 is not enough. */
-const FINER = [
-  { precision: 'precise', digits: PRECISE_DIGITS },
-  { precision: 'twice as precise', digits: 2 * PRECISE_DIGITS },
-  { precision: 'four times as precise', digits: 4 * PRECISE_DIGITS },
-] as const;
-/** An excess stays if neither of two arithmetics finds less than this part of what the other does. */
-const STAYS = 0.5;
-/** It is rounding if twice the digits leave less than this of it. */
-const SHRINKS = 1e-20;
-/** Share of the digits below which two arithmetics may agree by chance: the square of what one rounds is what the next one does. */
-const FAINT = 0.7;
-
-/** What rounding adds up to over a run, beside the largest value in it. */
-const DRIFT = 1e-13;
-
-/** What the rounding of somebody's program adds up to, in spacings of its numbers. */
-const SPACINGS = 32;
-
-/** A problem known in float64 only must exceed its bound by this before that counts as a violation. */
-export const FLOAT_MARGIN = 1e-6;
-
-/** Part of the largest number that an experiment is given below which its results may be the errors of its own numerics. */
-const OWN_ERRORS = 1e-10;
 
 /** The finding where nothing was compared at all. */
 const NOTHING: Finding = { ...UNMET, how: [], flags: [], places: new Map() };
@@ -166,7 +132,12 @@ function judgeDirectly(runner: TrialRunner, claim: Claim, entries: readonly Entr
           skipped = seen;
           continue;
         }
-        comparisons++;
+        if (outcome === 'undefined') {
+          suspected.push(seen);
+          continue;
+        }
+        // An infinite bound can't fail.
+        if (Number.isFinite(seen.comparison.right)) comparisons++;
         place.comparisons++;
         if (outcome === 'violated') suspected.push(seen);
         else if (seen.at.k !== 0) place.maxRatio = Math.max(place.maxRatio, ratio);
@@ -183,10 +154,13 @@ function judgeDirectly(runner: TrialRunner, claim: Claim, entries: readonly Entr
   let open: string | undefined;
   let refuting: Refuting | undefined;
   let roundings = 0;
+  let notFinite = 0;
   const runs = byRun(suspected.sort(byRatio));
   for (const [worst, ...others] of runs.slice(0, runner.effort.suspects))
     for (const suspects of [[worst], others]) {
       if (suspects.length === 0) continue;
+      // Runs without a finite excess come last. Few are repeated once the claim is open: overflow needs one, and NaN stays NaN.
+      if (open && worst.comparison.outcome === 'undefined' && ++notFinite > runner.effort.precise) continue;
       const decided = decide(runner, claim, suspects, as);
       if (decided.outcome === 'violated') {
         refuting ??= decided.refuting;
@@ -205,10 +179,15 @@ function judgeDirectly(runner: TrialRunner, claim: Claim, entries: readonly Entr
   for (const call of watched) {
     const decided = decide(runner, claim, [call], as);
     if (decided.outcome === 'violated') return { ...finding, verdict: 'violated', refuting: decided.refuting, flags };
-    if (decided.outcome === 'unknown') flags.push(decided.reason);
+    if (decided.outcome !== 'unknown') continue;
+    flags.push(decided.reason);
+    if (comparisons === 0) open ??= decided.reason;
   }
+  // NaN may be the fault of the scenario.
+  const notANumber = open && suspected.find(({ comparison }) => comparison.outcome === 'undefined');
+  if (notANumber && notANumber.entry.origin !== 'case') auditTrial(runner.subject, notANumber.entry.trial);
   if (open) return { ...finding, verdict: 'inconclusive', flags: unique(flags), reason: open };
-  if (comparisons === 0 && watched.length === 0) return { ...finding, flags, ...UNMET };
+  if (comparisons + roundings === 0 && watched.length === 0) return { ...finding, flags, ...UNMET };
   return { ...finding, verdict: 'holds', flags: unique(flags) };
 }
 
@@ -234,145 +213,4 @@ function howOf(runner: TrialRunner, claim: Claim, { trial }: Entry, as: Directne
   if (as === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
   const exact = runner.exact(trial, averagedIn(claim));
   return exact instanceof Refusal ? 'sampled' : `exact expectation by ${exact.how}`;
-}
-
-type Decided =
-  | { outcome: 'holds' }
-  | { outcome: 'violated'; refuting: Refuting }
-  | { outcome: 'unknown'; reason: string };
-
-/**
- * Makes comparisons of one run again with more and more digits, until one is found to be violated or none is. An excess that
- * stays as the digits grow is a violation; one that shrinks with them is rounding around an equality, however large it is
- * beside sides that are both zero.
- */
-export function decide(runner: TrialRunner, claim: Claim, suspects: readonly ComparedRow[], as: Directness): Decided {
-  const [{ entry, run }] = suspects;
-  let pending = suspects.map((comparedRow) => ({ comparedRow, before: comparedRow.comparison }));
-  for (const { precision, digits } of FINER) {
-    const only = pending.map(({ comparedRow }) => comparedRow);
-    const again =
-      claim.quantifier.kind === 'rate'
-        ? new Refusal('slopes are fitted in float64')
-        : refusable(() => comparedRows(runner, claim, entry, { run, as, precision, only }));
-    if (again instanceof Refusal) return decideRoughly(runner, claim, only, as, again);
-    const found = new Map(again.map((other) => [rowName(other), other.comparison]));
-    const open: typeof pending = [];
-    for (const { comparedRow, before } of pending) {
-      const exact = found.get(rowName(comparedRow));
-      if (!exact && isUnspoken(runner, claim, comparedRow, { as, precision })) continue;
-      if (!exact) return { outcome: 'unknown', reason: 'the row is missing with many digits' };
-      if (exact.outcome !== 'violated') continue;
-      const [old, now] = [before, exact].map(({ excess }) => preciseField.literal(String(excess)));
-      const faint =
-        digits < FINER[FINER.length - 1].digits && !isShare(1, now, preciseField.literal(`1e-${FAINT * digits}`));
-      if (!faint && isShare(STAYS, now, old) && isShare(STAYS, old, now))
-        return violated(comparedRow, exact, as, digits);
-      const shrinks = digits > PRECISE_DIGITS && !isShare(SHRINKS, now, old);
-      if (!shrinks) open.push({ comparedRow, before: exact });
-    }
-    if (open.length === 0) return { outcome: 'holds' };
-    pending = open;
-  }
-  return { outcome: 'unknown', reason: 'the excess changes with the digits of the arithmetic' };
-}
-
-/**
- * Whether only rounding made what is measured meet the condition of a claim, as `gap > 0` does at a minimizer. Conditions on
- * parameters excuse nothing: with many digits `c == 0.1` is false of the double that stands for a tenth. Nor do those
- * that allow equality, which many digits may miss by their own rounding.
- */
-function isUnspoken(
-  runner: TrialRunner,
-  claim: Claim,
-  row: ComparedRow,
-  how: { readonly as: Directness; readonly precision: Precision },
-): boolean {
-  const when = strictConditions(runner, claim).map(textOf).join(' and ');
-  return (
-    when !== '' &&
-    comparedRows(runner, { ...claim, when }, row.entry, { ...how, run: row.run, only: [row] }).length === 0
-  );
-}
-
-/** The strict inequalities in the condition of a claim that speak of what is measured. */
-function strictConditions({ subject }: TrialRunner, claim: Claim): Tree[] {
-  const measured = subject.theorem.measures.flatMap(({ symbol }) => [symbol, `${symbol}Prev`]);
-  return conjunctsOf(treeOf(claim.when ?? '1')).filter(
-    (one) => (one.is === '<' || one.is === '>') && symbolsOf(textOf(one)).some((symbol) => measured.includes(symbol)),
-  );
-}
-
-/** Part of the largest value of a measure by which float64 alone can't tell that it is above another. */
-const BARELY = 1e-12;
-
-/**
- * Rows of a run that meet the condition of a claim only within rounding, by their names: `gradSquared > 0` where the run has arrived.
- * What a method decides there by comparing values, it decides by chance.
- */
-function barelySpoken(runner: TrialRunner, claim: Claim, { entry, run }: ComparedRow, as: Directness): Set<string> {
-  const names = strictConditions(runner, claim).flatMap(({ is, args }) => {
-    const [left, right] = (is === '>' ? args : args.toReversed()).map(textOf);
-    const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
-    const rows = comparedRows(runner, condition, entry, { run, as });
-    const sizes = rows.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
-    const reach = Math.max(placeSize(runner.subject, condition, entry.trial), ...sizes);
-    return rows.filter(({ comparison }) => comparison.left - comparison.right <= BARELY * reach).map(rowName);
-  });
-  return new Set(names);
-}
-
-/**
- * The same for what is known in float64 only, and so never beyond doubt where the excess is small: beside the bound, or beside
- * what the run began with, or how far out it takes place. Minimizers of real data are known to a few digits less than doubles have.
- */
-function decideRoughly(
-  runner: TrialRunner,
-  claim: Claim,
-  suspects: readonly ComparedRow[],
-  as: Directness,
-  why: Refusal,
-): Decided {
-  const { entry, run } = suspects[0];
-  const sizes = comparedRows(runner, claim, entry, { run, as }).map(({ comparison: { left } }) => Math.abs(left));
-  const size = Math.max(0, ...sizes.filter(Number.isFinite));
-  const reach = Math.max(size, placeSize(runner.subject, claim, entry.trial));
-  const own = OWN_ERRORS * Math.max(0, ...numbersIn(entry.trial.instance.own).map(Math.abs));
-  const lost = SPACINGS * (runner.subject.theorem.method?.outside?.spacing() ?? 0);
-  const isClear = ({ ratio }: Comparison): boolean =>
-    ratio > 1 + FLOAT_MARGIN || claim.is === '=' || claim.quantifier.kind === 'rate';
-  // What is far above its bound, and nothing beside the start or the place, is rounding in the run.
-  const isRounding = ({ left, right, ratio }: Comparison): boolean =>
-    Math.abs(left - right) < lost * reach ||
-    (claim.is !== '=' &&
-      Math.abs(left - right) <= Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : DRIFT) * reach, own));
-  const beyond = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isRounding(comparison));
-  const unspoken = beyond.length > 0 ? barelySpoken(runner, claim, beyond[0], as) : undefined;
-  const open = beyond.filter((row) => !unspoken!.has(rowName(row)));
-  const decisive = open.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
-  const excess = decisive ?? open.find(({ comparison }) => comparison.outcome === 'violated');
-  if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, as))
-    return { outcome: 'holds' };
-  if (decisive) return violated(decisive, decisive.comparison, as, FLOAT_DIGITS);
-  if (open.length === 0) return { outcome: 'holds' };
-  return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${why.message}` };
-}
-
-function numbersIn(data: unknown): number[] {
-  if (typeof data === 'number') return [data];
-  return typeof data === 'object' && data !== null ? Object.values(data).flatMap(numbersIn) : [];
-}
-
-function violated(
-  comparedRow: ComparedRow,
-  { leftText, rightText }: Comparison,
-  as: Directness,
-  digits: number,
-): Decided {
-  return { outcome: 'violated', refuting: { as, comparedRow, measured: leftText, bound: rightText, digits } };
-}
-
-/** Whether a is at least this part of b. */
-function isShare(part: number, a: Scalar, b: Scalar): boolean {
-  return preciseField.compare(a, preciseField.mul(preciseField.of(part), b)) >= 0;
 }

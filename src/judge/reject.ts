@@ -2,8 +2,9 @@ import { Refusal } from '../core/errors.js';
 import type { Claim } from '../core/theorem.js';
 import { type ComparedRow, comparedRows, type Directness } from '../trial/comparedRows.js';
 import { type Entry, refusable, type TrialRunner } from '../trial/trialRunner.js';
+import { FLOAT_MARGIN } from './confirm.js';
 import { type Finding, FLOAT_DIGITS, type Refuting } from './finding.js';
-import { FLOAT_MARGIN, judgeClaim } from './judge.js';
+import { judgeClaim } from './judge.js';
 
 /** The share of drawn trials that must refute a claim, or another seed may draw none that does. */
 const SURE = 1 / 8;

@@ -9,7 +9,8 @@ import { placeName, subject } from '../trial/experiment.js';
 import type { Library } from '../trial/library.js';
 import { type Entry, refusable, TrialRunner } from '../trial/trialRunner.js';
 import { claimNumber, exactTrial, type UserPoint } from '../trial/userPoint.js';
-import { decide, judgeClaim } from './judge.js';
+import { decide } from './confirm.js';
+import { judgeClaim } from './judge.js';
 
 export interface ReplayOptions extends UserPoint, EffortOptions {
   /** The row: its k, i, ...; the worst row where missing. */

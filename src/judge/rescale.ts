@@ -6,7 +6,7 @@ import { transformedNoise, transformedProblem } from '../core/transformedProblem
 import type { World } from '../core/world.js';
 import { seededStreams } from '../random/streams.js';
 import { comparer, rowScope, SLACK } from '../trial/compare.js';
-import { prepare, type Subject, type Trial } from '../trial/experiment.js';
+import { measuredSymbols, prepare, type Subject, type Trial } from '../trial/experiment.js';
 import { refusable } from '../trial/trialRunner.js';
 import { symbolDimensions } from './dimensions.js';
 
@@ -70,10 +70,11 @@ function scaledValues(
 
 type Seen = ReturnType<ReturnType<typeof prepare>['run']>;
 
-function compareRatios({ theorem, id }: Subject, plain: Seen, twin: Seen): void {
+function compareRatios(subject: Subject, plain: Seen, twin: Seen): void {
+  const { theorem, id } = subject;
   for (const claim of theorem.claims) {
     if (claim.is === '<=>' || claim.quantifier.kind === 'rate') continue;
-    const test = comparer(claim, plain.A, `theorem ${id}`);
+    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(subject) });
     plain.rows.forEach((row, index) => {
       const here = rowScope(plain.scope, row, plain.A);
       const there = rowScope(twin.scope, twin.rows[index], twin.A);
@@ -82,7 +83,7 @@ function compareRatios({ theorem, id }: Subject, plain: Seen, twin: Seen): void 
         const floors = [plain, twin][i].floors[index] ?? {};
         return test.compare(test.left(scope), test.right(scope), scope, test.floor(floors));
       });
-      if (a.outcome === 'skipped' || b.outcome === 'skipped' || claim.is === '=') return;
+      if (claim.is === '=' || [a, b].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined')) return;
       if (a.ratio === b.ratio || Math.abs(a.ratio - b.ratio) <= SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW))
         return;
       throw new FormulaError({

@@ -1,16 +1,17 @@
 import { DefinitionError } from '../core/errors.js';
 import { compile } from '../core/formula.js';
-import { averagedIn, type Claim } from '../core/theorem.js';
+import { averagedIn, type Claim, everyRun } from '../core/theorem.js';
 import { hash } from '../random/streams.js';
 import type { Knowledge } from '../statistics/claim.js';
 import { Tally } from '../statistics/indicators.js';
 import { type Judgement, judgeExpectation, judgeProbability, monitor } from '../statistics/judge.js';
 import { SampledMean } from '../statistics/sampledMean.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../statistics/schedule.js';
-import { comparer, rowScope, rowScopes } from '../trial/compare.js';
-import { rowIndices, speaksOfRow, varying } from '../trial/comparedRows.js';
-import { buildWorld, floatField, type Trial } from '../trial/experiment.js';
+import { type Comparison, comparer, rowScope, rowScopes } from '../trial/compare.js';
+import { type ComparedRow, comparedRows, rowIndices, speaksOfRow, varying } from '../trial/comparedRows.js';
+import { buildWorld, floatField, measuredSymbols, type Trial } from '../trial/experiment.js';
 import { type Entry, TrialRunner } from '../trial/trialRunner.js';
+import { failsPrecisely } from './confirm.js';
 import { type Finding, FLOAT_DIGITS, type PlaceTally, placeOf, type Refuting } from './finding.js';
 import { staysLike, twinsOf } from './jitter.js';
 import { placeSize } from './placeSize.js';
@@ -39,6 +40,10 @@ interface Sample {
   taken: number;
   /** The value of run number `run`. */
   take(run: number): void;
+  /** Runs that count against the claim; the first few are repeated with more digits. */
+  readonly adverse: number[];
+  /** Whether a side was NaN in some run. Such a run is no evidence against the claim, and keeps it from holding. */
+  hasNaN?: boolean;
 }
 
 /**
@@ -86,7 +91,8 @@ export function judgeSampled(
     if (runs > reserve && !(judgement!.runsNeeded! <= utmost)) break;
     if (runs > cap && judgement!.runsNeeded === undefined && !judged.some(isSuspicious)) break;
     // Only rows that are still open get more runs, beyond the cap too: rare events and heavy tails need them.
-    const isOpen = ({ judged: one }: Sample): boolean => {
+    const isOpen = ({ judged: one, hasNaN }: Sample): boolean => {
+      if (hasNaN) return false;
       const { reason, still } = one.assess(rho);
       return (reason !== undefined && !(still && runs > reserve)) || isSuspicious(one);
     };
@@ -112,15 +118,11 @@ export function judgeSampled(
   const sampled = { logE, runs: taken.reduce((sum, runs) => sum + runs, 0), intervals };
   const suffix = runsNeeded === undefined ? '' : `; about ${Math.ceil(runsNeeded)} runs would settle it`;
   const finding = { how, flags: [...flags], places, sampled, isOff: off !== undefined };
-  if (verdict === 'violated') {
-    if (!confirmed(runner, claim, cells[cell]))
-      return {
-        ...finding,
-        verdict: 'inconclusive',
-        reason: 'fresh seeds do not confirm the violation: suspect the generator',
-      };
-    if (isNoise(runner, claim, cells[cell])) return { ...finding, verdict: 'holds' };
-    return { ...finding, verdict, refuting: refutingCell(cells[cell], quantifier.kind === 'in-expectation') };
+  if (verdict === 'violated') return { ...finding, ...confirmViolation(runner, claim, cells[cell]) };
+  const withNaN = cells.find(({ hasNaN }) => hasNaN);
+  if (withNaN) {
+    const reason = `the claim is NaN in some runs on ${withNaN.entry.place}, which is not a counterexample`;
+    return { ...finding, verdict: 'inconclusive', reason, isOff: true };
   }
   if (verdict === 'holds') return { ...finding, verdict };
   return { ...finding, verdict, reason: `${reason}${suffix}`, unmet: judgement!.still };
@@ -166,16 +168,71 @@ function takeUpTo(runs: number, runner: TrialRunner, cell: Sample): void {
   while (cell.taken < runs) cell.take(cell.taken++);
 }
 
-/** The suspected cell again on fresh seeds. Catches faults of generators and rounding, which no e-value covers. */
-function confirmed(runner: TrialRunner, claim: Claim, { entry, index, taken }: Sample): boolean {
-  const fresh = new TrialRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
-  const cells = cellsOf(fresh, claim, entry).filter((cell) => cell.index === index);
-  if (cells.length === 0) return false;
+/** Rules out what no e-value covers: faults of the generator, and rounding. */
+function confirmViolation(
+  runner: TrialRunner,
+  claim: Claim,
+  cell: Sample,
+): Pick<Finding, 'verdict' | 'reason' | 'refuting'> {
+  const repeated = repeatedOnNewSeeds(runner, claim, cell);
+  if (!repeated)
+    return { verdict: 'inconclusive', reason: 'fresh seeds do not confirm the violation: suspect the generator' };
+  if (isNoise(runner, claim, cell)) return { verdict: 'holds' };
+  // As in `reject`, float64 is enough for a claim that is expected to fail.
+  if (claim.expected === 'holds' && !isConfirmedPrecisely(runner, claim, cell))
+    return { verdict: 'inconclusive', reason: 'the runs that exceed the bound in float64 do not with more digits' };
+  return { verdict: 'violated', refuting: refutingCell(repeated) };
+}
+
+/**
+ * The suspected cell on new seeds, if they refute the claim too. Its mean is the one to report: the first sample was selected,
+ * and stopped, for being extreme.
+ */
+function repeatedOnNewSeeds(runner: TrialRunner, claim: Claim, { entry, index, taken }: Sample): Sample | undefined {
+  const other = new TrialRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
+  const cell = cellsOf(other, claim, entry).find((one) => one.index === index);
+  if (!cell) return undefined;
   for (const runs of looks(CONFIRM_FACTOR * taken)) {
-    for (const cell of cells) takeUpTo(runs, fresh, cell);
-    if (monitor(cells.map(({ judged }) => judged)).logE >= -Math.log(ALPHA_CONFIRM)) return true;
+    takeUpTo(runs, other, cell);
+    if (monitor([cell.judged]).logE < -Math.log(ALPHA_CONFIRM)) continue;
+    takeUpTo(taken, other, cell);
+    return cell;
   }
-  return false;
+  return undefined;
+}
+
+/** Adverse runs that are repeated with more digits; the majority decides. */
+const REPEATED = 3;
+
+/** Whether single runs that count against the claim do so with more digits too. */
+function isConfirmedPrecisely(runner: TrialRunner, claim: Claim, { entry, index, at, adverse }: Sample): boolean {
+  const isMean = claim.quantifier.kind === 'in-expectation';
+  const single: Claim = {
+    ...claim,
+    quantifier: everyRun,
+    nonNegative: false,
+    tolerance: isMean ? undefined : claim.tolerance,
+  };
+  // The rows of a run that is not a method's are numbered; a tally over whole runs has no row.
+  const isSameRow = (row: ComparedRow): boolean =>
+    at.k === undefined ? row.index === index : JSON.stringify(row.at) === JSON.stringify(at);
+  let balance = 0;
+  for (const run of adverse) {
+    const rows = comparedRows(runner, single, entry, { run, as: 'every-run' }).filter(
+      (row) => row.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(row)),
+    );
+    balance += rows.length > 0 && failsPrecisely(runner, single, rows) ? 1 : -1;
+    if (Math.abs(balance) > REPEATED / 2) break;
+  }
+  // Without an adverse run, the evidence is against a declared variance or second moment.
+  return balance >= 0;
+}
+
+const isSimultaneous = ({ quantifier }: Claim): boolean =>
+  quantifier.kind === 'almost-surely' || (quantifier.kind === 'with-probability' && quantifier.simultaneous === true);
+
+function noteAdverse({ adverse }: Sample, run: number): void {
+  if (adverse.length < REPEATED) adverse.push(run);
 }
 
 /** Runs that are looked at again, begun a few roundings away. */
@@ -194,26 +251,33 @@ function isNoise(runner: TrialRunner, claim: Claim, { entry, index, taken }: Sam
   return !twinsOf(runner).every((twin) => staysLike(excess, excessIn(twin)));
 }
 
-function refutingCell({ entry, index, at, judged, bound }: Sample, expectation: boolean): Refuting {
-  const { mean } = judged.assess(0);
+function refutingCell({ entry, index, at, judged, bound }: Sample): Refuting {
+  // The assessment is in units of the bound, which for a signed measure are shifted standard deviations.
+  const ratio = judged.assess(0).mean;
+  const isMean = judged instanceof SampledMean;
+  const estimate = isMean ? meanOf(judged.values) : ratio * bound;
   const comparison = {
-    ratio: mean,
+    ratio,
     outcome: 'violated' as const,
-    excess: floatField.of((mean - 1) * bound),
-    left: mean * bound,
+    excess: floatField.of(estimate - bound),
+    left: estimate,
     right: bound,
     leftText: '',
     rightText: '',
   };
-  const what = expectation ? 'mean' : 'frequency';
+  const overflows = isMean && !judged.values.every(Number.isFinite);
   return {
     as: 'sampled',
     comparedRow: { comparison, entry, run: 0, index, at },
-    measured: `${what} ${(mean * bound).toPrecision(6)}`,
+    measured: `${isMean ? 'mean' : 'frequency'} ${overflows ? 'beyond ' : ''}${estimate.toPrecision(6)}`,
     bound: String(bound),
     digits: FLOAT_DIGITS,
   };
 }
+
+/** A value that has overflowed counts as the largest float64. */
+const meanOf = (values: Float64Array): number =>
+  values.reduce((sum, x) => sum + Math.max(-Number.MAX_VALUE, Math.min(x, Number.MAX_VALUE)) / values.length, 0);
 
 function cellsOf(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
   return claim.quantifier.kind === 'in-expectation'
@@ -229,7 +293,7 @@ function meanCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
   const where = `theorem ${runner.subject.id}`;
   const A = floatField;
   const ensemble = runner.ensemble(entry.trial);
-  const test = comparer(claim, A, where);
+  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.subject) });
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
   const faint = roundingOf(runner, entry.trial) * placeSize(runner.subject, claim, entry.trial);
@@ -278,7 +342,7 @@ function meanCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
     );
     const scale = claim.scale ? Math.abs(value(claim.scale)) : 0;
     const floor = Math.max(
-      ROUNDING.precise * Math.max(sides[0], sides[1]),
+      ROUNDING.precise * Math.max(sides[0], sizeOf(sides[1])),
       roundingOf(runner, entry.trial) * Math.max(largest, scale),
       ROUNDINGS * test.floor(ensemble.floors[index] ?? {}),
     );
@@ -292,14 +356,25 @@ function meanCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
       floor: claim.is === '=' ? Math.max(floor, faint) : floor,
       known,
     });
+    const favorable = claim.is === '=' ? Number.NaN : claim.is === '<=' ? least : most;
     const take = (run: number): void => {
       const value = A.toNumber(test.left(scopeOf(ensemble.rows(run)[index])));
+      if (Number.isNaN(value)) {
+        cell.hasNaN = true;
+        // The value most favorable to the claim keeps the test valid; without one, the cell takes no more runs.
+        if (Number.isFinite(favorable)) judged.add(favorable);
+        return;
+      }
+      if (cell.hasNaN && !Number.isFinite(favorable)) return;
+      const excess = claim.is === '=' ? Math.abs(value - bound) : claim.is === '<=' ? value - bound : bound - value;
+      if (excess > Math.max(floor, faint)) noteAdverse(cell, run);
       // What is nothing beside the place may be rounding. All values are taken to be off by that in favour of the claim: were only those
       // near the bound, the mean of what is skewed would move.
       if (claim.is === '<=') judged.add(Math.max(Math.min(least, value), value - faint));
       else judged.add(claim.is === '>=' ? Math.min(Math.max(most, value), value + faint) : value);
     };
-    return [{ entry, index, at: rowIndices(row, A), bound, judged, taken: 0, take }];
+    const cell: Sample = { entry, index, at: rowIndices(row, A), bound, judged, taken: 0, take, adverse: [] };
+    return [cell];
   });
 }
 
@@ -316,35 +391,34 @@ function eventCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
   const where = `theorem ${runner.subject.id}`;
   const A = floatField;
   const ensemble = runner.ensemble(entry.trial);
-  const test = comparer(claim, A, where);
+  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.subject) });
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: string }>;
   const delta = A.toNumber(compile(quantifier.delta, A, where)(rowScope(scope, ensemble.rows(0)[0] ?? {}, A)));
-  const fails = (run: number, index: number): boolean => {
+  const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const all = scopeOf(ensemble.rows(run)[index]);
     const floor = test.floor(ensemble.floors[index] ?? {});
-    return test.applies(all) && test.compare(test.left(all), test.right(all), all, floor).outcome === 'violated';
+    return test.applies(all) ? test.compare(test.left(all), test.right(all), all, floor).outcome : 'holds';
   };
-  const simultaneous = quantifier.kind === 'almost-surely' || quantifier.simultaneous === true;
-  if (simultaneous) {
+  const cellOf = (index: number, at: Sample['at'], outcomes: (run: number) => Comparison['outcome'][]): Sample => {
     const judged = new Tally(delta);
-    const take = (run: number): void => judged.add(ensemble.rows(run).some((_row, index) => fails(run, index)));
-    return [{ entry, index: 0, at: {}, bound: delta, judged, taken: 0, take }];
-  }
-  return ensemble.rows(0).flatMap((row, index) => {
-    if (!test.applies(rowScope(scope, row, A))) return [];
-    const judged = new Tally(delta);
-    return [
-      {
-        entry,
-        index,
-        at: rowIndices(row, A),
-        bound: delta,
-        judged,
-        taken: 0,
-        take: (run) => judged.add(fails(run, index)),
-      },
-    ];
-  });
+    const take = (run: number): void => {
+      const all = outcomes(run);
+      const fails = all.includes('violated');
+      if (fails) noteAdverse(cell, run);
+      else if (all.includes('undefined')) cell.hasNaN = true;
+      judged.add(fails);
+    };
+    const cell: Sample = { entry, index, at, bound: delta, judged, taken: 0, take, adverse: [] };
+    return cell;
+  };
+  if (isSimultaneous(claim)) return [cellOf(0, {}, (run) => ensemble.rows(run).map((_, i) => outcomeOf(run, i)))];
+  return ensemble
+    .rows(0)
+    .flatMap((row, index) =>
+      test.applies(rowScope(scope, row, A))
+        ? [cellOf(index, rowIndices(row, A), (run) => [outcomeOf(run, index)])]
+        : [],
+    );
 }

@@ -4,8 +4,8 @@ import { type ComparedRow, comparedRows, type Directness } from '../trial/compar
 import { admissible } from '../trial/draw.js';
 import type { Trial } from '../trial/experiment.js';
 import { type Entry, TrialRunner } from '../trial/trialRunner.js';
+import { decide } from './confirm.js';
 import type { Refuting } from './finding.js';
-import { decide } from './judge.js';
 import { attempt, neighbour } from './moves.js';
 
 /** Numbers of steps after which a violation is looked for: what shows soonest teaches most. */

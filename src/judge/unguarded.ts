@@ -8,7 +8,7 @@ import { textOf } from '../mathematics/text.js';
 import { parts, replaced, type Tree } from '../mathematics/tree.js';
 import { floatField } from '../spaces/float64.js';
 import type { Entry, TrialRunner } from '../trial/trialRunner.js';
-import { FLOAT_MARGIN } from './judge.js';
+import { FLOAT_MARGIN } from './confirm.js';
 import { clearest, DIRECTLY } from './reject.js';
 
 export interface SeenOfClaim {

@@ -3,7 +3,7 @@ import { symbolsOf } from '../core/formula.js';
 import type { Field, Scalar } from '../core/space.js';
 import { averagedIn, type Claim, type ObservedRow } from '../core/theorem.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
-import type { Observed, Precision } from './experiment.js';
+import { measuredSymbols, type Observed, type Precision } from './experiment.js';
 import { leastSquares } from './rate.js';
 import type { Entry, RunPath, TrialRunner } from './trialRunner.js';
 
@@ -54,25 +54,31 @@ export function comparedRows(
     step?: number;
     as: Directness;
     outside?: boolean;
+    /** Changes the values of a run before they are compared. */
+    adjust?: (observed: Observed) => Observed;
   },
 ): ComparedRow[] {
-  const { run, precision, only, step, as, outside } = options;
+  const { run, precision, only, step, as, outside, adjust } = options;
   const where = `theorem ${runner.subject.id}, claim "${claim.left} ${claim.is} ${claim.right}"`;
+  const comparerIn = (A: Field): Comparer =>
+    comparer(claim, A, where, { outside, measured: measuredSymbols(runner.subject) });
   const seen: ComparedRow[] = [];
   const note = (comparison: Comparison, index: number, at: Record<string, number>): void => {
     seen.push({ comparison, entry, run, index, at });
   };
   const steps = step === undefined ? only?.map(({ at }) => at.k) : [step];
-  const known = steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
+  const known = !adjust && steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
   const wanted = known ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
   if (as === 'expectation') {
     const exact = runner.exact(entry.trial, averagedIn(claim), precision, wanted);
     if (exact instanceof Refusal) throw exact;
-    compareMeans(claim, comparer(claim, exact.paths[0].observed.A, where, outside), exact.paths, step, note);
+    const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
+    compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, note);
   } else {
-    const observed = runner.direct(entry.trial, run, precision, wanted);
+    const direct = runner.direct(entry.trial, run, precision, wanted);
+    const observed = adjust?.(direct) ?? direct;
     if (claim.quantifier.kind === 'rate') compareSlope(claim, observed, where, note);
-    else compareRows(comparer(claim, observed.A, where, outside), observed, step, note);
+    else compareRows(comparerIn(observed.A), observed, step, note);
   }
   const names = only && new Set(only.map(rowName));
   return names ? seen.filter((other) => names.has(rowName(other))) : seen;
@@ -172,9 +178,9 @@ function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string,
   const last = points.at(-1)!;
   const claimed = A.toNumber(test.right(last.all));
   const allowed = claimed + (claim.tolerance ?? SLOPE_MARGIN);
-  const outcome = slope <= allowed ? 'holds' : 'violated';
+  const outcome = Number.isNaN(slope - allowed) ? 'undefined' : slope <= allowed ? 'holds' : 'violated';
   const text = { left: slope, right: claimed, leftText: String(slope), rightText: String(claimed) };
-  const ratio = slope <= allowed ? Math.min(1, Math.exp(slope - claimed)) : Math.exp(slope - claimed);
+  const ratio = outcome === 'undefined' ? 0 : Math.min(outcome === 'holds' ? 1 : Infinity, Math.exp(slope - claimed));
   note({ ...text, ratio, outcome, excess: A.of(slope - allowed) }, rows.length - 1, last.at);
 }
 

@@ -6,6 +6,7 @@ import type { Facts } from '../core/facts.js';
 import { compile, type Formula, symbolsOf } from '../core/formula.js';
 import type { Network, Problem } from '../core/problem.js';
 import type { Objective } from '../core/problemData.js';
+import { snappingDecimals } from '../core/snapping.js';
 import type { Field, Scalar } from '../core/space.js';
 import type { Case, Claim, ObservedRow, ParameterRule, Theorem } from '../core/theorem.js';
 import type { World } from '../core/world.js';
@@ -21,13 +22,18 @@ import { methodParameters, trajectory } from './trajectory.js';
 
 export const preciseField = precise as unknown as Field;
 export { floatField };
+/** Evaluates a formula of float64 values, of which it trusts 12 digits. */
+export const roughField = snappingDecimals(18) as unknown as Field;
 
 /** The arithmetics of a run. What shrinks from one to the next is rounding, and zero. */
 const FIELDS = {
   float64: floatField,
   precise: preciseField,
-  'twice as precise': decimals(120) as unknown as Field,
-  'four times as precise': decimals(240) as unknown as Field,
+  '60 digits, snapped': snappingDecimals(60) as unknown as Field,
+  '90 digits, rounded up': decimals(90, 'up') as unknown as Field,
+  '120 digits, rounded down': decimals(120, 'down') as unknown as Field,
+  '180 digits, snapped': snappingDecimals(180) as unknown as Field,
+  '240 digits, rounded up': decimals(240, 'up') as unknown as Field,
 };
 export type Precision = keyof typeof FIELDS;
 
@@ -80,6 +86,11 @@ export function subject(id: string, theorem: Theorem, library: Library): Subject
     library: libraryFor(theorem, library),
     mentioned: new Set(formulas.flatMap((formula) => symbolsOf(formula, `theorem ${id}`))),
   };
+}
+
+/** The symbols whose values come from a run: the measures at this iteration, at the previous one and at the start. */
+export function measuredSymbols({ theorem }: Subject): ReadonlySet<string> {
+  return new Set(theorem.measures.flatMap(({ symbol }) => [symbol, `${symbol}Prev`, `${symbol}0`]));
 }
 
 export function claimFormulas({ left, right, when, scale, quantifier: q }: Claim): Formula[] {

@@ -81,7 +81,7 @@ describe('comparer', () => {
 
   it('takes an infinite bound for one that says nothing', () => {
     expect(compared(0.04, Number.POSITIVE_INFINITY)).toBe('holds');
-    expect(compared(Number.POSITIVE_INFINITY, 0.04)).toBe('violated');
+    expect(compared(Number.POSITIVE_INFINITY, 0.04)).toBe('undefined');
   });
 
   it('refuses a bound below 0, unless rounding put it there', () => {
