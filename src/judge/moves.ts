@@ -1,10 +1,11 @@
 import { AXES } from '../core/assumption.js';
 import { coincident } from '../core/coincident.js';
+import { InstanceError, Refusal, ScenarioFault } from '../core/errors.js';
 import { compile } from '../core/formula.js';
 import type { Scalar } from '../core/space.js';
 import type { ParameterRule } from '../core/theorem.js';
 import type { Stream } from '../random/streams.js';
-import { admissible } from '../trial/draw.js';
+import { admissible, NeverFits } from '../trial/draw.js';
 import {
   buildWorld,
   type Composed,
@@ -48,12 +49,13 @@ export function alike(subject: Subject, trial: Trial, random: Stream): Trial | u
   return refitted(subject, { ...instance, [chosen]: located }, trial, random, 0);
 }
 
-/** What can't be judged of one trial is a missed step of the search or of the shrinker, not an error. */
+/** An unsupported or invalid instance is a missed step of the search or of the shrinker. Any other exception propagates. */
 export function attempt<T>(make: () => T | undefined): T | undefined {
   try {
     return make();
-  } catch {
-    return undefined;
+  } catch (error) {
+    if ([Refusal, InstanceError, NeverFits, ScenarioFault].some((kind) => error instanceof kind)) return undefined;
+    throw error;
   }
 }
 

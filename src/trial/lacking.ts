@@ -1,4 +1,4 @@
-import { Lacking } from '../core/errors.js';
+import { BoundlabError, Lacking, Refusal } from '../core/errors.js';
 import type { Facts } from '../core/facts.js';
 import type { Method } from '../core/method.js';
 import type { World } from '../core/world.js';
@@ -31,7 +31,8 @@ export function lackOf(subject: Subject, setting: string, draw: (T: number) => T
         prepare(subject, draw(T), 'float64', transform).run(seededStreams('lacking'));
         lacks.set(name, undefined);
       } catch (error) {
-        // Any other fault is for those to report who judge. It says nothing of the other settings.
+        if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+        // The check itself reports an input error, with the test case. It says nothing of the other settings.
         if (error instanceof Lacking) lacks.set(name, error.reason);
         else if (!transform) lacks.set(name, undefined);
       }

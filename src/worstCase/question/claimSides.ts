@@ -1,4 +1,4 @@
-import { Refusal } from '../../core/errors.js';
+import { BoundlabError, Refusal } from '../../core/errors.js';
 import { compile, symbolsOf } from '../../core/formula.js';
 import type { Field, Scalar } from '../../core/space.js';
 import type { Streams } from '../../random/streams.js';
@@ -101,7 +101,8 @@ export function isStartMeasured({ claim, measures, inSteps }: ReadClaim, given: 
     return true;
   } catch (error) {
     // Another mean of the two than a sum, or a bound on what is measured, too.
-    if (error instanceof Refusal || !symbolsOf(right).every((symbol) => symbol in scope)) return false;
+    if (error instanceof Refusal) return false;
+    if (error instanceof BoundlabError && !symbolsOf(right).every((symbol) => symbol in scope)) return false;
     throw error;
   }
 }
