@@ -1,182 +1,123 @@
-/**
- * Imports point one way (docs: STYLE, section 2); a folder may skip levels but not climb.
- *
- *   numerics, random <- core <- spaces <- pieces <- assumptions, methods, measures        (what leaves are made of)
- *                                 ^         ^                      ^
- *                                 |     scenarios  <-----------  theorems                 (leaves)
- *                               trial <- judge <- views, worstCase <- questions <-  handbook  <-  cli      (engines, and who feeds them)
- */
-const levels = [
-  ['src/numerics', 'src/random'],
-  ['src/core'],
-  ['src/spaces'],
-  ['src/pieces'],
-  ['src/assumptions', 'src/methods', 'src/measures'],
-];
-/** Statistics know nothing of theorems, trials run and compare, the judge decides, views show runs. */
-const rooms = ['src/statistics', 'src/trial', 'src/judge', 'src/views'];
-const engines = [...rooms, 'src/worstCase', 'src/proof', 'src/questions'];
-const leaves = ['scenarios', 'theorems', 'src/assumptions', 'src/methods', 'src/measures'];
-const tops = [
-  'src/search',
-  'src/plots',
-  'src/live',
-  'src/report',
-  'src/outside',
-  'src/cli',
-  'src/mcp',
-  'src/build',
-  'src/handbook',
-  'src/leaves',
-  'src/index',
-  'src/worstCaseApi',
-  'src/vitest',
-  'src/fastCheck',
-  'src/notebook',
+/** The import rules of docs/architecture.md, as `npm run lint` enforces them. */
+
+/** A folder of src/ imports only from the folders before it in this list. */
+const LAYERS = [
+  'common',
+  'numerics',
+  'language',
+  'problems',
+  'simulation',
+  'library',
+  'testing',
+  'pep',
+  'proofs',
+  'inference',
+  'diagnostics',
+  'api',
+  'web',
+  'cli',
 ];
 
-const verifiers = '(rational|definite|program|verify|certificate|sameProgram)[.]ts$';
+const folders = (names) => `^src/(${names.join('|')})/`;
+const before = (layer) => LAYERS.slice(0, LAYERS.indexOf(layer));
+const after = (layer) => LAYERS.slice(LAYERS.indexOf(layer) + 1);
+const forbid = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 
-const under = (folders) => folders.map((folder) => `^${folder}(/|\\.|$)`).join('|');
-const never = (name, from, to, comment) => ({
-  name,
-  comment,
-  severity: 'error',
-  from: { path: under(from) },
-  to: { path: under(to) },
-});
-
-const climbing = levels.map((folders, i) => {
-  const above = [...levels.slice(i + 1).flat(), ...engines, 'scenarios', 'theorems', ...tops];
-  return never(
-    `${folders.at(-1)}-climbs`,
-    folders,
-    above,
-    `${folders.join(', ')} know nothing of what is built on them`,
-  );
-});
+const ENTRY_POINTS = '^src/[^/]+$';
+const CERTIFICATE_CHECKER =
+  '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
 module.exports = {
   forbidden: [
-    ...climbing,
-    ...rooms
-      .slice(0, -1)
-      .map((room, i) =>
-        never(
-          `${room.slice(4)}-climbs`,
-          [room],
-          [...rooms.slice(i + 1), 'src/worstCase'],
-          `${room} comes before these`,
-        ),
+    ...LAYERS.map((layer) =>
+      forbid(
+        'layer-order',
+        'A folder imports only from the folders before it.',
+        { path: folders([layer]) },
+        {
+          path: `${folders([...after(layer), 'build'])}|${ENTRY_POINTS}`,
+          pathNot: layer === 'cli' ? ENTRY_POINTS : '^$',
+        },
       ),
-    {
-      ...never('engine-knows-leaves', engines, [...leaves, ...tops], 'an engine is handed leaves and imports none'),
-      // Proofs tell the methods of this library, which may be made of several texts, from those of others.
-      from: { path: under(engines), pathNot: '^src/proof/ownText[.]ts$' },
-    },
-    never(
-      'scenario-climbs',
-      ['scenarios'],
-      ['src/methods', 'src/measures', 'src/assumptions', ...engines, 'theorems', ...tops],
-      'a scenario is a problem: what is tried on it is not its business',
     ),
-    {
-      name: 'plots-are-handed-data',
-      comment: 'a figure is made of plain data: of the engine it knows types only, and Greek letters',
-      severity: 'error',
-      from: { path: '^src/plots/' },
-      to: { pathNot: '^src/plots/|^src/core/greek[.]ts$', dependencyTypesNot: ['type-only'] },
-    },
-    {
-      ...never(
-        'live-climbs',
-        ['src/live'],
-        [...leaves, ...tops],
-        'a session is handed its leaves, by its worker and what that brings',
-      ),
-      from: { path: '^src/live/', pathNot: '^src/live/(worker|ownTheorem)[.]ts$' },
-      to: { path: under([...leaves, ...tops.filter((folder) => folder !== 'src/live')]) },
-    },
-    {
-      name: 'page-holds-no-engine',
-      comment: 'the page of a report draws what it is handed, and asks the worker for more',
-      severity: 'error',
-      from: { path: '^src/report/app/' },
-      to: { path: under([...engines, 'src/handbook', ...leaves]), dependencyTypesNot: ['type-only'] },
-    },
-    {
-      name: 'lists-read-no-theorem',
-      comment: 'the list and the search are there at once, on the page too: the build reads the theorems for them',
-      severity: 'error',
-      from: { path: '^src/cli/(list|names|handbook)[.]ts$|^src/search/(?!findables|claims|basic)' },
-      to: {
-        path: under([
-          ...engines,
-          ...leaves,
-          'src/handbook',
-          'src/cli/listEntry',
-          'src/cli/open',
-          'src/search/findables',
-        ]),
+    forbid(
+      'engines-receive-the-handbook',
+      'Engines get theorems and scenarios as arguments, and do not import them.',
+      { path: folders(before('api')), pathNot: '^src/library/experiments/worstCaseInstance[.]ts$' },
+      { path: '^(theorems|scenarios)/' },
+    ),
+    forbid(
+      'scenarios-are-problems',
+      'A scenario describes a problem, and knows nothing of methods or tests.',
+      { path: '^scenarios/' },
+      { path: `${folders(after('problems'))}|^theorems/` },
+    ),
+    forbid(
+      'statistics-stand-alone',
+      'The statistical tests know nothing of theorems.',
+      { path: '^src/testing/statistics/' },
+      { path: '^src/', pathNot: '^src/(common|numerics|testing/statistics)/|^src/simulation/samplingSchedule[.]ts$' },
+    ),
+    forbid(
+      'regression-stands-alone',
+      'Symbolic regression works on numbers, and knows nothing of theorems.',
+      { path: '^src/inference/regression/' },
+      { pathNot: '^src/(common|numerics|language|inference/regression)/' },
+    ),
+    forbid(
+      'methods-and-measures-are-independent',
+      'A method does not depend on how it is measured, and a measure does not depend on the method.',
+      { path: '^src/library/(methods|measures)/' },
+      { path: '^src/library/(methods|measures)/', pathNot: '^src/library/$1/' },
+    ),
+    forbid(
+      'certificate-checker-stands-alone',
+      'The code that verifies a certificate shares nothing with the solver that found it.',
+      { path: CERTIFICATE_CHECKER },
+      { pathNot: CERTIFICATE_CHECKER },
+    ),
+    forbid(
+      'proof-checker-stands-alone',
+      'The code that checks a proof file shares nothing with the search that found the proof.',
+      { path: '^src/proofs/checker/' },
+      { pathNot: '^src/proofs/checker/' },
+    ),
+    forbid(
+      'plots-take-plain-data',
+      'Figures are built from plain data, so a page can show them without the engines.',
+      { path: '^src/api/format/plots/' },
+      { pathNot: '^src/api/format/plots/|^src/common/greek[.]ts$', dependencyTypesNot: ['type-only'] },
+    ),
+    forbid(
+      'page-loads-no-engine',
+      'The page draws the data that it is given, and asks its worker for more.',
+      { path: '^src/web/app/' },
+      {
+        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/handbook[.]ts$|^(theorems|scenarios)/`,
+        dependencyTypesNot: ['type-only'],
+      },
+    ),
+    forbid(
+      'catalog-loads-no-theorem',
+      'Listing and searching start at once, because they read an index that the build wrote.',
+      { path: '^src/cli/(commands/list|names|handbook)[.]ts$|^src/api/catalog/(?!findables|claims|rarityScore)' },
+      {
+        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/(handbook|catalog/findables)[.]ts$|^src/cli/(listEntry|loadTheoremFiles)[.]ts$|^(theorems|scenarios)/`,
         dependencyTypesNot: ['type-only', 'dynamic-import'],
       },
-    },
-    {
-      name: 'formulas-are-found-from-numbers',
-      comment: 'what finds a formula knows nothing of theorems: proofs look for formulas too',
-      severity: 'error',
-      from: { path: '^src/questions/finder/' },
-      to: { pathNot: '^src/(questions/finder|mathematics|core)/' },
-    },
-    never('theorem-climbs', ['theorems'], [...engines, ...tops], 'a theorem states; it does not check'),
-    {
-      name: 'methods-and-measures-apart',
-      comment: 'a method does not know how it is measured, nor a measure what it measures',
-      severity: 'error',
-      from: { path: '^src/(methods|measures)/(?!index\\.generated)' },
-      to: { path: '^src/(methods|measures)/', pathNot: '^src/$1/' },
-    },
-    {
-      name: 'only-the-command-line-is-node',
-      comment: 'everything else runs in a browser worker',
-      severity: 'error',
-      from: {
+    ),
+    forbid(
+      'engines-run-in-a-browser',
+      'Only the command line, the build, the adapters and the driver of external optimizers use modules of Node.',
+      {
         path: '^(src|theorems|scenarios)/',
         pathNot:
-          '^src/(cli|mcp|build)/|^src/outside/(process|program|thread|waiting)\\.ts$|^src/(vitest|notebook)\\.ts$',
+          '^src/(cli|build)/|^src/diagnostics/optimizers/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
-      to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'mathematics-comes-first',
-      comment: 'a text is read before anything is known of problems, methods and runs',
-      severity: 'error',
-      from: { path: '^src/mathematics/' },
-      to: {
-        pathNot: '^src/mathematics/|^src/core/(arithmetic|dimension|errors|greek|letters|notation|suggestions)[.]ts$',
-      },
-    },
-    {
-      name: 'verification-stands-alone',
-      comment: 'what verifies a certificate shares no code with what found it',
-      severity: 'error',
-      from: { path: `^src/worstCase/certificate/${verifiers}` },
-      to: { pathNot: `^src/worstCase/certificate/${verifiers}` },
-    },
-    {
-      name: 'proof-files-are-checked-apart',
-      comment: 'what checks a proof file shares no code with the engine that found the proof',
-      severity: 'error',
-      from: { path: '^src/proof/checker/' },
-      to: { pathNot: '^src/proof/checker/' },
-    },
-    {
-      name: 'no-circles',
-      severity: 'error',
-      from: {},
-      to: { circular: true },
-    },
-    { name: 'not-found', severity: 'error', from: { pathNot: '^src/cli/templates/' }, to: { couldNotResolve: true } },
+      { dependencyTypes: ['core'] },
+    ),
+    forbid('no-cycles', 'Imports form no cycle.', {}, { circular: true }),
+    forbid('no-missing-modules', 'Every import resolves.', {}, { couldNotResolve: true }),
   ],
   options: {
     doNotFollow: { path: 'node_modules' },

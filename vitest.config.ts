@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { OPTIMIZE_LATE } from './src/cli/compiler.js';
+import { OPTIMIZE_LATE } from './src/cli/jitFlags.js';
 
 /** Tests that change or measure the state of their process, and so need one of their own. */
 const ISOLATED_UNIT = ['test/notebook.test.ts', 'test/numerics/arena.test.ts'];
@@ -36,7 +36,7 @@ class LongestFirst extends BaseSequencer {
 
 export default defineConfig({
   test: {
-    setupFiles: ['test/setup.ts'],
+    setupFiles: ['test/support/setup.ts'],
     // Node's own loader reads the source: see sourceHooks.mjs.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     execArgv: [...OPTIMIZE_LATE, '--import', new URL('./src/build/fromSource.mjs', import.meta.url).href],

@@ -2,14 +2,14 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { huber } from '../scenarios/convex/huber.js';
 import { gaussian } from '../scenarios/noise/gaussian.js';
 import { quadratic } from '../scenarios/strongly-convex/quadratic.js';
-import type { Method } from '../src/core/method.js';
-import { at } from '../src/core/scenario.js';
-import type { Case } from '../src/core/theorem.js';
-import { theorem } from '../src/language/theorem.js';
-import { gap } from '../src/measures/gaps.js';
-import { gradientDescent, stochasticGradientDescent } from '../src/methods/gradientSteps.js';
-import { seededStreams } from '../src/random/streams.js';
-import { composed, prepare, subject } from '../src/trial/experiment.js';
+import { theorem } from '../src/language/check/theorem.js';
+import { gap } from '../src/library/measures/gaps.js';
+import { gradientDescent, stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
+import { seededStreams } from '../src/numerics/random.js';
+import { at } from '../src/problems/scenario.js';
+import { composed, prepare, subject } from '../src/simulation/experiment.js';
+import type { Method } from '../src/simulation/method.js';
+import type { Case } from '../src/simulation/theorem.js';
 import { simulation } from './leastSquares.js';
 
 /**

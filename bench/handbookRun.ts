@@ -1,7 +1,7 @@
-import { optimizeLate } from '../src/cli/compiler.js';
-import { engines } from '../src/engines.js';
-import { check } from '../src/judge/check.js';
-import { library } from '../test/library.js';
+import { engines } from '../src/api/engines.js';
+import { optimizeLate } from '../src/cli/jitFlags.js';
+import { check } from '../src/testing/check.js';
+import { library } from '../test/support/library.js';
 
 /** Judges the handbook, bundled by bench/handbook.ts as the package is, in a process of its own. */
 export interface Job {

@@ -1,11 +1,11 @@
-import { noise, scenario } from '../src/core/scenario.js';
-import { integer, record } from '../src/core/shape.js';
-import { theorem } from '../src/language/theorem.js';
-import { stochasticGradientDescent } from '../src/methods/gradientSteps.js';
-import { square } from '../src/pieces/links.js';
-import { ridges } from '../src/pieces/ridges.js';
-import { type Stream, seededStreams, stream } from '../src/random/streams.js';
-import { prepare, type Subject, subject, type Trial } from '../src/trial/experiment.js';
+import { theorem } from '../src/language/check/theorem.js';
+import { stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
+import { type Stream, seededStreams, stream } from '../src/numerics/random.js';
+import { square } from '../src/problems/functions/links.js';
+import { ridges } from '../src/problems/functions/ridges.js';
+import { integer, record } from '../src/problems/generators.js';
+import { noise, scenario } from '../src/problems/scenario.js';
+import { prepare, type Subject, subject, type Trial } from '../src/simulation/experiment.js';
 
 export const EQUATIONS = 500;
 export const STEP_SIZE = 0.5;

@@ -1,7 +1,8 @@
 /** Steps of methods that are lines of mathematics, beside the programs that they replace; prints JSON. */
-import { type MethodContext, method } from '../src/core/method.js';
-import type { Step } from '../src/core/run.js';
-import type { Scalar } from '../src/core/space.js';
+
+import type { Scalar } from '../src/numerics/spaces/space.js';
+import { type MethodContext, method } from '../src/simulation/method.js';
+import type { Step } from '../src/simulation/methodContext.js';
 import { type Init, type Run, runOf } from './methodsWorld.js';
 
 /** Nanoseconds a step in a long run, and microseconds of ten steps with a fresh `init`, each from the lines and as a program. */

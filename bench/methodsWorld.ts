@@ -1,12 +1,12 @@
-import type { MethodContext } from '../src/core/method.js';
-import type { Step } from '../src/core/run.js';
 import { sharedArena } from '../src/numerics/arena.js';
-import { diagonalQuadratic } from '../src/pieces/diagonalQuadratic.js';
-import { square } from '../src/pieces/links.js';
-import { ridges } from '../src/pieces/ridges.js';
-import { seededStreams } from '../src/random/streams.js';
-import { floatsOf } from '../src/spaces/float64.js';
-import { interpretFloat } from '../src/trial/interpret.js';
+import { seededStreams } from '../src/numerics/random.js';
+import { floatsOf } from '../src/numerics/spaces/float64.js';
+import { diagonalQuadratic } from '../src/problems/functions/diagonalQuadratic.js';
+import { square } from '../src/problems/functions/links.js';
+import { ridges } from '../src/problems/functions/ridges.js';
+import { interpretFloat } from '../src/simulation/interpret.js';
+import type { MethodContext } from '../src/simulation/method.js';
+import type { Step } from '../src/simulation/methodContext.js';
 import { system } from './leastSquares.js';
 
 export type Init = (context: MethodContext) => Step;

@@ -1,5 +1,5 @@
-import type { SaidTheorem } from '../src/language/said.js';
-import { stream } from '../src/random/streams.js';
+import type { SaidTheorem } from '../src/language/check/inferAssumptions.js';
+import { stream } from '../src/numerics/random.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { KeptWork } from '../src/questions/kept.js';
+import type { KeptWork } from '../src/inference/cache.js';
 
 /** Processor seconds of this program so far. */
 export const clock = (): number => process.cpuUsage().user / 1e6;

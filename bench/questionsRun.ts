@@ -1,18 +1,18 @@
 /** Asks questions one after the other, keeps what came of each in a file, and prints all of it as JSON. */
 import { appendFileSync } from 'node:fs';
-import { BoundlabError, Refusal } from '../src/core/errors.js';
-import { completed } from '../src/language/said.js';
-import { theorem } from '../src/language/theorem.js';
-import type { Answer } from '../src/questions/answer.js';
-import { answering } from '../src/questions/answering.js';
-import { atFreshPlace, certified, proved } from '../src/questions/confirm.js';
-import { keptOr } from '../src/questions/kept.js';
-import { openQuestions } from '../src/questions/open.js';
-import { type Question, questionOf } from '../src/questions/question.js';
-import { type Subject, subject } from '../src/trial/experiment.js';
-import { library } from '../test/library.js';
-import { statedExample } from '../test/worstCase/examples/example.js';
-import { FAMILIES } from '../test/worstCase/examples/index.js';
+import { BoundlabError, Refusal } from '../src/common/errors.js';
+import type { Answer } from '../src/inference/answer.js';
+import { answering } from '../src/inference/answering.js';
+import { keptOr } from '../src/inference/cache.js';
+import { atFreshPlace, certified, proved } from '../src/inference/confirm.js';
+import { openQuestions } from '../src/inference/open.js';
+import { type Question, questionOf } from '../src/inference/query.js';
+import { completed } from '../src/language/check/inferAssumptions.js';
+import { theorem } from '../src/language/check/theorem.js';
+import { type Subject, subject } from '../src/simulation/experiment.js';
+import { statedExample } from '../test/pep/examples/example.js';
+import { FAMILIES } from '../test/pep/examples/index.js';
+import { library } from '../test/support/library.js';
 import { OWN_QUESTIONS, randomQuestion, SCHEDULE, TO_PROVE } from './questionsAsked.js';
 import { clock, linesOf, TimedWork } from './questionsKept.js';
 

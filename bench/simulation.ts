@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { build } from 'esbuild';
-import { hash } from '../src/random/streams.js';
+import { hash } from '../src/numerics/random.js';
 import type { Job } from './engine.js';
 import { EQUATIONS, EVERY, NAMES, STEP_SIZE, seedOf, system } from './leastSquares.js';
 import { table } from './table.js';

@@ -1,10 +1,10 @@
 import { pathToFileURL } from 'node:url';
-import { stream } from '../src/random/streams.js';
-import { BettingTest } from '../src/statistics/betting.js';
-import { type Judgement, judgeExpectation } from '../src/statistics/judge.js';
-import { SampledMean } from '../src/statistics/sampledMean.js';
-import { ALPHA_CHECK, looks } from '../src/statistics/schedule.js';
-import { type Law, laws } from '../test/statistics/laws.js';
+import { stream } from '../src/numerics/random.js';
+import { ALPHA_CHECK, looks } from '../src/simulation/samplingSchedule.js';
+import { BettingTest } from '../src/testing/statistics/betting.js';
+import { SampledMean } from '../src/testing/statistics/sampledMean.js';
+import { type Judgement, judgeExpectation } from '../src/testing/statistics/sequentialTest.js';
+import { type Law, laws } from '../test/testing/statistics/laws.js';
 import { table } from './table.js';
 
 const RATIOS = [1.05, 1.2, 2, 10];

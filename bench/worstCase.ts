@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { FAMILIES } from '../test/worstCase/examples/index.js';
+import { FAMILIES } from '../test/pep/examples/index.js';
 import { inProcess } from './inProcess.js';
 import { table } from './table.js';
 import type { Job, Measured } from './worstCaseRow.js';
@@ -97,7 +97,7 @@ export function worstCaseBench(asked: readonly string[]): Promise<string> {
     .flatMap(([family, all]) => Object.keys(all).map((name) => `${family}/${name}`))
     .filter(isWanted);
   if (names.length === 0)
-    return Promise.resolve(`No example has ${words.join(' or ')} in its name: see test/worstCase/examples.`);
+    return Promise.resolve(`No example has ${words.join(' or ')} in its name: see test/pep/examples.`);
   return inProcess<Measured[]>('worstCaseRow.ts', (run) => {
     const ours = (accuracy?: number, withProof = false): Measured[] =>
       run(JSON.stringify([names.map((name) => ({ name, accuracy })), withProof]));

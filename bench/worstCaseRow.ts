@@ -1,8 +1,8 @@
 /** Our side of bench/worstCase.ts, bundled as the package is: `program ROW ...` prints what each row takes, one after the other. */
-import { optimizeLate } from '../src/cli/compiler.js';
-import { answer } from '../src/worstCase/worstCase.js';
-import { isCertified, statedExample } from '../test/worstCase/examples/example.js';
-import { FAMILIES } from '../test/worstCase/examples/index.js';
+import { optimizeLate } from '../src/cli/jitFlags.js';
+import { answer } from '../src/pep/worstCase.js';
+import { isCertified, statedExample } from '../test/pep/examples/example.js';
+import { FAMILIES } from '../test/pep/examples/index.js';
 
 /** FAMILY/NAME of an example, and its steps where they are not the published ones. */
 export interface Job {

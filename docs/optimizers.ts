@@ -1,10 +1,10 @@
 /** Writes real-optimizers.md from what optimizers did when they were recorded; with a Python that has them, records them anew. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { askOptimizer } from '../src/outside/ask.js';
-import { examineRecording, type OptimizerRecording } from '../src/outside/examine.js';
+import { askOptimizer } from '../src/diagnostics/optimizers/ask.js';
+import { examineRecording, type OptimizerRecording } from '../src/diagnostics/optimizers/examine.js';
 import { optimizersPage } from './optimizersPage.js';
 
-const RECORDINGS = new URL('../test/outside/recordings.jsonl', import.meta.url);
+const RECORDINGS = new URL('../test/diagnostics/optimizers/recordings.jsonl', import.meta.url);
 const PAGE = new URL('real-optimizers.md', import.meta.url);
 
 const [python] = process.argv.slice(2);

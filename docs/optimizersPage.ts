@@ -1,6 +1,6 @@
-import type { OptimizerRecording, OptimizerVerdict } from '../src/outside/examine.js';
-import { OPTIMIZERS } from '../src/outside/optimizers.js';
-import { changeLines, smallestText } from '../src/outside/page.js';
+import type { OptimizerRecording, OptimizerVerdict } from '../src/diagnostics/optimizers/examine.js';
+import { OPTIMIZERS } from '../src/diagnostics/optimizers/optimizers.js';
+import { changeLines, smallestText } from '../src/diagnostics/optimizers/page.js';
 
 const LIBRARIES: Readonly<Record<string, string>> = { torch: 'PyTorch', optax: 'Optax', timm: 'timm' };
 

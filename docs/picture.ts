@@ -3,12 +3,12 @@
  * against the exact bound, which the exact worst cases attain. Right: how the same bound fares beyond its step sizes.
  */
 import { writeFileSync } from 'node:fs';
+import { type Figure, scanFigure, seriesFigure, type ThemeName, themeOf } from '../src/api/format/plots/index.js';
+import { library, scan, series, worstCase } from '../src/api/handbook.js';
+import type { Series } from '../src/api/series.js';
 import { openStudio } from '../src/cli/image.js';
-import { library, scan, series, worstCase } from '../src/handbook.js';
-import { type Figure, scanFigure, seriesFigure, type ThemeName, themeOf } from '../src/plots/index.js';
-import { drawTrial, settings } from '../src/trial/draw.js';
-import { subject } from '../src/trial/experiment.js';
-import type { Series } from '../src/views/series.js';
+import { subject } from '../src/simulation/experiment.js';
+import { drawTrial, settings } from '../src/simulation/generateTestCase.js';
 import { theorems } from '../theorems/index.generated.js';
 
 const ID = 'gd/convex-last-iterate-exact';

@@ -1,11 +1,11 @@
 /** `boundlab/fast-check`: certified problems as values of a property, for test suites that draw their examples. */
 import fc from 'fast-check';
-import { DefinitionError } from './core/errors.js';
-import type { Problem } from './core/problem.js';
-import type { Scenario } from './core/scenario.js';
-import { library } from './handbook.js';
+import { library } from './api/handbook.js';
+import { DefinitionError } from './common/errors.js';
 import { plainKernels } from './numerics/kernels.js';
-import { allFacts, nameOf, scenarioNamed } from './trial/library.js';
+import type { Problem } from './problems/problem.js';
+import type { Scenario } from './problems/scenario.js';
+import { allFacts, nameOf, scenarioNamed } from './simulation/registry.js';
 
 /** A function of which everything is known that bounds speak of. */
 export interface DrawnProblem {

@@ -1,12 +1,13 @@
 /**
  * `boundlab/notebook`: figures and tables in the cells of a Jupyter notebook with TypeScript (tslab). Node only.
  */
-import { optimizeLate } from './cli/compiler.js';
+
+import type { Figure } from './api/format/plots/figure.js';
+import { escaped } from './api/report/escaped.js';
 import { openStudio, type Studio } from './cli/image.js';
+import { optimizeLate } from './cli/jitFlags.js';
 import { FileError } from './cli/usage.js';
-import { BoundlabError } from './core/errors.js';
-import type { Figure } from './plots/figure.js';
-import { escaped } from './report/escaped.js';
+import { BoundlabError } from './common/errors.js';
 
 // The kernel is a process of its own.
 optimizeLate();

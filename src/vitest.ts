@@ -1,11 +1,11 @@
 import { expect, vi } from 'vitest';
-import type { Theorem } from './core/theorem.js';
-import type { Verdict } from './core/verdict.js';
-import { check, type Own } from './handbook.js';
-import type { CheckOptions } from './judge/check.js';
-import type { OptimizerSource } from './outside/program.js';
-import { explanation, standing } from './views/explain.js';
-import { formatRatio } from './views/layout.js';
+import { explanation, standing } from './api/format/explain.js';
+import { formatRatio } from './api/format/layout.js';
+import { check, type Own } from './api/handbook.js';
+import type { OptimizerSource } from './diagnostics/optimizers/program.js';
+import type { Theorem } from './simulation/theorem.js';
+import type { CheckOptions } from './testing/check.js';
+import type { Verdict } from './testing/verdict.js';
 
 /** Options of a check, and scenarios or assumptions of one's own. */
 export type TheoremOptions = CheckOptions & Own;
@@ -103,8 +103,8 @@ expect.extend({
   },
   async toMakeStepsOf(optimizer: OptimizerSource, as: string, options: OptimizerOptions = {}): Promise<Result> {
     const [{ askOptimizer }, { optimizerPage }] = await Promise.all([
-      import('./outside/ask.js'),
-      import('./outside/page.js'),
+      import('./diagnostics/optimizers/ask.js'),
+      import('./diagnostics/optimizers/page.js'),
     ]);
     const { verdict } = await askOptimizer(optimizer, { as, ...options, seconds: SECONDS });
     const pass = verdict.verdict === 'same' && verdict.complaints.length === 0;

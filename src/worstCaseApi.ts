@@ -1,34 +1,34 @@
 /** Exact worst cases as a library: `boundlab/worst-case`. Theorems are given as such, or by their ids in the handbook. */
 
-import { extensionOf } from './core/lazy.js';
-import type { Theorem } from './core/theorem.js';
-import { library, type Own, subjectOf } from './handbook.js';
-import type { Answer } from './questions/answer.js';
-import { type AnswerOptions, answersTo } from './questions/answers.js';
-import { subject } from './trial/experiment.js';
-import type { Certificate } from './worstCase/certificate/certificate.js';
-import { type Certified, certify as certifyIn } from './worstCase/certificate/certify.js';
-import { type Rechecked, recheck } from './worstCase/certificate/recheck.js';
-import { type Minimized, minimize as minimizeIn } from './worstCase/minimize.js';
-import { pose } from './worstCase/pose.js';
-import { toSdpa as writeSdpa } from './worstCase/program/sdpa.js';
-import type { WorstCaseQuestion } from './worstCase/question/question.js';
-import { answer } from './worstCase/worstCase.js';
+import { library, type Own, subjectOf } from './api/handbook.js';
+import { extensionOf } from './common/lazy.js';
+import type { Answer } from './inference/answer.js';
+import { type AnswerOptions, answersTo } from './inference/answers.js';
+import type { Certificate } from './pep/certificate/certificate.js';
+import { type Certified, certify as certifyIn } from './pep/certificate/certify.js';
+import { type Rechecked, recheck } from './pep/certificate/recheck.js';
+import { pose } from './pep/formulate.js';
+import { toSdpa as writeSdpa } from './pep/gram/sdpa.js';
+import { type Minimized, minimize as minimizeIn } from './pep/minimize.js';
+import type { WorstCaseQuestion } from './pep/query/query.js';
+import { answer } from './pep/worstCase.js';
+import { subject } from './simulation/experiment.js';
+import type { Theorem } from './simulation/theorem.js';
 
-export { InstanceError, Refusal } from './core/errors.js';
-export { type Own, worstCase } from './handbook.js';
-export type { Answer } from './questions/answer.js';
-export type { AnswerOptions } from './questions/answers.js';
-export type { BoundComparison } from './worstCase/certificate/bound.js';
-export { type Certificate, MalformedCertificate } from './worstCase/certificate/certificate.js';
-export type { Certified } from './worstCase/certificate/certify.js';
-export type { Rechecked } from './worstCase/certificate/recheck.js';
-export type { Minimized } from './worstCase/minimize.js';
-export type { WorstCaseQuestion } from './worstCase/question/question.js';
-export type { Draw, Symbols } from './worstCase/question/symbols.js';
-export type { WorstCase, WorstCaseWishes } from './worstCase/worstCase.js';
-export type { AskedPoint, WorstPoints } from './worstCase/worstFunction/coordinates.js';
-export type { WorstFunction } from './worstCase/worstFunction/worstFunction.js';
+export { type Own, worstCase } from './api/handbook.js';
+export { InstanceError, Refusal } from './common/errors.js';
+export type { Answer } from './inference/answer.js';
+export type { AnswerOptions } from './inference/answers.js';
+export type { BoundComparison } from './pep/certificate/bound.js';
+export { type Certificate, MalformedCertificate } from './pep/certificate/certificate.js';
+export type { Certified } from './pep/certificate/certify.js';
+export type { Rechecked } from './pep/certificate/recheck.js';
+export type { Minimized } from './pep/minimize.js';
+export type { WorstCaseQuestion } from './pep/query/query.js';
+export type { Draw, Symbols } from './pep/query/symbols.js';
+export type { WorstCase, WorstCaseWishes } from './pep/worstCase.js';
+export type { AskedPoint, WorstPoints } from './pep/worstCaseFunction/coordinates.js';
+export type { WorstFunction } from './pep/worstCaseFunction/worstFunction.js';
 
 /**
  * An upper bound of a worst case that is verified in exact rational arithmetic, or why there is none.

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { Figure } from '../src/api/format/plots/index.js';
 import { show, table, tableHtml } from '../src/notebook.js';
-import type { Figure } from '../src/plots/index.js';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { precise } from '../src/core/arithmetic.js';
-import type { Objective, Problem } from '../src/core/problem.js';
-import type { Scenario } from '../src/core/scenario.js';
-import { sample } from '../src/core/shape.js';
-import type { Field, Scalar } from '../src/core/space.js';
-import type { World } from '../src/core/world.js';
+import { precise } from '../src/numerics/arithmetic.js';
 import { plainKernels } from '../src/numerics/kernels.js';
-import { stream } from '../src/random/streams.js';
-import { refuted } from '../src/trial/audit.js';
-import { allFacts, satisfiesAll } from '../src/trial/library.js';
-import { library } from './library.js';
+import { stream } from '../src/numerics/random.js';
+import type { Field, Scalar } from '../src/numerics/spaces/space.js';
+import { sample } from '../src/problems/generators.js';
+import type { Objective, Problem } from '../src/problems/problem.js';
+import type { World } from '../src/problems/problemSetup.js';
+import type { Scenario } from '../src/problems/scenario.js';
+import { allFacts, satisfiesAll } from '../src/simulation/registry.js';
+import { refuted } from '../src/simulation/validateScenario.js';
+import { library } from './support/library.js';
 
 const DRAWS = 12;
 const A = precise as unknown as Field;

@@ -1,11 +1,11 @@
 /** Checks every theorem of the handbook, and compares the results with the recording. */
 import { describe, expect, it } from 'vitest';
-import { RUNGS } from '../src/core/theorem.js';
+import { RUNGS } from '../src/simulation/theorem.js';
 import { unreadable } from '../theorems/index.generated.js';
-import { judgedInThreads } from './judging.js';
-import { library } from './library.js';
 import { differences, readRecording } from './recording/store.js';
 import { recordVerdict } from './recording/verdicts.js';
+import { judgedInThreads } from './support/checkInThreads.js';
+import { library } from './support/library.js';
 
 const ids = [...Object.keys(library.theorems), ...Object.keys(unreadable)];
 const recorded = readRecording('verdicts');

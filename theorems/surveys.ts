@@ -1,4 +1,4 @@
-import type { ReadingOrder } from '../src/core/readingOrder.js';
+import type { ReadingOrder } from '../src/simulation/readingOrder.js';
 
 /**
  * The results of two surveys, by bibliography key. The surveys' full text was not available, so the lists are reconstructed from

@@ -1,6 +1,6 @@
-import { InstanceError } from '../../src/core/errors.js';
-import type { Problem } from '../../src/core/problem.js';
-import { drawnAs, integer } from '../../src/core/shape.js';
+import { InstanceError } from '../../src/common/errors.js';
+import { drawnAs, integer } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
 
 /** The length of the vectors a compressor will see, on which its constants depend. */
 export function dimensionOf(problem: Problem | undefined): number {

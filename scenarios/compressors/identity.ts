@@ -1,5 +1,5 @@
-import { compressor } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
+import { record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 
 /** Nothing is lost: delta = 1, omega = 0. */
 export const identity = compressor({

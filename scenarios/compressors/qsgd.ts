@@ -1,6 +1,6 @@
-import { compressor } from '../../src/core/scenario.js';
-import { integer, record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { integer, record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 import { dimensionOf } from './dimension-of.js';
 
 /** The two values an entry may be rounded to, and the probability of the one further from zero. */

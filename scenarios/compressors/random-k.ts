@@ -1,7 +1,7 @@
-import { compressor } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import type { Scalar } from '../../src/core/space.js';
-import type { Stream } from '../../src/random/streams.js';
+import type { Stream } from '../../src/numerics/random.js';
+import type { Scalar } from '../../src/numerics/spaces/space.js';
+import { record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 import { dimensionOf, entriesKept } from './dimension-of.js';
 
 /** Returns the function that sets all but k of `dim` entries to zero, every set of k being as likely. */

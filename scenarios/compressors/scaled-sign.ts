@@ -1,5 +1,5 @@
-import { compressor } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
+import { record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 import { dimensionOf } from './dimension-of.js';
 
 /**

@@ -1,5 +1,5 @@
-import { compressor } from '../../src/core/scenario.js';
-import { choice, record } from '../../src/core/shape.js';
+import { choice, record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 
 /** C(x) = (1 - r) x: loses the share r of every vector, always in its direction. What is held back adds up as fast as it can. */
 export const shrink = compressor({

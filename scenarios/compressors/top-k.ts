@@ -1,5 +1,5 @@
-import { compressor } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
+import { record } from '../../src/problems/generators.js';
+import { compressor } from '../../src/problems/scenario.js';
 import { dimensionOf, entriesKept } from './dimension-of.js';
 
 /** Keeps the k entries of largest magnitude, of equal ones the first: delta = k/d, attained by equal magnitudes. */

@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { separableFlow, slide } from '../../src/pieces/flows.js';
-import { absolute } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
+import { separableFlow, slide } from '../../src/problems/functions/flows.js';
+import { absolute } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = sum_i w_i |x_i - c_i|: minimizer c, minimum 0, Lipschitz with constant ||w||; subgradient 0 at the kinks. */
 export const absoluteValues = scenario({

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { drawnAs, list, positive, record } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine } from '../../src/pieces/maxOfAffine.js';
-import { resistingSlopes } from '../../src/pieces/resistingSlopes.js';
+import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
+import { resistingSlopes } from '../../src/problems/functions/resistingSlopes.js';
+import { drawnAs, list, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = max(0, max_i <g_i, x>), on which gradient descent with these step sizes, in units of D/G, ends highest of all convex

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink, square } from '../../src/pieces/links.js';
-import { ridges, separable } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import { huberLink, square } from '../../src/problems/functions/links.js';
+import { ridges, separable } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = L (u.x)^2/(2 |u|^2) + l sum_i Huber(x_i) with u = (1, `walls`): steep walls across all coordinates, and a floor that falls

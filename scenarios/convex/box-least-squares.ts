@@ -1,11 +1,11 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, list, positive, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/pieces/linear.js';
-import { boxCorner, boxSet } from '../../src/pieces/sets.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sum } from '../../src/pieces/sum.js';
-import { sumOfSquares } from '../../src/pieces/sumOfSquares.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { boxCorner, boxSet } from '../../src/problems/functions/sets.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { sumOfSquares } from '../../src/problems/functions/sumOfSquares.js';
+import { choice, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
 /**

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { huberLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { huberLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = sum_i L huber(x_i) with one kink for all coordinates; minimizer 0, minimum 0. */
 export const coordinateHuber = scenario({

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { huberLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { integer, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * The Huber function on which gradient descent of step h/L is slowest after `steps` steps: its kink D / (2 steps h + 1)

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, where } from '../../src/core/shape.js';
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import { powerFlow, separableFlow } from '../../src/pieces/flows.js';
-import { absolutePower } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { powerFlow, separableFlow } from '../../src/problems/functions/flows.js';
+import { absolutePower } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = weight sum_i |x_i|^power with power > 2: the flatter, the nearer to the minimizer 0. Minimum 0.

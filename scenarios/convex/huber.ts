@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { huberFlow, separableFlow } from '../../src/pieces/flows.js';
-import { huberLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { huberFlow, separableFlow } from '../../src/problems/functions/flows.js';
+import { huberLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = L/2 x^2 for |x| <= kink, L kink |x| - L/2 kink^2 beyond; minimizer 0, minimum 0.

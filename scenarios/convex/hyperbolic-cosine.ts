@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { hyperbolicCosine } from '../../src/pieces/links.js';
-import { ridges } from '../../src/pieces/ridges.js';
+import { hyperbolicCosine } from '../../src/problems/functions/links.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = cosh(steepness x) - 1: its curvature grows with its gradient, L0 = steepness^2 and L1 = steepness. */
 export const hyperbolicBowl = scenario({

@@ -1,12 +1,12 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, list, positive, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature } from '../../src/numerics/gram.js';
-import { l1Norm } from '../../src/pieces/l1Norm.js';
-import { linear } from '../../src/pieces/linear.js';
-import { square } from '../../src/pieces/links.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sum } from '../../src/pieces/sum.js';
+import { l1Norm } from '../../src/problems/functions/l1Norm.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { square } from '../../src/problems/functions/links.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { choice, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
 /**

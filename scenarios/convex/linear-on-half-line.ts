@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, record } from '../../src/core/shape.js';
-import { linear } from '../../src/pieces/linear.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * min slope x over x >= 0, from x_0 = start. A linear function is smooth with any constant; L is the one it is declared

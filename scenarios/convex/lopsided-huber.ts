@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { huberLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { huberLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = L/2 x^2 for -left <= x <= right, with straight lines beyond: a step that is too long lands on another slope than it left. */
 export const lopsidedHuber = scenario({

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, list, positive, real, record, table, where } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine as piece } from '../../src/pieces/maxOfAffine.js';
-import { shifted } from '../../src/pieces/shifted.js';
+import { maxOfAffine as piece } from '../../src/problems/functions/maxOfAffine.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { integer, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { closed, isSloped } from './closed.js';
 
 /**

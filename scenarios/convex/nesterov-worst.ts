@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, record } from '../../src/core/shape.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/pieces/sumOfSquares.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
+import { integer, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = L/8 ( y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2 ), y = x - c with c_i = unit (d + 1 - i), x_0 = 0: each gradient

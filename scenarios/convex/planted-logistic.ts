@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { logisticDivergence } from '../../src/pieces/logisticDivergence.js';
-import { shifted } from '../../src/pieces/shifted.js';
+import { logisticDivergence } from '../../src/problems/functions/logisticDivergence.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
 /**

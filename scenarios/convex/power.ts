@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { absolutePower } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { absolutePower } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = |x|^power with 1 < power < 2: convex, differentiable, its gradient not Lipschitz at the minimizer 0. */
 export const power = scenario({

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { quartic as link } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { quartic as link } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = weight x^4 / 4: convex, too flat at its minimizer 0 for a linear rate, smooth only below a level. */
 export const quartic = scenario({

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { resistingMax as piece } from '../../src/pieces/resistingMax.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { resistingMax as piece } from '../../src/problems/functions/resistingMax.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { integer, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = G max(max_i x_i, ||x - s 1|| - s sqrt(n)), x_0 = s 1: minimizer 0, minimum 0, D = s sqrt(n). The oracle answers

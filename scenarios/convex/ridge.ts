@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine } from '../../src/pieces/maxOfAffine.js';
+import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = weight max(0, a x_1 + b |x_2|) with a^2 + b^2 = 1, a = `down`, started on the kink x_2 = 0, where a subgradient leads to the side

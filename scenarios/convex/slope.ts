@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { linear } from '../../src/pieces/linear.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = slope.x: convex, smooth with any constant L, and without a minimum. */
 export const slope = scenario({

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { simplexCorner, simplexSet } from '../../src/pieces/sets.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { simplexCorner, simplexSet } from '../../src/problems/functions/sets.js';
+import { integer, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = L/2 ||x||^2 on the probabilities of n outcomes, from the first corner: minimizer the uniform distribution, minimum

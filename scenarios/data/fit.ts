@@ -1,15 +1,15 @@
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
-import { InstanceError } from '../../src/core/errors.js';
-import type { Facts } from '../../src/core/facts.js';
-import type { Objective, Problem } from '../../src/core/problem.js';
+import { InstanceError } from '../../src/common/errors.js';
 import { accurateDot, accurateSum } from '../../src/numerics/compensated.js';
 import { dot } from '../../src/numerics/dot.js';
 import { largestEigenvalue, smallestEigenvalue } from '../../src/numerics/spectrum.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { type Link, logistic, square } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { type Link, logistic, square } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import type { Objective, Problem } from '../../src/problems/problem.js';
 import { type DatasetName, type Design, design } from './tables.js';
 
 /** f(x) = (1/n) sum_i loss(a_i.x - b_i) + ridge/2 ||x||^2, with what the loss does. */

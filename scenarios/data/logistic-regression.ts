@@ -1,5 +1,5 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, integer, list, positive, real, record, where } from '../../src/core/shape.js';
+import { choice, integer, list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { type Fitted, fittedLogistic } from './fit.js';
 import { columnsOf, DATASETS } from './tables.js';
 

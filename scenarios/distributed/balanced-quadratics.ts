@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, list, real, record } from '../../src/core/shape.js';
-import { proxOfForms } from '../../src/pieces/proxOfForms.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
-import { mean } from '../../src/pieces/sum.js';
-import { balanced } from '../../src/pieces/workerMatrices.js';
+import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import { balanced } from '../../src/problems/functions/workerMatrices.js';
+import { integer, list, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Worker m holds h_m/2 ||x - b_m||^2 less its value at 0, with curvatures that are powers of two and sum_m h_m b_m = 0 exactly: the

@@ -1,8 +1,14 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
-import { mean } from '../../src/pieces/sum.js';
-import { balanced, convexity, similarity, smoothness, tiltedMatrix } from '../../src/pieces/workerMatrices.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import {
+  balanced,
+  convexity,
+  similarity,
+  smoothness,
+  tiltedMatrix,
+} from '../../src/problems/functions/workerMatrices.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Worker m holds f_m(x) = 1/2 x' A_m x + g_m . x, and the pulls g_m sum to zero exactly: heterogeneous, with minimizer 0

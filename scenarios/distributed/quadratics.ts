@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { proxOfForms } from '../../src/pieces/proxOfForms.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
-import { mean } from '../../src/pieces/sum.js';
-import { smoothness, tiltedMatrix } from '../../src/pieces/workerMatrices.js';
+import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import { smoothness, tiltedMatrix } from '../../src/problems/functions/workerMatrices.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Worker m holds f_m(x) = 1/2 (x - b_m)' A_m (x - b_m) with its own A_m and its own minimizer b_m; f is their mean.

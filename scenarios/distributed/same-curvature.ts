@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { proxOfForms } from '../../src/pieces/proxOfForms.js';
-import { mean } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** Worker m holds f_m(x) = h/2 ||x - b_m||^2: curvatures agree, minimizers b_m do not. The mean of the b_m minimizes f. */
 export const sameCurvature = scenario({

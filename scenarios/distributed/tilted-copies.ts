@@ -1,11 +1,11 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, list, positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/pieces/linear.js';
-import { cosine, square } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { mean, sum } from '../../src/pieces/sum.js';
-import { balanced } from '../../src/pieces/workerMatrices.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { cosine, square } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { mean, sum } from '../../src/problems/functions/sum.js';
+import { balanced } from '../../src/problems/functions/workerMatrices.js';
+import { choice, list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Workers hold the same function, a bowl or waves, each with a pull of its own; the pulls sum to zero exactly. Their gradients differ

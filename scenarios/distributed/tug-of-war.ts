@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record } from '../../src/core/shape.js';
-import { constant } from '../../src/pieces/constant.js';
-import { absolute } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { mean, sum } from '../../src/pieces/sum.js';
+import { constant } from '../../src/problems/functions/constant.js';
+import { absolute } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { mean, sum } from '../../src/problems/functions/sum.js';
+import { list, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * The first of n workers has n |x|, each other one |x - b_i| - |b_i|: all the others together don't outweigh it, so that 0 is the

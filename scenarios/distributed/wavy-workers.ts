@@ -1,11 +1,11 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { wavySquare } from '../../src/pieces/links.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { mean, sum } from '../../src/pieces/sum.js';
-import { balanced } from '../../src/pieces/workerMatrices.js';
+import { wavySquare } from '../../src/problems/functions/links.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { mean, sum } from '../../src/problems/functions/sum.js';
+import { balanced } from '../../src/problems/functions/workerMatrices.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
 /** Smoothness of t^2 + 3 sin^2 t: its second derivative 2 + 6 cos 2t lies in [-4, 8]. */

@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table, where } from '../../src/core/shape.js';
-import { planted } from '../../src/pieces/finiteSum.js';
-import { absolute } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { absolute } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 const ROWS = table('n', 'd', real(-2, 2));
 const SIZES = { n: [1, 4], d: [1, 3] } as const;

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
-import { meanSquare, planted } from '../../src/pieces/finiteSum.js';
-import { logCosh } from '../../src/pieces/logCosh.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
+import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
+import { logCosh } from '../../src/problems/functions/logCosh.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Logistic regression in which every row comes with both labels: the losses log(1 + exp(-+<a_i, x - x*>)), less log 2 each,

@@ -1,9 +1,9 @@
-import type { Problem } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { planted } from '../../src/pieces/finiteSum.js';
-import { roundedDown, roundedUp } from '../../src/pieces/noiseFacts.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { roundedDown, roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 interface Shared {
   curvatures: number[][];

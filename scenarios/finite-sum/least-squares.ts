@@ -1,11 +1,11 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table, where } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { meanSquare, planted } from '../../src/pieces/finiteSum.js';
-import { square } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
+import { square } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 const DATA = { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) };
 

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { planted } from '../../src/pieces/finiteSum.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { rotated } from '../../src/pieces/rotated.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { rotated } from '../../src/problems/functions/rotated.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Two quadratics of curvatures mu and L in the plane, tilted by +-tilt along the second axis: mirror images of each other in

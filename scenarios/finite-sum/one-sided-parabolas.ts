@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { planted } from '../../src/pieces/finiteSum.js';
-import { halfSquare } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { halfSquare } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Two components that are curved on opposite sides of x* = 0 and tilted against each other: where one bends upwards, its tilt

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { tiltedSum } from '../../src/pieces/tiltedSum.js';
+import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * A steep parabola and a flat one, pulled apart by tilts that sum to zero, and started next to the minimizer 0 of their mean: what

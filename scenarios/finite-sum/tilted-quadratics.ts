@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, list, positive, real, record, table } from '../../src/core/shape.js';
-import { tiltedSum } from '../../src/pieces/tiltedSum.js';
+import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
+import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 const FACTS =
   'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima';

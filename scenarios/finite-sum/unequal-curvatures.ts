@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { drawnAs, integer, list, positive, real, record, table } from '../../src/core/shape.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { tiltedSum } from '../../src/pieces/tiltedSum.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
+import { drawnAs, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f_i(x) = 1/2 sum_j h lots_i shares_ij (x_j - x*_j)^2 + <tilt_i, x - x*> with shares of at most 1: some examples are much steeper than

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, list, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/pieces/sumOfSquares.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
+import { integer, list, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** Data in quarters, so that the start lies in the row space of the minimizer without rounding. */
 const quarters = (values: readonly number[]): number[] => values.map((value) => value / 4);

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table, where } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { linear } from '../../src/pieces/linear.js';
-import { mean } from '../../src/pieces/sum.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f_i(w) = <z_i, w>, examples z_i: where the runs of SGD on two samples part as fast as convexity allows. Certified:

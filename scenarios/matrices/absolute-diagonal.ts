@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
-import { absolute } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
+import { absolute } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(X) = sum_k |<a_k, diag X>| on m x m matrices, from a diagonal one: minimizer 0, minimum 0. All gradients are diagonal, and there

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
-import { steepestIn } from '../../src/pieces/unitBalls.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i h_i/2 ||x_i||^2 + 1/2 (sum_i <t_i, x_i>)^2 on p layers x_i with w weights each, one after the other.

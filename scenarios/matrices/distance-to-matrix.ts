@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, real, record, table } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { largestDual, largestSquare, NORMS, steepestIn } from '../../src/pieces/unitBalls.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { largestDual, largestSquare, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { choice, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(X) = 1/2 ||X - A||_F^2 on m x n matrices, held row by row, from X = 0. Steps are measured in a norm; certified is the

@@ -1,11 +1,11 @@
-import type { Problem } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { choice, positive, real, record, table } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink, type Link, wavySquare } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { largestDual, largestSquare, NORMS, type Norm, steepestIn } from '../../src/pieces/unitBalls.js';
+import { huberLink, type Link, wavySquare } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { largestDual, largestSquare, NORMS, type Norm, steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { choice, positive, real, record, table } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
 /**

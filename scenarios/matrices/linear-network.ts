@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record, table } from '../../src/core/shape.js';
 import { largestCurvature } from '../../src/numerics/gram.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { linearNetworkStep, linearNetwork as piece } from '../../src/pieces/linearNetwork.js';
+import { linearNetworkStep, linearNetwork as piece } from '../../src/problems/functions/linearNetwork.js';
+import { positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(V, W) = 1/(2n) sum_i ||W V x_i - y_i||^2 + ridge/2 (||V||^2 + ||W||^2), bounded below by 0: not convex.

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, list, positive, real, record, table } from '../../src/core/shape.js';
-import { cosine } from '../../src/pieces/links.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { dualNorm, largestDual, NORMS, steepestIn } from '../../src/pieces/unitBalls.js';
+import { cosine } from '../../src/problems/functions/links.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { dualNorm, largestDual, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { choice, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(X) = sum_i w_i (1 - cos <B_i, X - A>) on m x n matrices, held row by row, from X = 0: many local minima, and saddles

@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, real, record, table } from '../../src/core/shape.js';
 import { gram, largestCurvature, roundedUp } from '../../src/numerics/gram.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { linearNetwork, linearNetworkStep } from '../../src/pieces/linearNetwork.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { largestDual, NORMS, type Norm, steepestIn } from '../../src/pieces/unitBalls.js';
+import { linearNetwork, linearNetworkStep } from '../../src/problems/functions/linearNetwork.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { largestDual, NORMS, type Norm, steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { choice, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(W) = 1/(2n) sum_i ||(W - W*) x_i||^2 on m x d matrices, held row by row, from W = 0: linear regression with m outputs.

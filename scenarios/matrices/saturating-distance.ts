@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, real, record, table } from '../../src/core/shape.js';
-import { saturating } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { largestDual, NORMS, steepestIn } from '../../src/pieces/unitBalls.js';
+import { saturating } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { largestDual, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
+import { choice, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(X) = sum_ij r_ij^2/(1 + r_ij^2) with R = X - A on m x n matrices, held row by row, from X = 0: a robust fit, not convex, its

@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { integer, real, record } from '../../src/core/shape.js';
-import { mixingMatrix } from '../../src/pieces/mixingMatrix.js';
+import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
+import { integer, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /**
  * All nodes joined: each keeps the weight `self` and shares the rest equally. One non-trivial eigenvalue,

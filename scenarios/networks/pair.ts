@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { real, record } from '../../src/core/shape.js';
-import { mixingMatrix } from '../../src/pieces/mixingMatrix.js';
+import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
+import { real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /** Two nodes with the weight w between them: lambda_2 = 1 - 2 w, negative for w > 1/2. */
 export const pair = network({

@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { integer, real, record } from '../../src/core/shape.js';
-import { metropolis } from '../../src/pieces/mixingMatrix.js';
+import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import { integer, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /** Nodes in a line with Metropolis weights, 1/3 on each edge; rho = 1 - (2/3)(1 - cos(pi/n)) where not lazy. */
 export const path = network({

@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { list, real, record } from '../../src/core/shape.js';
-import { metropolis } from '../../src/pieces/mixingMatrix.js';
+import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import { list, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /**
  * A connected graph with Metropolis weights: node i + 1 is joined to the node at `parents[i]` of the way from 0 to i, and

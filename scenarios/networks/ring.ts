@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { integer, real, record } from '../../src/core/shape.js';
-import { mixingMatrix } from '../../src/pieces/mixingMatrix.js';
+import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
+import { integer, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /**
  * A cycle: each node keeps the weight `self` and gives half of the rest to each neighbour.

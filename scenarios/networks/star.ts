@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { integer, real, record } from '../../src/core/shape.js';
-import { metropolis } from '../../src/pieces/mixingMatrix.js';
+import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import { integer, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /** One center joined to all others, with Metropolis weights 1/n; rho = 1 - 1/n where not lazy. */
 export const star = network({

@@ -1,5 +1,5 @@
-import { network } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
+import { record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /** Two nodes without self weights, W = [[0, 1], [1, 0]]: bipartite, lambda_n = -1, and nothing ever averages out. */
 export const swap = network({

@@ -1,6 +1,6 @@
-import { network } from '../../src/core/scenario.js';
-import { integer, real, record } from '../../src/core/shape.js';
-import { metropolis } from '../../src/pieces/mixingMatrix.js';
+import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import { integer, real, record } from '../../src/problems/generators.js';
+import { network } from '../../src/problems/scenario.js';
 
 /** A grid whose opposite sides are joined where they are at least three apart; Metropolis weights, 1/5 in the large. */
 export const torus = network({

@@ -1,7 +1,7 @@
-import { noise } from '../../src/core/scenario.js';
-import { positive, record } from '../../src/core/shape.js';
-import { dot } from '../../src/pieces/fieldVectors.js';
-import { unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { dot } from '../../src/problems/functions/fieldVectors.js';
+import { unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * g = (1 + sigma z / ||grad f(x)||) grad f(x) with z ~ N(0, 1): noise that depends on the point, all of it along the gradient. None

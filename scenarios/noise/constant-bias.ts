@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { real, record } from '../../src/core/shape.js';
-import { boundedFacts, lipschitzOf, roundedUp } from '../../src/pieces/noiseFacts.js';
+import { boundedFacts, lipschitzOf, roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { real, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** g = grad f(x) + bias (1, ..., 1): a constant error, bounded but not of mean zero. */
 export const constantBias = noise({

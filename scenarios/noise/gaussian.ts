@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { positive, record } from '../../src/core/shape.js';
-import { exactShare, roundedUp, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { exactShare, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** g = grad f(x) + xi with xi ~ N(0, sigma2/d I): E||xi||^2 = sigma2. */
 export const gaussian = noise({

@@ -1,7 +1,7 @@
-import { ERRORS, errorDirection } from '../../src/core/errorDirection.js';
-import { noise } from '../../src/core/scenario.js';
-import { choice, real, record } from '../../src/core/shape.js';
-import { dot } from '../../src/pieces/fieldVectors.js';
+import { ERRORS, errorDirection } from '../../src/problems/errorDirection.js';
+import { dot } from '../../src/problems/functions/fieldVectors.js';
+import { choice, real, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** d with ||d - grad f(x)|| = eps ||grad f(x)||, or less where it is random: adversarial or random, but not of mean zero. */
 export const relativeError = noise({

@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { real, record } from '../../src/core/shape.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { real, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** g = (1 + s) grad f(x) with s = size or -size, as likely: noise that dies with the gradient. rho = 1 + size^2. */
 export const multiplicative = noise({

@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { integer, record } from '../../src/core/shape.js';
-import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { integer, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * The gradient itself: the noise-free edge of every stochastic setting. Its variance is declared as at most sigma2: as none, or as

@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { exactShare, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { exactShare, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * g = grad f(x) + xi with independent symmetric Pareto coordinates, P(|xi_i| > t) = (least/t)^tail for t >= least: variance

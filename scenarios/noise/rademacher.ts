@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { positive, record } from '../../src/core/shape.js';
-import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * g = grad f(x) + s size (1, ..., 1) with a sign s = +1 or -1: ||xi|| = B in every run. One coin a step, so that the paths

@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import { lipschitzOf, roundedUp } from '../../src/pieces/noiseFacts.js';
+import { lipschitzOf, roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** g = grad f_i(x) with i uniform: no constant of its own, what is known of it follows from the components. */
 export const uniformSampling = noise({

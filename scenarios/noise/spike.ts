@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { choice, positive, record } from '../../src/core/shape.js';
-import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { choice, positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * g = grad f(x) + xi (1, ..., 1) with xi = (m - 1) size once in m, else -size: mean zero, skewed, bounded. One draw of m

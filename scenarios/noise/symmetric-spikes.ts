@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { choice, positive, record } from '../../src/core/shape.js';
-import { lipschitzOf, roundedUp } from '../../src/pieces/noiseFacts.js';
+import { lipschitzOf, roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { choice, positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /**
  * g = grad f(x) + xi (1, ..., 1) with xi = size or -size once in m, else 0: a heavy tail, of which the moment of order p is known,

@@ -1,6 +1,6 @@
-import { noise } from '../../src/core/scenario.js';
-import { positive, record } from '../../src/core/shape.js';
-import { boundedFacts, exactShare, roundedUp, unbiasedFacts } from '../../src/pieces/noiseFacts.js';
+import { boundedFacts, exactShare, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { positive, record } from '../../src/problems/generators.js';
+import { noise } from '../../src/problems/scenario.js';
 
 /** g = grad f(x) + xi with xi uniform on the cube [-b, b]^d: variance b^2/3 in each coordinate, ||xi|| <= b sqrt(d). */
 export const uniformCube = noise({

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { doubleWell, square } from '../../src/pieces/links.js';
-import { ridges, separable } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import { doubleWell, square } from '../../src/problems/functions/links.js';
+import { ridges, separable } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i (x_i^2 - 1)^2 / 4 + coupling/2 sum_i (x_i - x_{i+1})^2: minima (1, ..., 1) and (-1, ..., -1) with value 0, a

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { real, record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
-import { regularizedStep } from '../../src/pieces/cubic.js';
-import { gaussianDipLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { regularizedStep } from '../../src/problems/functions/cubic.js';
+import { gaussianDipLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f'' = (1 - x^2) exp(-x^2/2) */
 const curvature = (A: Field, x: Scalar): Scalar => {

@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record } from '../../src/core/shape.js';
-import { linear } from '../../src/pieces/linear.js';
-import type { Link } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { mean, sum } from '../../src/pieces/sum.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import type { Link } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { mean, sum } from '../../src/problems/functions/sum.js';
+import { list, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** -sqrt(1 + t^2): a hilltop, smooth with constant 1, Lipschitz with constant 1. */
 const hilltop: Link = {

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { real, record, table } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { factorization } from '../../src/pieces/factorization.js';
+import { factorization } from '../../src/problems/functions/factorization.js';
+import { real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(U) = 1/4 ||U U^T - V V^T||_F^2 for m x r factors, written row by row; minimizer V (and V R for every rotation R), minimum 0.

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { saturating } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { saturating } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = weight x^2/(1 + x^2), as robust losses are: not convex, and flat far away, but the gradient always points home.

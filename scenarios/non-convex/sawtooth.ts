@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, real, record } from '../../src/core/shape.js';
-import { sawtooth as piece } from '../../src/pieces/sawtooth.js';
+import { sawtooth as piece } from '../../src/problems/functions/sawtooth.js';
+import { integer, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * One variable, derivative L u at the ends of teeth of length h u, dipping at rate L between them; minimizer -u, minimum 0.

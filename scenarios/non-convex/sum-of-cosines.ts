@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { cosine } from '../../src/pieces/links.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { shifted } from '../../src/pieces/shifted.js';
+import { cosine } from '../../src/problems/functions/links.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i w_i (1 - cos(a_i.(x - c))): many local minima, global ones at c and its periods, minimum 0.

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table } from '../../src/core/shape.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { twoLayerNetwork as piece } from '../../src/pieces/twoLayerNetwork.js';
+import { twoLayerNetwork as piece } from '../../src/problems/functions/twoLayerNetwork.js';
+import { list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** max |tanh''| = 4 / (3 sqrt 3), rounded up. */
 const TANH_CURVATURE = 0.7699;

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { waves } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { waves } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = weight (x^2 + 12 sin^2 x): smooth, and it grows like a bowl, f(x) >= weight x^2; but there is a trap near each

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, list, positive, real, record, table } from '../../src/core/shape.js';
-import { linearLosses } from '../../src/pieces/linearLosses.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { linearLosses } from '../../src/problems/functions/linearLosses.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * l_t(x) = <slopes_t, x> on the box [-radius, radius]^d, the list of slopes repeated for ever. The best decision in

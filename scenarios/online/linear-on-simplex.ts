@@ -1,8 +1,8 @@
-import type { Problem } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { real, record, table } from '../../src/core/shape.js';
-import { linearLosses } from '../../src/pieces/linearLosses.js';
-import { simplexSet } from '../../src/pieces/sets.js';
+import { linearLosses } from '../../src/problems/functions/linearLosses.js';
+import { simplexSet } from '../../src/problems/functions/sets.js';
+import { real, record, table } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, positive, record } from '../../src/core/shape.js';
-import { linearLosses } from '../../src/pieces/linearLosses.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { linearLosses } from '../../src/problems/functions/linearLosses.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { choice, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Losses slope C x, -slope x, -slope x, again and again, on [-radius, radius] from the right end: the left end is best, as

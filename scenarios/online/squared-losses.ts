@@ -1,7 +1,7 @@
-import type { Losses } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import type { Losses } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** l_t(x) = mu/2 (x - target_t)^2, the targets repeated for ever; the best decision in hindsight is their mean so far. */
 function squaredLosses(mu: number, targets: readonly number[]): Losses {

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
-import { turned } from '../../src/pieces/normalOperator.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { turned } from '../../src/problems/functions/normalOperator.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * T turns each plane about its center by an angle: an isometry with one fixed point where no angle is 0. Iterated plainly it

@@ -1,14 +1,14 @@
-import type { Facts } from '../../src/core/facts.js';
-import type { Operator, Problem } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
+import type { Facts } from '../../src/problems/facts.js';
 import {
   type InvariantPlane,
   largestModulus,
   leastInverse,
   leastReal,
   normalOperator,
-} from '../../src/pieces/normalOperator.js';
+} from '../../src/problems/functions/normalOperator.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import type { Operator, Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 const plane = record({ real: positive(0.05, 5), imaginary: real(-5, 5) }, {});
 const point = record({ u: real(-10, 10), v: real(-10, 10) }, {});

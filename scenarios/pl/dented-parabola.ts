@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { separableFlow, threeSlopesFlow } from '../../src/pieces/flows.js';
-import { threeSlopes } from '../../src/pieces/threeSlopes.js';
+import { separableFlow, threeSlopesFlow } from '../../src/problems/functions/flows.js';
+import { threeSlopes } from '../../src/problems/functions/threeSlopes.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f'' = L but for a dent between s and 2 s, where f'' = -q L: not convex, minimizer 0, minimum 0, its flow known. f'^2/(2 f) is least at

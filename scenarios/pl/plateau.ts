@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { plateauLink } from '../../src/pieces/plateau.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { plateauLink } from '../../src/problems/functions/plateau.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = weight sum_i phi(x_i) with phi as flat as the PL inequality allows: high above its minimum the gradient is small, so

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/pieces/sumOfSquares.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** Certified smallest eigenvalue of A A^T / n. */
 const strength = (rows: readonly number[][]): number => roundedDown(smallestCurvature(transposed(rows)) / rows.length);

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { SPIRAL, spiral } from '../../src/pieces/spiral.js';
+import { SPIRAL, spiral } from '../../src/problems/functions/spiral.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * Curvature and PL constant of the spiral with weight 1: 35.709... and 0.015889... by their formulas in the angle, certified

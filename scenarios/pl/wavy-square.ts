@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { wavySquare as link } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { wavySquare as link } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.test.ts, by a

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, where } from '../../src/core/shape.js';
 import { roundedDown } from '../../src/numerics/gram.js';
-import { wavySquare as link } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { rotated } from '../../src/pieces/rotated.js';
+import { wavySquare as link } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { rotated } from '../../src/problems/functions/rotated.js';
+import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { WAVY_MU } from './wavy-square.js';
 
 /**

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, type Shape, table, where } from '../../src/core/shape.js';
-import { normalizedLinear } from '../../src/pieces/normalizedLinear.js';
-import { mean } from '../../src/pieces/sum.js';
+import { normalizedLinear } from '../../src/problems/functions/normalizedLinear.js';
+import { mean } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record, type Shape, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 interface Data {
   readonly slopes: number[][];

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, where } from '../../src/core/shape.js';
-import { dot } from '../../src/pieces/fieldVectors.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { generic } from '../../src/pieces/piece.js';
+import { generic } from '../../src/problems/functions/buildingBlock.js';
+import { dot } from '../../src/problems/functions/fieldVectors.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { list, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(w) = sum_i spectrum_i w_i^2 / ||w||^2: one scale-invariant function, no mean of them. */
 export const rayleighQuotient = scenario({

@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, where } from '../../src/core/shape.js';
-import { dot } from '../../src/pieces/fieldVectors.js';
-import { generic } from '../../src/pieces/piece.js';
+import { generic } from '../../src/problems/functions/buildingBlock.js';
+import { dot } from '../../src/problems/functions/fieldVectors.js';
+import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = -scale log(1 - ||x||^2) inside the unit ball, infinite outside, so that it is convex nowhere else: minimizer 0,

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { regularizedStep, smallest } from '../../src/pieces/cubic.js';
-import { cosine } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
+import { regularizedStep, smallest } from '../../src/problems/functions/cubic.js';
+import { cosine } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i w_i (1 - cos x_i): maxima, saddles and minima next to each other, with curvatures w_i cos x_i along the

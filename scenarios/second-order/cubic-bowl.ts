@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from '../../src/pieces/cubic.js';
+import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from '../../src/problems/functions/cubic.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i lambda_i/2 x_i^2 + M/6 |x_i|^3, with minimizer 0 and minimum 0: strongly convex with an M-Lipschitz Hessian,

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { cubicSum, cubicSumNewton } from '../../src/pieces/cubic.js';
+import { cubicSum, cubicSumNewton } from '../../src/problems/functions/cubic.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i lambda_i/2 x_i^2 - M/6 |x_i|^3: 0 is a local minimizer only. In one dimension each Newton step attains

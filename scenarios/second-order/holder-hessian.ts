@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { generic } from '../../src/pieces/piece.js';
+import { generic } from '../../src/problems/functions/buildingBlock.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = mu/2 x^2 + |x|^(2+p) / ((1+p)(2+p)) with 0 < p < 1: f'' = mu + |x|^p is Hölder continuous but not Lipschitz at

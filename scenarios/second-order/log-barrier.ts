@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, record } from '../../src/core/shape.js';
-import { generic } from '../../src/pieces/piece.js';
+import { generic } from '../../src/problems/functions/buildingBlock.js';
+import { list, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = scale sum_i weights_i (x_i - 1 - log x_i) on x > 0, weights at least 1: the barrier of a corner, pushed away from it.

@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, where } from '../../src/core/shape.js';
 import { dot } from '../../src/numerics/dot.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { rotated } from '../../src/pieces/rotated.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { rotated } from '../../src/problems/functions/rotated.js';
+import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** The diagonal of Q diag(spectrum) Q with Q the reflection along `normal`, rounded up. */
 function curvatures(spectrum: readonly number[], normal: readonly number[]): number[] {

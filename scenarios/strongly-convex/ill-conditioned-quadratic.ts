@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { integer, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = 1/2 sum_i lambda_i x_i^2 with curvatures in geometric progression from L / kappa to L, kappa up to a million,

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { threeSlopes } from '../../src/pieces/threeSlopes.js';
+import { threeSlopes } from '../../src/problems/functions/threeSlopes.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f'(x) = 25 mu x up to s, mu (x + 24 s) up to 2 s, and 25 mu x - 24 mu s beyond: condition number 25, minimizer 0,

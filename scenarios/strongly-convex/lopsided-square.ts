@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { halfSquare } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import { halfSquare } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** f(x) = sum_i h/2 x_i^2 where x_i > 0, and low h/2 x_i^2 where x_i < 0: noise moves the mean of SGD towards the flat side. */
 export const lopsidedSquare = scenario({

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { integer, positive, record } from '../../src/core/shape.js';
-import { quadraticForm } from '../../src/pieces/quadraticForm.js';
+import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
+import { integer, positive, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = 1/2 y' ((L - mu)/4 T + mu I) y, y = x - x*, with L = kappa mu, x*_i = q^i, q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1), and T

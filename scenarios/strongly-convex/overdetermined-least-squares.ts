@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, roundedDown, roundedUp, smallestCurvature } from '../../src/numerics/gram.js';
-import { constant } from '../../src/pieces/constant.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sum } from '../../src/pieces/sum.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/pieces/sumOfSquares.js';
+import { constant } from '../../src/problems/functions/constant.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** Certified smallest eigenvalue of A^T A / n. */
 const strength = (rows: readonly number[][]): number => roundedDown(smallestCurvature(rows) / rows.length);

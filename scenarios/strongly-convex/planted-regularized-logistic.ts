@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, table } from '../../src/core/shape.js';
 import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { logisticDivergence } from '../../src/pieces/logisticDivergence.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { logisticDivergence } from '../../src/problems/functions/logisticDivergence.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = (1/n) sum_i log(1 + exp(-(m_i + a_i.(x - c)))) + ridge/2 ||x||^2, with the linear term that makes c its

@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { huberLink } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { huberLink } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = mu/2 x^2 + (L - mu) Huber(x): curvature L up to the kink and mu beyond. Minimizer 0, minimum 0. Methods that guess the

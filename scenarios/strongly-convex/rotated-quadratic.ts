@@ -1,9 +1,9 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record, where } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { reflect, rotated } from '../../src/pieces/rotated.js';
-import { shifted } from '../../src/pieces/shifted.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { reflect, rotated } from '../../src/problems/functions/rotated.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = 1/2 sum_i lambda_i (Q (x - c))_i^2 with Q the product of two reflections: a dense Hessian with a known spectrum.

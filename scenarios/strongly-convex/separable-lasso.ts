@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { choice, list, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { l1Norm } from '../../src/pieces/l1Norm.js';
-import { linear } from '../../src/pieces/linear.js';
-import { shifted } from '../../src/pieces/shifted.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { l1Norm } from '../../src/problems/functions/l1Norm.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { choice, list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * F(x) = 1/2 sum_i lambda_i (x_i - c_i)^2 - weight s.x + weight ||x||_1 with s a subgradient of ||.||_1 at c: a lasso without

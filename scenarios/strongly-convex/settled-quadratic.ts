@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = 1/2 sum_i lambda_i x_i^2, started next to its minimizer 0: what is measured later is what noise has done, which elsewhere

@@ -1,12 +1,12 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { linear } from '../../src/pieces/linear.js';
-import { absolute } from '../../src/pieces/links.js';
-import { roundedUp } from '../../src/pieces/noiseFacts.js';
-import { ridges } from '../../src/pieces/ridges.js';
-import { boxSet } from '../../src/pieces/sets.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { absolute } from '../../src/problems/functions/links.js';
+import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i (mu/2 x_i^2 + kink |x_i| + lean kink x_i) on the box [-radius, radius]^d, with the minimizer 0: strongly convex,

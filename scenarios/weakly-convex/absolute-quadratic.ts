@@ -1,10 +1,10 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
 import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { absoluteQuadratic as link } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { absoluteQuadratic as link } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i w_i |x_i^2 - root^2| on the box |x_i| <= side = stretch root, started at side times `corner`: minimizers

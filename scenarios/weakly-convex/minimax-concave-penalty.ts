@@ -1,11 +1,11 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, positive, real, record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
 import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { penaltyFlow, separableFlow } from '../../src/pieces/flows.js';
-import { minimaxConcave } from '../../src/pieces/links.js';
-import { separable } from '../../src/pieces/ridges.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { penaltyFlow, separableFlow } from '../../src/problems/functions/flows.js';
+import { minimaxConcave } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * f(x) = sum_i w_i p(x_i), p(t) = |t| - t^2 / (2 width) up to |t| = width and constant beyond: minimizer 0, minimum 0, flat far

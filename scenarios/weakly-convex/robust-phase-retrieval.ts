@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, real, record, table, where } from '../../src/core/shape.js';
 import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { phaseRetrieval } from '../../src/pieces/phaseRetrieval.js';
-import { boxSet } from '../../src/pieces/sets.js';
+import { phaseRetrieval } from '../../src/problems/functions/phaseRetrieval.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 
 /** Half the side of the box that signal and start lie in. */
 const SIDE = 3;

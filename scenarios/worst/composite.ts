@@ -1,9 +1,9 @@
-import { InstanceError } from '../../src/core/errors.js';
-import type { Objective, Problem } from '../../src/core/problem.js';
+import { InstanceError } from '../../src/common/errors.js';
 import { dot } from '../../src/numerics/dot.js';
-import { linear } from '../../src/pieces/linear.js';
-import { maxOfAffineProximal, polytope } from '../../src/pieces/polyhedra.js';
-import { sum } from '../../src/pieces/sum.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { maxOfAffineProximal, polytope } from '../../src/problems/functions/polyhedra.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import type { Objective, Problem } from '../../src/problems/problem.js';
 import { floats } from './sums.js';
 
 type Rows = readonly (readonly number[])[];

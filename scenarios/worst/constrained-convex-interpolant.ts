@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { drawnAs, list, real, record, table } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine } from '../../src/pieces/maxOfAffine.js';
+import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
+import { drawnAs, list, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { onPolytope } from './composite.js';
 import { accepted, drawn, FEW, type Fields, type Lengths, MANY } from './wide.js';
 

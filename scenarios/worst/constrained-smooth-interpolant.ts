@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { drawnAs, list, real, record, table } from '../../src/core/shape.js';
-import { parabolicHull } from '../../src/pieces/parabolicHull.js';
+import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
+import { drawnAs, list, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { onPolytope } from './composite.js';
 import { accepted, drawn, FEW, type Fields, type Lengths, MANY } from './wide.js';
 

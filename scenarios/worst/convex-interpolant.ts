@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
 import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine } from '../../src/pieces/maxOfAffine.js';
-import { maxOfAffineProximal } from '../../src/pieces/polyhedra.js';
+import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
+import { maxOfAffineProximal } from '../../src/problems/functions/polyhedra.js';
+import { record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>

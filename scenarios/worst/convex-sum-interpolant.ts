@@ -1,7 +1,7 @@
-import { scenario } from '../../src/core/scenario.js';
-import { list, record, where } from '../../src/core/shape.js';
 import { roundedUp } from '../../src/numerics/gram.js';
-import { meanSquare, planted } from '../../src/pieces/finiteSum.js';
+import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
+import { list, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 

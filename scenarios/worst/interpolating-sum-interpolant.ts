@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import { planted } from '../../src/pieces/finiteSum.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { hulls, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 

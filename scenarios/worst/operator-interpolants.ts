@@ -1,9 +1,9 @@
-import type { Facts } from '../../src/core/facts.js';
-import type { Operator, Problem } from '../../src/core/problem.js';
-import { scenario } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import type { Field, Scalar } from '../../src/core/space.js';
-import { nonexpansiveInterpolant } from '../../src/pieces/nonexpansiveInterpolant.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { nonexpansiveInterpolant } from '../../src/problems/functions/nonexpansiveInterpolant.js';
+import { record } from '../../src/problems/generators.js';
+import type { Operator, Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const maps = ({ points, vector }: Fields, sizes: Lengths) =>

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import { parabolicHull } from '../../src/pieces/parabolicHull.js';
+import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
+import { record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>

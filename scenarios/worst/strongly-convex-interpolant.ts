@@ -1,8 +1,8 @@
-import { scenario } from '../../src/core/scenario.js';
-import { record } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
-import { maxOfAffine } from '../../src/pieces/maxOfAffine.js';
-import { sum } from '../../src/pieces/sum.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>

@@ -1,6 +1,6 @@
-import { scenario } from '../../src/core/scenario.js';
-import { drawnAs, list, positive, record, where } from '../../src/core/shape.js';
-import { diagonalQuadratic } from '../../src/pieces/diagonalQuadratic.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { drawnAs, list, positive, record, where } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
 import { accepted, drawn, FEW, type Fields, type Lengths, MANY } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Lengths) =>

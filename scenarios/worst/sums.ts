@@ -1,7 +1,7 @@
-import { InstanceError } from '../../src/core/errors.js';
-import type { Objective, Problem } from '../../src/core/problem.js';
-import { list, record } from '../../src/core/shape.js';
-import { parabolicHull } from '../../src/pieces/parabolicHull.js';
+import { InstanceError } from '../../src/common/errors.js';
+import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
+import { list, record } from '../../src/problems/generators.js';
+import type { Objective, Problem } from '../../src/problems/problem.js';
 import type { Fields, Lengths } from './wide.js';
 
 /** Anchors and heights of each component. */

@@ -1,4 +1,4 @@
-import { drawnAs, list, positive, real, type Shape, table } from '../../src/core/shape.js';
+import { drawnAs, list, positive, real, type Shape, table } from '../../src/problems/generators.js';
 
 /** Numbers beyond which a worst case is better stated in other units. */
 export const MOST = 1e9;

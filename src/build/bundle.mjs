@@ -18,21 +18,21 @@ const entries = {
   index: 'src/index.ts',
   theorems: 'theorems/index.generated.ts',
   scenarios: 'scenarios/index.generated.ts',
-  pieces: 'src/pieces/index.generated.ts',
-  plots: 'src/plots/index.ts',
+  pieces: 'src/problems/functions/index.generated.ts',
+  plots: 'src/api/format/plots/index.ts',
   'worst-case': 'src/worstCaseApi.ts',
   vitest: 'src/vitest.ts',
   'fast-check': 'src/fastCheck.ts',
   notebook: 'src/notebook.ts',
-  'outside/method': 'src/outside/method.ts',
-  'outside/thread': 'src/outside/thread.ts',
+  'outside/method': 'src/diagnostics/optimizers/method.ts',
+  'outside/thread': 'src/diagnostics/optimizers/thread.ts',
   'cli/main': 'src/cli/main.ts',
-  'cli/compiler': 'src/cli/compiler.ts',
+  'cli/compiler': 'src/cli/jitFlags.ts',
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
   'cli/handbookFile': 'src/cli/handbookFile.ts',
   'cli/worker': 'src/cli/worker.ts',
-  'mcp/cell': 'src/mcp/cell.ts',
+  'mcp/sandbox': 'src/cli/mcp/sandbox.ts',
 };
 
 /** Bundles, and leaves files alone that are right already: the program may be running. */
@@ -80,7 +80,7 @@ if (readFileSync(suspects, 'utf8') !== told) {
 
 /** The engine for a browser's worker, as one script: the report bears it as text. */
 await written({
-  entryPoints: { 'report/worker': 'src/live/worker.ts' },
+  entryPoints: { 'report/worker': 'src/web/worker.ts' },
   outdir: 'dist',
   minify: true,
   format: 'iife',
@@ -99,6 +99,6 @@ mkdirSync(join(root, 'dist', 'cli', 'templates'), { recursive: true });
 cpSync(join(root, 'src', 'cli', 'templates'), join(root, 'dist', 'cli', 'templates'), { recursive: true });
 mkdirSync(join(root, 'dist', 'lean'), { recursive: true });
 for (const name of ['Prelude.lean', 'Bridge.lean'])
-  cpSync(join(root, 'src', 'lean', name), join(root, 'dist', 'lean', name));
+  cpSync(join(root, 'src', 'proofs', 'lean', name), join(root, 'dist', 'lean', name));
 mkdirSync(join(root, 'dist', 'outside'), { recursive: true });
-cpSync(join(root, 'src', 'outside', 'adapter.py'), join(root, 'dist', 'outside', 'adapter.py'));
+cpSync(join(root, 'src', 'diagnostics', 'optimizers', 'adapter.py'), join(root, 'dist', 'outside', 'adapter.py'));

@@ -3,8 +3,8 @@
  *
  * theorems/<family>/<name>.ts     default export, id = path
  * scenarios/<setting>/*.ts        every `export const x = scenario|noise|network|compressor(`, name = setting/kebab-x
- * src/assumptions/*.ts            every `export const x = assumption(`, property = kebab-x
- * src/core/abilities/*.ts         every `export const x = ability|reading|brought|part(`, by its name
+ * src/library/assumptions/*.ts            every `export const x = assumption(`, property = kebab-x
+ * src/problems/oracles/*.ts         every `export const x = ability|reading|brought|part(`, by its name
  *
  * theorems/bibliography/KEY.bib   a work that theorems cite by its key
  *
@@ -86,7 +86,7 @@ write(
   'scenarios',
   'index.generated.ts',
   {
-    imports: "import type { Scenario } from '../src/core/scenario.js';",
+    imports: "import type { Scenario } from '../src/problems/scenario.js';",
     docs: '/** All scenarios by name. */',
     name: 'scenarios',
     type: 'Scenario',
@@ -95,16 +95,16 @@ write(
   `\n${byName(scenarios)}`,
 );
 write(
-  join('src', 'assumptions'),
+  'src/library/assumptions',
   'index.generated.ts',
   {
-    imports: "import type { Assumption } from '../core/assumption.js';",
+    imports: "import type { Assumption } from '../../problems/assumption.js';",
     docs: '/** All assumptions by the name of their property. */',
     name: 'assumptions',
     type: 'Assumption',
   },
-  files('src/assumptions').flatMap((file) =>
-    exportsOf('src/assumptions', file, 'assumption').map((imported) => ({
+  files('src/library/assumptions').flatMap((file) =>
+    exportsOf('src/library/assumptions', file, 'assumption').map((imported) => ({
       name: kebab(imported),
       from: js(file),
       imported,
@@ -112,34 +112,34 @@ write(
   ),
 );
 put(
-  join(root, 'src/core/abilities/index.generated.ts'),
-  files('src/core/abilities')
+  join(root, 'src/problems/oracles/index.generated.ts'),
+  files('src/problems/oracles')
     .map((file) => {
-      const names = exportsOf('src/core/abilities', file, 'ability|reading|brought|part');
+      const names = exportsOf('src/problems/oracles', file, 'ability|reading|brought|part');
       return `export { ${names.join(', ')} } from '${js(file)}';\n`;
     })
     .join(''),
 );
-for (const folder of ['src/methods', 'src/measures', 'src/pieces']) writeExports(folder);
+for (const folder of ['src/library/methods', 'src/library/measures', 'src/problems/functions']) writeExports(folder);
 refuseDoubleSymbols();
 
 const works = readBibliography(join(root, 'theorems', 'bibliography'));
 put(
   join(root, 'theorems', 'bibliography.generated.ts'),
-  `import type { Work } from '../src/core/work.js';\n\n/** The works that theorems cite, by key. As JSON they are read faster than as code. */\nexport const works: Readonly<Record<string, Work>> = JSON.parse(${JSON.stringify(JSON.stringify(works))});\n`,
+  `import type { Work } from '../src/simulation/reference.js';\n\n/** The works that theorems cite, by key. As JSON they are read faster than as code. */\nexport const works: Readonly<Record<string, Work>> = JSON.parse(${JSON.stringify(JSON.stringify(works))});\n`,
 );
-put(join(root, 'src', 'language', 'names.generated.ts'), names());
+put(join(root, 'src', 'language', 'check', 'names.generated.ts'), names());
 
 /** Formulas find a measure by its symbol: two of one symbol would hide each other. */
 function refuseDoubleSymbols() {
   const places = new Map();
-  for (const file of files('src/measures'))
-    for (const [, symbol] of readFileSync(join(root, 'src/measures', file), 'utf8').matchAll(
+  for (const file of files('src/library/measures'))
+    for (const [, symbol] of readFileSync(join(root, 'src/library/measures', file), 'utf8').matchAll(
       /^ {2}symbol: '(\w+)'/gm,
     )) {
       if (places.has(symbol))
         throw new Error(
-          `src/measures: expected one measure "${symbol}", got two, in ${places.get(symbol)} and ${file}.`,
+          `src/library/measures: expected one measure "${symbol}", got two, in ${places.get(symbol)} and ${file}.`,
         );
       places.set(symbol, file);
     }
@@ -147,8 +147,8 @@ function refuseDoubleSymbols() {
 
 /** Properties, alone and with their usual letters, and keys of works, as types. */
 function names() {
-  const properties = files('src/assumptions').flatMap((file) => {
-    const text = readFileSync(join(root, 'src/assumptions', file), 'utf8');
+  const properties = files('src/library/assumptions').flatMap((file) => {
+    const text = readFileSync(join(root, 'src/library/assumptions', file), 'utf8');
     return [...text.matchAll(/^export const (\w+) = assumption\(\{([\s\S]*?)\n\}\);/gm)].map(([, name, body]) => ({
       name: kebab(name),
       letters: [...body.matchAll(/symbol: '(\w+)'|(\w+): '(?:upper|lower|exact)'/g)].flatMap(([, old, letter]) =>

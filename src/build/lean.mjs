@@ -6,12 +6,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { theorems } from '../../theorems/index.generated.ts';
 import { leanBehind } from '../cli/lean.ts';
-import { isCurrent, leanRows, leanSubjects, rowName, withLeanRows, writtenForLean } from '../lean/table.ts';
-import { verify } from '../proof/verify.ts';
+import { isCurrent, leanRows, leanSubjects, rowName, withLeanRows, writtenForLean } from '../proofs/lean/table.ts';
+import { verify } from '../proofs/verify.ts';
 
 const DRAWN = 3;
 const page = new URL('../../docs/proofs.md', import.meta.url);
-const prelude = readFileSync(new URL('../lean/Prelude.lean', import.meta.url), 'utf8');
+const prelude = readFileSync(new URL('../proofs/lean/Prelude.lean', import.meta.url), 'utf8');
 
 /** Seconds of processor time that ended programs have taken; nothing where the system does not say. */
 function processorSeconds() {

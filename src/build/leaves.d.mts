@@ -1,6 +1,6 @@
 import type { BuildOptions, BuildResult, Message } from 'esbuild';
-import type { DefinitionError } from '../core/errors.js';
-import type { LeavesApart } from '../language/leaf.js';
+import type { DefinitionError } from '../common/errors.js';
+import type { LeavesApart } from '../library/loadTheorem.js';
 
 export function leafIndex(root?: string): string;
 export function suspectIndex(ids: readonly string[]): string;

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { build, formatMessages } from 'esbuild';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const READER = join(ROOT, 'src', 'language', 'leaf.ts');
+const READER = join(ROOT, 'src', 'library', 'loadTheorem.ts');
 
 const read = (path) => readFileSync(path, 'utf8');
 
@@ -35,7 +35,7 @@ const nameIn = (root, path) => relative(root, path).replaceAll('\\', '/');
 /** The text of the module that holds all theorems by id, and apart from them the errors of those that can't be read. */
 export function leafIndex(root = ROOT) {
   const files = leafFiles(root).map((path) => nameIn(join(root, 'theorems'), path).replace(/\.ts$/, ''));
-  return `import { apart, type Leaf } from '../src/language/leaf.js';
+  return `import { apart, type Leaf } from '../src/library/loadTheorem.js';
 import { suspects } from './suspects.generated.js';
 ${files.map((file, i) => `import leaf${i} from './${file}.js';`).join('\n')}
 

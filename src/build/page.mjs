@@ -8,7 +8,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
 await build({
   absWorkingDir: root,
-  entryPoints: { page: 'src/report/app/main.tsx' },
+  entryPoints: { page: 'src/web/app/main.tsx' },
   outdir: 'dist/report',
   bundle: true,
   format: 'iife',
@@ -24,7 +24,7 @@ await build({
 });
 
 /** What previews of links show: the first page, broken. */
-copyFileSync(join(root, 'src', 'report', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
+copyFileSync(join(root, 'src', 'web', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
 /** The record of which proofs Lean has accepted. */
 copyFileSync(join(root, 'docs', 'proofs.md'), join(root, 'dist', 'report', 'proofs.md'));
 /** Settings and reasons in words. */

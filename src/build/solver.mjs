@@ -1,5 +1,5 @@
 /**
- * Compiles the iterations of the solver of semidefinite programs, `src/worstCase/solver/iterations`, and writes their bytes beside that
+ * Compiles the iterations of the solver of semidefinite programs, `src/numerics/sdp/iterations`, and writes their bytes beside that
  * folder. It takes seconds, and is done only where the sources have changed.
  */
 import { createHash } from 'node:crypto';
@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const folder = fileURLToPath(new URL('../worstCase/solver/iterations', import.meta.url));
+const folder = fileURLToPath(new URL('../numerics/sdp/iterations', import.meta.url));
 const target = `${folder}.generated.ts`;
 
 /** The compiler wants its sources to be called .ts, which the tools of TypeScript would take for theirs. */

@@ -17,7 +17,7 @@ export function resolve(specifier, context, next) {
   const { parentURL = '' } = context;
   if (!TYPESCRIPT.test(parentURL)) return next(specifier, context);
   // Inside the repository the words of the language are their source: the handbook is written in them.
-  if (specifier === 'boundlab') return { url: new URL('src/words.ts', ROOT).href, shortCircuit: true };
+  if (specifier === 'boundlab') return { url: new URL('src/api/publicExports.ts', ROOT).href, shortCircuit: true };
   if (specifier.startsWith('.') && specifier.endsWith('.js'))
     for (const ending of ['.ts', '.tsx']) {
       const url = new URL(specifier.replace(/\.js$/, ending), parentURL);

@@ -1,5 +1,5 @@
-import type { ScenarioAudit } from '../trial/audit.js';
-import { candidates, type Library } from '../trial/library.js';
+import { candidates, type Library } from '../simulation/registry.js';
+import type { ScenarioAudit } from '../simulation/validateScenario.js';
 import { green, red, wrapped } from './table.js';
 
 /** What the audits of a file's scenarios say, and which theorems are tried on them. */

@@ -1,7 +1,8 @@
 /** Prints the results of `check` and `merge`, and computes their exit status. */
-import type { Refutation, Verdict } from '../core/verdict.js';
-import { type ExplanationOptions, explanation, standing } from '../views/explain.js';
-import { formatCount, joinSections, plural } from '../views/layout.js';
+
+import { type ExplanationOptions, explanation, standing } from '../api/format/explain.js';
+import { formatCount, joinSections, plural } from '../api/format/layout.js';
+import type { Refutation, Verdict } from '../testing/verdict.js';
 import {
   COLORS,
   controlLines,
@@ -12,10 +13,10 @@ import {
   verdictsOf,
   warningLines,
 } from './checkSummary.js';
-import { faultText } from './fault.js';
 import { writeWhole } from './files.js';
 import { junit, type Report } from './junit.js';
-import type { OpenedLibrary } from './open.js';
+import type { OpenedLibrary } from './loadTheoremFiles.js';
+import { faultText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
 import { bold } from './table.js';
 import { EXIT } from './usage.js';

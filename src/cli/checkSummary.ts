@@ -1,8 +1,9 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
-import type { Verdict } from '../core/verdict.js';
-import { assertedClaims, countKilled, maxRatio, warnings, worstOverBound } from '../views/evidence.js';
-import { headline, standing } from '../views/explain.js';
-import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../views/layout.js';
+
+import { assertedClaims, countKilled, maxRatio, warnings, worstOverBound } from '../api/format/evidence.js';
+import { headline, standing } from '../api/format/explain.js';
+import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../api/format/layout.js';
+import type { Verdict } from '../testing/verdict.js';
 import type { Report } from './junit.js';
 import { columns, green, red, type TableCell, yellow } from './table.js';
 

@@ -1,16 +1,16 @@
 /** Writes and reads NAME.counterexample.json, which holds everything that `boundlab replay` needs. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { BoundlabError } from '../core/errors.js';
-import { type Check, flag, listOf, number, record, recordOf, text } from '../core/fields.js';
-import type { Refutation } from '../core/verdict.js';
-import { type ReplayInputs, replayInputs } from '../judge/replay.js';
-import { LEVELS } from '../trial/effort.js';
-import { replayCommand } from '../views/explain.js';
+import { replayCommand } from '../api/format/explain.js';
+import { BoundlabError } from '../common/errors.js';
+import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
+import { LEVELS } from '../simulation/effort.js';
+import { type ReplayInputs, replayInputs } from '../testing/replay.js';
+import type { Refutation } from '../testing/verdict.js';
 import { writeWhole } from './files.js';
-import type { OpenedLibrary } from './open.js';
-import { fileOf } from './pieces.js';
+import type { OpenedLibrary } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
+import { fileOf } from './tasks.js';
 import { FileError, isCodeFile, systemReason } from './usage.js';
 import type { InlineTheorem } from './userFile.js';
 

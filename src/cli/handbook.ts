@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ReadingOrder } from '../core/readingOrder.js';
-import { Finder } from '../search/finder.js';
-import type { Indexed } from '../search/indexed.js';
+import { Finder } from '../api/catalog/finder.js';
+import type { Indexed } from '../api/catalog/indexed.js';
+import type { ReadingOrder } from '../simulation/readingOrder.js';
 import type { ListEntry } from './listEntry.js';
 import { FileError, systemReason } from './usage.js';
 

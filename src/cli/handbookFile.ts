@@ -1,10 +1,10 @@
 import { surveys } from '../../theorems/surveys.js';
-import { BoundlabError } from '../core/errors.js';
-import { citation } from '../core/work.js';
-import * as handbook from '../handbook.js';
-import { findables } from '../search/findables.js';
-import { indexed } from '../search/indexed.js';
-import type { Library } from '../trial/library.js';
+import { findables } from '../api/catalog/findables.js';
+import { indexed } from '../api/catalog/indexed.js';
+import * as handbook from '../api/handbook.js';
+import { BoundlabError } from '../common/errors.js';
+import { citation } from '../simulation/reference.js';
+import type { Library } from '../simulation/registry.js';
 import type { HandbookFile } from './handbook.js';
 import { listEntry } from './listEntry.js';
 

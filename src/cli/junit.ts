@@ -1,6 +1,6 @@
-import type { Verdict } from '../core/verdict.js';
-import { explanation, standing } from '../views/explain.js';
-import type { WorkerFault } from './fault.js';
+import { explanation, standing } from '../api/format/explain.js';
+import type { Verdict } from '../testing/verdict.js';
+import type { WorkerFault } from './serializeError.js';
 
 /** A theorem with its verdict, or with what kept it from having one. */
 export type Report = { readonly id: string } & ({ readonly verdict: Verdict } | { readonly fault: WorkerFault });

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Refusal } from '../core/errors.js';
-import type { Proof, Theorem } from '../core/theorem.js';
-import { AXIOMS, LEAN, leanFile } from '../lean/file.js';
-import { leanDigest } from '../lean/table.js';
+import { Refusal } from '../common/errors.js';
+import { AXIOMS, LEAN, leanFile } from '../proofs/lean/file.js';
+import { leanDigest } from '../proofs/lean/table.js';
+import type { Proof, Theorem } from '../simulation/theorem.js';
 import { writeWhole } from './files.js';
 import { UsageError } from './usage.js';
 

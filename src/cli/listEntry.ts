@@ -1,10 +1,10 @@
-import { RUNGS, type Rung, type Theorem } from '../core/theorem.js';
-import { targets } from '../judge/search.js';
-import { nameOfMethod } from '../search/findables.js';
-import { claimText, isErratum } from '../trial/describe.js';
-import { subject } from '../trial/experiment.js';
-import type { Library } from '../trial/library.js';
-import { analysable } from '../worstCase/evidence.js';
+import { nameOfMethod } from '../api/catalog/findables.js';
+import { analysable } from '../pep/evidence.js';
+import { claimText, isErratum } from '../simulation/describe.js';
+import { subject } from '../simulation/experiment.js';
+import type { Library } from '../simulation/registry.js';
+import { RUNGS, type Rung, type Theorem } from '../simulation/theorem.js';
+import { targets } from '../testing/search.js';
 
 /** A theorem in the list. */
 export interface ListEntry {

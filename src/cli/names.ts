@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { didYouMean } from '../core/suggestions.js';
+import { didYouMean } from '../common/suggestions.js';
 import { findInHandbook } from './handbook.js';
 import { isCodeFile, UsageError } from './usage.js';
 

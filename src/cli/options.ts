@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
-import { shown } from '../core/errors.js';
-import { LEVELS, type Level } from '../trial/effort.js';
+import { shown } from '../common/errors.js';
+import { LEVELS, type Level } from '../simulation/effort.js';
 import { UsageError } from './usage.js';
 
 /** One part of several, counted from 1. */

@@ -2,28 +2,29 @@
  * What commands print with `--json`, and what files of boundlab hold. Each type here becomes a JSON Schema of the package, so
  * that types and schemas can not disagree: WorstCaseJson is `boundlab/schemas/worst-case.json`.
  */
-import type { Verdict } from '../core/verdict.js';
-import type { Coverage } from '../judge/coverage.js';
-import type { Replay } from '../judge/replay.js';
-import type { ProofFile } from '../proof/checker/read.js';
-import type { Answer } from '../questions/answer.js';
-import type { ScenarioAudit } from '../trial/audit.js';
-import type { RunRow, RunTable } from '../views/run.js';
-import type { Certificate } from '../worstCase/certificate/certificate.js';
-import type { Rechecked } from '../worstCase/certificate/recheck.js';
+
+import type { RunRow, RunTable } from '../api/run.js';
+import type { Answer } from '../inference/answer.js';
+import type { Certificate } from '../pep/certificate/certificate.js';
+import type { Rechecked } from '../pep/certificate/recheck.js';
+import type { ProofFile } from '../proofs/checker/read.js';
+import type { ScenarioAudit } from '../simulation/validateScenario.js';
+import type { Coverage } from '../testing/coverage.js';
+import type { Replay } from '../testing/replay.js';
+import type { Verdict } from '../testing/verdict.js';
 import type { CheckError } from './checkReport.js';
+import type { LanguageWord } from './commands/builtins.js';
+import type { OptimizerOutput } from './commands/optimizer.js';
+import type { RateOutput } from './commands/rate.js';
+import type { ScheduleOutput } from './commands/schedule.js';
+import type { SearchOutput } from './commands/search.js';
+import type { Shown } from './commands/show.js';
+import type { WorstCaseOutput } from './commands/worstCase.js';
 import type { CounterexampleFile } from './counterexampleFile.js';
 import type { LeanAnswer } from './lean.js';
 import type { ListEntry } from './listEntry.js';
-import type { OptimizerOutput } from './optimizer.js';
 import type { ProvingRecord } from './proving.js';
-import type { RateOutput } from './rate.js';
-import type { ScheduleOutput } from './schedule.js';
-import type { SearchOutput } from './search.js';
-import type { Shown } from './show.js';
 import type { VerifiedProof } from './verifyProof.js';
-import type { LanguageWord } from './words.js';
-import type { WorstCaseOutput } from './worstCase.js';
 
 /** A line of `check --json` and `merge --json`. */
 export type CheckJson = Verdict | CheckError | ScenarioAudit;

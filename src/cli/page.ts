@@ -1,6 +1,6 @@
-import type { Figure, ThemeName } from '../plots/index.js';
-import { escaped } from '../report/escaped.js';
-import { jsonText } from '../report/html.js';
+import type { Figure, ThemeName } from '../api/format/plots/index.js';
+import { escaped } from '../api/report/escaped.js';
+import { jsonText } from '../web/html.js';
 import { plotlyScript } from './plotly.js';
 
 /** Figures in the colours of one theme. */

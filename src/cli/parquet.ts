@@ -1,5 +1,5 @@
 import { parquetWriteBuffer } from 'hyparquet-writer';
-import type { RecordColumn } from '../views/records.js';
+import type { RecordColumn } from '../api/records.js';
 
 /** Columns as the bytes of a Parquet file: whole numbers as INT32, others as DOUBLE, with facts about them beside. */
 export function parquetOf(columns: readonly RecordColumn[], facts: Readonly<Record<string, unknown>>): Uint8Array {

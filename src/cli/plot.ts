@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
-import { type Figure, seriesFigure, type ThemeName } from '../plots/index.js';
-import type { Series } from '../views/series.js';
+import { type Figure, seriesFigure, type ThemeName } from '../api/format/plots/index.js';
+import type { Series } from '../api/series.js';
 import { expectWritable, writeWhole } from './files.js';
 import { imageOf } from './image.js';
 import { figurePage } from './page.js';

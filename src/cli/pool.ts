@@ -1,9 +1,9 @@
 import { Piscina } from 'piscina';
-import type { Verdict } from '../core/verdict.js';
-import type { CheckOptions } from '../judge/check.js';
-import type { Exploration, ExploreOptions } from '../judge/explore.js';
-import { faultOf, type WorkerFault } from './fault.js';
+import type { CheckOptions } from '../testing/check.js';
+import type { Exploration, ExploreOptions } from '../testing/explore.js';
+import type { Verdict } from '../testing/verdict.js';
 import type { CoveringRecord, ProvingRecord } from './proving.js';
+import { faultOf, type WorkerFault } from './serializeError.js';
 import type { ProveOptions, TaskOutcome, WorkerTask } from './worker.js';
 
 /** Worker threads, one theorem a task. Also for one worker: the main thread stays free for signals and progress. */

@@ -1,8 +1,8 @@
 import { Command, CommanderError } from 'commander';
-import { COMMANDS } from './commands.js';
-import { faultOf, faultText } from './fault.js';
+import { COMMANDS } from './commandTable.js';
+import type { SaidOptions } from './inlineTheorem.js';
 import { BESIDE, withOptions } from './options.js';
-import type { SaidOptions } from './said.js';
+import { faultOf, faultText } from './serializeError.js';
 import { type ProgramStreams, stderr, stdout, writingTo } from './streams.js';
 import { EXIT, isCodeFile, UsageError } from './usage.js';
 
@@ -50,7 +50,7 @@ function program(end: (status: number) => void): Command {
       if (/ \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
       expectCompanions(given.at(-2) as object);
       const asked = isSaid(given.at(-2) as SaidOptions)
-        ? await (await import('./said.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
+        ? await (await import('./inlineTheorem.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
         : undefined;
       const action = await load();
       end(await action(asked?.args ?? args, (asked?.options ?? given.at(-2)) as never));

@@ -1,16 +1,16 @@
-import type { Theorem } from '../core/theorem.js';
-import { claimText } from '../trial/describe.js';
-import { faultText } from './fault.js';
-import { type OpenedLibrary, open, select } from './open.js';
+import { claimText } from '../simulation/describe.js';
+import type { Theorem } from '../simulation/theorem.js';
+import type { Telling } from './inlineTheorem.js';
+import { type OpenedLibrary, open, select } from './loadTheoremFiles.js';
 import type { Shard } from './options.js';
-import { ownPart, type Piece, piecesOf, type WorkPlan } from './pieces.js';
 import { type CoveringRecord, joinedOf, type ProvingRecord } from './proving.js';
 import { Results, sourceOf, unfinished } from './results.js';
-import type { Telling } from './said.js';
+import { faultText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
 import { bold, columns } from './table.js';
+import { workThrough } from './taskRunner.js';
+import { ownPart, type Piece, piecesOf, type WorkPlan } from './tasks.js';
 import { EXIT } from './usage.js';
-import { workThrough } from './working.js';
 
 export interface ProvePlanOptions {
   /** Of each theorem; without it, all that ought to hold. */

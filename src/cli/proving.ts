@@ -1,8 +1,8 @@
-import { Refusal } from '../core/errors.js';
-import type { Claim, Proof, Theorem } from '../core/theorem.js';
-import { type Covering, coverPart, joined } from '../proof/search/cover.js';
-import { type ProofOutcome, prove } from '../proof/search/prove.js';
-import { provedClaim } from '../proof/verify.js';
+import { Refusal } from '../common/errors.js';
+import { type Covering, coverPart, joined } from '../proofs/search/cover.js';
+import { type ProofOutcome, prove } from '../proofs/search/prove.js';
+import { provedClaim } from '../proofs/verify.js';
+import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 
 /** What is known of a claim: its proof, or why there is none. */
 export type Proving =

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { shown } from '../core/errors.js';
-import { type Check, checkDefinition, flag, listOf, number, text } from '../core/fields.js';
+import { shown } from '../common/errors.js';
+import { type Check, checkDefinition, flag, listOf, number, text } from '../common/validateFields.js';
 import { expectWritable, writeWhole } from './files.js';
-import { fileOf, type Piece, piecesOf, type WorkPlan } from './pieces.js';
+import { fileOf, type Piece, piecesOf, type WorkPlan } from './tasks.js';
 import { FileError, systemReason, UsageError } from './usage.js';
 import type { UserFile } from './userFile.js';
 

@@ -1,15 +1,15 @@
-import type { Verdict } from '../core/verdict.js';
-import { standing } from '../views/explain.js';
-import type { WorkerFault } from './fault.js';
-import type { Judging } from './judging.js';
-import type { OpenedLibrary } from './open.js';
-import type { Piece } from './pieces.js';
+import { standing } from '../api/format/explain.js';
+import type { Verdict } from '../testing/verdict.js';
+import type { Judging } from './checkRunner.js';
+import type { OpenedLibrary } from './loadTheoremFiles.js';
 import { type Results, unfinished } from './results.js';
+import type { WorkerFault } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
 import { bold, columns } from './table.js';
+import { workThrough } from './taskRunner.js';
+import type { Piece } from './tasks.js';
 import { EXIT } from './usage.js';
 import type { TaskOutcome } from './worker.js';
-import { workThrough } from './working.js';
 
 const KINDS = ['not as expected', 'inconclusive', 'wrong variant survives', 'not judged'] as const;
 

@@ -1,4 +1,4 @@
-import { type Answering, openIn, theoremsOf } from '../core/readingOrder.js';
+import { type Answering, openIn, theoremsOf } from '../simulation/readingOrder.js';
 import { handbook, type ListedSurvey } from './handbook.js';
 import type { ListEntry } from './listEntry.js';
 import { bold, dim, wrapped } from './table.js';

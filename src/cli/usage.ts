@@ -1,4 +1,4 @@
-import { BoundlabError } from '../core/errors.js';
+import { BoundlabError } from '../common/errors.js';
 
 /** An argument or option that can't be followed. */
 export class UsageError extends BoundlabError {}

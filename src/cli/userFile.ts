@@ -4,13 +4,13 @@ import { basename, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
-import type { Assumption } from '../core/assumption.js';
-import { BoundlabError, type ErrorFacts } from '../core/errors.js';
-import type { Scenario } from '../core/scenario.js';
-import { didYouMean } from '../core/suggestions.js';
-import type { Theorem } from '../core/theorem.js';
-import { unparsed } from '../language/leaf.js';
-import { ownPlace } from './fault.js';
+import { BoundlabError, type ErrorFacts } from '../common/errors.js';
+import { didYouMean } from '../common/suggestions.js';
+import { unparsed } from '../library/loadTheorem.js';
+import type { Assumption } from '../problems/assumption.js';
+import type { Scenario } from '../problems/scenario.js';
+import type { Theorem } from '../simulation/theorem.js';
+import { ownPlace } from './serializeError.js';
 import { FileError, systemReason } from './usage.js';
 
 /** A theorem that is given on the command line. */
@@ -198,7 +198,7 @@ export async function evaluateModule(
       where,
       expected: 'a module that loads',
       received: `${name}: ${spoken(message)}`,
-      advice: adviceOn(message, missing, Object.keys(await import('../words.js'))),
+      advice: adviceOn(message, missing, Object.keys(await import('../api/publicExports.js'))),
     });
   }
 }

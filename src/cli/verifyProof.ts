@@ -1,14 +1,14 @@
-import { BoundlabError, Refusal } from '../core/errors.js';
-import type { Proof } from '../core/theorem.js';
-import { ruleOf } from '../language/parameters.js';
-import { spannedBy } from '../proof/cell.js';
-import { type Checked, checkProofFile } from '../proof/checker/checkProofFile.js';
-import { Malformed } from '../proof/checker/formula.js';
-import { type ProofFile, readProofFile } from '../proof/checker/read.js';
-import { proofFile, proofsIn } from '../proof/proofFile.js';
-import { verify } from '../proof/verify.js';
-import { claimText } from '../trial/describe.js';
-import type { Library } from '../trial/library.js';
+import { BoundlabError, Refusal } from '../common/errors.js';
+import { ruleOf } from '../language/check/parameters.js';
+import { spannedBy } from '../proofs/cell.js';
+import { type Checked, checkProofFile } from '../proofs/checker/checkProofFile.js';
+import { Malformed } from '../proofs/checker/formula.js';
+import { type ProofFile, readProofFile } from '../proofs/checker/read.js';
+import { proofFile, proofsIn } from '../proofs/proofFile.js';
+import { verify } from '../proofs/verify.js';
+import { claimText } from '../simulation/describe.js';
+import type { Library } from '../simulation/registry.js';
+import type { Proof } from '../simulation/theorem.js';
 import { stdout } from './streams.js';
 import { EXIT, FileError } from './usage.js';
 

@@ -1,10 +1,10 @@
-import type { Verdict } from '../core/verdict.js';
-import { engines } from '../engines.js';
-import { type CheckOptions, check as checkIn } from '../judge/check.js';
-import { type Exploration, type ExploreOptions, explore } from '../judge/explore.js';
-import { faultOf, type WorkerFault } from './fault.js';
-import { calledOf, join, type OpenedLibrary, theoremOf } from './open.js';
+import { engines } from '../api/engines.js';
+import { type CheckOptions, check as checkIn } from '../testing/check.js';
+import { type Exploration, type ExploreOptions, explore } from '../testing/explore.js';
+import type { Verdict } from '../testing/verdict.js';
+import { calledOf, join, type OpenedLibrary, theoremOf } from './loadTheoremFiles.js';
 import type { CellsAsked, CoveringRecord, ProvingRecord } from './proving.js';
+import { faultOf, type WorkerFault } from './serializeError.js';
 import type { UserFile } from './userFile.js';
 
 export type TaskOutcome<T> = { readonly value: T } | { readonly fault: WorkerFault };

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { Claim } from '../core/theorem.js';
-import type { Answer } from '../questions/answer.js';
+import type { Answer } from '../inference/answer.js';
+import type { Claim } from '../simulation/theorem.js';
+import { written } from './commands/prove.js';
 import { writeWhole } from './files.js';
-import { written } from './prove.js';
 import { FileError } from './usage.js';
 
 /** A text in quotes with a ? in it: 'gap <= ?', or '?' alone for a parameter. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
 import { buildWithLeaves, faultsOf, leafIndex, suspectIndex } from '../../src/build/leaves.mjs';
-import type { LeavesApart } from '../../src/language/leaf.js';
+import type { LeavesApart } from '../../src/library/loadTheorem.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'leaves-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -41,7 +41,7 @@ const EDITS: Readonly<Record<string, readonly [from: string, to: string]>> = {
 /** What theorems share, by name. */
 const SHARED: Readonly<Record<string, string>> = {
   sound:
-    "import type { Formula } from '../../src/core/formula.js';\n\ntype Text = Formula;\nexport const eta: Text = '1/L';\nexport type Unused = Text;\n",
+    "import type { Formula } from '../../src/language/check/formula.js';\n\ntype Text = Formula;\nexport const eta: Text = '1/L';\nexport type Unused = Text;\n",
   shared: 'export const eta = ;\n',
   through: "import { eta as far } from './shared.js';\n\nexport const eta = far;\n",
   throwing: "export const eta = [].at(0)!['step'];\n",
@@ -60,7 +60,7 @@ it('theorems that can not be read are named with what to do, and the others are 
   mkdirSync(join(folder, 'theorems', 'mine'), { recursive: true });
   mkdirSync(join(folder, 'theorems', 'helpers'));
   for (const name of ['src', 'scenarios']) symlinkSync(join(root, name), join(folder, name));
-  const words = { compilerOptions: { paths: { boundlab: [join(root, 'src/words.ts')] } } };
+  const words = { compilerOptions: { paths: { boundlab: [join(root, 'src/api/publicExports.ts')] } } };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(words));
   for (const [name, [from, to]] of Object.entries(EDITS))
     writeFileSync(join(folder, 'theorems', 'mine', `${name}.ts`), LEAF.replaceAll(from, to));

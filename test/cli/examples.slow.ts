@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COMMANDS } from '../../src/cli/commands.js';
+import { COMMANDS } from '../../src/cli/commandTable.js';
 import { boundlab } from './boundlab.js';
 import { ExampleFolder, expectedStatus, HELPED, PAGES, read } from './examples.js';
 

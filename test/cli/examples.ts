@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { COMMANDS } from '../../src/cli/commands.js';
+import { COMMANDS } from '../../src/cli/commandTable.js';
 import { boundlab, type Ended, MAIN } from './boundlab.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -17,7 +17,7 @@ export const PAGES = [
 
 /** These judge the whole handbook, which other tests do. */
 const WHOLE = /^(check|report)( --fresh \d+)?$/;
-/** A training step that is wrong, and needs PyTorch: test/outside/real.ts runs it. */
+/** A training step that is wrong, and needs PyTorch: test/diagnostics/optimizers/real.ts runs it. */
 const FAULTY = /^optimizer "mine\.training/;
 /** What stands for something of the reader's. */
 const PLACES: Readonly<Record<string, string>> = {
@@ -113,12 +113,12 @@ export class ExampleFolder {
 
   private async fill(): Promise<void> {
     this.writeCommand('boundlab', `exec '${process.execPath}' '${MAIN}' "$@"`);
-    // A cluster that takes everything and does nothing: test/cluster has one that does.
+    // A cluster that takes everything and does nothing: test/cli/cluster has one that does.
     this.writeCommand('sbatch', 'cat > /dev/null; echo 7');
     this.writeCommand('squeue', '');
     // An optimizer in another language, and a Python that has PyTorch and Optax, as far as boundlab can tell.
-    this.writeCommand('my-adam', `exec '${process.execPath}' '${ROOT}test/outside/plainAdam.mjs'`);
-    const standIn = `exec '${process.execPath}' '${ROOT}test/outside/standIn.mjs' "$2"`;
+    this.writeCommand('my-adam', `exec '${process.execPath}' '${ROOT}test/diagnostics/optimizers/plainAdam.mjs'`);
+    const standIn = `exec '${process.execPath}' '${ROOT}test/diagnostics/optimizers/standIn.mjs' "$2"`;
     this.writeCommand(
       'python3',
       `case "$1" in *adapter.py) ${standIn};; esac\nexec "$(PATH="\${PATH#*:}" command -v python3)" "$@"`,

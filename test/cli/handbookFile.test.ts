@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { handbookFile } from '../../src/cli/handbookFile.js';
-import { library } from '../library.js';
+import { library } from '../support/library.js';
 
 const [GOOD, BAD, GONE] = ['gd/pl-linear', 'gd/descent-lemma', 'gd/gone'];
 

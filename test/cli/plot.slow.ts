@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { RunTable } from '../../src/views/run.js';
-import { hasChromium } from '../chromium.js';
-import { library } from '../library.js';
+import type { RunTable } from '../../src/api/run.js';
+import { hasChromium } from '../support/chromium.js';
+import { library } from '../support/library.js';
 import { boundlab, emptyFolder, jsonLines } from './boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';

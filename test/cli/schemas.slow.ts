@@ -65,7 +65,9 @@ describe('JSON Schemas of the package', () => {
   it('describe all that commands print and write', async () => {
     const folder = emptyFolder();
     writeText(folder, 'run.csv', 'step,lr\n1,0.2\n2,0.1');
-    const recorded = readFileSync(new URL('../outside/recordings.jsonl', import.meta.url), 'utf8').split('\n');
+    const recorded = readFileSync(new URL('../diagnostics/optimizers/recordings.jsonl', import.meta.url), 'utf8').split(
+      '\n',
+    );
     writeText(folder, 'recordings.jsonl', recorded.filter((line) => /SGD|Adam\b|rmsprop/.test(line)).join('\n'));
     const seen = new Set<string>();
     for (const [name, line] of PRINTED) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
 import { findingsOf } from '../../src/cli/seeds.js';
-import { check } from '../../src/judge/check.js';
-import { on } from '../../src/language/place.js';
-import { theorem } from '../../src/language/theorem.js';
-import { gradientDescent } from '../../src/methods/gradientSteps.js';
-import { library } from '../library.js';
+import { on } from '../../src/language/check/testCase.js';
+import { theorem } from '../../src/language/check/theorem.js';
+import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { check } from '../../src/testing/check.js';
+import { library } from '../support/library.js';
 import { boundlab } from './boundlab.js';
 
 /** Gradient descent at 1/L, whose gap after k steps is at most L D^2 / (4k + 2). */

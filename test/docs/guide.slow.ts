@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../src/core/verdict.js';
+import type { Verdict } from '../../src/testing/verdict.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.js';
 
 const guide = readFileSync(new URL('../../docs/guide.md', import.meta.url), 'utf8');

@@ -2,14 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { merge } from '../../src/cli/merge.js';
-import { select } from '../../src/cli/open.js';
+import { check, library, replay, run, scan, series, worstCase } from '../../src/api/handbook.js';
+import { merge } from '../../src/cli/commands/merge.js';
+import { verifyCertificate } from '../../src/cli/commands/verify.js';
+import { select } from '../../src/cli/loadTheoremFiles.js';
 import { OPTIONS, type OptionName, withOptions } from '../../src/cli/options.js';
 import { Results } from '../../src/cli/results.js';
-import { verifyCertificate } from '../../src/cli/verifyCertificate.js';
-import type { MethodContext } from '../../src/core/method.js';
-import type { Scalar, Vector } from '../../src/core/space.js';
-import { check, library, replay, run, scan, series, worstCase } from '../../src/handbook.js';
 import {
   gaussian,
   gradientDescent,
@@ -26,10 +24,12 @@ import {
   stochasticGradientDescent,
   theorem,
 } from '../../src/index.js';
-import { gap } from '../../src/measures/gaps.js';
-import { subject } from '../../src/trial/experiment.js';
-import { certify } from '../../src/worstCase/certificate/certify.js';
-import { answer } from '../../src/worstCase/worstCase.js';
+import { gap } from '../../src/library/measures/gaps.js';
+import type { Scalar, Vector } from '../../src/numerics/spaces/space.js';
+import { certify } from '../../src/pep/certificate/certify.js';
+import { answer } from '../../src/pep/worstCase.js';
+import { subject } from '../../src/simulation/experiment.js';
+import type { MethodContext } from '../../src/simulation/method.js';
 
 /** A way into the program: something valid, and what is done with what becomes of it. */
 export interface Entrance {

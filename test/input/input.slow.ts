@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { BoundlabError, Refusal } from '../../src/core/errors.js';
-import { stream } from '../../src/random/streams.js';
+import { BoundlabError, Refusal } from '../../src/common/errors.js';
+import { stream } from '../../src/numerics/random.js';
 import { entrances } from './entrances.js';
 import { OF_THE_AUTHOR, spoiled } from './spoil.js';
 

@@ -1,4 +1,4 @@
-import type { Stream } from '../../src/random/streams.js';
+import type { Stream } from '../../src/numerics/random.js';
 
 /** Nested so deep that whoever reads it by recursion runs out of stack. */
 const DEEP = 10_000;

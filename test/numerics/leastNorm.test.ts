@@ -1,6 +1,6 @@
 import { Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { apply, outer, pseudoInverse } from '../../src/language/matrices.js';
+import { apply, outer, pseudoInverse } from '../../src/library/experiments/matrices.js';
 import { leastNorm } from '../../src/numerics/leastNorm.js';
 
 /** Of v v' ml-matrix 6.15 seeks the singular values for ever. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { settlingRate, slowestMode } from '../../src/numerics/spectrum.js';
-import { expectClose } from '../expectClose.js';
+import { expectClose } from '../support/expectClose.js';
 
 const rows = (text: string): number[][] => text.split(';').map((row) => row.trim().split(' ').map(Number));
 /** Two nodes that move by a share of the way to each other. */

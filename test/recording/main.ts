@@ -6,8 +6,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { library, unreadable } from '../../src/handbook.js';
-import { builtPool } from '../judging.js';
+import { library, unreadable } from '../../src/api/handbook.js';
+import { builtPool } from '../support/checkInThreads.js';
 import { differences, readRecording, writeRecording } from './store.js';
 import { type RecordedCase, recordValues } from './values.js';
 import { recordVerdict } from './verdicts.js';

@@ -1,6 +1,6 @@
 /** Compares both sides of every claim of the handbook with the recording. */
 import { expect, it } from 'vitest';
-import { library } from '../library.js';
+import { library } from '../support/library.js';
 import { differences, readRecording } from './store.js';
 import { type RecordedCase, recordValues } from './values.js';
 

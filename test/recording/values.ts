@@ -1,8 +1,8 @@
 /** Evaluates both sides of a theorem's claims on fixed test cases, for the recording. */
-import { library, run } from '../../src/handbook.js';
-import { effortOf } from '../../src/trial/effort.js';
-import { subject } from '../../src/trial/experiment.js';
-import { drawPool } from '../../src/trial/pool.js';
+import { library, run } from '../../src/api/handbook.js';
+import { effortOf } from '../../src/simulation/effort.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { drawPool } from '../../src/simulation/testCasePool.js';
 import { toJson } from './store.js';
 
 /** The recording stores its test cases, so that it still applies after a change to the generators. */

@@ -1,5 +1,5 @@
 /** Reduces the result of `check` to the part that the recording keeps: outcomes and values, but no wording. */
-import type { Verdict } from '../../src/core/verdict.js';
+import type { Verdict } from '../../src/testing/verdict.js';
 import { toJson } from './store.js';
 
 export function recordVerdict(result: Verdict) {

@@ -6,12 +6,12 @@ import { randomGraph } from '../../scenarios/networks/random-graph.js';
 import { ring } from '../../scenarios/networks/ring.js';
 import { star } from '../../scenarios/networks/star.js';
 import { torus } from '../../scenarios/networks/torus.js';
-import type { Network } from '../../src/core/problem.js';
-import type { Scenario } from '../../src/core/scenario.js';
-import { sample } from '../../src/core/shape.js';
+import { stream } from '../../src/numerics/random.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { stream } from '../../src/random/streams.js';
-import { expectClose } from '../expectClose.js';
+import { sample } from '../../src/problems/generators.js';
+import type { Network } from '../../src/problems/problem.js';
+import type { Scenario } from '../../src/problems/scenario.js';
+import { expectClose } from '../support/expectClose.js';
 
 const families = { complete, pair, path, randomGraph, ring, star, torus } as unknown as Record<string, Scenario>;
 const drawn = (scenario: Scenario, count = 100): Network[] =>

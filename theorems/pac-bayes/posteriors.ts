@@ -1,6 +1,6 @@
 import { binomial } from '../../src/numerics/binomial.js';
 import { normalCdf } from '../../src/numerics/normal.js';
-import { type Stream, stream } from '../../src/random/streams.js';
+import { type Stream, stream } from '../../src/numerics/random.js';
 
 /** A posterior Q on a sample: empirical risk r and true risk R of the hypothesis drawn from it, and KL(Q || P). */
 export interface Posterior {

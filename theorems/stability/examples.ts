@@ -1,5 +1,5 @@
-import type { Vector } from '../../src/core/space.js';
-import type { ObserveContext } from '../../src/core/theorem.js';
+import type { Vector } from '../../src/numerics/spaces/space.js';
+import type { ObserveContext } from '../../src/simulation/theorem.js';
 
 /** A machine with what takes plain numbers to its vectors, and back. */
 function inNumbers(machine: ObserveContext['machine']) {

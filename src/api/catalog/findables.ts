@@ -1,0 +1,48 @@
+import { requirement } from '../../problems/assumption.js';
+import { citation } from '../../simulation/reference.js';
+import type { Library } from '../../simulation/registry.js';
+import type { Theorem } from '../../simulation/theorem.js';
+import { areasOf } from '../report/areas.js';
+import { boundsText, kindsText } from './claims.js';
+import type { Findable } from './findable.js';
+import { bitsOf } from './rarityScore.js';
+
+/** What search reads of the theorems of a library. */
+export function findables(library: Library): (id: string) => Findable {
+  const bits = bitsOf(library);
+  return (id) => {
+    const theorem = library.theorems[id];
+    const { title, says, assumptions, claims, measures } = theorem;
+    const { authors, titles } = sourcesOf(theorem, library);
+    return {
+      ...{ id, title, says, method: nameOfMethod(theorem), ...authors },
+      kinds: kindsText(theorem),
+      assumes: assumptions.map((text) => requirement(text).property.replaceAll('-', ' ')).join(', '),
+      bounds: boundsText(theorem),
+      area: areasOf([id])[0].title,
+      about: [...titles, ...claims.flatMap((claim) => claim.says ?? []), ...measures.map((one) => one.title)].join(
+        '. ',
+      ),
+      bits: Math.round(10 * bits(id)) / 10,
+    };
+  };
+}
+
+/** A method that is written out has no name, and its lines are no words. */
+export const nameOfMethod = ({ method }: Theorem): string | undefined =>
+  method?.title.includes('=') ? undefined : method?.title;
+
+/** A theorem that was changed on the way is after its authors, not by them. */
+function sourcesOf(
+  { sources }: Theorem,
+  { works }: Library,
+): { authors: Pick<Findable, 'by' | 'after'>; titles: string[] } {
+  const cited = sources.map((source) => citation(source, works));
+  const names = cited.map(({ work, text }) =>
+    work ? [...work.authors, work.year, work.arxiv].filter(Boolean).join(' ') : text,
+  );
+  return {
+    authors: { [cited.every(({ work }) => work) ? 'by' : 'after']: names.join('; ') },
+    titles: cited.flatMap(({ work }) => work?.title ?? []),
+  };
+}

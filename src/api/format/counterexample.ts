@@ -1,0 +1,147 @@
+/** Describes a counterexample as text: the problem instance, both sides of the claim, and the confirmation. */
+import { Decimal } from 'decimal.js';
+import { AXES } from '../../problems/assumption.js';
+import { spoken } from '../../simulation/describe.js';
+import type { Composed } from '../../simulation/experiment.js';
+import type { Relation } from '../../simulation/theorem.js';
+import { FLOAT_DIGITS } from '../../testing/claimResult.js';
+import type { CaseDescription, Refutation } from '../../testing/verdict.js';
+import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from './layout.js';
+
+/** Arrays with more entries than this are described by their size. */
+const MAX_ENTRIES = 25;
+
+type Sides = Pick<Refutation, 'measured' | 'bound'>;
+
+/** Formats a counterexample under a heading such as 'Counterexample to claim 1'. */
+export function counterexampleLines(heading: string, counterexample: Refutation): string[] {
+  const { instance, description, relation, at } = counterexample;
+  return [
+    `  ${heading}${atText(at)} (${confirmation(counterexample)})`,
+    ...formatRows([...testCaseRows(instance, description), ...sideRows(counterexample, relation)], 4),
+  ];
+}
+
+/** ' at k = 3', or nothing for a claim without an index. */
+export const atText = (at: Refutation['at']): string => (Object.keys(at).length > 0 ? ` at ${formatValues(at)}` : '');
+
+/** Splits a sampled left side, 'mean 0.51' or 'frequency 0.2', into the statistic and its value. */
+function sampledStatistic(measured: string): { statistic?: string; value: string } {
+  const [, statistic, value = measured] = /^(mean|frequency) (?:beyond )?(.*)$/.exec(measured) ?? [];
+  return { statistic, value };
+}
+
+function confirmation({ measured, digits }: Refutation): string {
+  if (sampledStatistic(measured).statistic) return 'statistical test, confirmed with new random seeds';
+  return digits > FLOAT_DIGITS ? `confirmed with ${digits}-digit arithmetic` : 'computed in float64 only';
+}
+
+/** One row for each component of the problem, then the constants and the parameters. */
+export function testCaseRows(instance: unknown, description: CaseDescription): LabeledRow[] {
+  const { titles, formula, initialPoint, constants, parameters } = description;
+  const components = instance as Composed;
+  const symbols: Record<string, unknown> = { ...constants, ...parameters };
+  // The initial point and the theorem's symbols have rows of their own.
+  const fieldsOf = (data: unknown): string[] => {
+    if (!isRecord(data)) return data === undefined ? [] : [formatData(data)];
+    const fields = Object.entries(data)
+      .filter(([name, value]) => symbols[name] !== value && !(name === 'start' && initialPoint))
+      .map(([name, value]) => `${spoken(name)} = ${formatData(value)}`);
+    return fields.length > 0 ? [fields.join(', ')] : [];
+  };
+  const values = (all: Record<string, number>): string[] => (Object.keys(all).length > 0 ? [formatValues(all)] : []);
+  const componentRows = AXES.flatMap((axis): LabeledRow[] => {
+    const component = components[axis];
+    if (!component) return [];
+    const dimension = axis === 'objective' && initialPoint ? `, dimension ${initialPoint.length}` : '';
+    return [
+      [
+        axis,
+        `${titles[axis]}${dimension}`,
+        ...(axis === 'objective' && formula ? [formula] : []),
+        ...fieldsOf(component.instance),
+      ],
+    ];
+  });
+  return [
+    ...componentRows,
+    ['data', ...fieldsOf(components.own)],
+    ['start', ...(initialPoint ? [`x_0 = ${formatData(initialPoint)}`] : [])],
+    ['constants', ...values(constants)],
+    ['parameters', ...values(parameters)],
+  ];
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const countEntries = (value: unknown): number =>
+  typeof value === 'object' && value !== null
+    ? Object.values(value).reduce((sum: number, entry) => sum + countEntries(entry), 0)
+    : 1;
+
+function formatData(value: unknown): string {
+  if (typeof value === 'number') return formatNumber(value);
+  if (isRecord(value)) {
+    const fields = Object.entries(value).map(([name, field]) => `${name} = ${formatData(field)}`);
+    return `(${fields.join(', ')})`;
+  }
+  if (!Array.isArray(value)) return String(value);
+  if (value.length === 1 && countEntries(value) === 1) return formatData(value[0]);
+  if (countEntries(value) <= MAX_ENTRIES) return `[${value.map(formatData).join(', ')}]`;
+  if (typeof value[0] === 'number') return `(vector of length ${value.length})`;
+  const isMatrix = value.every(
+    (row) => Array.isArray(row) && row.length === value[0].length && row.length === countEntries(row),
+  );
+  return isMatrix ? `(${value.length}×${value[0].length} matrix)` : `(list of length ${value.length})`;
+}
+
+/** Both sides of a claim, and by how much it is violated, if it is. */
+export function sideRows({ measured, bound }: Sides, relation: Relation, isViolated = true): LabeledRow[] {
+  if (relation === '<=>')
+    return [
+      ['left side', String(Number(measured) !== 0)],
+      ['right side', String(Number(bound) !== 0)],
+    ];
+  const { statistic, value } = sampledStatistic(measured);
+  const { measured: left, bound: right } = sidesText({ measured: value, bound });
+  if (statistic === 'frequency')
+    return [
+      ['observed', `the event fails with frequency ${left}`],
+      ['claimed', `it fails with probability at most ${right}`],
+    ];
+  const excess = isViolated ? excessText(new Decimal(value), new Decimal(bound), relation) : undefined;
+  return [
+    ['left side', statistic ? `${left} (sample mean)` : left],
+    ['right side', excess ? `${right} (${excess})` : right],
+  ];
+}
+
+function excessText(left: Decimal, right: Decimal, relation: Relation): string | undefined {
+  if (!left.isFinite() || !right.isFinite()) return undefined;
+  const difference = left.minus(right).abs();
+  if (relation === '=') return `the sides differ by ${formatDecimal(difference, 3)}`;
+  const verb = relation === '<=' ? 'exceeded' : 'the left side falls short';
+  if (right.lte(0) || left.lte(0)) return `${verb} by ${formatDecimal(difference, 3)}`;
+  const factor = Decimal.max(left, right).div(Decimal.min(left, right));
+  if (factor.gte(10)) return `${verb} by a factor of ${formatDecimal(factor, 3)}`;
+  return `${verb} by ${formatDecimal(difference.div(right).times(100), 3)}%`;
+}
+
+/** Like `formatNumber`, for values that may be beyond the range or the precision of float64. */
+function formatDecimal(x: Decimal, digits: number): string {
+  if (!x.isFinite()) return formatNumber(x.toNumber());
+  const rounded = x.toSignificantDigits(digits);
+  const isExtreme = !rounded.isZero() && (rounded.e < -4 || rounded.e >= DIGITS);
+  return isExtreme ? rounded.toExponential().replace('e+', 'e') : rounded.toFixed();
+}
+
+/** Rounds both sides to 6 significant digits, or to as many as it takes to tell them apart. */
+export function sidesText({ measured, bound }: Sides): Sides {
+  if (sampledStatistic(measured).statistic) return { measured, bound: formatNumber(Number(bound)) };
+  const [left, right] = [new Decimal(measured), new Decimal(bound)];
+  const differ = left.isFinite() && right.isFinite() && !left.eq(right);
+  let digits = DIGITS;
+  while (differ && formatDecimal(left, digits) === formatDecimal(right, digits)) digits++;
+  return { measured: formatDecimal(left, digits), bound: formatDecimal(right, digits) };
+}

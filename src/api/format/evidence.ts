@@ -1,0 +1,178 @@
+/** Describes the evidence behind a verdict that found no counterexample, one labeled row for each stage. */
+import type { ClaimVerdict, ExactRecord, MutantVerdict, SampledInterval, Verdict } from '../../testing/verdict.js';
+import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from './layout.js';
+
+/** A ratio within this distance of 1 means that the bound is attained. */
+const TOLERANCE = 1e-6;
+
+/** The claims of a theorem without its known false claims. */
+export const assertedClaims = ({ claims }: Verdict): ClaimVerdict[] =>
+  claims.filter(({ expected }) => expected === 'holds');
+
+export const isClaimProved = ({ proofs }: Verdict, { index }: ClaimVerdict): boolean =>
+  proofs.some(({ claim, region }) => claim === index && region !== undefined);
+
+export const countKilled = (variants: readonly Pick<MutantVerdict, 'verdict'>[]): number =>
+  variants.filter(({ verdict }) => verdict === 'violated').length;
+
+/** Names the claim that a sentence is about, if the theorem has several. */
+export const claimPrefix = ({ claims }: Verdict, index: number): string =>
+  claims.length > 1 ? `claim ${index}: ` : '';
+
+/** The largest measured/bound of an inequality; equalities and equivalences have none. */
+export const maxRatio = ({ relation, tightness }: ClaimVerdict): number | undefined =>
+  (relation === '<=' || relation === '>=') && tightness !== null ? tightness : undefined;
+
+/** Explains the largest ratio of a claim that was not violated. */
+export function ratioText(claim: ClaimVerdict): string | undefined {
+  const ratio = maxRatio(claim);
+  if (ratio === undefined) return undefined;
+  if (claim.how === 'sampled probability') return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
+  const text = `largest ${claim.relation === '>=' ? 'bound/measured' : 'measured/bound'}: ${formatRatio(ratio)}`;
+  if (claim.how === 'sampled mean') return `${text} (sample mean)`;
+  return Math.abs(ratio - 1) <= TOLERANCE ? `${text} (the bound is attained)` : text;
+}
+
+export function evidenceRows(verdict: Verdict): LabeledRow[] {
+  return [
+    ['Tests', ...testLines(verdict)],
+    ['Worst case', ...worstCaseLines(verdict)],
+    ['Mutants', ...mutantLines(verdict)],
+    ['Ablations', ...ablationLines(verdict)],
+    ['Certificate', ...certificateLines(verdict)],
+    ['Proof', ...proofLines(verdict)],
+    ['Warning', ...warnings(verdict)],
+  ];
+}
+
+function testLines(verdict: Verdict): string[] {
+  const { scenarios, searched, claims, statistics } = verdict;
+  // The search may revisit the random instances, so the two counts are not added.
+  const instances = Math.max(
+    searched?.trials ?? 0,
+    scenarios.reduce((sum, scenario) => sum + scenario.instances, 0),
+  );
+  if (instances === 0) return [];
+  const families = Math.min(instances, Math.max(searched?.families ?? 0, scenarios.length));
+  const origin = families > 1 ? ` from ${plural(families, 'scenario')}` : '';
+  const ratio = claims.length === 1 ? ratioText(claims[0]) : undefined;
+  const asserted = assertedClaims(verdict);
+  const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
+  const longest = Math.max(searched?.longest ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
+  const horizon = longest > 1 ? `, up to ${plural(longest, 'iteration')}` : '';
+  return [
+    `${plural(instances, 'instance')}${origin}${horizon}`,
+    ...(ratio ? [ratio] : []),
+    ...(asserted.some(({ how }) => how.includes('exact expectation'))
+      ? [`expectations computed exactly${intervals.length > 0 ? ' where possible' : ''}`]
+      : []),
+    ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
+  ];
+}
+
+/** States the sample size, and the size of a violation that the confidence intervals leave possible. */
+function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]): string {
+  const margins = intervals.map(({ claim, lower, upper }) => {
+    const { relation, how } = claims[claim];
+    if (relation === '<=' || how === 'sampled probability') return upper - 1;
+    return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
+  });
+  const margin = Math.max(...margins);
+  const text = `statistical test with up to ${plural(Math.max(...intervals.map(({ runs }) => runs)), 'run')} per instance`;
+  return margin > 0 ? `${text}; a violation of up to ${formatNumber(100 * margin, 2)}% could be missed` : text;
+}
+
+function worstCaseLines(verdict: Verdict): string[] {
+  const { rungs, why, worstCases } = verdict;
+  // A PEP that contradicts a run is reported as the reason of the verdict.
+  if (rungs.exact === 'violated') return [];
+  const lines = assertedClaims(verdict).flatMap(({ index }) => {
+    const records = worstCases.filter(({ claim }) => claim === index);
+    return records.length > 0 ? [`${claimPrefix(verdict, index)}${worstCaseText(records)}`] : [];
+  });
+  if (lines.length > 0) return [...lines, 'computed numerically by performance estimation (PEP)'];
+  return rungs.exact === 'not-applicable' && why.exact ? [why.exact] : [];
+}
+
+function worstCaseText(records: readonly ExactRecord[]): string {
+  const horizons = [...new Set(records.map(({ horizon }) => horizon))].sort((a, b) => a - b);
+  const fixed = Object.entries(records[0].symbols).filter(
+    ([symbol, value]) => symbol !== 'T' && records.every(({ symbols }) => symbols[symbol] === value),
+  );
+  const values =
+    records.length > horizons.length
+      ? ' for selected parameter values'
+      : fixed.length > 0
+        ? ` with ${formatValues(Object.fromEntries(fixed))}`
+        : '';
+  const ratios = records.map(({ boundOverWorst }) => worstOverBound(boundOverWorst));
+  const isExact = records.every(({ relaxed }) => relaxed === undefined);
+  const result =
+    isExact && ratios.every((ratio) => Math.abs(ratio - 1) <= TOLERANCE)
+      ? 'equals the bound'
+      : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
+  return `${result} at k = ${horizons.join(', ')}${values}${isExact ? '' : ' (a relaxation)'}`;
+}
+
+/** Inverts bound/worst, which is not a finite number if the worst case is 0. */
+export const worstOverBound = (boundOverWorst: number): number =>
+  Number.isFinite(boundOverWorst) ? 1 / boundOverWorst : 0;
+
+function mutantLines({ mutants }: Verdict): string[] {
+  if (mutants.length === 0) return [];
+  return [
+    `${countKilled(mutants)} of ${mutants.length} killed (deliberately false variants of the claim)`,
+    ...mutants
+      .filter(({ verdict }) => verdict !== 'violated')
+      .map(({ claim, reason }) => `survived: "${claim}" (${reason})`),
+  ];
+}
+
+function ablationLines({ counterexamples: ablations }: Verdict): string[] {
+  if (ablations.length === 0) return [];
+  return [
+    `${countKilled(ablations)} of ${ablations.length} refuted as expected (the claim with one assumption removed)`,
+    ...ablations
+      .filter(({ verdict }) => verdict !== 'violated')
+      .map(({ drops, reason }) => `survived: without "${drops}" (${reason})`),
+  ];
+}
+
+function certificateLines(verdict: Verdict): string[] {
+  const { rungs, why, level, worstCases } = verdict;
+  if (rungs.certified !== 'not-applicable') return why.certified ? [why.certified] : [];
+  const isUseful = rungs.exact === 'holds' && worstCases.length > 0 && rungs.proved !== 'holds';
+  return isUseful && level === 'quick' ? ['not run; use --level full'] : [];
+}
+
+function proofLines(verdict: Verdict): string[] {
+  if (verdict.proofs.length === 0) return ['none given'];
+  return verdict.proofs.map(({ claim, region, why }) => {
+    const result = region ? `checked in exact arithmetic for ${region.join(', ')}` : `rejected: ${why}`;
+    return `${claimPrefix(verdict, claim)}${result}`;
+  });
+}
+
+/** Reasons to trust a passing check less: a vacuous bound, or a mutant that was killed by luck. */
+export function warnings(verdict: Verdict): string[] {
+  return [
+    ...verdict.claims.flatMap(({ index, vacuous }) =>
+      vacuous
+        ? `${claimPrefix(verdict, index)}vacuous in the tested range: the bound is never below the trivial bound ${vacuous}`
+        : [],
+    ),
+    ...verdict.mutants.flatMap(({ claim, refuters }) =>
+      refuters
+        ? `only ${formatCount(refuters)} of the random instances killed the mutant "${claim}", so it may survive with another seed; give it a test case with \`fails\``
+        : [],
+    ),
+  ];
+}
+
+/** Names the constants of a bound that could be halved or doubled without any test failing. */
+export function insensitiveConstantsText(claim: ClaimVerdict): string | undefined {
+  const constants = [...new Set(claim.unguarded)];
+  if (constants.length === 0) return undefined;
+  const names = constants.join(', ').replace(/, ([^,]*)$/, ' or $1');
+  return `the tests would also pass with the constant ${names} halved or doubled`;
+}

@@ -1,0 +1,197 @@
+/** Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command. */
+import { RUNGS } from '../../simulation/theorem.js';
+import { shellWord } from '../../testing/counterexample.js';
+import type { ClaimVerdict, Refutation, Verdict } from '../../testing/verdict.js';
+import { counterexampleLines } from './counterexample.js';
+import {
+  assertedClaims,
+  claimPrefix,
+  evidenceRows,
+  insensitiveConstantsText,
+  isClaimProved,
+  ratioText,
+} from './evidence.js';
+import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from './layout.js';
+
+/** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
+export type Standing = 'as expected' | 'wrong' | 'inconclusive';
+
+export function standing({ claims, rungs }: Verdict): Standing {
+  const off = claims.filter(({ verdict, expected }) => verdict !== expected);
+  const outcomes = Object.values(rungs);
+  if (off.some(({ verdict }) => verdict !== 'inconclusive') || outcomes.includes('violated')) return 'wrong';
+  return off.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
+}
+
+/** The first words of a report, and a remark on what they mean. */
+export interface Headline {
+  readonly label: string;
+  readonly remark?: string;
+}
+
+export const HOLDS: Headline = { label: 'HOLDS', remark: 'no counterexample found; not proved' };
+export const VIOLATED: Headline = { label: 'VIOLATED' };
+export const INCONCLUSIVE: Headline = {
+  label: 'INCONCLUSIVE',
+  remark: 'the tests could not decide',
+};
+
+const isViolated = (verdict: Verdict): boolean => assertedClaims(verdict).some((claim) => claim.verdict === 'violated');
+
+const wasTested = ({ scenarios, claims }: Verdict): boolean =>
+  scenarios.some(({ comparisons }) => comparisons > 0) || claims.some(({ verdict }) => verdict === 'holds');
+
+export function headline(verdict: Verdict): Headline {
+  const { claims, rungs, mutants } = verdict;
+  if (isViolated(verdict)) return VIOLATED;
+  if (claims.some((claim) => claim.expected === 'violated' && claim.verdict === 'holds'))
+    return { label: 'NOT REFUTED', remark: 'a claim that is declared false has no counterexample' };
+  if (rungs.proved === 'violated')
+    return { label: 'PROOF REJECTED', remark: 'no counterexample found, but the proof does not check' };
+  if (rungs.sensitive === 'violated')
+    return mutants.some((mutant) => mutant.verdict !== 'violated')
+      ? { label: 'MUTANT SURVIVED', remark: 'a variant that is declared false was not refuted' }
+      : { label: 'ABLATION SURVIVED', remark: 'an assumption was not shown to be necessary' };
+  const state = standing(verdict);
+  if (state === 'wrong') return { label: 'CHECK FAILED', remark: 'no counterexample found, but a stage failed' };
+  if (state === 'inconclusive') return INCONCLUSIVE;
+  const asserted = assertedClaims(verdict);
+  if (asserted.length === 0) return { label: 'REFUTED AS EXPECTED', remark: 'a known false claim' };
+  const proved = asserted.filter((claim) => isClaimProved(verdict, claim)).length;
+  if (proved === asserted.length) return { label: 'PROVED' };
+  if (proved === 0) return HOLDS;
+  return { ...HOLDS, remark: `no counterexample found; ${proved} of ${asserted.length} claims proved` };
+}
+
+/** How a caller presents a theorem. */
+export interface ExplanationOptions {
+  /** The name in the headline (default: the theorem's id). */
+  readonly name?: string;
+  /** Assumptions and parameter ranges that were inferred for a one-line theorem. */
+  readonly inferred?: readonly string[];
+  /** Styles the verdict, for example with a color. */
+  readonly highlight?: (label: string) => string;
+}
+
+export function headlineLines({ label, remark }: Headline, name: string, highlight = (text: string) => text): string[] {
+  const first = `${highlight(label)}  ${name}`;
+  if (remark === undefined) return [first];
+  return `${label}  ${name}  (${remark})`.length <= COLUMNS ? [`${first}  (${remark})`] : [first, `  (${remark})`];
+}
+
+/** Formats a verdict as `boundlab check` prints it. */
+export function explanation(verdict: Verdict, { name, inferred = [], highlight }: ExplanationOptions = {}): string {
+  const header = [
+    ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
+    ...claimLines(verdict),
+    ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
+  ];
+  const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];
+  const hasEvidence = wasTested(verdict) && !isViolated(verdict) && assertedClaims(verdict).length > 0;
+  const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
+  return joinSections([
+    header,
+    formatRows([reasons, ...evidence], 2),
+    counterexampleSection(verdict),
+    nextSteps(verdict),
+  ]);
+}
+
+/** A single claim is printed alone. Several are numbered as for `--claim`, each with its own result. */
+function claimLines(verdict: Verdict): string[] {
+  const { claims } = verdict;
+  const formula = ({ statement, assumes = [] }: ClaimVerdict): string =>
+    assumes.length > 0 ? `${statement}   (assuming ${assumes.join(', ')})` : statement;
+  if (claims.length === 1) return [`  ${formula(claims[0])}`];
+  return formatRows(
+    claims.map((claim) => [`claim ${claim.index}`, { verbatim: formula(claim) }, claimResult(verdict, claim)]),
+    2,
+  );
+}
+
+function claimResult(verdict: Verdict, claim: ClaimVerdict): string {
+  if (claim.expected === 'violated')
+    return `known false claim, ${claim.verdict === 'violated' ? 'refuted as expected' : 'NOT refuted'}`;
+  if (claim.verdict !== 'holds') return claim.verdict.toUpperCase();
+  const result = isClaimProved(verdict, claim) ? 'proved' : 'no counterexample found';
+  return [result, ratioText(claim) ?? []].flat().join('; ');
+}
+
+/** Stages whose results have rows of their own, or are repeated in the reason of a claim. */
+const STAGES_WITH_ROWS: readonly string[] = ['sensitive', 'certified', 'proved'];
+const STAGES_OF_CLAIMS: readonly string[] = ['searched', 'exact'];
+
+/** Explains each unexpected result that neither the counterexample nor the evidence shows. */
+function reasonsOf(verdict: Verdict): string[] {
+  const { claims, rungs, why, counterexample } = verdict;
+  const unexpected = claims.filter((claim) => claim.verdict !== claim.expected);
+  const explained = unexpected.filter(({ index, reason }) => reason && index !== counterexample?.claim);
+  const isCommon = explained.length === claims.length && explained.every(({ reason }) => reason === claims[0].reason);
+  const ofClaims = isCommon
+    ? [claims[0].reason!]
+    : explained.map(({ index, reason }) => `${claimPrefix(verdict, index)}${reason}`);
+  if (isViolated(verdict)) return ofClaims;
+  const ofStages = RUNGS.flatMap((stage) => {
+    const [outcome, reason] = [rungs[stage], why[stage]];
+    if (!reason || STAGES_WITH_ROWS.includes(stage) || ofClaims.some((text) => text.includes(reason))) return [];
+    const isRepeated = STAGES_OF_CLAIMS.includes(stage) && ofClaims.length > 0;
+    return outcome === 'violated' || (outcome === 'inconclusive' && !isRepeated) ? reason : [];
+  });
+  return [...ofClaims, ...ofStages];
+}
+
+function noteRow(verdict: Verdict): LabeledRow {
+  const notes = verdict.claims.flatMap((claim) => {
+    const text = isClaimProved(verdict, claim) ? undefined : insensitiveConstantsText(claim);
+    return text ? `${claimPrefix(verdict, claim.index)}${text}` : [];
+  });
+  return ['Note', ...notes];
+}
+
+function counterexampleSection({ claims, counterexample }: Verdict): string[] {
+  if (!counterexample) return [];
+  const { index, expected } = claims[counterexample.claim];
+  const heading = expected === 'violated' ? 'Expected counterexample' : 'Counterexample';
+  return counterexampleLines(claims.length > 1 ? `${heading} to claim ${index}` : heading, counterexample);
+}
+
+/** The command that recomputes a saved counterexample. */
+export function replayCommand({ file }: Pick<Refutation, 'file'>): string | undefined {
+  if (file === undefined) return undefined;
+  return `boundlab replay ${/^[\w./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
+}
+
+function nextSteps(verdict: Verdict): string[] {
+  const { id, argument = id, seed, level, counterexample, worstCases } = verdict;
+  const command = (name: string, ...flags: string[]): string => ['boundlab', name, argument, ...flags].join(' ');
+  const seedFlag = seed === 1 ? [] : [`--seed ${seed}`];
+  const step = (label: string, text: string): string => `  ${label}:  ${text}`;
+  const hint = (text: string): string[] => wrap(`Hint: ${text}`, COLUMNS - 2).map((line) => `  ${line}`);
+  const { label } = headline(verdict);
+  if (label === VIOLATED.label) {
+    const check = command('check', ...seedFlag, ...(level === 'quick' ? [] : [`--level ${level}`]));
+    const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
+    return [
+      step('Reproduce', (counterexample && replayCommand(counterexample)) ?? check),
+      ...(canInfer ? hint('replace the bound with ? and run `boundlab ask` to infer a valid one.') : []),
+    ];
+  }
+  if (label === INCONCLUSIVE.label) {
+    const { rungs, why } = verdict;
+    const isUntested = why.simulated !== undefined || !wasTested(verdict);
+    if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
+    if (rungs.exact === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
+    return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'quick' ? 'full' : 'deep'}`))];
+  }
+  if (label === HOLDS.label)
+    return verdict.argument !== undefined && worstCases.length > 0 ? [step('Look for a proof', command('prove'))] : [];
+  return label in HINTS ? hint(HINTS[label]) : [];
+}
+
+const HINTS: Readonly<Record<string, string>> = {
+  'NOT REFUTED': 'if the claim is false, add a test case that violates it with `tried: on(...)`.',
+  'PROOF REJECTED': 'correct the proof, or remove it and run `boundlab prove` to search for a new one.',
+  'MUTANT SURVIVED':
+    'if the mutant is true, remove it. If it is false, the tests are too weak: give it a test case with `fails: on(...)`.',
+  'ABLATION SURVIVED': 'choose a test case for `fails` that violates the claim and only the named assumption.',
+};

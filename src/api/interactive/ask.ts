@@ -1,0 +1,170 @@
+import { BoundlabError, Refusal } from '../../common/errors.js';
+import type { Answer } from '../../inference/answer.js';
+import { answering } from '../../inference/answering.js';
+import { proved } from '../../inference/confirm.js';
+import { openQuestions } from '../../inference/open.js';
+import { type Question, withRight } from '../../inference/query.js';
+import { rangeText } from '../../inference/valid.js';
+import { type AskedValue, worstValue } from '../../inference/values.js';
+import { completed } from '../../language/check/inferAssumptions.js';
+import { theorem } from '../../language/check/theorem.js';
+import { leanAroundFound } from '../../proofs/lean/file.js';
+import { type Subject, subject } from '../../simulation/experiment.js';
+import type { Library } from '../../simulation/registry.js';
+import type { AskAnswer, AskedStatement, AskFound, AskRequest } from './askProtocol.js';
+import { attainingCurve } from './attaining.js';
+import { askedText } from './parseQuery.js';
+import { symbolText } from './symbols.js';
+
+const ID = 'asked';
+/** What counts as equal: worst cases are known to six digits. */
+const EQUAL = 1e-5;
+/** Steps on the function that attains an answer; up to them no worst case is missing in its figure. */
+const SHOWN = 6;
+
+/** Answers questions of mathematics: what was understood, then the sharp bound, then whether it holds for every k. */
+export class AskedQuestions {
+  /** The last question that was answered, with all that is known of it. */
+  private last: { readonly text: string; readonly question: Question; readonly answer: Answer } | undefined;
+
+  /** @param printed  how a page prints a theorem */
+  constructor(
+    private readonly library: Library,
+    private readonly printed: (about: Subject) => Omit<AskedStatement, 'file' | 'supposed'>,
+  ) {}
+
+  answer({ text, stage, number }: AskRequest): AskAnswer {
+    const base = { kind: 'ask', number, stage } as const;
+    try {
+      if (stage === 'proof') return { ...base, ...this.proof(text) };
+      const { about, ...said } = this.read(text);
+      const statement = this.stated(about, said);
+      if (stage === 'read') return { ...base, statement };
+      const { question, answer } = answerOf(about);
+      this.last = { text, question, answer };
+      const isOpen = question.published === undefined;
+      const { found, bound, claim } = answer;
+      // That of the last question has the step size in it, if that was asked for too.
+      const sharp = bound === undefined ? question.about : withRight(question.about, claim, bound);
+      const solved = found === undefined ? undefined : this.stated(sharp, said);
+      const attaining = bound === undefined ? undefined : attainingCurve(sharp, SHOWN);
+      const math = solved?.terms.join('').replaceAll(' display="block"', '');
+      return {
+        ...base,
+        statement: solved && isOpen ? solved : statement,
+        found: { ...foundOf(question, answer), attaining, ...(math && { math }) },
+      };
+    } catch (error) {
+      if (error instanceof BoundlabError || error instanceof Refusal) return { ...base, trouble: sentenceFrom(error) };
+      throw error;
+    }
+  }
+
+  private read(text: string): { about: Subject } & Pick<AskedStatement, 'file' | 'supposed'> {
+    const { text: said, file, supposed } = completed({ title: 'Your question', ...askedText(text) });
+    return { about: subject(ID, theorem(said), this.library), file, supposed };
+  }
+
+  private stated(about: Subject, said: Pick<AskedStatement, 'file' | 'supposed'>): AskedStatement {
+    return { ...said, ...this.printed(about) };
+  }
+
+  private proof(text: string): Pick<AskAnswer, 'region' | 'unproved' | 'lean'> {
+    if (this.last?.text !== text) return {};
+    const { about, claim: index } = this.last.question;
+    const { region, unproved, proof, bound, where } = proved(this.last.question, this.last.answer);
+    // What is found for some values only is another theorem than the one that was typed.
+    if (!proof || bound === undefined || where) return { region, unproved };
+    const { theorem } = withRight(about, index, bound);
+    return { region, lean: leanAroundFound({ id: ID, theorem, index, proofs: [proof].flat() }) };
+  }
+}
+
+/** The answer to the last question that a theorem leaves open. */
+function answerOf(about: Subject): { readonly question: Question; readonly answer: Answer } {
+  const questions = openQuestions(about);
+  let asked = questions.next();
+  for (;;) {
+    if (asked.done) throw new Refusal('nothing was asked');
+    const question = asked.value;
+    const work = answering(question);
+    let next = work.next();
+    while (!next.done) next = work.next();
+    const answer = next.value;
+    asked = questions.next(answer);
+    if (asked.done) return { question, answer };
+  }
+}
+
+/** 'gap <= L*D^2/(4*k + 2)' as it would be typed. */
+const shownClaim = (found: string): string =>
+  found
+    .replace(/\bgap\b/, 'f(x) - f*')
+    .replace(/\bdistSquared\b/, '|x - x*|^2')
+    .replace(/\bdist\b/, '|x - x*|')
+    .replace(/\bgradSquared\b/, '|∇f(x)|^2')
+    .replace(/\bgradNorm\b/, '|∇f(x)|');
+
+/** Worst cases of one place, so that they make a curve: that with the most steps among them, or one where a bound fails. */
+function curveOf(question: Question, values: readonly AskedValue[]): AskedValue[] {
+  // Values of a parameter are no worst cases.
+  if (values.length === 0 || question.parameter !== undefined) return [];
+  const places = values.map(({ at }) => values.filter((one) => placeText(one.at) === placeText(at)));
+  const rank = (own: readonly AskedValue[]): number => own.length + (own.some(fails) ? values.length : 0);
+  const own = new Map(places.reduce((a, b) => (rank(b) > rank(a) ? b : a)).map((one) => [one.k, one]));
+  const [{ at }] = own.values();
+  for (let k = 1; k <= SHOWN; k++) {
+    const more = own.get(k) ?? worstIfAny(question, at, k);
+    if (more) own.set(k, more);
+  }
+  return [...own.values()].sort((a, b) => a.k - b.k);
+}
+
+function worstIfAny(...asked: Parameters<typeof worstValue>): AskedValue | undefined {
+  try {
+    const value = worstValue(...asked);
+    return typeof value === 'string' ? undefined : value;
+  } catch (error) {
+    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    throw error;
+  }
+}
+
+const placeText = (at: AskedValue['at']): string =>
+  Object.entries(at)
+    .map(([name, value]) => `${symbolText(name)} = ${Number(Number(value).toPrecision(3))}`)
+    .sort()
+    .join(', ');
+
+const fails = ({ slack = 1 }: AskedValue): boolean => slack < 1 - EQUAL;
+
+function foundOf(question: Question, answer: Answer): AskFound {
+  const { published } = question;
+  const claim = answer.found && shownClaim(answer.found);
+  const { points = 0, tests = 0, why, where } = answer;
+  const curve = curveOf(question, answer.values);
+  const values = [...answer.values, ...curve];
+  const worst = curve.map(({ k, value, slack }) => ({
+    k,
+    value,
+    ...(slack !== undefined && { bound: slack * value }),
+  }));
+  const best = question.parameter === undefined ? undefined : answer.numbers;
+  const [first] = best ?? curve;
+  const place = first ? placeText(first.at) : '';
+  const base = { claim, points, tests, why, worst, best, place, ...(where && { only: rangeText(where) }) };
+  if (published === undefined) return { ...base, says: claim ? 'bound' : 'numbers' };
+  const slacks = values.map(({ slack = 1 }) => slack);
+  const failing = values.filter(fails).map(({ k }) => k);
+  if (failing.length > 0) return { ...base, says: 'false', failsAt: Math.min(...failing) };
+  const slack = Math.max(...slacks);
+  return { ...base, says: slack > 1 + EQUAL ? 'loose' : 'sharp', slack };
+}
+
+/** What an error says to a person who typed a question. */
+function sentenceFrom(error: Error): string {
+  if (!(error instanceof BoundlabError))
+    return `No exact worst case is known that could answer this: ${error.message}.`;
+  const { expected, received, advice } = error;
+  return advice || `Expected ${expected}, got ${received}.`;
+}

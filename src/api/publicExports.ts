@@ -1,0 +1,26 @@
+/** The words of the language: what a theorem imports, in the handbook and outside, from 'boundlab'. */
+export { type DATASETS, design } from '../../scenarios/data/tables.js';
+export * from '../../scenarios/index.generated.js';
+export { own } from '../language/check/customAssumption.js';
+export { on } from '../language/check/testCase.js';
+export { theorem } from '../language/check/theorem.js';
+export * from '../library/experiments/coupled.js';
+export { experiment } from '../library/experiments/experiment.js';
+export { flow } from '../library/experiments/flow.js';
+export * from '../library/experiments/graphs.js';
+export * from '../library/experiments/layers.js';
+export * from '../library/experiments/matrices.js';
+export { normalMean } from '../library/experiments/normalMean.js';
+export * from '../library/experiments/outcomes.js';
+export * from '../library/experiments/training.js';
+export * from '../library/experiments/vectors.js';
+export { hardestFor } from '../library/experiments/worstCaseInstance.js';
+export * from '../library/measures/index.generated.js';
+export * from '../library/methods/index.generated.js';
+export * from '../library/schedules.js';
+export { binomial } from '../numerics/binomial.js';
+export { chiSquare } from '../numerics/chiSquare.js';
+export { kolmogorov } from '../numerics/kolmogorov.js';
+export { normalCdf } from '../numerics/normal.js';
+export { matrices } from '../numerics/spaces/matrices.js';
+export { realEigenvalues, settlingRate, spectralRadius } from '../numerics/spectrum.js';

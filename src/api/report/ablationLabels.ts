@@ -1,0 +1,50 @@
+import type { Counterexample, Theorem } from '../../simulation/theorem.js';
+import { prose } from './prose.js';
+
+/** What a function, or its gradients, are like that lack a property. */
+const LACKING: Readonly<Record<string, string>> = {
+  convex: 'f not convex',
+  smooth: 'f with a kink',
+  'sublevel-smooth': 'f with a kink',
+  'strongly-convex': 'a flat direction',
+  'quadratic-growth': 'a flat direction',
+  pl: 'a plateau',
+  kl: 'a plateau',
+  'bounded-below': 'no lower bound on f',
+  lipschitz: 'slopes beyond G',
+  'lipschitz-losses': 'slopes beyond G',
+  'hessian-lipschitz': 'a curvature that jumps',
+  'bounded-set': 'a larger set',
+  'bounded-variance': 'louder noise',
+  unbiased: 'biased gradients',
+  interpolation: 'one example that does not fit',
+  resisting: 'an easier function',
+  chain: 'an easier function',
+  'stiff-chain': 'an easier function',
+  isotropic: 'directions of unlike curvature',
+  'scale-invariant': 'weights whose size matters',
+  'weakly-convex': 'f bent down too far',
+  'generalized-smooth': 'curvature beyond what is claimed',
+  'self-concordant': 'curvature that jumps',
+  'strong-growth': 'noise where the gradient vanishes',
+  'variance-at-minimizer': 'louder noise at the minimum',
+  'relative-error': 'larger errors',
+  'absolute-error': 'larger errors',
+  'bounded-noise': 'louder noise',
+  'additive-noise': 'noise that depends on the place',
+  'surely-bounded-gradient': 'gradients that may be long',
+  'unbiased-compressor': 'a biased compressor',
+};
+
+/** Longest name of what breaks a claim, in signs. */
+const SHORT = 36;
+
+/** What breaks a claim, in a few words: 'f with a kink', 'h beyond 1', 'a dozen copies of one example', 'without momentum'. */
+export function breaksOf({ drops, why }: Pick<Counterexample, 'drops' | 'why'>, { parameters }: Theorem): string {
+  const rule = Object.hasOwn(parameters, drops) ? parameters[drops] : undefined;
+  if (rule?.kind === 'range') return prose(`${drops} beyond ${rule.high}`);
+  if (rule) return prose(`other values of ${drops}`);
+  if (Object.hasOwn(LACKING, drops)) return LACKING[drops];
+  const isSaid = why.length <= SHORT && !/[:;,]/.test(why);
+  return isSaid ? prose(why) : `without ${prose(drops.replace(/^no /, '')).replaceAll('-', ' ')}`;
+}

@@ -1,0 +1,78 @@
+import { ratesOf, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
+import type { Findable } from '../catalog/findable.js';
+import { findables } from '../catalog/findables.js';
+import { Session } from '../interactive/session.js';
+import { areasOf, familyOf } from './areas.js';
+import { comparisons } from './compared.js';
+import { REPORT_SCHEMA, type ReportData, type ScheduleShape, type TheoremEntry } from './data.js';
+import { frontOf } from './front.js';
+import type { ReportInput } from './input.js';
+import { knownOf } from './known.js';
+import { listed } from './listed.js';
+import { ordersOf } from './orders.js';
+import { relatedTo } from './related.js';
+import { rounded } from './rounded.js';
+import { theoremEntry } from './theoremEntry.js';
+
+/** What the page needs to begin with: lists of theorems, and the figure of the first page. */
+export function reportData(input: ReportInput): ReportData {
+  const { version, seed, level, library } = input;
+  const ids = ordered(input);
+  return {
+    schema: REPORT_SCHEMA,
+    ...{ version, seed, level },
+    areas: areasOf(ids),
+    theorems: ids.map((id) => listed(id, input)),
+    front: frontOf(library),
+    schedules: shapes(),
+    known: knownOf(input),
+    orders: ordersOf(input),
+    stories: (input.stories ?? []).map(({ name, title, theorems }) => ({ name, title, theorems })),
+  };
+}
+
+/** What the search of the page reads of each theorem. */
+export function searchTexts({ ids, library }: ReportInput): Findable[] {
+  return ids.map(findables(library));
+}
+
+/** Everything about each theorem, in the order of the field. */
+export function theoremEntries(input: ReportInput): TheoremEntry[] {
+  const { library, progress = () => {} } = input;
+  const session = new Session(library, () => 0);
+  const ids = ordered(input);
+  const comparedTo = comparisons(input);
+  return ids.map((id) => {
+    const entry = {
+      ...theoremEntry(id, input, session),
+      related: relatedTo(id, ids, library),
+      compared: comparedTo(id),
+    };
+    progress(id);
+    return entry;
+  });
+}
+
+function ordered({ ids, library }: ReportInput): string[] {
+  const rank = new Map(areasOf(ids).map(({ key }, i) => [key, i]));
+  return ids.toSorted(
+    (a, b) =>
+      rank.get(familyOf(a))! - rank.get(familyOf(b))! ||
+      library.theorems[a].title.localeCompare(library.theorems[b].title, 'en'),
+  );
+}
+
+/** Steps of a schedule that one draws. */
+const STEPS = 100;
+/** One is named after its warmup. */
+const ENDS: Readonly<Record<string, ShapeOptions>> = { wsd: { warmup: 0.1 } };
+
+function shapes(): Record<string, ScheduleShape> {
+  return Object.fromEntries(
+    Object.entries(SHAPES).map(([name, { says }]) => {
+      const rates = Array.from(ratesOf(name, STEPS, ENDS[name]));
+      const peak = Math.max(...rates);
+      return [name, { says, rates: rates.map((rate) => rounded(rate / peak)) }];
+    }),
+  );
+}

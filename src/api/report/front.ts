@@ -1,0 +1,55 @@
+import { DefinitionError } from '../../common/errors.js';
+import { claimLatex, meaningsOf } from '../../simulation/claimLatex.js';
+import { subject } from '../../simulation/experiment.js';
+import type { Library } from '../../simulation/registry.js';
+import { pictureOf } from '../interactive/picture.js';
+import { type Series, seriesOf } from '../series.js';
+import type { Frame, Front } from './data.js';
+import { mathml } from './mathml.js';
+import { rounded, roundedPicture } from './rounded.js';
+
+const THEOREM = 'gd/convex-last-iterate-exact';
+/** Knows the exact worst case for steps of any length: where the formula of the first one is still true. */
+const EXACT = 'gd/convex-exact-all-steps';
+const STEPS = 10;
+
+/** Step sizes of the slider: from 0.05 to 2.1. */
+const SIZES = Array.from({ length: 42 }, (_, i) => (i + 1) / 20);
+
+/** The first page's theorem on its worst function, for every step size of the slider; undefined where it can't be read. */
+export function frontOf(library: Library): Front | undefined {
+  const theorem = library.theorems[THEOREM];
+  if (!theorem || !library.theorems[EXACT]) return undefined;
+  return {
+    id: THEOREM,
+    exact: EXACT,
+    math: mathml(claimLatex(theorem.claims[0], meaningsOf(theorem)), { display: true }),
+    frames: SIZES.map((h) => frameOf(h, library)),
+  };
+}
+
+/** Of the two functions that compete to be the worst, nearly flat or a parabola, the one that gets closer to the bound. */
+function frameOf(h: number, library: Library): Frame {
+  const about = subject(THEOREM, library.theorems[THEOREM], library);
+  const trials = [1 / (2 * STEPS * h + 1), 2].map((kink) => ({
+    instance: { objective: { scenario: 'convex/huber', instance: { L: 1, kink, start: 1 } } },
+    parameters: { h, T: STEPS },
+  }));
+  const seriesAt = (id: string, { instance, parameters }: (typeof trials)[number]): Series =>
+    seriesOf(id, library.theorems[id], library, { instance, params: parameters, outside: true });
+  const closest = (trial: (typeof trials)[number]): number => Math.max(...seriesAt(THEOREM, trial).ratio);
+  const trial = trials.reduce((a, b) => (closest(b) > closest(a) * (1 + 1e-9) ? b : a));
+  const { outside, bound, measured } = seriesAt(THEOREM, trial);
+  const worst = seriesAt(EXACT, trial).bound;
+  const picture = pictureOf(about, trial, 1, false);
+  if (picture?.kind !== 'curve')
+    throw new DefinitionError({ where: THEOREM, expected: 'a function of one variable', received: `${picture?.kind}` });
+  const survives = worst.every((value, k) => value <= bound[k] * (1 + 1e-9));
+  return {
+    h,
+    picture: roundedPicture(picture),
+    gaps: measured.values.map(rounded),
+    bounds: bound.map(rounded),
+    zone: outside === undefined ? 'proved' : survives ? 'still true' : 'broken',
+  };
+}

@@ -1,0 +1,36 @@
+import { proofLatex } from '../../proofs/formatProof.js';
+import type { Claim, Theorem } from '../../simulation/theorem.js';
+import type { Verdict } from '../../testing/verdict.js';
+import type { ProofEntry } from './data.js';
+import { mathml } from './mathml.js';
+import { typesetText } from './typesetText.js';
+
+/** The proof that a claim was written with, as sentences to read and as LaTeX; its region is the one that was checked. */
+export function proofEntry(
+  theorem: Theorem,
+  index: number,
+  claim: Claim,
+  verdict: Verdict | undefined,
+): ProofEntry | undefined {
+  if (!claim.proof) return undefined;
+  const region = verdict?.proofs.find((record) => record.claim === index)?.region;
+  return { region, ...shownProof(theorem, claim, claim.proof, region ?? []) };
+}
+
+/** A proof as sentences to read, and as LaTeX. */
+export function shownProof(...proved: Parameters<typeof proofLatex>): Omit<ProofEntry, 'region'> {
+  const latex = proofLatex(...proved);
+  const [, body] = /\\begin\{proof\}\n([\s\S]*)\n\\end\{proof\}/.exec(latex)!;
+  return { lines: body.split('\n').filter(Boolean).map(shortened).map(typesetSentence), latex };
+}
+
+/** The squares that are left fill pages: they stand in the LaTeX only. */
+const shortened = (line: string): string =>
+  line.startsWith('What is left is') ? 'What is left is minus a sum of squares, written out in the LaTeX.' : line;
+
+/** HTML of a sentence of LaTeX, or of a formula that has a line of its own. */
+function typesetSentence(text: string): string {
+  const own = /^\\\[(.*)\\\]$/.exec(text.trim())?.[1];
+  if (own !== undefined) return mathml(own, { display: true });
+  return typesetText(text);
+}

@@ -1,0 +1,99 @@
+import { symbolsOf } from '../../language/check/formula.js';
+import { knownLetter } from '../../language/check/symbolTable.js';
+import { latexOf, latexOfTree } from '../../language/print/latex.js';
+import type { Meanings } from '../../language/print/meanings.js';
+import { read } from '../../language/syntax/parser.js';
+import { requirement } from '../../problems/assumption.js';
+import { meaningsOf } from '../../simulation/claimLatex.js';
+import type { Claim, Theorem } from '../../simulation/theorem.js';
+import type { SymbolEntry } from './data.js';
+import { mathml } from './mathml.js';
+import { prose } from './prose.js';
+import type { SentencePart } from './sentence.js';
+import { parameterLatex } from './typeset.js';
+import type { WrittenClaim } from './written.js';
+
+/** LaTeX of a letter that says what it is by itself. */
+const SPEAKS = /\\sum|\\nabla|\\operatorname|\\\||f\(/;
+
+/**
+ * Names of a claim, and of what its sentence says of parameters, that are left to explain: neither does the sentence introduce them,
+ * nor are they formulas that say what they are.
+ */
+export function unexplained(
+  theorem: Theorem,
+  claim: Claim,
+  { names }: WrittenClaim,
+  sentence: readonly SentencePart[],
+): string[] {
+  const { parameters, method, iterated } = theorem;
+  const chosen = sentence.flatMap(({ drops = '' }) => (Object.hasOwn(parameters, drops) ? [drops] : []));
+  const assumed = [...theorem.assumptions, ...claim.assumes].flatMap((text) => requirement(text).symbols);
+  const introduced = new Set([...chosen, ...assumed, ...(method || iterated ? ['k'] : [])]);
+  const spoken = chosen.flatMap((name) => {
+    const rule = parameters[name];
+    return rule.kind === 'formula' ? symbolsOf(rule.formula) : [];
+  });
+  const letters = meaningsOf(theorem);
+  const isFormula = (name: string): boolean => SPEAKS.test(letterLatex(name, letters));
+  // In the order of their author: 'the same after a step' comes after what it is the same as.
+  const order = Object.keys(theorem.letters);
+  const placeOf = (name: string): number => (order.includes(name) ? order.indexOf(name) : order.length);
+  return [...new Set([...names, ...spoken])]
+    .filter((name) => !introduced.has(name) && !isFormula(name))
+    .sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** What letters mean: as words, and as a formula where they stand for one. */
+export function symbolEntries(
+  names: readonly string[],
+  theorem: Theorem,
+  claim: Claim,
+  { meaningOf }: WrittenClaim,
+): SymbolEntry[] {
+  const letters = meaningsOf(theorem);
+  const entries = names.map((name): SymbolEntry => {
+    const meaning = meaningOf(name);
+    return {
+      symbol: name,
+      math: mathml(letterLatex(name, letters)),
+      words: saidOf(wordsOf(name, theorem), name) || assumedWords(name, [...theorem.assumptions, ...claim.assumes]),
+      meaning: meaning === undefined ? ruleMath(name, theorem, letters) : mathml(meaning),
+    };
+  });
+  // A length of data explains itself.
+  return entries.filter(({ words, meaning }) => words || meaning || !theorem.defining);
+}
+
+/** A letter of data may have a star, which no formula of numbers has. */
+const letterLatex = (name: string, letters: Meanings): string =>
+  name.endsWith('*') ? latexOfTree(letters[name] ?? read(name)) : latexOf(name, letters);
+
+/** A letter that is only called by itself has no words. */
+const saidOf = (words: string, name: string): string => (words === name ? '' : words);
+
+/** What a letter means, in words. */
+export function wordsOf(name: string, { letters, measures }: Theorem): string {
+  // What a theorem says itself comes first: a sequence of its own is a measure that is called like its letter.
+  if (Object.hasOwn(letters, name)) return prose(letters[name].words);
+  const [, base, ending] = /^(.*?)(Prev|0)?$/.exec(name)!;
+  const measure = measures.find(({ symbol }) => symbol === name) ?? measures.find(({ symbol }) => symbol === base);
+  if (measure)
+    return `${prose(measure.title)}${measure.symbol === name ? '' : ending === '0' ? ', at the start' : ', a step before'}`;
+  return prose(knownLetter(name, letters)?.words ?? '');
+}
+
+/** A constant that only an assumption speaks of is known by that: 'the constant of “curvature”'. */
+function assumedWords(name: string, assumed: readonly string[]): string {
+  const one = assumed.map(requirement).find(({ symbols }) => symbols.includes(name));
+  return one ? `the constant of “${one.property.replaceAll('-', ' ')}”` : '';
+}
+
+/** How a parameter is computed, or where it lies. */
+function ruleMath(name: string, { parameters }: Theorem, letters: Meanings): string | undefined {
+  const rule = parameters[name];
+  if (!rule) return undefined;
+  const letter = latexOf(name, letters);
+  const text = parameterLatex(name, rule, letters);
+  return mathml(text.startsWith(letter) ? text.slice(letter.length) : text);
+}

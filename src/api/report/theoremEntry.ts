@@ -1,0 +1,256 @@
+import { latexOf } from '../../language/print/latex.js';
+import { requirement } from '../../problems/assumption.js';
+import { statedAssumption } from '../../problems/statedAssumption.js';
+import { boundLatex, claimLatex, meaningsOf } from '../../simulation/claimLatex.js';
+import { mutantText, quantifierText } from '../../simulation/describe.js';
+import { citation, type Work } from '../../simulation/reference.js';
+import { knownAssumption, type Library } from '../../simulation/registry.js';
+import { type Claim, changed, type Mutant, type Theorem } from '../../simulation/theorem.js';
+import type { Verdict } from '../../testing/verdict.js';
+import { insensitiveConstantsText } from '../format/evidence.js';
+import type { Session } from '../interactive/session.js';
+import { breaksOf } from './ablationLabels.js';
+import { citedLatex } from './cited.js';
+import {
+  type AssumptionEntry,
+  type ClaimEntry,
+  type CounterexampleEntry,
+  type ExtremeEntry,
+  firstClaim,
+  type MutantEntry,
+  type RefutationEntry,
+  type TheoremEntry,
+  type VerdictEntry,
+} from './data.js';
+import { openingOf } from './initialFigure.js';
+import type { ReportInput } from './input.js';
+import { listed, workText } from './listed.js';
+import { mathml } from './mathml.js';
+import { proofEntry } from './proof.js';
+import { whyEntry } from './proofOutline.js';
+import { prose } from './prose.js';
+import { publishedOf } from './published.js';
+import { reachedFrom } from './reached.js';
+import { rounded } from './rounded.js';
+import { sentenceOf } from './sentence.js';
+import { symbolEntries, unexplained } from './symbols.js';
+import { placeEntry } from './testCaseEntry.js';
+import { conditions, parameterLatex } from './typeset.js';
+import { typesetText } from './typesetText.js';
+import { writtenClaim } from './written.js';
+
+/** One theorem as its page shows it. */
+export function theoremEntry(
+  id: string,
+  input: ReportInput,
+  session: Session,
+): Omit<TheoremEntry, 'related' | 'compared'> {
+  const { library, verdicts } = input;
+  const theorem = library.theorems[id];
+  const verdict = verdicts.get(id);
+  const { about, sources, parameters, where } = theorem;
+  const record = verdict?.tightness;
+  const first = firstClaim(theorem.claims);
+  const opening = openingOf(id, first, session, input.seed);
+  return {
+    ...listed(id, input),
+    about: about && prose(about),
+    sources: sources.map((source) => {
+      const { text, work, at } = citation(source, library.works);
+      const short = work ? [workText(work), at].filter(Boolean).join(', ') : text;
+      return { text: prose(text), short: prose(short), link: work && linkOf(work), bibtex: work?.bibtex };
+    }),
+    claims: claimEntries(id, theorem, verdict, input),
+    extremes: extremeEntries(theorem, verdict),
+    assumptions: assumed(library, theorem.assumptions),
+    region: [
+      ...Object.entries(parameters).map(([name, rule]) => mathml(parameterLatex(name, rule))),
+      ...where.flatMap(conditions).map((condition) => mathml(latexOf(condition))),
+    ],
+    tightest: record ? { ...placeEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
+    refutation: refutationEntry(id, theorem, verdict),
+    mutants: theorem.mutants.map((mutant, i) => mutantEntry(theorem, mutant, verdict?.mutants[i])),
+    counterexamples: counterexampleEntries(theorem, verdict),
+    verdict: verdict && verdictEntry(verdict),
+    reach: 'none' in opening ? undefined : reachedFrom(opening, theorem.claims[first], session, input.seed),
+    opening,
+  };
+}
+
+function linkOf({ arxiv, doi, url }: Work): string | undefined {
+  if (arxiv) return `https://arxiv.org/abs/${arxiv}`;
+  return doi ? `https://doi.org/${doi}` : url;
+}
+
+function claimEntries(
+  id: string,
+  theorem: Theorem,
+  verdict: Verdict | undefined,
+  { library, lean, reasons }: ReportInput,
+): ClaimEntry[] {
+  const words = reasons?.get(id);
+  return theorem.claims.map((claim, i) => {
+    const judged = verdict?.claims[i];
+    const written = writtenClaim(theorem, claim);
+    const isFirst = i === firstClaim(theorem.claims);
+    // Later claims may be about something else: another method, another network.
+    const sentence = sentenceOf(theorem, claim, library, i === 0 || isFirst ? words?.setting : undefined);
+    const why = judged?.verdict === 'violated' ? undefined : whyEntry(theorem, claim);
+    // Words about a claim that holds must not stand beside a run that breaks it.
+    const isTold = !why && isFirst && (judged?.verdict !== 'violated' || claim.expected === 'violated');
+    const explained = unexplained(theorem, claim, written, sentence);
+    return {
+      sentence: sentence.map(({ text, drops }) => ({
+        html: typesetText(text),
+        without: withoutWhat(theorem, i, drops),
+      })),
+      terms: written.terms.map(({ latex, says }) => ({
+        math: mathml(latex, { display: true }),
+        says: says && prose(says),
+      })),
+      latex: written.latex,
+      cited: citedLatex(id, theorem, claim, { sentence, written, explained, library }),
+      is: claim.is,
+      symbols: symbolEntries(explained, theorem, claim, written),
+      when: written.when.map((one) => mathml(one)),
+      compared: written.compared.map((one) => mathml(one)),
+      says: claim.says && prose(claim.says),
+      published: publishedOf(claim, library),
+      unproved: claim.unproved && prose(claim.unproved),
+      assumes: assumed(library, claim.assumes),
+      quantifier: { kind: claim.quantifier.kind, text: prose(quantifierText(claim.quantifier)) },
+      verdict: judged?.verdict,
+      expected: claim.expected,
+      tightness: judged?.tightness == null ? null : rounded(judged.tightness),
+      how: judged?.how,
+      reason: judged?.reason && prose(judged.reason),
+      flags: judged?.flags ?? [],
+      unguarded: judged && insensitiveConstantsText(judged),
+      why,
+      idea: isTold ? words?.why?.map(typesetText) : undefined,
+      proof: proofEntry(theorem, i, claim, verdict),
+      lean: lean?.around[`${id} ${i}`] && lean.version,
+    };
+  });
+}
+
+/** The counterexample that does without a piece of a claim's sentence. */
+function withoutWhat({ counterexamples }: Theorem, claim: number, drops: string | undefined): number | undefined {
+  const found = counterexamples.findIndex(
+    (example) =>
+      drops !== undefined &&
+      (example.anyClaim || (example.claim ?? 0) === claim) &&
+      [example.drops, ...example.drops.split(', ')].some((one) => one.replaceAll('==', '=') === drops),
+  );
+  return found < 0 ? undefined : found;
+}
+
+function extremeEntries(theorem: Theorem, verdict: Verdict | undefined): ExtremeEntry[] {
+  const letters = meaningsOf(theorem);
+  return theorem.extremes.map((extreme, i) => {
+    const { best, left, says, unproved } = extreme;
+    const worst = `${best ? `\\min_{${latexOf(best, letters)}}\\, ` : ''}\\sup\\, (${latexOf(left, letters)})`;
+    return {
+      math: mathml(`${worst} ${boundLatex(extreme, letters)}`, { display: true }),
+      best: best && mathml(latexOf(best, letters)),
+      says: says && prose(says),
+      unproved: unproved && prose(unproved),
+      verdict: verdict?.claims[theorem.claims.length + i]?.verdict,
+    };
+  });
+}
+
+/** Assumptions with their definitions, in the letters that the theorem binds them to. */
+function assumed(library: Library, texts: readonly string[]): AssumptionEntry[] {
+  return texts.map((text) => {
+    const needed = requirement(text);
+    const { property } = needed;
+    const known = knownAssumption(library, needed, text);
+    const { definition, latex } = statedAssumption(known, needed);
+    return { property, axis: known.axis, text, definition: prose(definition), math: mathml(latex) };
+  });
+}
+
+function refutationEntry(id: string, theorem: Theorem, verdict: Verdict | undefined): RefutationEntry | undefined {
+  const found = verdict?.counterexample;
+  if (!found) return undefined;
+  const { claim, measured, bound, digits, replay } = found;
+  const [left, right] = [Number(measured), Number(bound)];
+  const ratio = theorem.claims[claim].is === '>=' ? right / left : left / right;
+  return {
+    ...placeEntry(id, found, replay),
+    claim,
+    ratio: Number.isFinite(ratio) ? rounded(ratio) : null,
+    measured,
+    bound,
+    digits,
+  };
+}
+
+function mutantEntry(theorem: Theorem, mutant: Mutant, judged: Verdict['mutants'][number] | undefined): MutantEntry {
+  const [claim] = changed(theorem, mutant).claims;
+  return {
+    claim: mutant.claim ?? 0,
+    math: mathml((mutant.left === undefined ? boundLatex : claimLatex)(claim, meaningsOf(theorem))),
+    extra: extraOf(mutant, claim),
+    why: prose(mutant.why),
+    verdict: judged?.verdict,
+    ratio: judged?.ratio == null ? null : rounded(judged.ratio),
+    scenario: judged?.scenario,
+    reason: judged?.reason,
+  };
+}
+
+/** What a mutant changes besides the formula that is shown. */
+function extraOf({ left: _, is: __, right: ___, ...change }: Mutant, claim: Claim): string | undefined {
+  const text = mutantText(change, claim);
+  return text === claim.right ? undefined : prose(text.slice(claim.right.length).replace(/^, /, ''));
+}
+
+function counterexampleEntries(theorem: Theorem, verdict: Verdict | undefined): CounterexampleEntry[] {
+  const names = theorem.counterexamples.map((example) => breaksOf(example, theorem));
+  return theorem.counterexamples.map(({ drops, why, claim = 0 }, i) => {
+    const judged = verdict?.counterexamples[i];
+    return {
+      // Two that drop the same are told apart by what happens.
+      breaks: names.indexOf(names[i]) < i ? prose(why) : names[i],
+      drops: prose(drops),
+      why: prose(why),
+      claim,
+      verdict: judged?.verdict,
+      ratio: judged?.ratio == null ? null : rounded(judged.ratio),
+      reason: judged?.reason,
+    };
+  });
+}
+
+function verdictEntry({ expected, seconds, rungs, why, scenarios, worstCases, statistics }: Verdict): VerdictEntry {
+  return {
+    expected,
+    seconds: rounded(seconds),
+    rungs,
+    why,
+    scenarios: scenarios.map(({ name, instances, comparisons, maxRatio }) => ({
+      name,
+      instances,
+      comparisons,
+      maxRatio: maxRatio && rounded(maxRatio),
+    })),
+    worstCases: worstCases.map(({ claim, says, boundOverWorst }) => ({
+      claim,
+      says,
+      boundOverWorst: rounded(boundOverWorst),
+    })),
+    evalue: statistics.evalue && rounded(statistics.evalue),
+    level: statistics.level,
+    runs: statistics.runs,
+    interval: widest(statistics.intervals),
+  };
+}
+
+/** The sampled mean whose upper limit is closest to its bound, or beyond it. */
+function widest(intervals: Verdict['statistics']['intervals']): VerdictEntry['interval'] {
+  if (!intervals || intervals.length === 0) return undefined;
+  const { mean, lower, upper, ...rest } = intervals.reduce((a, b) => (b.upper > a.upper ? b : a));
+  return { ...rest, mean: rounded(mean), lower: rounded(lower), upper: rounded(upper) };
+}

@@ -1,0 +1,32 @@
+import type { Formula } from '../../language/check/formula.js';
+import { treeOf } from '../../language/check/scalarExpression.js';
+import { latexOf } from '../../language/print/latex.js';
+import type { Meanings } from '../../language/print/meanings.js';
+import { conjunctsOf } from '../../language/syntax/tree.js';
+import type { ParameterRule } from '../../simulation/theorem.js';
+
+/** 'h \in (0, 1]', '\eta = h/L', 'n \in \{2, 4, 8\}' */
+export function parameterLatex(name: string, rule: ParameterRule, letters: Meanings = {}): string {
+  const letter = latexOf(name, letters);
+  switch (rule.kind) {
+    case 'formula':
+      return `${letter} = ${latexOf(rule.formula, letters)}`;
+    case 'choice':
+      return `${letter} \\in \\{${rule.values.join(', ')}\\}`;
+    case 'range': {
+      const [low, high] = [latexOf(rule.low, letters), latexOf(rule.high, letters)];
+      const between = Number(high) === Number(low) + 1 ? ', ' : ', \\dots, ';
+      if (rule.whole) return `${letter} \\in \\{${low}${between}${high}\\}`;
+      return `${letter} \\in ${rule.open.low ? '(' : '['}${low},\\, ${high}${rule.open.high ? ')' : ']'}`;
+    }
+  }
+}
+
+/** Whether a condition only keeps rounding from spoiling a comparison, and is none of the theorem: 'rho^(2*k) >= 1e-12'. */
+export const isOfRounding = (condition: Formula): boolean =>
+  />=? 1e-\d+(\*[\w*^]+)?$/.test(condition) && !/\bor\b/.test(condition);
+
+/** A condition taken apart at its outer 'and's, so that lines can break there. */
+export function conditions(formula: Formula): Formula[] {
+  return conjunctsOf(treeOf(formula)).map(({ from, to }) => formula.slice(from, to));
+}

@@ -1,8 +1,0 @@
-import { assumption } from '../core/assumption.js';
-
-export const pl = assumption({
-  axis: 'objective',
-  definition: 'Polyak-Lojasiewicz: where f is above f*, it is steep.',
-  holds: '|∇f(x)|^2 >= 2*mu*(f(x) - f*)',
-  constants: { mu: 'lower' },
-});

@@ -1,0 +1,27 @@
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
+import { UsageError } from '../usage.js';
+import type { kubernetesJobs } from './kubernetes.js';
+
+type Jobs = ReturnType<typeof kubernetesJobs>;
+
+/** Hands jobs to the cluster that kubectl speaks to, or says how far they are if it has them; returns what the user reads. */
+export function kubectlCreate(jobs: Jobs): string {
+  const { error, status, stdout, stderr } = kubectl(['create', '--filename=-'], JSON.stringify(jobs));
+  if (status === 0) return stdout;
+  const names = jobs.items.map(({ metadata }) => metadata!.name!);
+  if (stderr?.includes('AlreadyExists'))
+    return (
+      `${kubectl(['get', 'jobs', ...names]).stdout}\n` +
+      `To submit what is missing, first run: kubectl delete job ${names.join(' ')}\nWhat has been judged is kept.\n`
+    );
+  throw new UsageError({
+    where: '--kubernetes',
+    expected: 'kubectl to take the jobs',
+    received: error ? 'none in the PATH' : `"${stderr.trim().split('\n').at(-1)?.replace(/\.$/, '')}"`,
+    advice: 'See what it would be given with --dry-run.',
+  });
+}
+
+function kubectl(args: readonly string[], input?: string): SpawnSyncReturns<string> {
+  return spawnSync('kubectl', args, { input, encoding: 'utf8' });
+}

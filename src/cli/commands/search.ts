@@ -1,0 +1,169 @@
+import { atText, counterexampleLines, testCaseRows } from '../../api/format/counterexample.js';
+import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
+import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
+import type { Exploration } from '../../testing/explore.js';
+import type { Refutation } from '../../testing/verdict.js';
+import { presentation } from '../checkReport.js';
+import { saveCounterexample } from '../counterexampleFile.js';
+import type { Telling } from '../inlineTheorem.js';
+import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
+import type { Shard } from '../options.js';
+import { Results, sourceOf, unfinished } from '../results.js';
+import { faultText, type WorkerFault } from '../serializeError.js';
+import { stderr, stdout } from '../streams.js';
+import { shortNumber } from '../table.js';
+import { workThrough } from '../taskRunner.js';
+import { ownPart, type Piece, piecesOf, ROUND, type WorkPlan } from '../tasks.js';
+import { EXIT, UsageError } from '../usage.js';
+
+export interface SearchPlanOptions {
+  readonly seed: number;
+  /** Evaluations in all. */
+  readonly runs?: number;
+}
+
+interface Options extends SearchPlanOptions, Telling {
+  readonly budget?: number;
+  readonly workers: number;
+  readonly shard?: Shard;
+  readonly out?: string;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+/** Evaluations of a search without a budget. */
+const EVALUATIONS = 4000;
+
+/** What is to be searched, in independent rounds. */
+export async function planSearch(
+  [argument, ...files]: string[],
+  { seed, runs = EVALUATIONS, said }: SearchPlanOptions & Telling,
+): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
+  const opened = await open([argument, ...files], said);
+  const { id } = selectOne(opened, argument);
+  return { opened, conditions: { work: 'search', seed, level: 'quick', runs, theorems: [id] } };
+}
+
+/**
+ * Searches in independent rounds on all workers: a given number of evaluations, or as many rounds as fit a budget of time;
+ * a shard takes its part of them.
+ * Rounds are numbered, and the best of equals is the first: the workers don't show in the result.
+ */
+export async function search(args: string[], options: Options): Promise<number> {
+  const { budget, seed, workers, shard, out, json, quiet = false } = options;
+  const { opened, conditions } = await planSearch(args, options);
+  const { runs = 0, theorems } = conditions;
+  const [id] = theorems;
+  const own = ownPart(piecesOf(conditions), shard);
+  if (budget === undefined && own.length === 0)
+    throw new UsageError({
+      where: '--shard',
+      expected: `at most ${Math.ceil(runs / ROUND)} parts, the rounds of ${runs} evaluations`,
+      received: `part ${shard?.index} of ${shard?.count}`,
+      advice: 'Ask for more --runs, or a --budget.',
+    });
+  const results = out ? Results.open<Exploration>(out, conditions, sourceOf(opened.files)) : undefined;
+  const found: Exploration[] = [];
+  const waiting = unfinished(own, results, (_, before) => found.push(before));
+  let fault: WorkerFault | undefined;
+  const deadline = performance.now() + 1000 * (budget ?? Number.POSITIVE_INFINITY);
+  const isOver = (): boolean => fault !== undefined || performance.now() >= deadline;
+  const { signal, failure } = await workThrough<Piece, Exploration>({
+    pieces: until(budget === undefined ? waiting : rounds(id, shard), isOver),
+    total: budget === undefined ? waiting.length : 0,
+    workers,
+    quiet,
+    do(pool, { round = 0 }) {
+      const evaluations = budget === undefined ? Math.min(ROUND, runs - round * ROUND) : ROUND;
+      return pool.search({ id, files: opened.files, options: { seed, round, evaluations } });
+    },
+    take(_, outcome) {
+      if ('fault' in outcome) fault = outcome.fault;
+      else found.push(outcome.value);
+      return `largest ratio ${shortNumber(best(found)?.best?.ratio ?? null)}`;
+    },
+    keep: (piece, exploration) => results?.keep(piece, exploration),
+  });
+  if (fault ?? failure) {
+    stderr().write(`${fault ? faultText(id, fault) : failure?.message}\n`);
+    return EXIT.usage;
+  }
+  const status = searchReport(found, {
+    seed,
+    json,
+    opened,
+    save: (counterexample, claim) => saveCounterexample(counterexample, claim, opened, out),
+  });
+  return signal ? EXIT[signal] : status;
+}
+
+function* until<P>(pieces: Iterable<P>, isOver: () => boolean): Generator<P> {
+  for (const piece of pieces) {
+    if (isOver()) return;
+    yield piece;
+  }
+}
+
+/** The rounds of a shard, without end. */
+function* rounds(id: string, { index, count }: Shard = { index: 1, count: 1 }): Generator<Piece> {
+  for (let round = index - 1; ; round += count) yield { id, round };
+}
+
+interface About {
+  readonly seed: number;
+  readonly json?: boolean;
+  readonly opened: OpenedLibrary;
+  /** Returns a counterexample with the file that it is saved in. */
+  save(counterexample: Refutation, claim: { readonly id: string; readonly statement: string }): Refutation;
+}
+
+/** Prints the largest ratio that rounds found; returns the exit status. */
+export function searchReport(found: readonly Exploration[], { seed, json, opened, save }: About): number {
+  const largest = best(found);
+  const evaluations = found.reduce((sum, { evaluations: spent }) => sum + spent, 0);
+  const { id = '', statement = '', counterexample } = largest ?? {};
+  const output: SearchOutput = {
+    ...largest,
+    ...(counterexample && { counterexample: save(counterexample, { id, statement }) }),
+    evaluations,
+    rounds: found.length,
+    seed,
+  };
+  stdout().write(`${json ? JSON.stringify(output) : searchText(output, presentation(opened, id).name)}\n`);
+  return { violated: EXIT.wrong, inconclusive: EXIT.inconclusive, holds: EXIT.asExpected }[largest?.verdict ?? 'holds'];
+}
+
+/** The largest ratio of all rounds, with the round that found it. */
+export interface SearchOutput extends Partial<Exploration> {
+  readonly evaluations: number;
+  readonly rounds: number;
+  readonly seed: number;
+}
+
+/** A violation before any ratio; then the largest ratio; of equals the first round. */
+function best(found: readonly Exploration[]): Exploration | undefined {
+  const score = ({ verdict, best: record }: Exploration): number =>
+    (verdict === 'violated' ? 1e300 : 0) + (record?.ratio ?? -1);
+  return [...found].sort((a, b) => score(b) - score(a) || a.round - b.round)[0];
+}
+
+function searchText(output: SearchOutput, name: string): string {
+  const { best: record, statement, description, verdict = 'holds', counterexample, reason, evaluations, seed } = output;
+  if (!record || !description) return `${name}: the search found no test case that can be evaluated without sampling`;
+  const headline = {
+    holds: { ...HOLDS, remark: 'this search found no counterexample' },
+    violated: VIOLATED,
+    inconclusive: INCONCLUSIVE,
+  }[verdict];
+  const replay = counterexample && replayCommand(counterexample);
+  const rows = [...testCaseRows(record.instance, description), ['measured/bound', formatRatio(record.ratio)] as const];
+  return joinSections([
+    [...headlineLines(headline, name), `  ${statement}`],
+    formatRows(reason ? [['Reason', reason]] : [], 2),
+    counterexample
+      ? counterexampleLines('Counterexample', counterexample)
+      : [`  Closest to the bound${atText(record.at)}`, ...formatRows(rows, 4)],
+    replay ? [`  Reproduce:  ${replay}`] : [],
+    [`${plural(evaluations, 'evaluation')} (seed ${seed})`],
+  ]);
+}

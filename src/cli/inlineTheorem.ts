@@ -1,0 +1,86 @@
+import { didYouMean } from '../common/suggestions.js';
+import { completed, methodNames, type SaidTheorem } from '../language/check/inferAssumptions.js';
+import { theorem } from '../language/check/theorem.js';
+import { shellWord } from '../testing/counterexample.js';
+import { stderr } from './streams.js';
+import { isCodeFile, UsageError } from './usage.js';
+import { bundleText, type InlineTheorem, type UserFile } from './userFile.js';
+
+/** Options that make a theorem of a method, in the place of a file. */
+export interface SaidOptions extends Pick<SaidTheorem, 'parameters'> {
+  readonly assume?: readonly string[];
+  /** What is claimed; of a theorem by its id, which of its claims. */
+  readonly claim?: string | number;
+  readonly set?: Readonly<Record<string, number | '?'>>;
+}
+
+/** What a command is told in their place. */
+export interface Telling {
+  /** The theorem as a file, which stands among the arguments by its path. */
+  readonly said?: UserFile;
+}
+
+/** What the theorem is called, as if it stood in a file. */
+const PATH = './my-bound.ts';
+
+/**
+ * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the arguments with a file in the place of
+ * the method, and the options without those that say what it claims.
+ *
+ * @param reportsInferred - Whether the command prints the inferred assumptions itself.
+ * @throws BoundlabError where no theorem can be made of it
+ */
+export async function withSaid<T extends SaidOptions>(
+  args: readonly string[],
+  { assume, parameters, claim, ...others }: T,
+  reportsInferred = false,
+): Promise<{ args: string[]; options: object }> {
+  if (typeof claim !== 'string')
+    throw new UsageError({
+      where: assume ? '--assume' : '--parameters',
+      expected: '--claim beside it, with what is claimed',
+      received: claim === undefined ? 'none' : String(claim),
+    });
+  const method = methodAmong(args);
+  const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim }, others.set);
+  theorem(text);
+  const inline = { method, assumes: text.assumes, parameters: text.parameters, claim } as InlineTheorem;
+  const said = { ...(await bundleText(PATH, file)), called: lineOf(inline), inline, inferred: supposed };
+  if (!reportsInferred) printInferred(said);
+  return { args: args.map((arg) => (arg === method ? PATH : arg)), options: { ...others, said } };
+}
+
+/** Prints the assumptions that were inferred for a one-line theorem on stderr. */
+export function printInferred({ inferred = [] }: Pick<UserFile, 'inferred'> = {}): void {
+  if (inferred.length > 0) stderr().write(`Inferred assumptions: ${inferred.join(', ')}\n`);
+}
+
+/** The one argument that is no file of scenarios or assumptions. */
+function methodAmong(args: readonly string[]): string {
+  const others = args.filter((arg) => !isCodeFile(arg));
+  const [method] = others;
+  if (others.length === 1 && (method.includes('=') || methodNames().includes(method))) return method;
+  throw new UsageError({
+    where: '--claim',
+    expected: "one method that it is about, such as 'x+ = x - eta*∇f(x)' or nesterov",
+    received: others.length === 0 ? 'none' : others.map((arg) => `"${arg}"`).join(' and '),
+    advice:
+      others.length === 1
+        ? didYouMean(method, methodNames()).trim()
+        : 'Lines of one method have semicolons between them.',
+  });
+}
+
+/** The words that say a theorem on a command line. */
+function lineOf({ assumes = [], method, parameters = {}, claim }: SaidTheorem): string {
+  const rules = Object.entries(parameters).map(([letter, rule]) => `${letter}=${rule}`);
+  return [
+    quoted(method),
+    ...(assumes.length > 0 ? ['--assume', ...assumes.map(quoted)] : []),
+    ...(rules.length > 0 ? ['--parameters', ...rules.map(quoted)] : []),
+    '--claim',
+    quoted(claim),
+  ].join(' ');
+}
+
+const quoted = (text: string): string => (/^[\w-]+$/.test(text) ? text : shellWord(text));

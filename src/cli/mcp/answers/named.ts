@@ -1,0 +1,30 @@
+import type { Own } from '../../../api/handbook.js';
+import { InstanceError } from '../../../common/errors.js';
+import type { Theorem } from '../../../simulation/theorem.js';
+import { classifyExports, evaluateModule } from '../../userFile.js';
+import { type NamedTheorem, TEXT } from '../protocol.js';
+import { compileUntrusted } from '../untrustedModule.js';
+
+/** The theorem that is asked about, with what its text brings. */
+export async function named({ id, source }: NamedTheorem): Promise<{ theorem: string | Theorem; own: Own }> {
+  if (source === undefined) return { theorem: id!, own: {} };
+  const exports = await evaluateModule(TEXT, compileUntrusted(TEXT, source));
+  const { theorems, scenarios, assumptions } = classifyExports(TEXT, exports);
+  if (theorems.size !== 1)
+    throw new InstanceError({
+      where: TEXT,
+      expected: 'one theorem',
+      received: String(theorems.size),
+      advice: 'Write `export default theorem({ ... })` once.',
+    });
+  const [theorem] = theorems.values();
+  return {
+    theorem,
+    own: { file: TEXT, scenarios: Object.fromEntries(scenarios), assumptions: Object.fromEntries(assumptions) },
+  };
+}
+
+/** A number with the digits that a reader can use. */
+export function short(x: number | null | undefined): number | undefined {
+  return typeof x === 'number' ? Number(x.toPrecision(6)) : undefined;
+}

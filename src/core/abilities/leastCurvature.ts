@@ -1,8 +1,0 @@
-import { brought } from '../ability.js';
-import type { Field, Scalar } from '../space.js';
-
-/** The smallest eigenvalue of the Hessian at x. */
-export const leastCurvature = brought<(A: Field, x: readonly Scalar[]) => Scalar>({
-  title: 'known smallest curvature',
-  kinds: ['point', 'F/X^2'],
-});

@@ -1,9 +1,0 @@
-import { brought } from '../ability.js';
-import type { Field, Scalar } from '../space.js';
-
-/** out = a point s of the feasible set with the least <g, s>. */
-export const linearMinimizer = brought<(A: Field, g: readonly Scalar[], out: Scalar[]) => void>({
-  title: 'linear minimization over its set',
-  kinds: ['gradient', 'point'],
-  worstCase: ({ constrained, opposing }) => (constrained ? opposing : undefined),
-});

@@ -1,8 +1,0 @@
-import { reading } from '../ability.js';
-import type { Scalar } from '../space.js';
-
-/** Mixing matrix of the network. */
-export const weights = reading<readonly (readonly Scalar[])[]>({
-  title: 'network',
-  everywhere: ({ weights }) => weights,
-});

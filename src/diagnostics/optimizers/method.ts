@@ -1,0 +1,70 @@
+/**
+ * `boundlab/program`: somebody's real code as the method of a theorem.
+ *
+ * It is no word of 'boundlab', so that only a file can start a program: what is typed into the page, or sent by an assistant, can't
+ * import this.
+ */
+import { Refusal, shown } from '../../common/errors.js';
+import { type Method, method } from '../../simulation/method.js';
+import { refusable } from '../../simulation/testRunner.js';
+import { ClosedRuns } from './closedRuns.js';
+import { OutsideError } from './error.js';
+import { isExpression, type OptimizerSource } from './program.js';
+import { speaksOf } from './settings.js';
+import { waitingFor } from './syncProcess.js';
+
+export interface ProgramOptions {
+  /** The Python that has the library; BOUNDLAB_PYTHON or python3 unless said otherwise. */
+  readonly python?: string;
+  /** Most time for one answer. */
+  readonly seconds?: number;
+}
+
+const SECONDS = 120;
+
+/**
+ * A program that is handed gradients, noisy where the theorem assumes noise, and answers with its weights: they are x. It is started
+ * when the first run needs it.
+ *
+ * method: program('torch.optim.SGD(params, lr=lr)', { lr: '1/L' })
+ *
+ * @param code      an expression in Python, or the command of a program that reads `start 1 -2`, `set lr 0.1` and `step 0.3 0.1`
+ * @param settings  a formula for each of its numbers; that of lr may speak of k
+ */
+export function program(
+  code: string,
+  settings: Readonly<Record<string, string | number>> = {},
+  { python, seconds = SECONDS }: ProgramOptions = {},
+) {
+  const source = sourceOf(code, Object.keys(settings));
+  const runs = new ClosedRuns(code, () => waitingFor(source, { python, seconds }));
+  const parameters: Method['parameters'] = Object.fromEntries(
+    Object.keys(settings).map((name) => [name, [name === 'lr' ? 'schedule' : 'scalar', name]]),
+  );
+  const init: Method['init'] = (context, given) => {
+    if (refusable(() => context.space.name) !== 'float64')
+      throw new Refusal('a program can only be run; boundlab optimizer tells which method it is');
+    return runs.alone(context, given);
+  };
+  const latex = `\\texttt{${code.replace(/[\\^~]/g, ' ').replace(/[_{}$%&#]/g, '\\$&')}}`;
+  return method({ title: code, latex, parameters, init, outside: runs })(settings);
+}
+
+/** @throws OutsideError for a setting that would change nothing */
+function sourceOf(code: string, names: readonly string[]): OptimizerSource {
+  if (typeof code !== 'string' || code.trim() === '')
+    throw new OutsideError({
+      where: 'program(...)',
+      expected: "an expression such as 'torch.optim.SGD(params, lr=lr)', or a command",
+      received: shown(code),
+    });
+  if (!isExpression(code)) return { program: code };
+  const unheard = names.find((name) => !speaksOf(code, name));
+  if (unheard === undefined) return code;
+  throw new OutsideError({
+    where: code,
+    expected: 'settings that it speaks of',
+    received: `"${unheard}"`,
+    advice: `Write ${unheard}=${unheard} in it.`,
+  });
+}

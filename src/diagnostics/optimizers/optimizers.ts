@@ -1,0 +1,367 @@
+import { symbolsOf } from '../../language/check/formula.js';
+import { adamW, amsGrad, adam as handbookAdam } from '../../library/methods/adaptive.js';
+import { gradientDescent, stochasticGradientDescent } from '../../library/methods/gradientSteps.js';
+import {
+  heavyBall,
+  nesterovWithMomentum,
+  stochasticHeavyBall,
+  stochasticNesterov,
+} from '../../library/methods/momentum.js';
+import type { Method } from '../../simulation/method.js';
+
+/** An optimizer as its paper states it. Letters are called what libraries call them. */
+export interface NamedOptimizer {
+  readonly title: string;
+  readonly source: string;
+  /** Lines, or a method of the handbook with other letters: { alpha: 'lr' }. */
+  readonly steps: readonly string[] | HandbookMethod;
+  /** What letters usually are. */
+  readonly settings: Readonly<Record<string, number>>;
+  /** Methods of the handbook that go the same way: what is shown for them holds for the optimizer. */
+  readonly also?: readonly HandbookMethod[];
+}
+
+/** A method of the handbook, and what its letters are called here. */
+export interface HandbookMethod {
+  readonly method: Method;
+  readonly letters: Readonly<Record<string, string>>;
+  /** Which of its points the weights are, if they are not its x. */
+  readonly at?: string;
+  /** Whether it goes the same way only while the rate stays. */
+  readonly isSteady?: boolean;
+}
+
+const MEAN = 'm+ = beta1*m + (1 - beta1)*g(x)';
+const SQUARES = 'v+ = beta2*v + (1 - beta2)*g(x)^2';
+/** Averages that begin at 0, corrected for it. */
+const M = 'm+/(1 - beta1^(k + 1))';
+const V = 'v+/(1 - beta2^(k + 1))';
+const ADAM = { lr: 0.001, beta1: 0.9, beta2: 0.999, eps: 1e-8 };
+
+const momentum = { eta: 'lr', beta: 'beta' };
+
+/** The optimizers that boundlab knows by name. */
+export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
+  'gradient-descent': {
+    title: 'Gradient descent',
+    source: 'Cauchy, 1847',
+    steps: ['x+ = x - lr*g(x)'],
+    settings: { lr: 0.01 },
+    also: [gradientDescent, stochasticGradientDescent].map((method) => ({ method, letters: { eta: 'lr' } })),
+  },
+  'heavy-ball': {
+    title: 'Heavy ball',
+    source: 'Polyak, 1964',
+    steps: ['v+ = beta*v + g(x)', 'x+ = x - lr*v+'],
+    settings: { lr: 0.01, beta: 0.9 },
+    also: [heavyBall, stochasticHeavyBall].map((method) => ({ method, letters: momentum, isSteady: true })),
+  },
+  'averaged-momentum': {
+    title: 'Momentum as a moving average',
+    source: 'Kingma & Ba, 2015, without their squares',
+    steps: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - lr*m+'],
+    settings: { lr: 0.01, beta: 0.9 },
+  },
+  nesterov: {
+    title: 'Nesterov momentum',
+    source: 'Sutskever et al., 2013, at the points where gradients are taken',
+    steps: ['v+ = beta*v + g(x)', 'x+ = x - lr*(g(x) + beta*v+)'],
+    settings: { lr: 0.01, beta: 0.9 },
+    also: [nesterovWithMomentum, stochasticNesterov].map((method) => ({
+      method,
+      letters: momentum,
+      at: 'y',
+      isSteady: true,
+    })),
+  },
+  'sign-descent': {
+    title: 'Sign descent',
+    source: 'Bernstein et al., 2018',
+    steps: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - lr*sign(m+)'],
+    settings: { lr: 0.01, beta: 0 },
+  },
+  adam: {
+    title: 'Adam',
+    source: 'Kingma & Ba, 2015, Algorithm 1',
+    steps: { method: handbookAdam, letters: { alpha: 'lr' } },
+    settings: ADAM,
+  },
+  adamw: {
+    title: 'AdamW',
+    source: 'Loshchilov & Hutter, 2019, with the decay times the rate',
+    steps: { method: adamW, letters: { alpha: 'lr', lambda: 'decay' } },
+    settings: { ...ADAM, decay: 0.01 },
+  },
+  amsgrad: {
+    title: 'AMSGrad',
+    source: 'Reddi et al., 2018, Algorithm 2, with the corrections of Adam',
+    steps: { method: amsGrad, letters: { alpha: 'lr' } },
+    settings: ADAM,
+  },
+  'amsgrad-corrected-first': {
+    title: 'AMSGrad with corrected squares',
+    source: 'Reddi et al., 2018, Algorithm 2, corrected before squares are compared',
+    steps: [
+      MEAN,
+      's+ = beta2*s + (1 - beta2)*g(x)^2',
+      'v+ = max(v, s+/(1 - beta2^(k + 1)))',
+      `x+ = x - lr*${M}/(sqrt(v+) + eps)`,
+    ],
+    settings: ADAM,
+  },
+  adamax: {
+    title: 'AdaMax',
+    source: 'Kingma & Ba, 2015, Algorithm 2',
+    steps: [MEAN, 'v+ = max(beta2*v, max(g(x), -g(x)))', `x+ = x - lr*${M}/v+`],
+    settings: { lr: 0.002, beta1: 0.9, beta2: 0.999 },
+  },
+  nadam: {
+    title: 'NAdam',
+    source: 'Dozat, 2016',
+    steps: [
+      'p0 = 1',
+      'a = beta1*(1 - 0.5*0.96^((k + 1)/250))',
+      'b = beta1*(1 - 0.5*0.96^((k + 2)/250))',
+      'p+ = a*p',
+      'm+ = a*m + (1 - a)*g(x)',
+      SQUARES,
+      `x+ = x - lr*(b*m+/(1 - b*p+) + (1 - a)*g(x)/(1 - p+))/(sqrt(${V}) + eps)`,
+    ],
+    settings: { ...ADAM, lr: 0.002 },
+  },
+  'adam-nesterov': {
+    title: 'Adam with Nesterov momentum',
+    source: 'Dozat, 2016, without its schedule of momentum',
+    steps: [
+      MEAN,
+      SQUARES,
+      `x+ = x - lr*(beta1*m+/(1 - beta1^(k + 2)) + (1 - beta1)*g(x)/(1 - beta1^(k + 1)))/(sqrt(${V}) + eps)`,
+    ],
+    settings: { ...ADAM, lr: 0.002 },
+  },
+  'averaged-sgd': {
+    title: 'SGD whose average is kept beside it',
+    source: 'Polyak & Juditsky, 1992, with the steps of Bottou',
+    steps: ['a = lr/(1 + decay*lr*k)^power', 'x+ = (1 - decay*a)*x - a*g(x)'],
+    settings: { lr: 0.01, decay: 0.0001, power: 0.75 },
+  },
+  'optimistic-gradient': {
+    title: 'Optimistic gradient',
+    source: 'Daskalakis et al., 2018',
+    steps: ['d = g(x) if k = 0 else q', 'x+ = x - 2*lr*g(x) + lr*d', 'q+ = g(x)'],
+    settings: { lr: 0.01 },
+  },
+  adopt: {
+    title: 'ADOPT',
+    source: 'Taniguchi et al., 2024, Algorithm 2',
+    steps: [
+      'd = max(-(k^0.25), min(k^0.25, g(x)/max(sqrt(v), eps)))',
+      'm+ = 0*g(x) if k = 0 else beta1*m + (1 - beta1)*d',
+      'x+ = x - lr*m+',
+      'v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2',
+    ],
+    settings: { ...ADAM, beta2: 0.9999, eps: 1e-6 },
+  },
+  radam: {
+    title: 'RAdam',
+    source: 'Liu et al., 2020, Algorithm 2',
+    steps: [
+      MEAN,
+      SQUARES,
+      'q = 2/(1 - beta2) - 1',
+      'r = q - 2*(k + 1)*beta2^(k + 1)/(1 - beta2^(k + 1))',
+      'c = sqrt((r - 4)*(r - 2)*q/((q - 4)*(q - 2)*r)) if r > 4 else 0',
+      `x+ = x - lr*c*${M}/(sqrt(${V}) + eps) if r > 4 else x - lr*${M}`,
+    ],
+    settings: ADAM,
+  },
+  adagrad: {
+    title: 'AdaGrad',
+    source: 'Duchi et al., 2011',
+    steps: ['v+ = v + g(x)^2', 'x+ = x - lr*g(x)/(sqrt(v+) + eps)'],
+    settings: { lr: 0.01, eps: 1e-10 },
+  },
+  rmsprop: {
+    title: 'RMSProp',
+    source: 'Tieleman & Hinton, 2012',
+    steps: ['v+ = beta*v + (1 - beta)*g(x)^2', 'x+ = x - lr*g(x)/(sqrt(v+) + eps)'],
+    settings: { lr: 0.01, beta: 0.9, eps: 1e-8 },
+  },
+  adadelta: {
+    title: 'AdaDelta',
+    source: 'Zeiler, 2012, Algorithm 1',
+    steps: [
+      'v+ = beta*v + (1 - beta)*g(x)^2',
+      'd = sqrt(s + eps)/sqrt(v+ + eps)*g(x)',
+      's+ = beta*s + (1 - beta)*d^2',
+      'x+ = x - lr*d',
+    ],
+    settings: { lr: 1, beta: 0.9, eps: 1e-6 },
+  },
+  rprop: {
+    title: 'Rprop with steps taken back',
+    source: 'Riedmiller & Braun, 1993',
+    steps: [
+      's0 = lr*x0^0',
+      'c = sign(q*g(x))',
+      's+ = min(max(s + (0.2*max(c, 0) + 0.5*min(c, 0))*s, 0.000001), 50)',
+      'q+ = g(x) + min(c, 0)*g(x)',
+      'd+ = min(c, 0)*d - sign(q+)*s+',
+      'x+ = x + d+',
+    ],
+    settings: { lr: 0.01 },
+  },
+  'irprop-minus': {
+    title: 'iRprop-',
+    source: 'Igel & Hüsken, 2003: Rprop that takes no step back, and none where the sign has changed',
+    steps: [
+      's0 = lr*x0^0',
+      'c = sign(q*g(x))',
+      's+ = min(max(s + (0.2*max(c, 0) + 0.5*min(c, 0))*s, 0.000001), 50)',
+      'q+ = g(x) + min(c, 0)*g(x)',
+      'x+ = x - sign(q+)*s+',
+    ],
+    settings: { lr: 0.01 },
+  },
+  lion: {
+    title: 'Lion',
+    source: 'Chen et al., 2023, Algorithm 2',
+    steps: ['x+ = x - lr*(sign(beta1*m + (1 - beta1)*g(x)) + decay*x)', 'm+ = beta2*m + (1 - beta2)*g(x)'],
+    settings: { lr: 0.0001, beta1: 0.9, beta2: 0.99, decay: 0 },
+  },
+  yogi: {
+    title: 'Yogi',
+    source: 'Zaheer et al., 2018, Algorithm 2',
+    steps: [MEAN, 'v+ = v - (1 - beta2)*sign(v - g(x)^2)*g(x)^2', 'x+ = x - lr*m+/(sqrt(v+) + eps)'],
+    settings: { ...ADAM, lr: 0.01, eps: 0.001 },
+  },
+  'yogi-corrected': {
+    title: 'Yogi with the corrections of Adam',
+    source: 'Zaheer et al., 2018, with the corrections of Adam',
+    steps: [MEAN, 'v+ = v - (1 - beta2)*sign(v - g(x)^2)*g(x)^2', `x+ = x - lr*${M}/(sqrt(${V}) + eps)`],
+    settings: { ...ADAM, lr: 0.01, eps: 0.001 },
+  },
+  adabelief: {
+    title: 'AdaBelief',
+    source: 'Zhuang et al., 2020, Algorithm 2',
+    steps: [MEAN, 'v+ = beta2*v + (1 - beta2)*(g(x) - m+)^2 + eps*x0^0', `x+ = x - lr*${M}/(sqrt(${V}) + eps)`],
+    settings: ADAM,
+  },
+  adan: {
+    title: 'Adan',
+    source: 'Xie et al., 2022, Algorithm 1, with 1 - beta for beta and corrected as by its authors',
+    steps: [
+      'd = 0*g(x) if k = 0 else g(x) - q',
+      'q+ = g(x)',
+      MEAN,
+      'v+ = beta2*v + (1 - beta2)*d',
+      's+ = beta3*s + (1 - beta3)*(g(x) + beta2*d)^2',
+      `x+ = x - lr*(${M} + beta2*${V})/(sqrt(s+/(1 - beta3^(k + 1))) + eps)`,
+    ],
+    settings: { lr: 0.001, beta1: 0.98, beta2: 0.92, beta3: 0.99, eps: 1e-8 },
+  },
+  ademamix: {
+    title: 'AdEMAMix',
+    source: 'Pagliardini et al., 2024, without its schedules',
+    steps: [MEAN, SQUARES, 's+ = beta3*s + (1 - beta3)*g(x)', `x+ = x - lr*(${M} + alpha*s+)/(sqrt(${V}) + eps)`],
+    settings: { ...ADAM, beta3: 0.9999, alpha: 5 },
+  },
+  laprop: {
+    title: 'LaProp',
+    source: 'Ziyin et al., 2020',
+    steps: [SQUARES, `m+ = beta1*m + (1 - beta1)*g(x)/(sqrt(${V}) + eps)`, `x+ = x - lr*${M}`],
+    settings: ADAM,
+  },
+  novograd: {
+    title: 'NovoGrad',
+    source: 'Ginsburg et al., 2019, Algorithm 1',
+    steps: [
+      'v+ = |g(x)|^2 if k = 0 else beta2*v + (1 - beta2)*|g(x)|^2',
+      'm+ = beta1*m + g(x)/(sqrt(v+) + eps)',
+      'x+ = x - lr*m+',
+    ],
+    settings: { lr: 0.01, beta1: 0.9, beta2: 0.25, eps: 1e-6 },
+  },
+  madgrad: {
+    title: 'MADGRAD',
+    source: 'Defazio & Jelassi, 2021, Algorithm 1',
+    steps: [
+      'a = (lr + eps)*sqrt(k + 1)',
+      's+ = s + a*g(x)',
+      'v+ = v + a*g(x)^2',
+      'x+ = beta*x + (1 - beta)*(x0 - s+/(v+^(1/3) + eps))',
+    ],
+    settings: { lr: 0.01, beta: 0.9, eps: 1e-6 },
+  },
+  fromage: {
+    title: 'Fromage',
+    source: 'Bernstein et al., 2020',
+    steps: ['x+ = (x - lr*|x|*g(x)/|g(x)|)/sqrt(1 + lr^2)'],
+    settings: { lr: 0.01 },
+  },
+  dog: {
+    title: 'Distance over gradients (DoG)',
+    source: 'Ivgi et al., 2023',
+    steps: [
+      'r0 = first*(1 + |x0|)',
+      'r+ = max(r, |x - x0|)',
+      's+ = s + |g(x)|^2',
+      'x+ = x - lr*r+/sqrt(s+ + eps)*g(x)',
+    ],
+    settings: { lr: 1, first: 0.000001, eps: 1e-8 },
+  },
+  dowg: {
+    title: 'Distance over weighted gradients (DoWG)',
+    source: 'Khaled et al., 2023, Algorithm 1',
+    steps: ['r0 = first', 'r+ = max(r, |x - x0|^2)', 's+ = s + r+*|g(x)|^2', 'x+ = x - lr*r+/(sqrt(s+) + eps)*g(x)'],
+    settings: { lr: 1, first: 0.0001, eps: 0.0001 },
+  },
+  lamb: {
+    title: 'LAMB',
+    source: 'You et al., 2020, Algorithm 2',
+    steps: [
+      MEAN,
+      SQUARES,
+      `d = ${M}/(sqrt(${V}) + eps) + decay*x`,
+      'r = |x|/|d| if |x|*|d| > 0 else 0',
+      'x+ = x - lr*r*d',
+    ],
+    settings: { ...ADAM, eps: 1e-6, decay: 0 },
+  },
+  lars: {
+    title: 'LARS',
+    source: 'You et al., 2017, Algorithm 1',
+    steps: [
+      'd = g(x) + decay*x',
+      'r = trust*|x|/(|g(x)| + decay*|x|) if |x|*|d| > 0 else 0',
+      'v+ = beta*v + lr*r*d',
+      'x+ = x - v+',
+    ],
+    settings: { lr: 0.1, beta: 0.9, trust: 0.001, decay: 0 },
+  },
+  'schedule-free': {
+    title: 'Schedule-free SGD',
+    source: 'Defazio et al., 2024, at the points where gradients are taken',
+    steps: ['z+ = z - lr*g(x)', 'y+ = (1 - 1/(k + 1))*y + z+/(k + 1)', 'x+ = (1 - beta)*z+ + beta*y+'],
+    settings: { lr: 0.1, beta: 0.9 },
+  },
+};
+
+/**
+ * Whether a theorem's formulas for letters of its method are settings that an optimizer can be given: not the corrections of Adam, and
+ * of what changes from step to step only the rate.
+ */
+export const canBeSet = (
+  { letters, method, isSteady }: HandbookMethod,
+  formulas: Readonly<Record<string, string>>,
+): boolean =>
+  Object.entries(formulas).every(
+    ([letter, formula]) =>
+      method.parameters[letter][1] === letter &&
+      (!symbolsOf(formula).includes('k') || (letters[letter] === 'lr' && !isSteady)),
+  );
+
+/** What the handbook calls an optimizer. */
+export function handbookMethods({ steps, also = [] }: NamedOptimizer): readonly HandbookMethod[] {
+  return 'method' in steps ? [steps, ...also] : also;
+}

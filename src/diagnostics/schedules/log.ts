@@ -1,0 +1,111 @@
+import { InstanceError, shown } from '../../common/errors.js';
+import { listed } from '../../common/suggestions.js';
+import { alongSteps } from './log/alongSteps.js';
+import { countOf } from './log/count.js';
+import { columnOf } from './log/entries.js';
+import { runOf } from './log/run.js';
+
+export interface LogOptions {
+  /** Number of steps of the run, where the log does not say it. */
+  readonly steps?: number;
+  /** Which rates are meant, where there are several: a name in the log, or part of one. */
+  readonly column?: string;
+}
+
+/** The learning rates of a run as its log tells them. */
+export interface LoggedSchedule {
+  /** One for each step. */
+  readonly rates: Float64Array;
+  /** What the log calls them. */
+  readonly column: string;
+  /** What was read, and what was assumed, in sentences. */
+  readonly notes: readonly string[];
+}
+
+interface Point {
+  readonly at: number;
+  readonly rate: number;
+}
+
+/** A run that would not fit into a few hundred megabytes. */
+const MOST = 20_000_000;
+
+/**
+ * The learning rates of a run, one for each step, from its log: CSV, JSON, a JSON object or Python dictionary a line, or lines
+ * such as `step 50/1000 | lr 1e-4`. Names that training tools use are known. Of rates for several groups of parameters the
+ * first is taken. Rates between those that are logged are on lines.
+ *
+ * @param where  name of the log, for errors
+ * @throws InstanceError  that names the line or entry
+ */
+export function ratesOfLog(text: string, where: string, options?: LogOptions): Float64Array {
+  return scheduleOfLog(text, where, options).rates;
+}
+
+/** {@link ratesOfLog}, with what was read and what was assumed. */
+export function scheduleOfLog(text: string, where: string, { steps, column: wanted }: LogOptions = {}): LoggedSchedule {
+  if (text.includes('\0'))
+    throw new InstanceError({
+      where,
+      expected: 'text',
+      received: 'a binary file',
+      advice: 'TensorBoard and Weights & Biases write curves as CSV, too.',
+    });
+  const column = columnOf(text.replace(/^\uFEFF/, ''), where, wanted);
+  const count = countOf(column);
+  const logged = column.entries.flatMap(({ rate }, i) => (count.at[i] >= 0 ? [{ at: count.at[i], rate }] : []));
+  const { points, again } = withoutRepeats(logged);
+  if (points.length < 2)
+    throw new InstanceError({
+      where,
+      expected: 'learning rates at two steps or more',
+      received: `${points.length === 0 ? 'none' : 'one'}, which is no schedule`,
+    });
+  if (points.every(({ rate }) => rate === 0))
+    throw new InstanceError({ where, expected: 'a learning rate above 0', received: 'none' });
+  const isOver = points[points.length - 1].rate === 0;
+  const run = runOf(
+    points.map(({ at }) => at),
+    count,
+    isOver,
+    steps,
+  );
+  if (run.steps > MOST)
+    throw new InstanceError({
+      where,
+      expected: `at most ${MOST} steps`,
+      received: String(run.steps),
+      advice: 'If it counts something else, --steps says how many steps the run had.',
+    });
+  return {
+    rates: alongSteps(
+      run.at,
+      points.map(({ rate }) => rate),
+      run.length,
+      run.steps,
+    ),
+    column: column.name,
+    notes: [
+      `${points.length} rates called ${shown(column.name)}, ${count.name ? `placed by ${shown(count.name)}` : 'evenly spaced'}.`,
+      ...(column.others.length > 0
+        ? [`The log also has ${listed(column.others.map(shown))}: --column says which is judged.`]
+        : []),
+      ...again,
+      ...run.notes,
+    ],
+  };
+}
+
+/** A run that went on from a checkpoint logs some steps again: the later lines count. */
+function withoutRepeats(logged: readonly Point[]): { points: Point[]; again: string[] } {
+  const points: Point[] = [];
+  let [from, to] = [Number.POSITIVE_INFINITY, 0];
+  for (const point of logged) {
+    while (points.length > 0 && points[points.length - 1].at >= point.at) {
+      const { at } = points.pop()!;
+      if (at > point.at) [from, to] = [Math.min(from, point.at), Math.max(to, at)];
+    }
+    points.push(point);
+  }
+  return { points, again: from < to ? [`It goes back from ${to} to ${from}: the later lines count.`] : [] };
+}

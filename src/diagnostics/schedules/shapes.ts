@@ -1,0 +1,83 @@
+import { compile } from '../../language/check/formula.js';
+import {
+  constantRate,
+  cosineDecay,
+  inverseSquareRoot,
+  linearDecay,
+  polynomialDecay,
+  type ScheduleEnds,
+  warmupStableDecay,
+} from '../../library/schedules.js';
+import { float64 } from '../../numerics/arithmetic.js';
+
+/** What a named shape may be given; all are fractions but the power. */
+export interface ShapeOptions extends ScheduleEnds {
+  readonly cooldown?: number;
+  readonly power?: number;
+}
+
+interface Shape {
+  readonly says: string;
+  /** What theorems import from 'boundlab' for it. */
+  readonly word: string;
+  readonly takes: readonly (keyof ShapeOptions)[];
+  /** The rate at step k of T, the peak being 1. */
+  readonly formula: (options: ShapeOptions) => string;
+}
+
+/** Schedules by the names that training code gives them. */
+export const SHAPES: Readonly<Record<string, Shape>> = {
+  linear: {
+    says: 'linear decay to zero',
+    word: 'linearDecay',
+    takes: ['warmup', 'floor'],
+    formula: (options) => linearDecay('1', options),
+  },
+  cosine: {
+    says: 'half a cosine, from the peak to zero',
+    word: 'cosineDecay',
+    takes: ['warmup', 'floor'],
+    formula: (options) => cosineDecay('1', options),
+  },
+  wsd: {
+    says: 'warmup, then constant, then linear decay over the last part',
+    word: 'warmupStableDecay',
+    takes: ['warmup', 'cooldown', 'floor'],
+    formula: (options) => warmupStableDecay('1', options),
+  },
+  polynomial: {
+    says: 'a power of linear decay',
+    word: 'polynomialDecay',
+    takes: ['power', 'warmup', 'floor'],
+    formula: ({ power = 2, ...ends }) => polynomialDecay('1', power, ends),
+  },
+  constant: {
+    says: 'one rate for all steps',
+    word: 'constantRate',
+    takes: ['warmup'],
+    formula: (options) => constantRate('1', options),
+  },
+  'inverse-sqrt': {
+    says: '1/sqrt(k + 1)',
+    word: 'inverseSquareRoot',
+    takes: [],
+    formula: () => inverseSquareRoot('1'),
+  },
+};
+
+/**
+ * The rates of a schedule for each step: of a function of k and T, or of a named shape, with peak 1 but for what sampling
+ * leaves out.
+ */
+export function ratesOf(
+  schedule: string | ((k: number, T: number) => number),
+  steps: number,
+  options: ShapeOptions = {},
+): Float64Array {
+  if (typeof schedule === 'function') return Float64Array.from({ length: steps }, (_, k) => schedule(k, steps));
+  const rate = compile(SHAPES[schedule].formula(options), float64, `schedule ${schedule}`);
+  const scope = { k: 0, T: steps };
+  const rates = new Float64Array(steps);
+  for (scope.k = 0; scope.k < steps; scope.k++) rates[scope.k] = rate(scope);
+  return rates;
+}

@@ -1,0 +1,185 @@
+import type { Formula } from '../language/check/formula.js';
+import { treeOf } from '../language/check/scalarExpression.js';
+import { textOf } from '../language/print/printer.js';
+import { letter, made } from '../language/syntax/astBuilders.js';
+import { replaced, type Tree } from '../language/syntax/tree.js';
+import type { Symbols } from '../pep/query/symbols.js';
+import type { Proof } from '../simulation/theorem.js';
+import type { BestSchedule } from './bestSchedule.js';
+import type { ComputedLetter } from './meanings.js';
+import { type Question, unitOfUnknown } from './query.js';
+import { lengthOf, tidied } from './regression/tidy.js';
+import { above } from './regression/upperEnvelope.js';
+import type { AskedPlaces } from './samplePoints.js';
+import { samplesOf } from './survey.js';
+import { filled } from './unknown.js';
+import type { AskedValue } from './values.js';
+
+/** The schema of an answer as JSON; fields may be added, never renamed or dropped. */
+export const ANSWER_SCHEMA = 'boundlab/answer@1';
+
+/**
+ * What is known of a formula:
+ *
+ * - fits: it equals the exact worst case at all points that were asked, some of them not used to find it
+ * - certified: at one horizon a certificate in exact arithmetic shows that the worst case is at most that, and a run attains it
+ * - proved: for every k and the whole region
+ * - none: no simple formula was found
+ */
+export type AnswerStatus = 'fits' | 'certified' | 'proved' | 'none';
+
+/** Where a formula was looked at from both sides. */
+export interface AnswerCheck {
+  readonly k: number;
+  readonly at: Symbols;
+  /** Whether a certificate in exact arithmetic shows that the worst case is at most the formula. */
+  readonly bounded: boolean;
+  /** A function on which a run attains it: its dimension, and the command that shows it. */
+  readonly attained?: { readonly dimension: number; readonly replay?: string };
+}
+
+export interface Answer {
+  readonly schema: typeof ANSWER_SCHEMA;
+  readonly id: string;
+  readonly claim: number;
+  readonly status: AnswerStatus;
+  /** The claim with the found formula in it. */
+  readonly found?: string;
+  /** Its right side, and what ? stands for in it. */
+  readonly bound?: Formula;
+  readonly formula?: Formula;
+  /** Where parameters are asked for: each of them. */
+  readonly formulas?: Readonly<Record<string, Formula>>;
+  /** Where ? is a constant for every k: what would be enough at each, which is the formula that fits. */
+  readonly eachStep?: Formula;
+  /** What letters mean in it that the theorem does not have. */
+  readonly letters?: Readonly<Record<string, string>>;
+  /** Of those among them that are sums over the steps j < k: their terms. */
+  readonly sums?: Readonly<Record<string, Formula>>;
+  /** Letters with the part of their range that it speaks of, if that is not all: { h: [1, 1], k: [1, 20] }. */
+  readonly where?: Readonly<Record<string, readonly [number, number]>>;
+  /** Those among them that count something and are 1 or 0, such as workers: the formula is about a simpler method. */
+  readonly simpler?: readonly string[];
+  /** How many worst cases the formula equals, and how many of them were not used to find it. */
+  readonly points?: number;
+  readonly tests?: number;
+  /** The least and the largest value of each letter that was asked at; of one that is no pure number in units of the others. */
+  readonly asked: Readonly<Record<string, readonly [number, number]>>;
+  /** The bound that the theorem has, and how many times the worst case it is at most. */
+  readonly published?: { readonly bound: Formula; readonly slack: number };
+  readonly values: readonly AskedValue[];
+  /** Why the values only bound the worst case from above, if they do: then the formula does too. */
+  readonly relaxed?: string;
+  /** One place where it was looked at from both sides. */
+  readonly checked?: AnswerCheck;
+  /** Why it holds for every k, and where; or why no proof was found. */
+  readonly proof?: Proof | readonly Proof[];
+  readonly region?: readonly string[];
+  readonly unproved?: string;
+  /** Where there is no formula: values at usual letters, and a simple one above them, with how many times them it is at most. */
+  readonly numbers?: readonly AskedValue[];
+  readonly above?: { readonly formula: Formula; readonly slack: number };
+  /** Where ? is a schedule, or stands for several parameters: the best choice for each number of steps, in units in which the first constants are 1. */
+  readonly schedules?: readonly BestSchedule[];
+  /** Why there is no formula. */
+  readonly why?: string;
+}
+
+/** Usual values of all letters, where L = D = 1. */
+export function usualPlace(places: AskedPlaces): Symbols {
+  return { ...places.fixed, ...places.usual, ...Object.fromEntries(places.units.names.map((name) => [name, 1])) };
+}
+
+/** What an answer says in any case. */
+export function told(
+  { about, claim, published }: Question,
+  { letters, fixed }: AskedPlaces,
+  values: readonly AskedValue[],
+): Pick<Answer, 'schema' | 'id' | 'claim' | 'asked' | 'published' | 'values' | 'relaxed'> {
+  const samples = samplesOf(letters, values);
+  return {
+    schema: ANSWER_SCHEMA,
+    id: about.id,
+    claim,
+    asked: Object.fromEntries(
+      values.length === 0
+        ? []
+        : [
+            ...samples.letters.map((name, i) => [name, rangeOf(samples.points.map((point) => point[i]))]),
+            ...Object.entries(fixed).map(([name, value]) => [name, [value, value]]),
+          ],
+    ),
+    ...(published !== undefined &&
+      values.length > 0 && {
+        published: { bound: published, slack: Math.max(...values.map(({ slack }) => slack!)) },
+      }),
+    values,
+    relaxed: values.find(({ relaxed }) => relaxed)?.relaxed,
+  };
+}
+
+const rangeOf = (values: readonly number[]): [number, number] => [Math.min(...values), Math.max(...values)];
+
+/** A formula with the claim that it makes. */
+export function written(
+  formula: Tree,
+  { about, claim, right, parameter }: Question,
+): Pick<Answer, 'formula' | 'formulas' | 'bound' | 'found'> {
+  if (parameter !== undefined) {
+    const best = textOf(forAllSteps(formula));
+    return { formula: best, formulas: { [parameter]: best }, found: `${parameter} = ${best}` };
+  }
+  const { left, is, quantifier } = about.theorem.claims[claim];
+  const bound = right === '?' ? textOf(formula) : textOf(tidied(treeOf(filled(right, formula))));
+  const said = quantifier.kind === 'in-expectation' ? `E[${left}]` : left;
+  return { formula: textOf(formula), bound, found: `${said} ${is} ${bound}` };
+}
+
+/** A formula where L = D = 1 with each letter over its unit: a pure number for all values of these. */
+export function overUnits(tree: Tree, places: AskedPlaces, meanings: readonly ComputedLetter[]): Tree {
+  const known = new Map([
+    ...places.letters.map((name) => [name, places.unitOf(name)] as const),
+    ...meanings.map(({ name, unit }) => [name, unit] as const),
+  ]);
+  return replaced(tree, (part) => {
+    const of = part.is === 'name' ? known.get(part.name!) : undefined;
+    const unit = of && places.units.of(of);
+    return unit && unit.is !== 'number' ? made('/', part, unit) : undefined;
+  });
+}
+
+/** A formula where L = D = 1 for all values of these. */
+export function withUnits(
+  tree: Tree,
+  question: Question,
+  places: AskedPlaces,
+  meanings: readonly ComputedLetter[],
+): Tree {
+  const scaled = overUnits(tree, places, meanings);
+  const unit = unitOfUnknown(question, places.units);
+  if (!unit) return tidied(scaled);
+  const whole = inLine(tidied(made('*', scaled, unit)));
+  if (scaled.is !== '+') return whole;
+  // D^2 belongs to what fades, not to what noise leaves.
+  const apart = made('+', ...scaled.args.map((part) => tidied(made('*', part, unit))));
+  return lengthOf(apart) < lengthOf(whole) ? apart : whole;
+}
+
+/** A product as it is printed: 4*L^2/(k + 2)^2 for 4/(k + 2)^2*L^2, and no brackets around its last factors. */
+function inLine(product: Tree): Tree {
+  if (product.is !== '*') return product;
+  const [first, last] = product.args;
+  if (first.is === '/' && first.args[0].is === 'number')
+    return made('/', tidied(made('*', first.args[0], last)), first.args[1]);
+  return last.is === '*' ? made('*', made('*', first, last.args[0]), last.args[1]) : product;
+}
+
+/** A constant that is best for k steps knows how many there will be. */
+export const forAllSteps = (tree: Tree): Tree =>
+  replaced(tree, ({ is, name }) => (is === 'name' && name === 'k' ? letter('T') : undefined));
+
+/** The tightest simple bound above values that differ in k only. */
+export function aboveOf(numbers: readonly AskedValue[], question: Question, places: AskedPlaces): Answer['above'] {
+  const found = question.parameter === undefined && numbers.length > 1 ? above(numbers) : undefined;
+  return found && { formula: textOf(withUnits(found.tree, question, places, [])), slack: found.slack };
+}

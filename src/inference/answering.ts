@@ -1,0 +1,126 @@
+import { textOf } from '../language/print/printer.js';
+import { letter } from '../language/syntax/astBuilders.js';
+import { parts, replaced, type Tree } from '../language/syntax/tree.js';
+import type { Symbols } from '../pep/query/symbols.js';
+import { type Answer, aboveOf, overUnits, told, usualPlace, withUnits, written } from './answer.js';
+import { bestValues } from './bestValues.js';
+import type { KeptWork } from './cache.js';
+import { isConstant, leastConstant } from './constant.js';
+import type { ComputedLetter } from './meanings.js';
+import type { Question } from './query.js';
+import { tidied } from './regression/tidy.js';
+import { AskedPlaces } from './samplePoints.js';
+import { scheduled } from './scheduled.js';
+import { FormulaSearch } from './search.js';
+import type { PlacedFormula } from './sides.js';
+import { surveyed } from './survey.js';
+import { isOutrun, stuckUnits, validWhere } from './valid.js';
+import { type AskedValue, AskedValues, type ValueSource, worstValue } from './values.js';
+
+/** What may be said of how a question is answered. */
+export interface AnsweringOptions {
+  /** Letters that are to keep a value. */
+  readonly symbols?: Symbols;
+  /** The most steps of a schedule, or of several parameters that are chosen at once. */
+  readonly steps?: number;
+  /** What was computed for this theorem before; what is new is added. */
+  readonly kept?: KeptWork;
+}
+
+/** Answers a question, and gives every worst case as it comes. */
+export function* answering(
+  question: Question,
+  { symbols, steps, kept = new Map() }: AnsweringOptions = {},
+): Generator<AskedValue, Answer> {
+  const { about, claim, parameter, chosen } = question;
+  const asked = chosen?.map(({ name }) => name) ?? (parameter === undefined ? [] : [parameter]);
+  const whole = new AskedPlaces(about, about.theorem.claims[claim], { given: symbols, asked });
+  if (chosen) return yield* scheduled(question, chosen, whole, kept, steps);
+  const values = parameter === undefined ? new AskedValues(question, kept, worstValue) : bestValues(question, kept);
+  const survey = yield* surveyed(values, whole);
+  if (!survey)
+    return { ...told(question, whole, []), status: 'none', why: values.failure ?? 'there are too few worst cases' };
+  const found = yield* new FormulaSearch(question, values).within(whole, survey);
+  if (found) return yield* fitting(question, values, found);
+  return {
+    ...told(question, whole, [...survey.rows, ...survey.tests]),
+    status: 'none',
+    why: 'no simple formula',
+    ...(yield* numbersAt(question, whole, values)),
+  };
+}
+
+/** Where there is no formula: values at usual letters, and the tightest simple bound that is above them. */
+function* numbersAt(
+  question: Question,
+  places: AskedPlaces,
+  values: ValueSource,
+): Generator<AskedValue, Pick<Answer, 'numbers' | 'above'>> {
+  const place = usualPlace(places);
+  const numbers: AskedValue[] = [];
+  for (const k of FIRST) {
+    const found = k > (values.mostSteps ?? k) ? undefined : yield* values.at(place, k);
+    if (found) numbers.push(found);
+  }
+  return { numbers, above: aboveOf(numbers, question, places) };
+}
+
+/** Steps after which numbers are told. */
+const FIRST = [1, 2, 3, 4, 5, 6];
+
+function* fitting(
+  question: Question,
+  values: ValueSource,
+  { found, tests: left, meanings, places, survey: { rows, tests }, isSomeSteps }: PlacedFormula,
+): Generator<AskedValue, Answer> {
+  const asked = told(question, places, [...rows, ...tests]);
+  const { tree, why } = isConstant(question)
+    ? constantOf(found.tree, places, meanings)
+    : { tree: found.tree, why: undefined };
+  if (!tree)
+    return {
+      ...asked,
+      status: 'none',
+      why: `${why}: it would be ${textOf(withUnits(found.tree, question, places, meanings))}`,
+    };
+  const stuck = yield* stuckUnits(question, values, places, rows);
+  const where = validWhere({ found, meanings }, [...rows, ...tests], places, stuck);
+  return {
+    ...asked,
+    status: 'fits',
+    ...written(withUnits(tree, question, places, meanings), question),
+    ...lettersOf(meanings, found.tree, places),
+    ...(isConstant(question) && { eachStep: textOf(withUnits(found.tree, question, places, meanings)) }),
+    points: rows.length + tests.length,
+    tests: left,
+    where:
+      isSomeSteps || isOutrun(question, { found, meanings }, tests, places) ? { ...where, k: asked.asked.k } : where,
+    ...(places.single.length > 0 && { simpler: places.single }),
+  };
+}
+
+function constantOf(
+  tree: Tree,
+  places: AskedPlaces,
+  meanings: readonly ComputedLetter[],
+): ReturnType<typeof leastConstant> {
+  return meanings.length > 0 ? { why: 'it depends on what the method does' } : leastConstant(tree, places);
+}
+
+/** Words for letters of ours that a formula speaks of. */
+function lettersOf(
+  meanings: readonly ComputedLetter[],
+  tree: Tree,
+  places: AskedPlaces,
+): Pick<Answer, 'letters' | 'sums'> {
+  const spoken = meanings.filter(({ name }) => parts(tree).some((part) => part.name === name));
+  const inJ = (term: Tree): Tree => replaced(term, ({ name }) => (name === 'k' ? letter('j') : undefined));
+  const sums = spoken.flatMap(({ name, term }) =>
+    term ? [[name, textOf(inJ(tidied(overUnits(term, places, meanings))))] as const] : [],
+  );
+  const letters = Object.fromEntries([
+    ...spoken.flatMap(({ name, says }) => (says === undefined ? [] : [[name, says] as const])),
+    ...sums.map(([name, term]) => [name, `the sum of ${term} over j from 0 to k - 1`] as const),
+  ]);
+  return { letters, ...(sums.length > 0 && { sums: Object.fromEntries(sums) }) };
+}

@@ -1,0 +1,177 @@
+import { BoundlabError, Refusal } from '../common/errors.js';
+import { type Formula, symbolsOf } from '../language/check/formula.js';
+import { treeOf } from '../language/check/scalarExpression.js';
+import { textOf } from '../language/print/printer.js';
+import { letter, number } from '../language/syntax/astBuilders.js';
+import { replaced, type Tree } from '../language/syntax/tree.js';
+import { certify } from '../pep/certificate/certify.js';
+import { STARTS, type Symbols } from '../pep/query/symbols.js';
+import { answer } from '../pep/worstCase.js';
+import { prove } from '../proofs/search/prove.js';
+import { provedClaim } from '../proofs/verify.js';
+import { spoken } from '../simulation/describe.js';
+import { type Subject, subject } from '../simulation/experiment.js';
+import type { Claim, ParameterRule } from '../simulation/theorem.js';
+import type { Answer, AnswerCheck } from './answer.js';
+import { meaningsOf, sumOf } from './meanings.js';
+import type { Question } from './query.js';
+import { agree } from './regression/samples.js';
+import { AskedPlaces } from './samplePoints.js';
+import { refusingBeyond } from './values.js';
+
+/** Steps after which a formula is looked at: certificates of few are quick, and one says little. */
+const [FEWEST, MOST] = [2, 5];
+
+/** Part of itself by which a bound may miss the worst case that attains it: what values that are looked up have. */
+const SHARP = 5e-6;
+
+/** Looks at a formula that fits from both sides, at one of the places where it was asked. */
+export function certified(question: Question, found: Answer, called?: string): Answer {
+  const place = found.values.findLast(({ k }) => k >= FEWEST && k <= MOST);
+  if (!place || found.bound === undefined) return found;
+  const { k, at } = place;
+  const about = stated(question, withNumbers(question, found, at, k));
+  const solved = answer(about, { horizon: k, claim: question.claim, symbols: at }, { construct: true, called });
+  const certificate = certify(about, solved);
+  const { worstFunction, says, boundOverWorst } = solved.worst;
+  const bounded = certificate.status === 'verified' && certificate.claim.proved;
+  const isSharp = Math.abs(boundOverWorst - 1) <= SHARP;
+  const attained = isSharp && says === 'exact' && worstFunction ? worstFunction : undefined;
+  const checked: AnswerCheck = {
+    k,
+    at,
+    bounded,
+    // Of an open bound there is nothing to replay yet.
+    ...(attained && {
+      attained: { dimension: attained.dimension, ...(question.published && { replay: attained.replay }) },
+    }),
+  };
+  return { ...found, status: bounded && attained ? 'certified' : found.status, checked };
+}
+
+/**
+ * How many times the worst case a found bound is at a place where it was not asked: 1 where the formula is right. All that the answer
+ * does not keep at a value has another one there: units and whole numbers too.
+ *
+ * @param i  which of these places
+ * @returns  nothing where no worst case is known, or the formula does not speak of so many steps
+ */
+export function atFreshPlace(question: Question, found: Answer, k: number, i = 0): number | undefined {
+  const { k: [first, last] = [k, k], ...letters } = found.where ?? {};
+  if (k < first || k > last) return undefined;
+  const { claim } = question;
+  const places = placesOf(question, found);
+  const free = places.units.names.filter((name) => !(name in letters));
+  const sizes = Object.fromEntries(free.map((name, j) => [name, SIZES[(i + 2 * j) % SIZES.length]]));
+  const usual = places.at(FRESH + i);
+  const at = usual && places.scaled(usual, sizes);
+  if (!at || found.bound === undefined) return undefined;
+  try {
+    const about = stated(question, withNumbers(question, found, at, k));
+    const { worst, solution } = answer(
+      about,
+      { horizon: k, claim, symbols: at },
+      { watch: refusingBeyond(MOST_FRESH) },
+    );
+    // A worst case of 0, or nearly, has no digits to compare.
+    return worst.status === 'solved' && agree(solution.lower, solution.upper) ? worst.boundOverWorst : undefined;
+  } catch (error) {
+    if (error instanceof Refusal || error instanceof BoundlabError) return undefined;
+    throw error;
+  }
+}
+
+/** All places that an answer speaks of. */
+function placesOf({ about, claim }: Question, { where = {} }: Answer): AskedPlaces {
+  const all = new AskedPlaces(about, about.theorem.claims[claim]);
+  const kept = Object.entries(where).filter(
+    ([name, [low]]) => name !== 'k' && !(low === 1 && all.units.names.includes(name)),
+  );
+  const given = Object.fromEntries(kept.flatMap(([name, [low, high]]) => (low === high ? [[name, low]] : [])));
+  const narrow = Object.fromEntries(kept.filter(([, [low, high]]) => low !== high));
+  return all.with({ given, narrow, isWide: true });
+}
+
+/** Places before that one are asked at. */
+const FRESH = 100;
+/** Most conditions of a program there. */
+const MOST_FRESH = 1500;
+/** Of units there: where they are 1, a formula with wrong powers of them is right. */
+const SIZES = [0.37, 2.9, 0.61, 1.7, 4.3];
+
+/** Looks for a proof of a formula that fits, for every k; the one that the theorem's file has for its own bound is tried first. */
+export function proved(question: Question, found: Answer, report?: (line: string) => void): Answer {
+  if (found.bound === undefined) return found;
+  const [ours] = Object.keys(found.letters ?? {});
+  if (ours !== undefined) return withoutProof(found, ours);
+  const { theorem } = stated(question, found.bound, found.where);
+  const claim = theorem.claims[question.claim];
+  try {
+    for (const { proof } of question.about.theorem.claims) {
+      const known = proof && provedClaim(theorem, { ...claim, proof });
+      if (known?.status === 'proved') return { ...found, status: 'proved', proof, region: known.region };
+    }
+    const outcome = prove(theorem, claim, { report });
+    return outcome.status === 'proved'
+      ? { ...found, status: 'proved', proof: outcome.proof, region: outcome.region }
+      : { ...found, unproved: outcome.why ?? 'only a part of its region is covered' };
+  } catch (error) {
+    if (error instanceof Refusal) return { ...found, unproved: error.reason };
+    // What a run computes, such as the sum of its steps, is no letter of a proof.
+    const [, unknown] = (error instanceof BoundlabError && /^"(\w+|‹[^›]*›)" in /.exec(error.received)) || [];
+    if (unknown !== undefined) return withoutProof(found, unknown);
+    throw error;
+  }
+}
+
+const withoutProof = (found: Answer, letter: string): Answer => ({
+  ...found,
+  unproved: `proofs do not know ${letter.startsWith('‹') ? spoken(letter) : `the letter ${letter}`}`,
+});
+
+/** The theorem with the found bound, and parameters where it was asked. */
+function stated({ about, claim }: Question, bound: Formula, where: Answer['where'] = {}): Subject {
+  const { id, theorem, library } = about;
+  // As a theorem's text is read: without the short names of its `where`.
+  const spelled = ({ is, name = '' }: Tree): Tree | undefined =>
+    is === 'name' && Object.hasOwn(theorem.short, name) ? treeOf(theorem.short[name]) : undefined;
+  const right = textOf(replaced(treeOf(bound), spelled));
+  const [first = 0] = where.k ?? [];
+  const claims = theorem.claims.map((one, i): Claim => {
+    const when = first > 1 ? `k >= ${first}${one.when ? ` and ${one.when}` : ''}` : one.when;
+    return i === claim ? { ...one, right, when, proof: undefined } : one;
+  });
+  const kept = ({ is, name = '' }: Tree): Tree | undefined => {
+    const [low, high] = is === 'name' && theorem.parameters[name]?.kind === 'range' ? (where[name] ?? []) : [];
+    return low !== undefined && low === high ? number(low) : undefined;
+  };
+  const parameters = Object.entries(theorem.parameters).map(([name, rule]): [string, ParameterRule] => {
+    if (rule.kind === 'formula') return [name, { ...rule, formula: textOf(replaced(treeOf(rule.formula), kept)) }];
+    const [low, high] = where[name] ?? [];
+    if (low === undefined || high === undefined || rule.kind !== 'range') return [name, rule];
+    return low === high
+      ? [name, { kind: 'formula', formula: String(low) }]
+      : [name, { ...rule, low: String(low), high: String(high) }];
+  });
+  return subject(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
+}
+
+/** A bound with the numbers of one place for letters that the theorem does not have. */
+function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Formula {
+  const { bound, letters = {}, sums = {} } = found;
+  // A start is given where it was asked, also if only these letters speak of it, or nothing does.
+  const silent = STARTS.filter((name) => name in at && !symbolsOf(bound!).includes(name));
+  if (Object.keys(letters).length + silent.length === 0) return bound!;
+  const places = placesOf(question, found);
+  const inK = (term: Formula): Tree => replaced(treeOf(term), ({ name }) => (name === 'j' ? letter('k') : undefined));
+  const known = [
+    ...Object.entries(sums).map(([name, term]) => sumOf(name, inK(term), places)),
+    ...[...meaningsOf(question, places)].flat(),
+  ];
+  return textOf(
+    replaced(treeOf([bound, ...silent.map((name) => `0*${name}`)].join(' + ')), (part) => {
+      const meaning = part.is === 'name' ? known.find(({ name }) => name in letters && name === part.name) : undefined;
+      return meaning && number(meaning.at(at, k));
+    }),
+  );
+}

@@ -1,0 +1,10 @@
+import { compile } from '../../language/check/formula.js';
+import { textOf } from '../../language/print/printer.js';
+import type { Tree } from '../../language/syntax/tree.js';
+import { float64 } from '../../numerics/arithmetic.js';
+
+/** The values of a formula at points. */
+export function valuesAt(tree: Tree, letters: readonly string[], points: readonly (readonly number[])[]): number[] {
+  const value = compile(textOf(tree), float64);
+  return points.map((point) => value(Object.fromEntries(letters.map((name, i) => [name, point[i]]))));
+}

@@ -1,0 +1,237 @@
+import {
+  type Check,
+  code,
+  either,
+  formula,
+  listOf,
+  number,
+  record,
+  recordOf,
+  text,
+} from '../../common/validateFields.js';
+import type { Experiment } from '../../library/experiments/experiment.js';
+import type { Measure } from '../../simulation/measure.js';
+import type { MethodText, Tuned } from '../../simulation/method.js';
+import type { Invariant, Proof, ReasonedLine, Theorem } from '../../simulation/theorem.js';
+import type { OwnAssumption } from './customAssumption.js';
+import type { Key, Property, Standard } from './names.generated.js';
+import type { Placeable } from './testCase.js';
+
+/** 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'; editors offer the standard letters, which the `&` keeps apart from the rest. */
+export type AssumptionText =
+  | OwnAssumption
+  | `${string}${'<=' | '>=' | '='}${string}`
+  | Property
+  | Standard
+  | ((`${Property}(${string})` | `${Property}@${string}` | `${Property}(${string})@${string}`) & Record<never, never>);
+
+/** A key of the bibliography with the place in it, or where else the statement comes from. */
+export type Source = Key | `${Key}, ${string}` | `${'derived here' | 'folklore' | 'notes'}${string}`;
+
+/** '(0, 2/L]', '1..6', '{0.1, 0.5}' or a formula. */
+export type Rules = Readonly<Record<string, string | number>>;
+
+/** A place, several, or a family with one for every value of the parameters, of which the engine tries a few. */
+export type TriedPlaces<P> =
+  | Placeable
+  | readonly Placeable[]
+  | ((at: { readonly [K in keyof P | 'T']: number }) => Placeable);
+
+/** Words alone where the runs made anyway refute it; else where it fails as well. */
+type Reason = string | { readonly why: string; readonly fails: Placeable };
+
+export interface ClaimText<P, V = object> {
+  /** 'gap <= L*D^2 / (4*k*h + 2) when k >= 1'; E[...], P[...] >= 1 - delta, <=>, ->, min[c] sup[...] */
+  readonly claim: string;
+  /** What this claim says, in words. */
+  readonly says?: string;
+  /** What of it only numbers support, without a proof: 'the margin for short runs'. */
+  readonly unproved?: string;
+  /** What this claim assumes beyond the theorem. */
+  readonly assumes?: readonly AssumptionText[];
+  /** 'E[x^2] <= ...', 'Var[x] <= ...' or 'a <= x <= b': what judging an expectation by samples needs. */
+  readonly given?: string;
+  /** Of a claim about the infinite run: what it comes to in a finite one. */
+  readonly surrogate?: string;
+  /** What an equality is measured against. */
+  readonly scale?: string;
+  /** Relative accuracy of a limit. */
+  readonly tolerance?: number;
+  /** False variants, whole or only what differs, each with what is wrong in it. All must be refuted. */
+  readonly wrong?: Readonly<Record<string, Reason>>;
+  /** Where measured/bound is at least 0.999: a thousandth less must be refuted there. */
+  readonly attained?: TriedPlaces<P>;
+  /** Where measured/bound is at least this: { 0.9: place }. */
+  readonly near?: Readonly<Record<number, TriedPlaces<P>>>;
+  /** Why it holds for every k, checked in exact arithmetic. */
+  readonly proof?: ProofText | readonly ProofText[];
+  /** Why it holds, for readers: four lines at most. Where they are missing, the page takes them from `proof`. */
+  readonly because?: readonly ReasonedLine[];
+  /** By what is dropped: an assumption or a parameter by its name, several with commas, or a part of the method. */
+  readonly without?: Readonly<Record<string, Without<V> | readonly Without<V>[]>>;
+}
+
+/** A published claim that is false, where its source is not all there is to say. */
+export interface Erratum extends Pick<ClaimText<never>, 'assumes' | 'given' | 'scale' | 'surrogate' | 'tolerance'> {
+  readonly source: Source;
+}
+
+/** A proof as a paper prints it: a potential that never grows, and by what the inequalities that show it are multiplied. */
+export interface ProofText extends Omit<Proof, 'region'> {
+  /** Of a part: the piece of a parameter's range that it is about, { eta: '(0, 2/(mu + L)]' }. */
+  readonly region?: Rules;
+}
+
+/** What happens without an assumption, a condition or a part of the method. */
+export interface Without<V = object> {
+  readonly why: string;
+  /** Where the claim fails then. Of a change to what is done it may be missing: one of the places that the theorem names will do. */
+  readonly fails?: Placeable;
+  /** What is otherwise in the theorem's experiment. */
+  readonly but?: NoInfer<Partial<V>>;
+  /** Letters that are made in another way, in a theorem about data. */
+  readonly where?: Readonly<Record<string, string>>;
+  /** The claim in another form, where its own has no meaning or does not reach. */
+  readonly instead?: string;
+  readonly method?: MethodText;
+  readonly experiment?: AnyExperiment;
+  readonly parameters?: Rules;
+}
+
+/** An experiment, whatever its instances are. */
+export type AnyExperiment<V = never> = Pick<Experiment, 'observe' | 'precision'> & {
+  readonly shape?: object;
+  but(changes: Partial<V>): AnyExperiment<V>;
+};
+
+/**
+ * A theorem with one claim holds its fields itself. With several, evidence that stands here is about any of them. What is
+ * said for readers may be missing in a file of one's own; the handbook wants title, says, source, and words for each letter.
+ */
+export interface Text<P, V = object> extends Partial<ClaimText<P, V>> {
+  /** At most 45 characters: lists show it. */
+  readonly title?: string;
+  /** What is claimed, as a headline without letters: a sentence one can disagree with. */
+  readonly says?: string;
+  /** Notes for readers who want more. */
+  readonly about?: string;
+  readonly source?: Source | readonly Source[];
+  /** One of the library, or lines: 'x+ = x - eta*∇f(x)'. */
+  readonly method?: MethodText;
+  readonly experiment?: AnyExperiment<V>;
+  /** How each is chosen, in the order they depend on each other. T is the horizon: '1..40' where missing. */
+  readonly parameters?: P;
+  /** Words, LaTeX and unit of letters and short forms of this theorem's own: '$\\sigma_w^2$ variance of a weight [F/X]'. */
+  readonly symbols?: Readonly<Record<string, string>>;
+  /** Short forms, { a: 'eta*h + alpha', best: 'min_{j<=k} gap_j' }, and sequences, { S: 'S0 = 0, S+ = S + eta^2' }. */
+  readonly where?: Readonly<Record<string, string>>;
+  /** Conditions on constants and parameters. */
+  readonly when?: string | readonly string[];
+  /** Measures made in this file; those of the library are found by their symbols. */
+  readonly measures?: readonly Measure[];
+  readonly claims?: Readonly<Record<string, ClaimText<P, V>>>;
+  /** Published claims that are false, each with its source, or { source, scale, ... } as in a claim. All must be refuted. */
+  readonly errata?: Readonly<Record<string, Source | Erratum>>;
+  /** More places to try and to show, of which nothing is promised. */
+  readonly tried?: TriedPlaces<P>;
+  /** Why a rung does not apply, where the engine can't know. */
+  readonly why?: Theorem['why'];
+}
+
+const formulas = recordOf(formula, 'a formula');
+const holds = (value: unknown, name: string): boolean =>
+  typeof value !== 'string' && Object.hasOwn(Object(value), name);
+const texts: Check = either(text, listOf(text, 'a list of texts'), 'a text or a list of texts');
+const isMethod: Check = (value) =>
+  !texts(value) ||
+  holds(value, 'init') ||
+  (holds(value, 'method') && holds((value as Tuned).method, 'init') && !formulas((value as Tuned).with))
+    ? undefined
+    : "a method, such as gradientDescent or 'x+ = x - eta*∇f(x)'";
+const experiment: Check = (value) => (holds(value, 'observe') ? undefined : 'an experiment that boundlab makes');
+
+const evidence: Check = either(
+  code,
+  listOf(code, 'places'),
+  'on(scenario({ ... }), { ... }), a list of these, or a function',
+);
+
+/** The fields of a claim with what each holds, for those who write without a compiler. */
+export const CLAIM_FIELDS: Readonly<Record<keyof ClaimText<Rules>, Check>> = {
+  claim: text,
+  says: text,
+  unproved: text,
+  assumes: listOf(text, "a list such as ['convex', 'smooth(L)']"),
+  given: text,
+  surrogate: text,
+  scale: text,
+  tolerance: number,
+  wrong: recordOf(either(text, record, ''), 'what is wrong'),
+  attained: evidence,
+  near: recordOf(evidence, 'a place'),
+  without: recordOf(either(record, listOf(record, ''), ''), '{ fails: place, why: text }'),
+  proof: either(record, listOf(record, ''), '{ potential, step, end }, or a list of such parts'),
+  because: listOf(record, 'a list of lines { that, by, needs }'),
+};
+
+export const LINE_FIELDS: Readonly<Record<keyof ReasonedLine, Check>> = {
+  that: text,
+  by: text,
+  needs: listOf(text, "a list such as ['convex', 'smooth']"),
+};
+
+const { assumes, given, scale, surrogate, tolerance } = CLAIM_FIELDS;
+export const ERRATUM_FIELDS: Readonly<Record<keyof Erratum, Check>> = {
+  source: text,
+  assumes,
+  given,
+  scale,
+  surrogate,
+  tolerance,
+};
+
+export const INVARIANT_FIELDS: Readonly<Record<keyof Invariant, Check>> = {
+  potential: formulas,
+  start: formulas,
+  step: formulas,
+};
+
+export const PROOF_FIELDS: Readonly<Record<keyof ProofText, Check>> = {
+  ...INVARIANT_FIELDS,
+  terms: formulas,
+  always: formulas,
+  end: formulas,
+  invariant: record,
+  scale: formula,
+  region: recordOf(formula, "a range such as '(0, 2/L]'"),
+  largest: number,
+};
+
+export const THEOREM_FIELDS: Readonly<Record<keyof Text<Rules>, Check>> = {
+  title: text,
+  source: texts,
+  method: isMethod,
+  experiment,
+  parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
+  when: texts,
+  where: recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"),
+  symbols: recordOf(text, 'words'),
+  about: text,
+  measures: listOf(record, 'a list of measures'),
+  claims: record,
+  errata: recordOf(either(text, record, ''), 'who published it'),
+  tried: evidence,
+  why: record,
+  ...CLAIM_FIELDS,
+};
+
+export const WITHOUT_FIELDS: Readonly<Record<keyof Without, Check>> = {
+  why: text,
+  fails: code,
+  but: record,
+  where: recordOf(text, 'a formula'),
+  instead: text,
+  method: isMethod,
+  experiment,
+  parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
+};

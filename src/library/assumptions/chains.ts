@@ -1,0 +1,89 @@
+import type { Stream } from '../../numerics/random.js';
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import type { World } from '../../problems/problemSetup.js';
+import { sampledPoints } from './pairs.js';
+
+/** Where the gradient is not (L - mu)/4 T y + mu y, y = x - x*, for a tridiagonal T with these ends of its diagonal. */
+function offChain(
+  world: World,
+  stream: Stream,
+  { L, mu, last }: { L: number; mu: number; last: number },
+): string | undefined {
+  const { dim, minimizer, objective, start } = world.objective!;
+  if (!objective || !minimizer) return 'the problem gives no minimizer';
+  if (start.some((xi) => xi !== 0)) return 'the start is not 0';
+  for (const { x, g } of sampledPoints(world.objective!, objective, stream, 20)) {
+    const y = x.map((xi, i) => xi - minimizer[i]);
+    const size = L * Math.max(...y.map(Math.abs));
+    for (let i = 0; i < dim; i++) {
+      const bend = (i === dim - 1 ? last : 2) * y[i] - (y[i - 1] ?? 0) - (y[i + 1] ?? 0);
+      const expected = ((L - mu) / 4) * bend + mu * y[i];
+      if (Math.abs(g[i] - expected) > 1e-12 * size) return `derivative ${i} is ${g[i]}, not ${expected}`;
+    }
+  }
+  return undefined;
+}
+
+const SHAPE =
+  'each coordinate is tied to the next, so that from the start 0 a gradient opens one new coordinate, and k of them say nothing ' +
+  'about the others.';
+
+export const chain = assumption({
+  axis: 'objective',
+  definition: `f is Nesterov's worst smooth function for a given number of steps: ${SHAPE}`,
+  latex:
+    'f(x) = \\tfrac L8 \\bigl(y_1^2 + \\textstyle\\sum_i (y_i - y_{i+1})^2 + y_d^2\\bigr),\\; y = x - x^\\star,\\; x_i^\\star \\propto d + 1 - i',
+  constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'exact' }],
+  implies: [rule(['chain'], 'convex', () => []), rule(['chain'], 'smooth', ([L]) => [L])],
+  audit(world, [L], stream) {
+    const { dim, minimizer } = world.objective!;
+    const bent = minimizer?.findIndex(
+      (xi, i) => Math.abs(xi * dim - minimizer[0] * (dim - i)) > 1e-12 * minimizer[0] * dim,
+    );
+    if (bent !== -1) return `coordinate ${bent} of x* is not on the line`;
+    return offChain(world, stream, { L, mu: 0, last: 2 });
+  },
+});
+
+export const stiffChain = assumption({
+  axis: 'objective',
+  definition: `f is Nesterov's worst strongly convex function, cut off after d coordinates: ${SHAPE}`,
+  latex:
+    '\\nabla f(x) = \\bigl(\\tfrac{L-\\mu}{4} T + \\mu I\\bigr) y,\\; y = x - x^\\star,\\; x_i^\\star \\propto q^i,\\; q = \\tfrac{\\sqrt\\kappa-1}{\\sqrt\\kappa+1}',
+  constants: [
+    { symbol: 'L', dimension: 'F/X^2', is: 'exact' },
+    { symbol: 'mu', dimension: 'F/X^2', is: 'exact' },
+  ],
+  implies: [rule(['stiff-chain'], 'strongly-convex', ([, mu]) => [mu]), rule(['stiff-chain'], 'smooth', ([L]) => [L])],
+  audit(world, [L, mu], stream) {
+    const root = Math.sqrt(L / mu);
+    const q = (root - 1) / (root + 1);
+    const { minimizer = [] } = world.objective!;
+    const bent = minimizer.findIndex((xi, i) => Math.abs(xi - minimizer[0] * q ** i) > 1e-12 * minimizer[0]);
+    if (bent !== -1) return `coordinate ${bent} of x* is not on the curve`;
+    return offChain(world, stream, { L, mu, last: 2 - q });
+  },
+});
+
+export const resisting = assumption({
+  axis: 'objective',
+  definition:
+    'f is the largest coordinate of x - x*, or where that is larger the distance from the start less D, times G; all coordinates of ' +
+    'x_0 - x* are equal. Of several largest the subgradient names the first, so that k of them say nothing about the others.',
+  latex: 'f(x) = G \\max\\bigl(\\max_i (x - x^\\star)_i,\\; \\|x - x_0\\| - D\\bigr)',
+  constants: [{ symbol: 'G', dimension: 'F/X', is: 'exact' }],
+  implies: [rule(['resisting'], 'convex', () => []), rule(['resisting'], 'lipschitz', ([G]) => [G])],
+  audit(world, [G], stream) {
+    const { minimizer, objective, start } = world.objective!;
+    if (!objective || !minimizer) return 'the problem gives no minimizer';
+    const side = start[0] - minimizer[0];
+    if (start.some((xi, i) => xi - minimizer[i] !== side)) return 'the coordinates of x_0 - x* differ';
+    for (const { x, f } of sampledPoints(world.objective!, objective, stream, 20)) {
+      const away = Math.hypot(...x.map((xi, i) => xi - start[i]));
+      const expected = G * Math.max(...x.map((xi, i) => xi - minimizer[i]), away - side * Math.sqrt(x.length));
+      if (Math.abs(f - expected) > 1e-12 * G * (away + side)) return `f is ${f}, not ${expected}`;
+    }
+    return undefined;
+  },
+});

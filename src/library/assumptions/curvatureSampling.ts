@@ -1,0 +1,48 @@
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { assumption } from '../../problems/assumption.js';
+import type { Problem } from '../../problems/problem.js';
+import { gradientsAtMinimizer } from './finiteSum.js';
+import { auditPairs, difference, dot } from './pairs.js';
+
+/** How often each component is drawn when lots decide, times n. */
+function oddsOf({ components = [], lots }: Problem): number[] | undefined {
+  const drawn = lots && components.map((_, i) => lots(FLOAT, i));
+  const mean = drawn && drawn.reduce((sum, count) => sum + count, 0) / drawn.length;
+  return drawn?.map((count) => count / mean!);
+}
+
+export const knownCurvatures = assumption({
+  axis: 'objective',
+  definition: 'Component i is L_i-smooth; the proportions of the L_i are known, and L is their mean.',
+  latex: 'f_i \\text{ is } L_i\\text{-smooth},\\; \\tfrac1n \\sum_i L_i \\le L',
+  constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
+  audit(world, [L], stream) {
+    const odds = world.objective && oddsOf(world.objective);
+    if (!odds) return 'the problem does not say how curved its components are';
+    for (const [i, component] of world.objective!.components!.entries()) {
+      const alone = { ...world, objective: { ...world.objective!, objective: component } };
+      const found = auditPairs(alone, '', stream, (a, b) => {
+        const [turn, way] = [difference(a.g, b.g), difference(a.x, b.x)];
+        const curvature = Math.sqrt(dot(turn, turn) / dot(way, way));
+        return curvature > odds[i] * L * (1 + 1e-9) ? `component ${i} curves by ${curvature}` : undefined;
+      });
+      if (found) return found;
+    }
+    return undefined;
+  },
+});
+
+export const curvatureSampledVariance = assumption({
+  axis: 'objective',
+  definition:
+    'Drawn in proportion to their curvatures, and scaled so that they have the gradient as their mean, the gradients at x* have mean square at most sigma^2.',
+  latex: '\\tfrac1n \\sum_i \\tfrac{\\bar L}{L_i} \\|\\nabla f_i(x^\\star)\\|^2 \\le \\sigma_\\star^2',
+  constants: [{ symbol: 'sigma2', dimension: 'F^2/X^2', is: 'upper' }],
+  audit({ objective: problem }, [sigma2]) {
+    const odds = problem && oddsOf(problem);
+    if (!odds) return 'the problem does not say how curved its components are';
+    const squares = gradientsAtMinimizer(problem).map((g, i) => dot(g, g) / odds[i]);
+    const mean = squares.reduce((sum, square) => sum + square, 0) / squares.length;
+    return mean > sigma2 * (1 + 1e-9) + 1e-20 ? `the mean square is ${mean}` : undefined;
+  },
+});

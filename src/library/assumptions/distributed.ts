@@ -1,0 +1,59 @@
+import { smallestEigenvalue } from '../../numerics/spectrum.js';
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import { audited, rounding, sampledPoints } from './pairs.js';
+
+export const isotropic = assumption({
+  axis: 'objective',
+  definition: 'f is a quadratic with one curvature in all directions.',
+  holds: '∇f(x) - ∇f(y) = h*(x - y)',
+  constants: { h: 'exact' },
+  implies: [
+    rule(['isotropic'], 'quadratic', () => []),
+    rule(['isotropic'], 'strongly-convex', ([h]) => [h]),
+    rule(['isotropic'], 'smooth', ([h]) => [h]),
+    rule(['isotropic@each'], 'quadratic@each', () => []),
+    rule(['isotropic@each'], 'convex@each', () => []),
+    rule(['isotropic@each'], 'smooth@each', ([h]) => [h]),
+  ],
+});
+
+export const quadraticForm = assumption({
+  axis: 'objective',
+  definition: 'f(x) = 1/2 (x - b)^T A (x - b), with the positive definite matrix A and the center b given.',
+  latex: 'f(x) = \\tfrac12 (x - b)^\\top A (x - b),\\; A \\succ 0',
+  implies: [
+    rule(['quadratic-form'], 'quadratic', () => []),
+    rule(['quadratic-form@each'], 'quadratic@each', () => []),
+    rule(['quadratic-form@each'], 'convex@each', () => []),
+  ],
+  audit(world, _constants, stream, subject) {
+    for (const objective of audited(world, subject)) {
+      const { form } = objective;
+      if (!form) return 'the problem gives no matrix and center';
+      if (!(smallestEigenvalue(form.matrix) > 0)) return `${JSON.stringify(form.matrix)} is not positive definite`;
+      if (form.matrix.some((row, i) => row.some((a, j) => a !== form.matrix[j][i])))
+        return 'the matrix is not symmetric';
+      for (const { x, g } of sampledPoints(world.objective!, objective, stream)) {
+        const terms = form.matrix.map((row) => row.map((a, j) => a * (x[j] - form.center[j])));
+        const wrong = terms.findIndex(
+          (row, i) => Math.abs(row.reduce((sum, term) => sum + term, 0) - g[i]) > rounding(...row, g[i]),
+        );
+        if (wrong >= 0)
+          return `coordinate ${wrong} of the gradient is not that of A (x - b) at ${JSON.stringify([...x])}`;
+      }
+    }
+    return undefined;
+  },
+});
+
+export const meanSquaredSmooth = assumption({
+  axis: 'objective',
+  definition: 'The components are smooth in the mean square.',
+  holds: 'mean_i |∇f_i(x) - ∇f_i(y)|^2 <= Lt^2*|x - y|^2',
+  constants: { Lt: 'upper' },
+  implies: [
+    rule(['mean-squared-smooth'], 'smooth', ([Lt]) => [Lt]),
+    rule(['smooth@each'], 'mean-squared-smooth', ([L]) => [L]),
+  ],
+});

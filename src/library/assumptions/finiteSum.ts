@@ -1,0 +1,109 @@
+import { plainKernels } from '../../numerics/kernels.js';
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import type { Problem } from '../../problems/problem.js';
+import { dot, rounding, sampledPoints } from './pairs.js';
+
+/** Gradients of the components at the minimizer, with the size of what cancels in them. */
+export function gradientsAtMinimizer({ components = [], minimizer = [], dim }: Problem): Float64Array[] {
+  const at = plainKernels.place(minimizer);
+  return components.map((component) => {
+    const g = new Float64Array(dim);
+    component.float64(plainKernels).gradient(at, g);
+    return g;
+  });
+}
+
+export const finiteSum = assumption({
+  axis: 'objective',
+  definition: 'f is the mean of n functions.',
+  latex: 'f = \\tfrac1n \\sum_{i=1}^n f_i',
+  constants: [{ symbol: 'n', dimension: '1', is: 'exact' }],
+  audit(world, [n], stream) {
+    const problem = world.objective;
+    if (problem?.components?.length !== n) return `there are ${problem?.components?.length ?? 0} components`;
+    if (!problem.objective) return 'the problem has no objective';
+    const components = problem.components.map((component) => component.float64(plainKernels));
+    const part = new Float64Array(problem.dim);
+    for (const { x, f, g } of sampledPoints(problem, problem.objective, stream, 20)) {
+      const values = components.map((component) => component.value(x));
+      const mean = values.reduce((sum, value) => sum + value, 0) / n;
+      if (Math.abs(mean - f) > rounding(...values, f)) return `f = ${f}, but the mean of its components is ${mean}`;
+      const off = g.map((gi) => -gi);
+      let size = Math.sqrt(dot(g, g));
+      for (const component of components) {
+        component.gradient(x, part);
+        size += Math.sqrt(dot(part, part)) / n;
+        for (let i = 0; i < off.length; i++) off[i] += part[i] / n;
+      }
+      if (Math.sqrt(dot(off, off)) > rounding(size)) return `the mean gradient is off at ${JSON.stringify([...x])}`;
+    }
+    return undefined;
+  },
+});
+
+export const interpolation = assumption({
+  axis: 'objective',
+  definition: 'x* is a stationary point of every component: one point fits all of them.',
+  holds: '∇f_i(x*) = 0',
+});
+
+export const varianceAtMinimizer = assumption({
+  axis: 'objective',
+  definition: 'The gradients of the components at x* have mean square at most sigma^2.',
+  holds: 'mean_i |∇f_i(x*)|^2 <= sigma2',
+  constants: { sigma2: 'upper' },
+  implies: [rule(['interpolation'], 'variance-at-minimizer', () => [0])],
+});
+
+export const storedPoints = assumption({
+  axis: 'objective',
+  definition: 'Any point phi_i for each component, from which the memory of a method is filled before it starts.',
+  latex: '\\phi_1, \\dots, \\phi_n \\text{ arbitrary}',
+  audit({ objective: problem }) {
+    const { stored, components, dim } = problem ?? {};
+    if (!stored || stored.length !== components?.length) return 'there is not a point for each component';
+    const wrong = stored.findIndex((point) => point.length !== dim || !point.every(Number.isFinite));
+    return wrong >= 0 ? `the point of component ${wrong} is ${JSON.stringify(stored[wrong])}` : undefined;
+  },
+});
+
+export const expectedSmoothness = assumption({
+  axis: 'objective',
+  definition: 'The closer f(x) is to f*, the closer the gradients of the components are to those at x*.',
+  holds: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*L*(f(x) - f*)',
+  constants: { L: 'upper' },
+  implies: [rule(['convex@each', 'smooth@each', 'minimizer'], 'expected-smoothness', (_convex, [L]) => [L])],
+});
+
+export const componentMinima = assumption({
+  axis: 'objective',
+  definition: 'The least value of each component is known, and at x* they lie S above it in the mean.',
+  holds: ['mean_i (f_i(x*) - f_i*) <= S', 'f_i(x) >= f_i*'],
+  constants: { S: 'upper' },
+});
+
+export const meanStronglyConvex = assumption({
+  axis: 'objective',
+  definition: 'Each component is strongly convex with a constant of its own, perhaps 0; the mean of these is mu.',
+  latex: 'f_i \\text{ is } \\mu_i\\text{-strongly convex},\\; \\tfrac1n \\sum_i \\mu_i \\ge \\mu',
+  constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
+  audit({ objective: problem }, [mu], stream) {
+    const least = (problem?.components ?? []).map((component) => {
+      const [first, ...others] = sampledPoints(problem!, component, stream, 24);
+      return Math.min(
+        ...others.map(({ x, g }) => {
+          const step = x.map((xi, i) => xi - first.x[i]);
+          return (
+            dot(
+              g.map((gi, i) => gi - first.g[i]),
+              step,
+            ) / Math.max(dot(step, step), 1e-300)
+          );
+        }),
+      );
+    });
+    const mean = least.reduce((sum, curvature) => sum + curvature, 0) / least.length;
+    return mean < mu * (1 - 1e-6) - 1e-9 ? `the mean of their least curvatures is at most ${mean}` : undefined;
+  },
+});

@@ -1,0 +1,42 @@
+import { plainKernels } from '../../numerics/kernels.js';
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { assumption } from '../../problems/assumption.js';
+import { difference, dot, sampledPoints, scalars } from './pairs.js';
+
+/** Share of a gradient's turn that may be left over after a short time. */
+const LEFT = 0.05;
+
+export const flowing = assumption({
+  axis: 'objective',
+  definition: 'The gradient flow dx/dt = -grad f(x) is known in closed form.',
+  latex: '\\dot x = -\\nabla f(x) \\text{ is solved}',
+  /** Flows in a row are one flow, and a short one goes along the mean of the gradients at its ends. */
+  audit(world, _constants, stream) {
+    const problem = world.objective;
+    if (!problem?.objective || !problem.flow) return 'the problem gives no flow';
+    const { gradient } = problem.objective.float64(plainKernels);
+    const run = (x: Float64Array, t: number): Float64Array => {
+      const end = new Float64Array(x);
+      problem.flow!(FLOAT, scalars(end), FLOAT.of(t), scalars(end));
+      return end;
+    };
+    for (const { x, g } of sampledPoints(problem, problem.objective, stream, 20)) {
+      const t = 10 ** (2 * stream.uniform() - 1);
+      const [once, twice] = [run(x, t), run(run(x, 0.3 * t), 0.7 * t)];
+      const apart = difference(once, twice);
+      if (Math.sqrt(dot(apart, apart)) > 1e-9 * (1 + Math.sqrt(dot(x, x))))
+        return `two flows in a row end elsewhere than one`;
+      const short = 1e-4;
+      const near = run(x, short);
+      const there = new Float64Array(x.length);
+      gradient(near, there);
+      const off = near.map((y, i) => (x[i] - y) / short - (g[i] + there[i]) / 2);
+      const turn = difference(there, g);
+      const slack = LEFT * Math.sqrt(dot(turn, turn)) + 1e-9 * (1 + Math.sqrt(dot(g, g)));
+      // At a kink the flow stops, and no gradient says so.
+      if (Math.sqrt(dot(off, off)) > slack && Math.sqrt(dot(turn, turn)) < 0.1 * Math.sqrt(dot(g, g)))
+        return `the flow leaves ${JSON.stringify([...x])} by ${Math.sqrt(dot(off, off))} off the gradient`;
+    }
+    return undefined;
+  },
+});

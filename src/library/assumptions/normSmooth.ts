@@ -1,0 +1,40 @@
+import { plainKernels } from '../../numerics/kernels.js';
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import { difference, dot, sampledPoints, scalars } from './pairs.js';
+
+export const normSmooth = assumption({
+  axis: 'objective',
+  definition:
+    'Steps are measured in a norm, gradients in its dual norm, and the gradient is C-Lipschitz between them: ' +
+    '||grad f(x) - grad f(y)||_* <= C ||x - y||.',
+  latex: '\\|\\nabla f(x) - \\nabla f(y)\\|_* \\le C\\,\\|x - y\\|',
+  constants: [{ symbol: 'C', dimension: 'F/X^2', is: 'upper' }],
+  implies: [
+    rule(['norm-smooth'], 'curvature', ([C]) => [C]),
+    // Nesterov, Introductory lectures on convex optimization, 2004, Theorem 2.1.5, whose proof holds in any norm.
+    rule(['convex', 'curvature'], 'norm-smooth', (_, [C]) => [C]),
+  ],
+  /** Along steepest directions, vertices of the ball: what a Hessian makes of a step is largest at one of them. */
+  audit(world, [C], stream) {
+    const problem = world.objective;
+    if (!problem?.objective || !problem.steepest) return 'the problem gives no steepest directions';
+    const { gradient } = problem.objective.float64(plainKernels);
+    const [s, end, down] = Array.from({ length: 3 }, () => new Float64Array(problem.dim));
+    for (const { x, g } of sampledPoints(problem, problem.objective, stream, 40)) {
+      problem.steepest(FLOAT, scalars(x.map(() => stream.normal())), scalars(s));
+      const t = 10 ** (3 * stream.uniform() - 2);
+      gradient(
+        x.map((xi, i) => xi + t * s[i]),
+        end,
+      );
+      const turn = difference(end, g);
+      problem.steepest(FLOAT, scalars(turn), scalars(down));
+      const change = -dot(turn, down);
+      if (change > C * t * (1 + 1e-9) + 1e-12 * Math.sqrt(problem.dim * dot(g, g)))
+        return `gradients differ by ${change / t} per unit length`;
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,109 @@
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { assumption } from '../../problems/assumption.js';
+import { type Rule, rule } from '../../problems/facts.js';
+import type { Operator } from '../../problems/problem.js';
+import { difference, scalars } from './pairs.js';
+
+/** The same implication for a bare property and for the operators A and B. */
+function implication(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule[] {
+  return ['', '@A', '@B'].map((subject) =>
+    rule(
+      premises.map((premise) => premise + subject),
+      conclusion + subject,
+      constants,
+    ),
+  );
+}
+
+export const monotone = assumption({
+  axis: 'objective',
+  definition: 'The operator is maximal monotone: its values never turn against the way between two points.',
+  holds: '<A(x) - A(y), x - y> >= 0',
+});
+
+export const stronglyMonotone = assumption({
+  axis: 'objective',
+  definition: 'The operator is maximal monotone, and still is without mu times the point.',
+  holds: '<A(x) - A(y), x - y> >= mu*|x - y|^2',
+  constants: { mu: 'lower' },
+  implies: implication(['strongly-monotone'], 'monotone', () => []),
+});
+
+export const cocoercive = assumption({
+  axis: 'objective',
+  definition: 'The operator has values everywhere, and its inverse is strongly monotone.',
+  holds: '<A(x) - A(y), x - y> >= beta*|A(x) - A(y)|^2',
+  constants: { beta: 'lower' },
+  implies: [
+    ...implication(['cocoercive'], 'monotone', () => []),
+    ...implication(['cocoercive'], 'lipschitz-operator', ([beta]) => [1 / beta]),
+  ],
+});
+
+export const lipschitzOperator = assumption({
+  axis: 'objective',
+  definition: 'The operator has values everywhere, which change by L times the way at most.',
+  holds: '|A(x) - A(y)| <= L*|x - y|',
+  constants: { L: 'upper' },
+});
+
+export const nonexpansive = assumption({
+  axis: 'objective',
+  definition: 'The map T does not take points further apart.',
+  holds: '|T(x) - T(y)| <= |x - y|',
+});
+
+export const resolvable = assumption({
+  axis: 'objective',
+  definition: 'The resolvent of the operator is known exactly.',
+  holds: 'prox(t*A, x + t*A(x)) = x',
+  constants: {},
+});
+
+/** Relative error of a solution that is rounding. */
+const SOLVED = 1e-9;
+
+export const zero = assumption({
+  axis: 'objective',
+  definition: 'A zero x* of A, or of A + B where there are both, is known.',
+  latex: '0 \\in Ax^\\star + Bx^\\star',
+  audit({ objective: problem }) {
+    const { A, B } = problem?.operators ?? {};
+    if (!problem?.minimizer || !A) return 'the problem gives no operator A or no zero';
+    const target = Float64Array.from(problem.minimizer);
+    const size = Math.max(1, ...target.map(Math.abs));
+    const none = new Float64Array(problem.dim);
+    if (!B) return misses(A, target, none, size);
+    const [known, other] = A.apply ? [A, B] : [B, A];
+    if (!known.apply) return 'neither operator has values, so that x* can not be tried';
+    const value = new Float64Array(problem.dim);
+    known.apply(FLOAT, scalars(target), scalars(value));
+    return misses(other, target, value, size);
+  },
+});
+
+/** Whether -value is not a value of the operator at x. */
+function misses(
+  { apply, resolvent }: Operator,
+  x: Float64Array,
+  value: Float64Array,
+  size: number,
+): string | undefined {
+  const there = new Float64Array(x.length);
+  if (apply) {
+    apply(FLOAT, scalars(x), scalars(there));
+    const off = Math.max(...there.map((u, i) => Math.abs(u + value[i])));
+    return off > SOLVED * Math.max(1, ...value.map(Math.abs)) ? `values at x* add up to ${off}, not to 0` : undefined;
+  }
+  if (!resolvent) return 'the operator has neither values nor a resolvent';
+  there.set(x.map((xi, i) => xi - value[i]));
+  resolvent(FLOAT, scalars(there), FLOAT.of(1), scalars(there));
+  const off = Math.max(...difference(there, x).map(Math.abs));
+  return off > SOLVED * size ? `a resolvent moves x* by ${off}` : undefined;
+}
+
+export const fixedPoint = assumption({
+  axis: 'objective',
+  definition: 'A fixed point x* of the map T is known.',
+  holds: 'T(x*) = x*',
+});

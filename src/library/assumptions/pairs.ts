@@ -1,0 +1,76 @@
+import { plainKernels } from '../../numerics/kernels.js';
+import type { Stream } from '../../numerics/random.js';
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import type { Objective, Problem } from '../../problems/problem.js';
+import type { World } from '../../problems/problemSetup.js';
+import { scattered } from '../../problems/samplePoints.js';
+
+/** Doubles as the scalars of the float64 field, in place. */
+export const scalars = (x: Float64Array): Scalar[] => x as unknown as Scalar[];
+
+/** A point with its value and gradient, in float64. */
+export interface SampledPoint {
+  readonly x: Float64Array;
+  readonly f: number;
+  readonly g: Float64Array;
+}
+
+/**
+ * Random points around the start and the minimizer, on several scales, and points where kinks tend to be. With the
+ * subject 'set' they are projected onto the feasible set.
+ */
+export function sampledPoints(
+  problem: Problem,
+  objective: Objective,
+  stream: Stream,
+  count = 12,
+  subject = '',
+): SampledPoint[] {
+  const { value, gradient } = objective.float64(plainKernels);
+  return Array.from(scattered(problem, problem.minimizer ?? problem.start, stream, count), (x) => {
+    if (subject === 'set') problem.proximal?.prox(FLOAT, scalars(x), FLOAT.of(1), scalars(x));
+    const g = new Float64Array(problem.dim);
+    gradient(x, g);
+    return { x, f: value(x), g };
+  });
+}
+
+/** What an audit is about: f, f on the feasible set with `@set`, or every component with `@each`. */
+export function audited(world: World, subject: string): Objective[] {
+  const { objective: problem } = world;
+  if (!problem) return [];
+  if (subject === 'each') return [...(problem.components ?? [])];
+  return problem.objective ? [problem.objective] : [];
+}
+
+/** Applies a test to all ordered pairs of sampled points of what is audited; the first complaint is the finding. */
+export function auditPairs(
+  world: World,
+  subject: string,
+  stream: Stream,
+  complaint: (a: SampledPoint, b: SampledPoint) => string | undefined,
+): string | undefined {
+  for (const objective of audited(world, subject)) {
+    const points = sampledPoints(world.objective!, objective, stream, 12, subject);
+    for (const a of points)
+      for (const b of points) {
+        const found = a === b ? undefined : complaint(a, b);
+        if (found) return found;
+      }
+  }
+  return undefined;
+}
+
+export function dot(x: Float64Array, y: Float64Array): number {
+  return plainKernels.dot(x, y);
+}
+
+export function difference(x: Float64Array, y: Float64Array): Float64Array {
+  return x.map((xi, i) => xi - y[i]);
+}
+
+/** Rounding allowance for a comparison of terms of these sizes. */
+export function rounding(...terms: number[]): number {
+  return 1e-9 * terms.reduce((sum, term) => sum + Math.abs(term), 0);
+}

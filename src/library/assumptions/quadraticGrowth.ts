@@ -1,0 +1,27 @@
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import { difference, dot, sampledPoints } from './pairs.js';
+
+export const quadraticGrowth = assumption({
+  axis: 'objective',
+  definition:
+    'f(x) - f* >= mu/2 dist(x, X*)^2 below the level of the start, for the distance to the set X* of minimizers.',
+  latex: 'f(x) - f^\\star \\ge \\tfrac{\\mu}{2}\\,\\mathrm{dist}(x, X^\\star)^2 \\text{ where } f(x) \\le f(x_0)',
+  constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
+  implies: [rule(['pl', 'minimizer'], 'quadratic-growth', ([mu]) => [mu])],
+  /** Problems with more minimizers than one grow because they are PL, which is tried itself. */
+  audit(world, [mu], stream) {
+    const { facts, minimizer, minimum, objective } = world.objective!;
+    if (facts.pl !== undefined && facts.pl[0] >= mu) return undefined;
+    if (!objective || !minimizer || minimum === undefined) return 'the problem gives no minimizer or no minimum';
+    const [start] = sampledPoints(world.objective!, objective, stream, 1);
+    const at = Float64Array.from(minimizer);
+    for (const { x, f } of sampledPoints(world.objective!, objective, stream, 60)) {
+      const away = difference(x, at);
+      const growth = (mu / 2) * dot(away, away);
+      if (f <= start.f && f - minimum < growth * (1 - 1e-9) - 1e-12 * Math.max(1, Math.abs(f), Math.abs(minimum)))
+        return `f - f* = ${f - minimum} < mu/2 ||x - x*||^2 = ${growth} at ${JSON.stringify([...x])}`;
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,37 @@
+import { plainKernels } from '../../numerics/kernels.js';
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { assumption } from '../../problems/assumption.js';
+import { difference, dot, sampledPoints, scalars } from './pairs.js';
+
+export const selfConcordant = assumption({
+  axis: 'objective',
+  definition:
+    'f/s is self-concordant: along every line f curves by at most 2/sqrt(s) times its curvature to the power 3/2 more or less. So ' +
+    'curvature tells how far it can be trusted.',
+  latex: "|f'''[h,h,h]| \\le \\tfrac{2}{\\sqrt s}\\, (f''[h,h])^{3/2}",
+  constants: [{ symbol: 's', dimension: 'F', is: 'lower' }],
+  /** Then <grad f(y) - grad f(x), y - x> >= r^2/(1 + r/sqrt(s)) with r = ||y - x|| measured by the Hessian at x. */
+  audit(world, [s], stream) {
+    const problem = world.objective;
+    if (!problem?.objective || !problem.newton) return 'the problem has no Hessian solve';
+    const { gradient, value } = problem.objective.float64(plainKernels);
+    for (const { x, g, f } of sampledPoints(problem, problem.objective, stream, 40)) {
+      if (!Number.isFinite(f)) continue;
+      // A step d = H^-1 u has the squared length <u, d>.
+      const u = g.map(() => stream.normal());
+      const d = new Float64Array(problem.dim);
+      problem.newton(FLOAT, scalars(x), scalars(u), scalars(d));
+      const reach = (Math.sqrt(s) * 2 * stream.uniform()) / Math.sqrt(dot(u, d));
+      const y = x.map((xi, i) => xi + reach * d[i]);
+      if (!Number.isFinite(value(y))) continue;
+      const there = new Float64Array(problem.dim);
+      gradient(y, there);
+      const r = reach * Math.sqrt(dot(u, d));
+      const turn = dot(difference(there, g), difference(y, x));
+      const least = r ** 2 / (1 + r / Math.sqrt(s));
+      if (turn < least * (1 - 1e-6))
+        return `gradients turn by ${turn}, less than ${least}, from ${JSON.stringify([...x])}`;
+    }
+    return undefined;
+  },
+});

@@ -1,0 +1,88 @@
+import type { Stream } from '../../numerics/random.js';
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+import type { World } from '../../problems/problemSetup.js';
+
+/** Draws in which signs are counted. */
+const DRAWS = 8000;
+
+function drawNoise(world: World, stream: Stream): Float64Array {
+  const xi = new Float64Array(world.objective!.dim);
+  world.noise!.additive!.add((i, value) => {
+    xi[i] = value;
+  }, stream);
+  return xi;
+}
+
+export const boundedSecondMoment = assumption({
+  axis: 'noise',
+  definition: 'The stochastic gradient is at most G long in the mean square, at every (feasible) point.',
+  holds: 'E[|g(x)|^2] <= G^2',
+  constants: { G: 'upper' },
+  implies: [rule(['surely-bounded-gradient'], 'bounded-second-moment', ([G]) => [G])],
+});
+
+export const surelyBoundedGradient = assumption({
+  axis: 'noise',
+  definition: 'Every stochastic gradient is at most G long, at every (feasible) point and in every run.',
+  holds: '|g(x)| <= G',
+  constants: { G: 'upper' },
+});
+
+export const boundedNoise = assumption({
+  axis: 'noise',
+  definition: 'Every stochastic gradient is off by B at most, in every run.',
+  holds: '|g(x) - ∇f(x)| <= B',
+  constants: { B: 'upper' },
+  implies: [rule(['bounded-noise'], 'bounded-variance', ([B]) => [B * B * (1 + Number.EPSILON)])],
+});
+
+export const symmetricNoise = assumption({
+  axis: 'noise',
+  definition: 'g - grad f(x) and its negative have the same law, given the past.',
+  latex: 'g_k - \\nabla f(x_k) \\overset{d}{=} \\nabla f(x_k) - g_k',
+  audit(world, _constants, stream) {
+    if (!world.noise?.additive) return undefined;
+    // A bounded odd function of the noise must average to 0: its sign along a fixed direction, and along coordinates.
+    const drawn = Array.from({ length: DRAWS }, () => drawNoise(world, stream));
+    const dim = world.objective!.dim;
+    const directions = [...Array(dim).keys(), -1];
+    for (const direction of directions) {
+      const signs = drawn.map((xi) => Math.sign(direction < 0 ? xi.reduce((a, b) => a + b, 0) : xi[direction]));
+      const balance = signs.reduce((a, b) => a + b, 0);
+      if (Math.abs(balance) > 6 * Math.sqrt(DRAWS)) return `signs of the noise differ by ${balance} in ${DRAWS} draws`;
+    }
+    return undefined;
+  },
+});
+
+export const uniformSampling = assumption({
+  axis: 'noise',
+  definition: 'g = grad f_i(x) with i uniform on the n components, independent of the past.',
+  latex: 'g_k = \\nabla f_{i_k}(x_k),\\; i_k \\sim \\mathrm{Unif}\\{1, \\dots, n\\}',
+  audit: ({ noise, objective }) =>
+    noise?.sampling === 'uniform' && objective?.components ? undefined : 'no component is sampled',
+});
+
+export const strongGrowth = assumption({
+  axis: 'noise',
+  definition: 'Noise that dies with the gradient.',
+  holds: 'E[|g(x)|^2] <= rho*|∇f(x)|^2',
+  constants: { rho: 'upper' },
+});
+
+export const boundedMoment = assumption({
+  axis: 'noise',
+  definition:
+    'The stochastic gradient has a moment of some order 1 < p <= 2 at every (feasible) point: the variance may be infinite.',
+  holds: 'E[(|g(x)|/G)^p] <= 1',
+  constants: { p: 'exact', G: 'upper' },
+});
+
+export const noiseMoment = assumption({
+  axis: 'noise',
+  definition:
+    'What the stochastic gradient is off by has a moment of some order 1 < p <= 2: the variance may be infinite.',
+  holds: 'E[(|g(x) - ∇f(x)|/sigma)^p] <= 1',
+  constants: { p: 'exact', sigma: 'upper' },
+});

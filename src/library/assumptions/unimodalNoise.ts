@@ -1,0 +1,34 @@
+import { assumption } from '../../problems/assumption.js';
+import { rule } from '../../problems/facts.js';
+
+const DRAWS = 20000;
+/** Bins of |xi| in which the density is compared, up to four standard deviations. */
+const BINS = 12;
+
+export const unimodalNoise = assumption({
+  axis: 'noise',
+  definition:
+    'Every coordinate of g - grad f(x) has a law that is symmetric and densest at 0, with a standard deviation of at most sigma.',
+  latex: '\\xi_{k,i} \\sim -\\xi_{k,i} \\text{ unimodal},\\; \\mathbb E\\,\\xi_{k,i}^2 \\le \\sigma^2',
+  constants: [{ symbol: 'sigma', dimension: 'F/X', is: 'upper' }],
+  implies: [rule(['unimodal-noise'], 'symmetric-noise', () => [])],
+  audit({ noise }, [sigma], stream) {
+    const { additive } = noise ?? {};
+    if (!additive) return 'the noise is not additive';
+    const worst = additive.variance.findIndex((variance) => variance > sigma ** 2 * (1 + 1e-9));
+    if (worst >= 0) return `coordinate ${worst} has variance ${additive.variance[worst]}`;
+    const deviation = Math.sqrt(additive.variance[0]);
+    const counts = new Array<number>(BINS).fill(0);
+    let balance = 0;
+    for (let draw = 0; draw < DRAWS; draw++)
+      additive.add((i, value) => {
+        if (i > 0 || deviation === 0) return;
+        balance += Math.sign(value);
+        const bin = Math.floor((Math.abs(value) / deviation) * (BINS / 4));
+        if (bin < BINS) counts[bin]++;
+      }, stream);
+    if (Math.abs(balance) > 6 * Math.sqrt(DRAWS)) return `of ${DRAWS} draws ${balance} more are positive than negative`;
+    const rise = counts.findIndex((count, i) => i > 0 && count - counts[i - 1] > 6 * Math.sqrt(count + counts[i - 1]));
+    return rise >= 0 ? `it is denser at ${(4 * rise) / BINS} standard deviations than nearer to 0` : undefined;
+  },
+});

@@ -1,0 +1,87 @@
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import type { Method, Tuned } from '../../simulation/method.js';
+import { gradientDescent } from '../methods/gradientSteps.js';
+import { experiment } from './experiment.js';
+import { outcomes } from './outcomes.js';
+import { times } from './vectors.js';
+
+const tuned = (method: Method | Tuned): Tuned => ('method' in method ? method : { method, with: {} });
+
+/** Two runs of a method on one function, from its start and from another point: how far apart they are after each step. */
+export function twoStarts(of: Method | Tuned) {
+  const { method, with: parameters } = tuned(of);
+  const runs = experiment({
+    instance: { other: '[-3, 3]^m', m: '1..3' },
+    precision: 'any',
+    run({ other }, { world, machine, path, A }) {
+      const { space } = machine();
+      const { start } = world.objective!;
+      const one = path(method, parameters, { start });
+      const two = path(method, parameters, { start: start.map((_, i) => other[i % other.length]) });
+      const apart = one.map((x, k) => {
+        space.subtractScaled(x, A.of(1), two[k]);
+        return A.sqrt(space.dot(x, x));
+      });
+      return apart.map((distance, k) => ({ k, apart: distance, apart0: apart[0] }));
+    },
+  });
+  Object.assign(runs.observe, { twoRunsOf: tuned(of) });
+  return runs;
+}
+
+/**
+ * A method on a sample of two or three examples and on its neighbour, in which one example is replaced, from the same start
+ * and with the same random choices; and gradient descent on both. Means are taken over all orders in which examples may be
+ * drawn, and `gap`, the risk less the empirical risk, also over all samples of two examples that are equally likely.
+ */
+export function neighbours(of: Method | Tuned) {
+  const { method, with: parameters } = tuned(of);
+  return experiment({
+    instance: { n: '2..3', sample: '0..2^n', place: '0..2', by: '0..2' },
+    precision: 'any',
+    run({ sample: drawn, place, by }, { machine, path, A, formula, number }) {
+      const { space, oracle } = machine();
+      const n = drawn.length;
+      const sample = drawn.map((z) => z % oracle.components);
+      const other = sample.with(place % n, by % oracle.components);
+      const orders = outcomes(times(n, Number), number('T'));
+      const add = (terms: readonly Scalar[]): Scalar => terms.reduce((sum, term) => A.add(sum, term), A.of(0));
+      const mean = (terms: readonly Scalar[]): Scalar => A.div(add(terms), A.of(terms.length));
+      // Where a run ends is a matter of the examples it draws, whichever sample they come from.
+      const runs = new Map<string, { end: Vector; losses: Scalar[] }>();
+      const run = (examples: readonly number[], order: readonly number[]) => {
+        const drawn = order.map((place) => examples[place]);
+        const key = String(drawn);
+        const known = runs.get(key);
+        if (known) return known;
+        const end = path(method, parameters, { examples: drawn, order: drawn.map((_, t) => t) }).at(-1)!;
+        const made = { end, losses: [0, 1].map((z) => oracle.componentValue(z, end)) };
+        runs.set(key, made);
+        return made;
+      };
+      const apart = (one: Vector, two: Vector): Scalar => {
+        const way = space.zeros();
+        space.copy(way, one);
+        space.subtractScaled(way, A.of(1), two);
+        return A.sqrt(space.dot(way, way));
+      };
+      const distances = orders.map((order) => apart(run(sample, order).end, run(other, order).end));
+      const gaps = outcomes([0, 1], n).flatMap((examples) =>
+        orders.map((order) => {
+          const { losses } = run(examples, order);
+          return A.sub(mean(losses), mean(examples.map((z) => losses[z])));
+        }),
+      );
+      const { eta = 'eta' } = parameters;
+      const whole = (examples: readonly number[]): Vector => path(gradientDescent, { eta }, { examples }).at(-1)!;
+      return {
+        n,
+        fullBatch: apart(whole(sample), whole(other)),
+        separation: mean(distances),
+        largest: distances.reduce((most, distance) => (A.compare(distance, most) > 0 ? distance : most)),
+        gap: mean(gaps),
+        sumEta: add(times(number('T'), (k) => formula(eta, { k }))),
+      };
+    },
+  });
+}

@@ -1,0 +1,79 @@
+import type { Stream } from '../../numerics/random.js';
+import { apply, applyTransposed, outer } from './matrices.js';
+import { plus, type RealVector, type Rows, times, unitLaws } from './vectors.js';
+
+/** What a unit does to its sum, with the slope; the slope of a ReLU at 0 is 0. */
+export const activations = {
+  linear: { value: (s: number): number => s, slope: (_s: number): number => 1 },
+  relu: { value: (s: number): number => Math.max(0, s), slope: (s: number): number => Number(s > 0) },
+  tanh: { value: Math.tanh, slope: (s: number): number => 1 / Math.cosh(s) ** 2 },
+  sigmoid: {
+    value: (s: number): number => 1 / (1 + Math.exp(-s)),
+    slope: (s: number): number => 1 / (2 * Math.cosh(s / 2)) ** 2,
+  },
+};
+export type RealActivation = { value(s: number): number; slope(s: number): number };
+
+/** What every layer took in and the last one gives out (h_0, ..., h_L), the sums of each layer, and the output h_L. */
+export interface Pass {
+  readonly inputs: readonly RealVector[];
+  readonly sums: readonly RealVector[];
+  readonly output: RealVector;
+}
+
+/** A network of fully connected layers h_l = phi_l(W_l h_{l-1} + b_l); one activation serves all layers, or each has its own. */
+export function layers(
+  weights: readonly Rows[],
+  activation: RealActivation | readonly RealActivation[],
+  biases: readonly RealVector[] = [],
+) {
+  const phi = (l: number): RealActivation => (Array.isArray(activation) ? activation[l] : activation) as RealActivation;
+  const pass = (x: RealVector): Pass => {
+    const inputs = [x];
+    const sums = weights.map((W, l) => {
+      const sum = biases[l] ? plus(apply(W, inputs[l]), 1, biases[l]) : apply(W, inputs[l]);
+      inputs.push(sum.map(phi(l).value));
+      return sum;
+    });
+    return { inputs, sums, output: inputs[weights.length] };
+  };
+  /** d<v, output>/d sums of each layer, for a cotangent v, the first layer first. */
+  const signals = ({ sums }: Pass, v: RealVector): RealVector[] => {
+    const found: RealVector[] = [];
+    let back = v;
+    for (let l = weights.length - 1; l >= 0; l--) {
+      found.unshift(back.map((b, i) => b * phi(l).slope(sums[l][i])));
+      if (l > 0) back = applyTransposed(weights[l], found[0]);
+    }
+    return found;
+  };
+  return {
+    pass,
+    /** d<v, output>/dW_l of each layer, for a cotangent v, which may depend on the output. */
+    gradients(x: RealVector, v: RealVector | ((output: RealVector) => RealVector)): Rows[] {
+      const seen = pass(x);
+      const pull = typeof v === 'function' ? v(seen.output) : v;
+      return signals(seen, pull).map((signal, l) => outer(signal, seen.inputs[l]));
+    },
+    /** J'v, the gradient of <v, output> with respect to the input. */
+    backwards: (x: RealVector, v: RealVector): RealVector => applyTransposed(weights[0], signals(pass(x), v)[0]),
+    /** d output/d input, as outputs x inputs. */
+    jacobian(x: RealVector): Rows {
+      const seen = pass(x);
+      const unit = (i: number): number[] => seen.output.map((_, j) => Number(i === j));
+      return seen.output.map((_, i) => applyTransposed(weights[0], signals(seen, unit(i))[0]));
+    },
+  };
+}
+
+/** Weights of layers of these widths, independent, each of variance `variance(fanIn, fanOut)`. */
+export function randomWeights(
+  widths: readonly number[],
+  random: Stream,
+  { law = 'normal', variance }: { law?: keyof typeof unitLaws; variance: (fanIn: number, fanOut: number) => number },
+): number[][][] {
+  return widths.slice(1).map((fanOut, l) => {
+    const deviation = Math.sqrt(variance(widths[l], fanOut));
+    return times(fanOut, () => times(widths[l], () => deviation * unitLaws[law](random)));
+  });
+}

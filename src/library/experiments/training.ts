@@ -1,0 +1,101 @@
+import { compile } from '../../language/check/formula.js';
+import { floatField } from '../../numerics/spaces/float64.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import type { Objective } from '../../problems/problem.js';
+import type { Tuned } from '../../simulation/method.js';
+import { iterates } from '../methods/iterates.js';
+import { layers, type RealActivation } from './layers.js';
+import { meanVector, type RealVector, type Rows } from './vectors.js';
+
+const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
+
+/**
+ * The iterates x_0, ..., x_steps of a method of the handbook on a function of plain numbers, of which it is told the
+ * gradient. What the method is called with are numbers or formulas in k: `gradientDescent({ eta: 0.1 })`.
+ */
+export function trained(
+  { method, with: given }: Tuned,
+  gradient: (x: RealVector) => RealVector,
+  start: RealVector,
+  steps: number,
+): number[][] {
+  const parameters = Object.entries(method.parameters).map(([name, [kind, letter]]) => {
+    const formula = compile(given[name] ?? letter, floatField, `parameter ${name} of ${method.title}`);
+    return { name, kind, formula };
+  });
+  // What is given is known to the other parameters: '1 - beta1^(k + 1)'.
+  const letters = (k: number): Record<string, Scalar> => {
+    const known: Record<string, Scalar> = { k: floatField.of(k) };
+    for (const { name, formula } of parameters) if (name in given) known[name] = formula(known);
+    return known;
+  };
+  const constant = letters(0);
+  // Several schedules are asked for the same step.
+  let latest = { k: 0, known: constant };
+  const lettersAt = (k: number): Record<string, Scalar> => {
+    if (latest.k !== k) latest = { k, known: letters(k) };
+    return latest.known;
+  };
+  const values = parameters.map(({ name, kind, formula }) => [
+    name,
+    kind === 'schedule' ? (k: number) => formula(lettersAt(k)) : formula(constant),
+  ]);
+  const over = () => ({
+    value: () => floatField.of(Number.NaN),
+    gradient(x: readonly Scalar[], out: Scalar[]) {
+      const slope = gradient(numbers(x));
+      for (let i = 0; i < slope.length; i++) out[i] = floatField.of(slope[i]);
+    },
+  });
+  const objective = { dim: start.length, over } as unknown as Objective;
+  const ground = { objective, start: start.map(floatField.of) };
+  return iterates(floatField, method, Object.fromEntries(values), ground, steps).map(numbers);
+}
+
+/** The weights of a network as one vector, row by row. */
+export function flat(weights: readonly Rows[]): number[] {
+  const all: number[] = [];
+  for (const W of weights) for (const row of W) for (let j = 0; j < row.length; j++) all.push(row[j]);
+  return all;
+}
+/** Such a vector as weights of the shape of others. */
+export function shapedLike(weights: readonly Rows[], all: RealVector): number[][][] {
+  let at = 0;
+  return weights.map((W) =>
+    W.map((row) => {
+      at += row.length;
+      return all.slice(at - row.length, at);
+    }),
+  );
+}
+
+/** Inputs, and the answers to them: what `design` gives. */
+export interface Examples {
+  readonly rows: Rows;
+  readonly targets: RealVector;
+}
+
+/**
+ * The gradient of a network's loss on each example, in all its weights as one vector. `pull` is the slope of the loss in the error
+ * of the one output: the error itself for half its square.
+ */
+export function lossGradients(
+  weights: readonly Rows[],
+  activation: RealActivation | readonly RealActivation[],
+  { rows, targets }: Examples,
+  pull: (error: number) => number = (error) => error,
+): number[][] {
+  const network = layers(weights, activation);
+  return rows.map((x, i) => flat(network.gradients(x, ([output]) => [pull(output - targets[i])])));
+}
+
+/** The gradient of the mean of these losses, as `trained` asks for it; `start` gives the shape of the network. */
+export const networkSlope =
+  (
+    start: readonly Rows[],
+    activation: RealActivation | readonly RealActivation[],
+    examples: Examples,
+    pull?: (error: number) => number,
+  ) =>
+  (w: RealVector): number[] =>
+    meanVector(lossGradients(shapedLike(start, w), activation, examples, pull));

@@ -1,0 +1,14 @@
+import { measure } from '../../simulation/measure.js';
+
+/** The smallest eigenvalue of the Hessian at x_k: negative where a direction curves down. */
+export const lowestCurvature = measure({
+  title: 'smallest curvature',
+  symbol: 'lowest',
+  dimension: 'F/X^2',
+  latex: '\\lambda_{\\min}(\\nabla^2 f(x_k))',
+  signed: true,
+  start:
+    ({ oracle }) =>
+    (x) =>
+      oracle.leastCurvature(x),
+});

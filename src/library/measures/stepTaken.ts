@@ -1,0 +1,22 @@
+import { DefinitionError } from '../../common/errors.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import { measure } from '../../simulation/measure.js';
+
+/** Length s of the last step, for methods that measure it; 0 before the first one. */
+export const stepTaken = measure({
+  title: 'step size taken',
+  symbol: 'step',
+  dimension: 'X^2/F',
+  latex: '\\eta_{k-1}',
+  start({ space, views }) {
+    if (typeof views.s !== 'function')
+      throw new DefinitionError({
+        where: 'claim',
+        expected: 'a method that records its step size as s',
+        received: '"step"',
+        advice: 'Write the name that the method has for its step size.',
+      });
+    const taken = views.s as () => Scalar;
+    return (_x, k) => (k === 0 ? space.scalar.of(0) : taken());
+  },
+});

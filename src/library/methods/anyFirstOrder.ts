@@ -1,0 +1,23 @@
+import { method } from '../../simulation/method.js';
+
+/**
+ * x_{k+1} = x_k - sum_i w_ki g_i over all gradients so far, with weights that follow no plan. It stands for every method that is
+ * built from gradients where no point that they reach is better than another. Memory of one vector per step.
+ */
+export const anyFirstOrder = method({
+  title: 'Any first-order method',
+  latex: 'x_{k+1} \\in x_0 + \\mathrm{span}\\{\\nabla f(x_0), \\dots, \\nabla f(x_k)\\}',
+  parameters: { T: ['integer', 'T'] },
+
+  init({ space, oracle }, { T: steps }) {
+    const gradients = Array.from({ length: steps }, () => space.zeros());
+    return (x, k) => {
+      oracle.gradient(x, gradients[k]);
+      // Mostly down, so that new coordinates are reached.
+      for (let i = 0; i <= k; i++) {
+        const weight = (1 + 2 * Math.cos((i + 1) * (k + 1) ** 2)) / (4 * (k + 1 - i) ** 2);
+        space.subtractScaled(x, space.scalar.of(weight), gradients[i]);
+      }
+    };
+  },
+});

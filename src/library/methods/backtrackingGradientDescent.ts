@@ -1,0 +1,39 @@
+import { method } from '../../simulation/method.js';
+
+/**
+ * Gradient descent whose step is found by backtracking: from the first trial s, times b until
+ * f(x - eta g) <= f(x) - c eta ||g||^2, at every iteration anew. The views hold the last gradient d and the last step s.
+ */
+export const backtrackingGradientDescent = method({
+  title: 'Gradient descent with backtracking',
+  latex:
+    'x_{k+1} = x_k - \\eta_k \\nabla f(x_k),\\; \\eta_k = \\max\\{s b^j : f(x_{k+1}) \\le f(x_k) - c\\,\\eta_k \\|\\nabla f(x_k)\\|^2\\}',
+  parameters: { s: ['scalar', 's'], b: ['scalar', 'b'], c: ['scalar', 'c'] },
+
+  init({ space, oracle }, { s: firstTrial, b: shrink, c: decrease }) {
+    const { scalar } = space;
+    const gradient = space.zeros();
+    const trial = space.zeros();
+    let taken = scalar.of(0);
+    return {
+      views: { 'd-': gradient, s: () => taken },
+      step(x) {
+        oracle.gradient(x, gradient);
+        const value = oracle.value(x);
+        const slope = scalar.mul(decrease, space.dot(gradient, gradient));
+        for (let eta = firstTrial; ; eta = scalar.mul(eta, shrink)) {
+          taken = eta;
+          space.copy(trial, x);
+          space.subtractScaled(trial, eta, gradient);
+          const wanted = scalar.sub(value, scalar.mul(eta, slope));
+          const reached = oracle.value(trial);
+          if (scalar.compare(reached, wanted) <= 0) break;
+          const excess = scalar.sub(reached, wanted);
+          // An excess of a few units in the last place is rounding, in whichever arithmetic: it would shorten steps at random.
+          if (scalar.compare(scalar.add(value, scalar.div(excess, scalar.of(16))), value) <= 0) break;
+        }
+        space.copy(x, trial);
+      },
+    };
+  },
+});

@@ -1,0 +1,19 @@
+import { method } from '../../simulation/method.js';
+
+/** Newton's method with cubic regularization. One gradient and one step of the regularized model per step. */
+export const cubicNewton = method({
+  title: "Newton's method, cubic regularization",
+  latex:
+    'x_{k+1} = x_k + \\arg\\min_d \\langle \\nabla f(x_k), d\\rangle + \\tfrac12 d^\\top \\nabla^2 f(x_k)\\, d + \\tfrac{M}{6}\\|d\\|^3',
+  parameters: { M: ['scalar', 'M'] },
+
+  init({ space, oracle }, { M: regularization }) {
+    const grad = space.zeros();
+    const step = space.zeros();
+    return (x) => {
+      oracle.gradient(x, grad);
+      oracle.cubicStep(x, grad, regularization, step);
+      space.addScaled(x, space.scalar.of(1), step);
+    };
+  },
+});

@@ -1,0 +1,21 @@
+import { method } from '../../simulation/method.js';
+
+/** SGD that draws a component in proportion to its curvature L_i, and takes the steeper ones with shorter steps. */
+export const importanceSampledSgd = method({
+  title: 'SGD that draws by curvature',
+  latex: 'x_{k+1} = x_k - \\eta_k \\tfrac{\\bar L}{L_i} \\nabla f_i(x_k),\\; P(i) = \\tfrac{L_i}{n \\bar L}',
+  parameters: { eta: ['schedule', 'eta'] },
+
+  init({ space, oracle, streams }, { eta: stepSize }) {
+    const { scalar } = space;
+    const grad = space.zeros();
+    const stream = streams.of('sample');
+    const urn = Array.from({ length: oracle.components }, (_, i) => new Array<number>(oracle.lots(i)).fill(i)).flat();
+    const mean = scalar.div(scalar.of(urn.length), scalar.of(oracle.components));
+    return (x, k) => {
+      const i = urn[stream.index(urn.length)];
+      oracle.component(i, x, grad);
+      space.subtractScaled(x, scalar.mul(stepSize(k), scalar.div(mean, scalar.of(oracle.lots(i)))), grad);
+    };
+  },
+});

@@ -1,0 +1,62 @@
+import { averaging } from '../../numerics/spaces/combine.js';
+import { method } from '../../simulation/method.js';
+
+/** Elastic averaging with the workers one after the other; a step is one turn of each. The center is the iterate. */
+export const easgdInTurns = method({
+  title: 'Elastic averaging in turns',
+  latex: '(x^i, x) \\leftarrow (x^i - \\eta g^i - \\alpha (x^i - x),\\; x + \\alpha (x^i - x)),\\; i = 1, \\dots, p',
+  parameters: { eta: ['schedule', 'eta'], al: ['scalar', 'al'], p: ['integer', 'p'] },
+
+  init({ space, oracle, start }, { eta: stepSize, al: elasticity, p: count }) {
+    const one = space.scalar.of(1);
+    const [grad, away] = [space.zeros(), space.zeros()];
+    const workers = Array.from({ length: count }, () => space.zeros());
+    for (const local of workers) space.copy(local, start);
+    const step = (x: typeof grad, k: number): void => {
+      for (const local of workers) {
+        oracle.gradient(local, grad);
+        space.copy(away, local);
+        space.subtractScaled(away, one, x);
+        space.subtractScaled(local, stepSize(k), grad);
+        space.subtractScaled(local, elasticity, away);
+        space.addScaled(x, elasticity, away);
+      }
+    };
+    return { step, views: { x_i: workers } };
+  },
+});
+
+/** ADMM with gradient steps and the workers one after the other; a step is one turn of each. The center is the iterate. */
+export const linearizedAdmmInTurns = method({
+  title: 'Linearized ADMM in turns',
+  latex:
+    '\\lambda^i \\leftarrow \\lambda^i - (x^i - x),\\; x^i \\leftarrow \\frac{x^i - \\eta g^i + \\eta\\rho(\\lambda^i + x)}{1 + \\eta\\rho},\\; x \\leftarrow \\frac1p \\sum_j (x^j - \\lambda^j)',
+  parameters: { eta: ['scalar', 'eta'], rho: ['scalar', 'rho'], p: ['integer', 'p'] },
+
+  init({ space, oracle, start }, { eta: stepSize, rho: penalty, p: count }) {
+    const { scalar } = space;
+    const one = scalar.of(1);
+    const pull = scalar.mul(stepSize, penalty);
+    const shrink = scalar.div(one, scalar.add(one, pull));
+    const [grad, mean] = [space.zeros(), space.zeros()];
+    const workers = Array.from({ length: count }, () => space.zeros());
+    const multipliers = workers.map(() => space.zeros());
+    const [average, averageMultiplier] = [averaging(space, workers), averaging(space, multipliers)];
+    for (const local of workers) space.copy(local, start);
+    const step = (x: typeof grad): void => {
+      for (const [i, local] of workers.entries()) {
+        oracle.gradient(local, grad);
+        space.subtractScaled(multipliers[i], one, local);
+        space.addScaled(multipliers[i], one, x);
+        space.subtractScaled(local, stepSize, grad);
+        space.addScaled(local, pull, multipliers[i]);
+        space.addScaled(local, pull, x);
+        space.scale(local, shrink);
+        average(x);
+        averageMultiplier(mean);
+        space.subtractScaled(x, one, mean);
+      }
+    };
+    return { step, views: { x_i: workers, v_i: multipliers } };
+  },
+});

@@ -1,0 +1,35 @@
+import { method } from '../../simulation/method.js';
+
+/**
+ * LARS without momentum, on stochastic gradients: every layer moves along its steepest direction by eta times its own length, which is
+ * kept between two limits. The length of the gradient plays no part. The norm of a step is that of the layer that moves most.
+ *
+ * source  You et al., Large batch optimization for deep learning, 2020
+ */
+export const layerwiseDescent = method({
+  title: 'Layer-wise normalized descent (LARS)',
+  latex: 'x_i \\leftarrow x_i - \\eta_k \\min(\\max(\\|x_i\\|, s), S) \\frac{g_i(x)}{\\|g_i(x)\\|}',
+  parameters: { eta: ['schedule', 'eta'], s: ['scalar', 's'], S: ['scalar', 'S'] },
+
+  init({ space, oracle, streams }, { eta: stepSize, s: least, S: most }) {
+    const { scalar } = space;
+    const stream = streams.of('sample');
+    const { read, write } = space.coordinates;
+    const [grad, direction] = [space.zeros(), space.zeros()];
+    return (x, k) => {
+      oracle.sample(x, grad, stream);
+      oracle.steepest(grad, direction);
+      const [weights, along] = [read(x), read(direction)];
+      const eta = stepSize(k);
+      let first = 0;
+      for (const [rows, columns] of oracle.matrixShapes) {
+        const end = first + rows * columns;
+        const square = weights.slice(first, end).reduce((sum, w) => scalar.add(sum, scalar.mul(w, w)), scalar.of(0));
+        const length = scalar.sqrt(square);
+        const step = scalar.mul(eta, scalar.min(scalar.compare(length, least) < 0 ? least : length, most));
+        for (; first < end; first++) weights[first] = scalar.add(weights[first], scalar.mul(step, along[first]));
+      }
+      write(x, weights);
+    };
+  },
+});

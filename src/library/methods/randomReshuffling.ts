@@ -1,0 +1,23 @@
+import { method } from '../../simulation/method.js';
+
+/** One epoch a step: gradient steps on every component once, in an order that is drawn anew. */
+export const randomReshuffling = method({
+  title: 'Random reshuffling',
+  latex: 'y_{i+1} = y_i - \\eta \\nabla f_{\\pi_i}(y_i),\\; y_0 = x_k,\\; x_{k+1} = y_n',
+  parameters: { eta: ['schedule', 'eta'] },
+
+  init({ space, oracle, streams }, { eta: stepSize }) {
+    const grad = space.zeros();
+    const stream = streams.of('order');
+    const order = Array.from({ length: oracle.components }, (_, i) => i);
+    return (x, k) => {
+      order.sort((i, j) => i - j);
+      for (let left = order.length; left > 0; left--) {
+        const at = left === 1 ? 0 : stream.index(left);
+        oracle.component(order[at], x, grad);
+        [order[at], order[left - 1]] = [order[left - 1], order[at]];
+        space.subtractScaled(x, stepSize(k), grad);
+      }
+    };
+  },
+});

@@ -1,0 +1,92 @@
+import { EigenvalueDecomposition, inverse, Matrix } from 'ml-matrix';
+import { dot } from '../dot.js';
+import type { Constraint, LinearForm, Sdp, Solution } from './sdp.js';
+import { type SolverOptions, solveSdp } from './solve.js';
+
+/** Eigenvalues of the Gram matrix below this part of the largest are what the solver leaves of zeros. */
+const RANK = 1e-7;
+/** Part of the value that may be lost; a fifth of what a worst function may miss. */
+const LOSS = 2e-7;
+/** Part of its terms by which a form may be off at a point of lower rank. */
+const OFF = 1e-7;
+/** Parts of the largest eigenvalue that are added to all, round by round: below, one counts as small. */
+const SMALL = [1, 1e-1, 1e-2, 1e-3, 1e-4];
+
+/** Vectors with the given inner products, in as few coordinates as their rank. */
+export function factorOf(gram: Float64Array, order: number): number[][] {
+  if (order === 0) return [];
+  const matrix = Matrix.from1DArray(order, order, Array.from(gram));
+  const { realEigenvalues: values, eigenvectorMatrix: vectors } = new EigenvalueDecomposition(matrix, {
+    assumeSymmetric: true,
+  });
+  const largest = Math.max(...values);
+  const kept = values.flatMap((value, j) => (value > RANK * largest ? [j] : [])).reverse();
+  return Array.from({ length: order }, (_, i) => kept.map((j) => vectors.get(i, j) * Math.sqrt(values[j])));
+}
+
+/**
+ * A solution with the same value and as low a rank as is found: the least is hard to find, and this is a heuristic. Among the points that
+ * are all but optimal log det(G + delta I) is made small, by programs that minimize its linearization.
+ *
+ * source  Fazel, Hindi & Boyd, "Log-det heuristic for matrix rank minimization with applications to Hankel and Euclidean distance
+ *         matrices", American Control Conference (2003)
+ */
+export function lowRank(sdp: Sdp, solution: Solution, options: SolverOptions = {}): Solution {
+  const { order, objective } = sdp;
+  const nearlyOptimal: Constraint = {
+    form: {
+      constant: solution.value - LOSS * Math.abs(solution.value) - objective.constant,
+      gram: objective.gram.map(([i, j, value]) => [i, j, -value]),
+      free: objective.free.map(([m, value]) => [m, -value]),
+    },
+    is: '<=',
+  };
+  const constraints = [...sdp.constraints, nearlyOptimal];
+  let best = { solution, rank: factorOf(solution.gram, order)[0]?.length ?? 0 };
+  let { gram } = solution;
+  for (const small of SMALL) {
+    if (best.rank <= 1) break;
+    const found = solveSdp({ ...sdp, constraints, objective: slopeOfLogDet(gram, order, small) }, options);
+    if (!Number.isFinite(found.value)) break;
+    gram = found.gram;
+    const vectors = factorOf(gram, order);
+    const point = { gram: Float64Array.from(vectors.flatMap((u) => vectors.map((v) => dot(u, v)))), free: found.free };
+    if (vectors[0].length < best.rank && isFeasible(constraints, point, order))
+      best = { solution: { ...solution, ...point }, rank: vectors[0].length };
+  }
+  return best.solution;
+}
+
+/** -<(G + delta I)^-1, .>, times delta */
+function slopeOfLogDet(gram: Float64Array, order: number, small: number): LinearForm {
+  const matrix = Matrix.from1DArray(order, order, Array.from(gram));
+  const weights = inverse(matrix.div(small * matrix.trace()).add(Matrix.eye(order)));
+  const entries = Array.from({ length: order }, (_, i) =>
+    Array.from({ length: order - i }, (_, d) => [i, i + d, (d === 0 ? -1 : -2) * weights.get(i, i + d)] as const),
+  );
+  return { constant: 0, gram: entries.flat(), free: [] };
+}
+
+/** Each constraint up to a part of its own terms, which count as a hundredth of the largest at least. */
+function isFeasible(
+  constraints: readonly Constraint[],
+  point: Pick<Solution, 'gram' | 'free'>,
+  order: number,
+): boolean {
+  const length = (i: number): number => Math.sqrt(point.gram[i * order + i]);
+  const all = constraints.map(({ form: { constant, gram, free }, is }) => {
+    const terms = [
+      constant,
+      ...gram.map(([i, j, a]) => a * point.gram[i * order + j]),
+      ...free.map(([m, a]) => a * point.free[m]),
+    ];
+    const value = terms.reduce((sum, term) => sum + term);
+    const size = gram.reduce(
+      (sum, [i, j, a]) => sum + Math.abs(a) * length(i) * length(j),
+      Math.max(...terms.map(Math.abs)),
+    );
+    return { excess: is === '=' ? Math.abs(value) : value, size };
+  });
+  const largest = all.reduce((most, { size }) => Math.max(most, size), 0);
+  return all.every(({ excess, size }) => excess <= OFF * (size + 0.01 * largest));
+}

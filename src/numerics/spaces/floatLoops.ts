@@ -1,0 +1,66 @@
+import { applyOf } from '../../language/check/formula.js';
+import type { Arena } from '../arena.js';
+import { float64 } from '../arithmetic.js';
+import type { Program } from '../loops.js';
+import type { EntryLoops, Scalar, Vector } from './space.js';
+
+/** A vector of the float64 space, as loops see it. */
+interface Placed {
+  readonly source: number;
+  readonly factor: number;
+  /** Where the coordinates are after they have been written out. */
+  address(): number;
+}
+const placed = (x: Vector): Placed => x as unknown as Placed;
+
+const functionOf =
+  (name: string) =>
+  (...args: number[]): number =>
+    applyOf(name)(float64, ...args);
+
+class FloatLoops implements EntryLoops {
+  private readonly memory: Float64Array;
+  private readonly words: Int32Array;
+  private readonly block: number;
+  /** Where vectors and numbers are in the memory. */
+  private readonly vectors: number;
+  private readonly numbers: number;
+
+  constructor(
+    private readonly loops: readonly ((block: number, length: number) => void)[],
+    { vectors, numbers }: Program<unknown, unknown>,
+    private readonly dim: number,
+    arena: Arena,
+  ) {
+    this.memory = arena.memory;
+    this.words = arena.words;
+    this.block = arena.allocate(2 * vectors.length + numbers.length);
+    this.vectors = this.block / 8;
+    this.numbers = this.vectors + 2 * vectors.length;
+  }
+
+  write(i: number, x: Vector): void {
+    this.words[2 * this.vectors + 4 * i] = placed(x).address();
+    this.memory[this.vectors + 2 * i + 1] = 1;
+  }
+
+  read(i: number, x: Vector): void {
+    const { source, factor } = placed(x);
+    this.words[2 * this.vectors + 4 * i] = source;
+    this.memory[this.vectors + 2 * i + 1] = factor;
+  }
+
+  number(i: number, a: Scalar): void {
+    this.memory[this.numbers + i] = a as unknown as number;
+  }
+
+  run(loop: number): void {
+    this.loops[loop](this.block, this.dim);
+  }
+}
+
+/** Loops over vectors of the float64 space; undefined on machines without SIMD. */
+export function floatLoops<V, N>(program: Program<V, N>, dim: number, arena: Arena): EntryLoops | undefined {
+  const linked = arena.link(program, functionOf);
+  return linked && new FloatLoops(linked, program, dim, arena);
+}

@@ -1,4 +1,0 @@
-import { BoundlabError } from '../core/errors.js';
-
-/** A program of somebody else's that does not do as it should. */
-export class OutsideError extends BoundlabError {}

@@ -1,0 +1,25 @@
+import { Affine } from '../gram/affine.js';
+import { curvatureAbove } from './curvature.js';
+import type { FunctionClass } from './functionClass.js';
+
+/** f* >= f_a + <g_a, x* - x_a> + ||g_a||^2 / (2 L), with x* and f* at 0. */
+export const convexBelowParabola: FunctionClass = {
+  title: 'convex functions with a quadratic upper bound',
+  needs: ['convex', 'f(x) - f* <= L/2*|x - x*|^2'],
+  source:
+    'Goujaud, Taylor & Dieuleveut, Optimal first-order methods for convex functions with a quadratic upper bound, 2022, Theorem 2.6',
+  of: (_convex, [L]) => ({
+    ...curvatureAbove(0),
+    each: (a) => [
+      {
+        form: new Affine()
+          .plus(1, a.f)
+          .plusInner(-1, a.g, a.x)
+          .plusInner(1 / (2 * L), a.g, a.g),
+        is: '<=',
+        says: 'quadratic upper bound',
+      },
+    ],
+    unbuilt: true,
+  }),
+};

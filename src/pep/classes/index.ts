@@ -1,0 +1,151 @@
+import { Refusal } from '../../common/errors.js';
+import { isCondition } from '../../problems/assumption.js';
+import type { Facts } from '../../problems/facts.js';
+import { Affine } from '../gram/affine.js';
+import { cocoercive } from './cocoercive.js';
+import { cocoerciveStronglyMonotone } from './cocoerciveStronglyMonotone.js';
+import { convex } from './convex.js';
+import { convexBelowParabola } from './convexBelowParabola.js';
+import { convexLipschitz } from './convexLipschitz.js';
+import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.js';
+import type { FunctionClass, InterpolationConditions } from './functionClass.js';
+import {
+  boundedIndicator,
+  indicator,
+  indicatorWithinRadius,
+  writtenBoundedIndicator,
+  writtenIndicator,
+} from './indicator.js';
+import { lipschitzMonotone } from './lipschitzMonotone.js';
+import { lipschitzOperator } from './lipschitzOperator.js';
+import { lipschitzStronglyMonotone } from './lipschitzStronglyMonotone.js';
+import { monotone } from './monotone.js';
+import { nonexpansive } from './nonexpansive.js';
+import { quadraticConvex } from './quadraticConvex.js';
+import { quadraticStronglyConvex } from './quadraticStronglyConvex.js';
+import { smoothConvex } from './smoothConvex.js';
+import { smoothPl } from './smoothPl.js';
+import { smoothStronglyConvex } from './smoothStronglyConvex.js';
+import { smoothWeaklyConvex } from './smoothWeaklyConvex.js';
+import { stronglyConvex } from './stronglyConvex.js';
+import { stronglyMonotone } from './stronglyMonotone.js';
+import { weaklyConvex } from './weaklyConvex.js';
+import type { WrittenConditions } from './written.js';
+
+/** Classes of an objective, the smallest first. */
+export const CLASSES: readonly FunctionClass[] = [
+  quadraticStronglyConvex,
+  quadraticConvex,
+  smoothStronglyConvex,
+  smoothConvex,
+  coordinateSmoothStronglyConvex,
+  coordinateSmoothConvex,
+  smoothPl,
+  smoothWeaklyConvex,
+  writtenBoundedIndicator,
+  writtenIndicator,
+  convexBelowParabola,
+  convexLipschitz,
+  stronglyConvex,
+  convex,
+  weaklyConvex,
+];
+
+/** Classes of the indicator of a feasible set, the smallest first. */
+export const SET_CLASSES: readonly FunctionClass[] = [boundedIndicator, indicatorWithinRadius, indicator];
+
+/** The class of the h of a composite problem f + h. */
+export const PROXIMAL: FunctionClass = convex;
+
+/** Classes of an operator, the smallest first. */
+export const OPERATOR_CLASSES: readonly FunctionClass[] = [
+  lipschitzStronglyMonotone,
+  cocoerciveStronglyMonotone,
+  cocoercive,
+  stronglyMonotone,
+  lipschitzMonotone,
+  monotone,
+  lipschitzOperator,
+  nonexpansive,
+];
+
+/** A class with its constants. */
+export interface Chosen {
+  readonly of: FunctionClass;
+  readonly conditions: InterpolationConditions;
+}
+
+/** Functions of which nothing is known but that they are above f*. */
+const ANY: FunctionClass = {
+  title: 'functions',
+  needs: [],
+  source: 'no condition',
+  of: () => ({ floor: (a) => new Affine().plus(-1, a.f), nonConvex: true, setValued: true }),
+};
+
+/**
+ * The class that a function, or an operator, with these facts belongs to.
+ *
+ * @param facts    everything known of it
+ * @param covers   whether a class of these facts knows a declared one too
+ * @param declared what the theorem assumes of it
+ * @param among    classes that are tried, the smallest first
+ * @param written  what an assumption says by itself, where no class knows it
+ * @throws Refusal if an assumption has no interpolation condition, with the classes that have one
+ */
+export function classOf(
+  facts: Facts,
+  declared: readonly string[],
+  covers: (needs: readonly string[], fact: string) => boolean,
+  among: readonly FunctionClass[],
+  written: (fact: string) => WrittenConditions | undefined = () => undefined,
+): Chosen {
+  const fitting = among.filter(({ needs }) => needs.every((fact) => fact in facts));
+  const found = fitting.find(({ needs }) => declared.every((fact) => covers(needs, fact)));
+  if (found) return chosen(found, facts);
+  const own = new Map(declared.map((fact) => [fact, written(fact)]));
+  const others = [...fitting, ANY].flatMap((one) => {
+    const rest = declared.filter((fact) => !covers(one.needs, fact));
+    return rest.every((fact) => own.get(fact)) ? [{ one, rest }] : [];
+  });
+  const [closest] = others.sort((a, b) => a.rest.length - b.rest.length);
+  if (closest && declared.length > 0) return joined(closest.one, facts, closest.rest, own);
+  const words = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
+  const known = among.map(({ needs }) => needs.join(' + ')).join(', ');
+  throw new Refusal(`${words} no known interpolation condition`, `Those that have one are ${known}`);
+}
+
+/** A class with what other assumptions say beside it. */
+function joined(
+  of: FunctionClass,
+  facts: Facts,
+  names: readonly string[],
+  written: ReadonlyMap<string, WrittenConditions | undefined>,
+): Chosen {
+  const all = names.map((name) => written.get(name)!);
+  const source = of === ANY && all.length === 1 ? all[0].source : undefined;
+  const { curvature: _, quadratic: __, ...conditions } = chosen(of, facts).conditions;
+  return {
+    of: {
+      ...of,
+      title: [
+        ...names.filter((name) => !isCondition(name)),
+        of.title,
+        ...names.filter(isCondition).map((text, i) => `${i === 0 ? 'with' : 'and'} ${text}`),
+      ].join(' '),
+      needs: [...of.needs, ...names],
+      source: source ?? 'necessary by definition',
+      relaxed: source ? undefined : `the conditions of ${names.join(', ')} are necessary, and not known to suffice`,
+    },
+    conditions: {
+      ...conditions,
+      each: (a) => [...(conditions.each?.(a) ?? []), ...all.flatMap(({ at }) => at(a))],
+      besides: (a, b) => all.flatMap(({ at }) => at(a, b)),
+      unbuilt: true,
+    },
+  };
+}
+
+export function chosen(of: FunctionClass, facts: Facts): Chosen {
+  return { of, conditions: of.of(...of.needs.map((fact) => facts[fact] ?? [])) };
+}

@@ -1,0 +1,88 @@
+import { unread } from '../../language/syntax/syntaxError.js';
+import { COMPARISONS, parts, type Tree } from '../../language/syntax/tree.js';
+import { seededStreams } from '../../numerics/random.js';
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { type AssumedCondition, type Assumption, conditionsOf } from '../../problems/assumption.js';
+import type { Oracle } from '../../problems/oracle.js';
+import { ConditionCode } from '../../simulation/compile/condition.js';
+import { frameOf } from '../../simulation/compile/frame.js';
+import { Affine, comparable, inside, simple } from '../gram/affine.js';
+import { type GramSpace, gramSpace } from '../gram/gramSpace.js';
+import type { InterpolationPoint, SaidForm } from './functionClass.js';
+
+/** What an assumption says of functions at two points, beside all else that is known of them. */
+export interface WrittenConditions {
+  /** Where it is proved that this suffices, if nothing else is known. */
+  readonly source?: string;
+  /** What it says of as many points, and of no fewer. */
+  at(...points: readonly InterpolationPoint[]): readonly SaidForm[];
+}
+
+/** What a form in values, gradients and inner products may be made of. */
+const OPERATIONS = /^([-+*/^]|number|negative|length|inner|and)$/;
+
+/** Whether a condition speaks of f at two points, of their distance, and of nothing else. */
+function isBetweenPoints(tree: Tree): boolean {
+  return parts(tree).every(({ is, name = '', mark, index, args }) => {
+    if (index) return false;
+    if (is === 'name') return !mark || mark === '*';
+    if (is === 'gradient' || is === 'call') return name === 'f' && /^[xy]$/.test(args[0].name ?? '') && !args[0].mark;
+    return OPERATIONS.test(is) || COMPARISONS.has(is);
+  });
+}
+
+/**
+ * Nothing for an assumption that says something which no worst case can impose.
+ *
+ * @param blocks  of coordinates, one of which ∇_i f(x) is about
+ */
+export function writtenConditions(
+  name: string,
+  { definition, holds = [], interpolation, constants = [] }: Assumption,
+  values: readonly number[],
+  blocks: number,
+): WrittenConditions | undefined {
+  const letters = constants.map(({ symbol }) => symbol);
+  const own = interpolation?.holds;
+  const conditions = own ? conditionsOf(own, letters, `assumption "${definition}"`) : holds;
+  if (conditions.length === 0 || !conditions.every(({ tree }) => isBetweenPoints(tree))) return undefined;
+  const space = gramSpace(blocks);
+  const given = Object.fromEntries(letters.map((name, i) => [name, () => values[i] as unknown as Scalar]));
+  const forms = conditions.map((one) => formsOf(one, given, space));
+  return {
+    source: interpolation?.source,
+    at: (...points) => forms.flatMap((form) => form(points).map((one) => ({ ...one, says: name }))),
+  };
+}
+
+/** The forms of one condition, made by running it on what is known of f at two points. */
+function formsOf({ text, tree }: AssumedCondition, letters: Readonly<Record<string, () => Scalar>>, space: GramSpace) {
+  const code = new ConditionCode(tree, new Set(Object.keys(letters)), false, unread(text, 'condition'));
+  const known = new Map<Vector, InterpolationPoint>();
+  const oracle = {
+    value: (x: Vector) => simple(known.get(x)!.f) as unknown as Scalar,
+    gradient: (x: Vector, out: Vector) => space.copy(out, [0, ...known.get(x)!.g] as unknown as Vector),
+    partialGradient: (i: number, x: Vector, out: Vector) =>
+      space.copy(out, space.part([0, ...known.get(x)!.g], i) as unknown as Vector),
+    // Values are those above f*.
+    minimum: 0 as unknown as Scalar,
+  } as unknown as Oracle;
+  const star = [1] as unknown as Vector;
+  const run = frameOf(code.room, { space, oracle, start: star, streams: seededStreams('conditions') }, letters);
+  if (code.star !== undefined) run.vectors[code.star] = star;
+  return (points: readonly InterpolationPoint[]): Omit<SaidForm, 'says'>[] => {
+    if (code.free.length !== points.length) return [];
+    known.clear();
+    code.stages[0](run);
+    code.free.forEach(({ at }, i) => {
+      const x = [1, ...points[i].x] as unknown as Vector;
+      known.set(x, points[i]);
+      run.vectors[at] = x;
+      code.stages[i + 1](run);
+    });
+    return code.relations.map(({ is, lesser, greater }) => {
+      const [a, b] = comparable(inside(lesser(run)), inside(greater(run)));
+      return { form: new Affine().plus(1, a).plus(-1, b), is: is === 'equal to' ? '=' : '<=' };
+    });
+  };
+}

@@ -1,0 +1,335 @@
+import { InstanceError, Refusal } from '../common/errors.js';
+import { steps } from '../common/pluralize.js';
+import type { Level } from '../simulation/effort.js';
+import type { Subject, Trial } from '../simulation/experiment.js';
+import { claimNumber } from '../simulation/userTestCase.js';
+import type { ExactRecord } from '../testing/verdict.js';
+import { type CertifiedFinding, type ExactEngine, type ExactFinding, unanalysable } from '../testing/worstCaseStage.js';
+import { certify } from './certificate/certify.js';
+import { attempts } from './feasibility/attempts.js';
+import { pose } from './formulate.js';
+import type { Declared } from './functions/noNoise.js';
+import { spokenHorizons } from './query/horizons.js';
+import { DRAWS, type Draw } from './query/symbols.js';
+import { answer, type SolvedWorstCase, type WorstCase } from './worstCase.js';
+import { worstFunction } from './worstCaseFunction/worstFunction.js';
+
+/** Where worst cases are computed. */
+interface Points {
+  readonly horizons: readonly number[];
+  readonly draws: readonly Draw[];
+  /** Most conditions on pairs of points: programs of more than a thousand take minutes. */
+  readonly most: number;
+}
+
+const POINTS: Readonly<Record<Level, Points>> = {
+  quick: { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 400 },
+  full: { horizons: [1, 2, 5, 10], draws: DRAWS, most: 1000 },
+  deep: { horizons: [1, 2, 3, 5, 10, 20], draws: DRAWS, most: 1000 },
+};
+/** Where it looks too if something is random: with constants that are alike, a floor such as sigma2/mu does not hide the rest. */
+const ALIKE: Points = { horizons: [2], draws: DRAWS.slice(1, 2), most: 150 };
+/** Where the quick level looks once more if a claim is tighter after two steps than after one, and most conditions there. */
+const FURTHER: Points = { horizons: [10], draws: DRAWS.slice(0, 1), most: 300 };
+/** And where a worst case has reached this share of the bound: nothing is nearer to being false. */
+const NEAR: Points = { horizons: [3, 5], draws: DRAWS.slice(0, 1), most: 150 };
+const NEAR_SHARE = 0.9;
+/** Relative accuracy that is asked of a comparison with a bound. */
+const ACCURACY = 1e-6;
+
+/**
+ * The rungs of exact worst cases and of their certificates: each claim of a theorem at several horizons and parameters, and
+ * beyond the level `quick` an upper bound of each that is verified in exact arithmetic.
+ */
+export const exactEvidence: ExactEngine = (about, level) =>
+  about.theorem.claims.map((_, claim) => {
+    const found = judged(about, claim, level);
+    return ('verdict' in found && found.verdict === 'violated' ? undefined : refutedInSilence(about, claim)) ?? found;
+  });
+
+/** Horizons at which noisy claims are tried without noise. */
+const SILENT: Points = { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 150 };
+
+/**
+ * Refutes a claim about noise on a function without any, where that can be done. Such a worst case proves nothing of those with noise, and is
+ * left out where it stays below the bound.
+ */
+function refutedInSilence(about: Subject, claim: number): ExactFinding | undefined {
+  for (const silent of [0, 1] as const) {
+    const { answers } = answersAt(about, claim, SILENT, { construct: 'rough', silent });
+    for (const found of answers) {
+      const { verdict, witness } = witnessed(about, found);
+      if (verdict === 'violated')
+        return { verdict, worst: [], reason: `without noise already, ${reasonOf(found.worst, verdict)}`, witness };
+    }
+    if (answers.length > 0) return undefined;
+  }
+  return undefined;
+}
+
+/** Worst functions are made, and not made small. */
+const ROUGH = { construct: 'rough' } as const;
+
+/** Worst cases of a claim at several horizons and draws of the symbols, and why one of the others is missing. */
+function answersAt(
+  about: Subject,
+  claim: number,
+  { horizons, draws, most }: Points,
+  { construct, silent }: { readonly construct?: 'rough'; readonly silent?: Declared } = {},
+): { answers: SolvedWorstCase[]; why: string } {
+  const answers: SolvedWorstCase[] = [];
+  const spoken = spokenHorizons(about, claim, horizons);
+  let why = spoken.length > 0 ? '' : 'the claim applies to none of the tested horizons';
+  for (const draw of draws)
+    for (const horizon of spoken)
+      try {
+        answers.push(answer(about, { horizon, claim, draw, most, silent }, { construct }));
+      } catch (error) {
+        if (!(error instanceof Refusal || error instanceof InstanceError)) throw error;
+        why ||= error instanceof Refusal ? error.reason : error.message;
+      }
+  return { answers, why };
+}
+
+/** For each claim whether its worst case can be expressed at one of the horizons of the level `quick`; nothing is solved. */
+export function analysable(about: Subject): boolean[] {
+  const [draw] = DRAWS;
+  return about.theorem.claims.map((_, claim) =>
+    spokenHorizons(about, claim, POINTS.quick.horizons).some((horizon) => {
+      try {
+        pose(about, { horizon, claim, draw, most: POINTS.full.most });
+        return true;
+      } catch (error) {
+        if (error instanceof Refusal || error instanceof InstanceError) return false;
+        throw error;
+      }
+    }),
+  );
+}
+
+/** Horizons and most conditions of worst cases that are to be there at once. */
+const GLANCE: Points = { horizons: [1, 2, 5], draws: DRAWS.slice(0, 1), most: 150 };
+
+export interface Glance {
+  readonly worstCases: readonly ExactRecord[];
+  readonly whyNoWorstCases?: string;
+}
+
+/** A few worst cases of each claim beside its bounds, to be looked at, or why there are none. */
+export function glance(about: Subject): Glance {
+  const claims = about.theorem.claims.map((_, claim) => answersAt(about, claim, GLANCE));
+  const solved = claims
+    .flatMap(({ answers }) => answers.map(({ worst }) => worst))
+    .filter(({ status }) => status === 'solved');
+  if (solved.length > 0) return { worstCases: solved.map(recordOf) };
+  return { worstCases: [], whyNoWorstCases: unanalysable(claims.map(({ why }) => why || 'the solver did not finish')) };
+}
+
+function judged(about: Subject, claim: number, level: Level): ExactFinding | { why: string } {
+  const { answers: all, why } = answersAt(about, claim, POINTS[level], ROUGH);
+  if (all.length === 0) return { why };
+  if (level === 'quick') {
+    const { kind } = claimNumber(about, claim).quantifier;
+    const more = [
+      ...(isTightening(all) ? [FURTHER] : isNear(all) ? [NEAR] : []),
+      ...(kind === 'in-expectation' ? [ALIKE] : []),
+    ];
+    all.push(...more.flatMap((points) => answersAt(about, claim, points, ROUGH).answers));
+  }
+  const fault = outside(about, claim) ?? contradiction(all.map(({ worst }) => worst));
+  if (fault) return { verdict: 'inconclusive', worst: [], fault };
+  // Like rows whose bound lies below rounding: where nothing can be told, nothing is, unless it is so everywhere.
+  const resolved = all.filter(({ solution, worst }) => !solution.faint || verdictOf(worst) !== 'inconclusive');
+  const answers = resolved.length > 0 ? resolved : all;
+  const aside = all.find((found) => !answers.includes(found));
+  const worst = answers.map((found) => found.worst);
+  const [loosest] = worst.filter(isLoose).sort((a, b) => a.boundOverWorst - b.boundOverWorst);
+  if (loosest && !(loosest.boundOverWorst > 0))
+    return { why: `no upper limit of the worst case is found: ${loosest.relaxed}` };
+  if (loosest) {
+    const upTo = `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} times the bound`;
+    return {
+      verdict: 'inconclusive',
+      worst: worst.map(recordOf),
+      reason: `a relaxation allows ${upTo}; ${loosest.relaxed}`,
+    };
+  }
+  // One witness refutes the claim; each is many runs.
+  const seen: ReturnType<typeof witnessed>[] = [];
+  for (const found of answers) {
+    seen.push(witnessed(about, found));
+    if (seen.at(-1)!.verdict === 'violated') break;
+  }
+  const verdicts = seen.map(({ verdict }) => verdict);
+  const sooner = verdicts.at(-1) === 'violated' && soonest(about, claim, answers, answers[verdicts.length - 1]);
+  if (sooner) {
+    const all = [...worst, sooner.found.worst].map(recordOf);
+    return {
+      verdict: 'violated',
+      worst: all,
+      reason: reasonOf(sooner.found.worst, 'violated'),
+      witness: sooner.witness,
+    };
+  }
+  const verdict = (['violated', 'inconclusive'] as const).find((outcome) => verdicts.includes(outcome)) ?? 'holds';
+  const decisive = verdicts.indexOf(verdict);
+  return {
+    verdict,
+    worst: worst.map(recordOf),
+    reason: verdict !== 'holds' ? reasonOf(worst[decisive], verdict) : aside && setAside(aside.worst, all, answers),
+    witness: seen[decisive].witness,
+    certified: verdict === 'holds' ? certificates(about, answers, level) : undefined,
+  };
+}
+
+/**
+ * The fewest steps after which a worst function exceeds the bound, between those at which none does and those of a violation; nothing where
+ * the violation is that already.
+ */
+function soonest(
+  about: Subject,
+  claim: number,
+  answers: readonly SolvedWorstCase[],
+  { worst: violated }: SolvedWorstCase,
+): { readonly found: SolvedWorstCase; readonly witness: Trial } | undefined {
+  const held = answers.filter(({ worst }) => verdictOf(worst) === 'holds').map(({ worst }) => worst.horizon);
+  let above = violated.horizon;
+  let below = Math.max(about.theorem.horizon[0] - 1, 0, ...held.filter((horizon) => horizon < above));
+  let best: { found: SolvedWorstCase; witness: Trial } | undefined;
+  while (above - below > 1) {
+    const middle = Math.floor((above + below) / 2);
+    const points = { ...FURTHER, horizons: [middle], most: POINTS.quick.most };
+    const [found] = answersAt(about, claim, points, ROUGH).answers;
+    const seen = found?.worst.horizon === middle ? witnessed(about, found) : undefined;
+    if (seen?.verdict === 'violated' && seen.witness) {
+      best = { found, witness: seen.witness };
+      above = middle;
+    } else below = middle;
+  }
+  return best;
+}
+
+/** Runs that are put into the program, one step each or as many as the claim asks for. */
+const RUNS = 3;
+
+/** A run that is no point of the program shows that the program is not that of the theorem, whatever it says. */
+function outside(about: Subject, claim: number): string | undefined {
+  for (const horizon of spokenHorizons(about, claim, POINTS.quick.horizons)) {
+    const tried = take(attempts(about, claim, horizon), RUNS);
+    const found = tried.find(({ fault }) => fault);
+    if (found)
+      return `a run of ${horizon} steps on ${found.place} is not among those of the program: ${found.fault!.what}`;
+    if (tried.length > 0) return undefined;
+  }
+  return undefined;
+}
+
+function contradiction(all: readonly WorstCase[]): string | undefined {
+  const found = all.find(({ says }) => says === 'contradiction');
+  return (
+    found &&
+    `after ${steps(found.horizon)} a run measures ${found.worstFunction?.simulated}, and the worst case is computed to be ${found.limit}`
+  );
+}
+
+/** Only an upper limit is known, and it is above the bound. */
+function isLoose({ relaxed, least, lower, upper, bound }: WorstCase): boolean {
+  const above = least ? bound - lower : upper - bound;
+  return relaxed !== undefined && above > ACCURACY * Math.abs(bound);
+}
+
+function take<T>(from: Iterable<T>, count: number): T[] {
+  const taken: T[] = [];
+  for (const one of from) if (taken.push(one) === count) break;
+  return taken;
+}
+
+/** Which part of the bound the worst case reaches. */
+const share = ({ worst: { least, value, bound } }: SolvedWorstCase): number => (least ? bound / value : value / bound);
+
+/** Whether the worst case comes closer to the bound from one horizon to the next, without being there yet. */
+function isTightening(answers: readonly SolvedWorstCase[]): boolean {
+  const [first, second] = answers.map(share);
+  return second > first * (1 + ACCURACY) && second < 1 - ACCURACY;
+}
+
+/** Whether some worst case is close to its bound, and none above it. */
+function isNear(answers: readonly SolvedWorstCase[]): boolean {
+  const largest = Math.max(...answers.map(share));
+  return largest > NEAR_SHARE && largest <= 1 + ACCURACY;
+}
+
+function setAside(
+  { horizon, reason }: WorstCase,
+  all: readonly SolvedWorstCase[],
+  kept: readonly SolvedWorstCase[],
+): string {
+  return `${all.length - kept.length} of ${all.length} worst cases are set aside: after ${steps(horizon)} ${reason}`;
+}
+
+/**
+ * What the bracket says, except that a violation needs a witness: the worst function, on which the method is run and
+ * exceeds the bound. The solver's bracket is an estimate and a ray is found in floating point; neither refutes by itself.
+ */
+function witnessed(about: Subject, found: SolvedWorstCase): { verdict: ExactFinding['verdict']; witness?: Trial } {
+  const { worst, posed, solution } = found;
+  const verdict = verdictOf(worst);
+  if (verdict !== 'violated' || solution.status !== 'solved') return { verdict: worse(verdict) };
+  try {
+    const { simulated, trial } = worstFunction(about, posed, solution);
+    const sign = posed.least ? -1 : 1;
+    if (sign * (simulated - worst.bound) > ACCURACY * Math.abs(worst.bound)) return { verdict, witness: trial };
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+  }
+  return { verdict: 'inconclusive' };
+}
+
+/** A violation without a program that was solved is no finding. */
+function worse(verdict: ExactFinding['verdict']): ExactFinding['verdict'] {
+  return verdict === 'violated' ? 'inconclusive' : verdict;
+}
+
+/** Upper bounds of worst cases verified in exact arithmetic; those that are not above the bound prove it there. */
+function certificates(about: Subject, answers: readonly SolvedWorstCase[], level: Level): CertifiedFinding {
+  if (level === 'quick') return { tried: 0, records: [], reason: 'certificates are asked for with --level full only' };
+  let reason: string | undefined;
+  const records = answers.flatMap((found) => {
+    const { claim, horizon, symbols, bound } = found.worst;
+    const made = certify(about, found);
+    if (made.status === 'verified' && made.claim.proved)
+      return [{ claim, horizon, symbols, upper: made.upper, of: made.bounds, bound }];
+    reason ??= made.status === 'verified' ? `the proved upper bound ${made.decimal} is above the bound` : made.why;
+    return [];
+  });
+  return { tried: answers.length, records, reason };
+}
+
+/** By the bracket alone: it lies below the bound, above it, or across. */
+export function verdictOf({ status, lower, upper, bound, relaxed }: WorstCase): ExactFinding['verdict'] {
+  const slack = ACCURACY * Math.abs(bound);
+  if (upper <= bound + slack) return 'holds';
+  if (lower > bound + slack || (status === 'unbounded' && !relaxed)) return 'violated';
+  return 'inconclusive';
+}
+
+function recordOf({ claim, horizon, symbols, value, bound, boundOverWorst, says, relaxed }: WorstCase): ExactRecord {
+  return { claim, horizon, symbols, value, bound, boundOverWorst, says, ...(relaxed === undefined ? {} : { relaxed }) };
+}
+
+function reasonOf(worst: WorstCase, verdict: 'violated' | 'inconclusive'): string {
+  const { horizon, symbols, value, bound, lower, upper, status, relaxed, reason, classes } = worst;
+  const at = Object.entries(symbols)
+    .filter(([symbol]) => symbol !== 'T')
+    .map(([symbol, x]) => `${symbol} = ${Number(x.toPrecision(6))}`);
+  const place = `after ${steps(horizon)}, with ${at.join(', ')}`;
+  // More than 6 digits are printed only to tell the worst case from the bound.
+  const digits = value.toPrecision(6) === bound.toPrecision(6) ? 10 : 6;
+  const shortened = (x: number): number => Number(x.toPrecision(digits));
+  if (status === 'unbounded')
+    return `${place}, the worst case over ${classes.join(' + ')} seems unbounded, but no counterexample was constructed`;
+  if (verdict === 'violated')
+    return `${place}, the worst case over ${classes.join(' + ')} is ${shortened(value)}, the bound ${shortened(bound)}`;
+  const doubt = reason ?? relaxed ?? `no counterexample was constructed (lower estimate ${shortened(lower)})`;
+  return `${place}, the worst case is estimated to be at most ${shortened(upper)}, the bound ${shortened(bound)}; ${doubt}`;
+}

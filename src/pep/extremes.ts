@@ -1,0 +1,55 @@
+import { Refusal } from '../common/errors.js';
+import { compile } from '../language/check/formula.js';
+import { floatField } from '../numerics/spaces/float64.js';
+import type { Level } from '../simulation/effort.js';
+import type { Subject } from '../simulation/experiment.js';
+import type { Extreme } from '../simulation/theorem.js';
+import type { ExtremeEngine } from '../testing/extremes.js';
+import { minimize } from './minimize.js';
+import { type WorstCase, worstCase } from './worstCase.js';
+
+/** Numbers of steps at which worst cases are computed, where the theorem speaks of them. */
+const HORIZONS: Readonly<Record<Level, readonly number[]>> = { quick: [4], full: [4, 9], deep: [4, 9, 20] };
+/** Where the value is least it is flat: a thousandth of the range costs a millionth of it. */
+const RESOLUTION = 1e-4;
+const ACCURACY = 1e-6;
+
+/** Exact worst cases of 'sup[gap]', at the best value of a parameter where one is chosen. */
+export const extremePoints: ExtremeEngine = (about, extreme, level) => {
+  const { horizon } = about.theorem;
+  const horizons = HORIZONS[level].map((steps) => Math.min(Math.max(steps, horizon[0]), horizon[1]));
+  return [...new Set(horizons)].map((steps) => {
+    const found = solved(about, extreme, steps);
+    if (found.worst.relaxed) throw new Refusal(`the worst case is only known from above: ${found.worst.relaxed}`);
+    if (found.worst.status !== 'solved') throw new Refusal(`the worst case after ${steps} steps was not found`);
+    const scope = { ...found.worst.symbols, T: steps, k: steps };
+    const side = (formula: string): number =>
+      compile(formula, floatField, `theorem ${about.id}`)(scope as never) as unknown as number;
+    const sides = [extreme.right, ...Object.keys(extreme.wrong)].map((text) => [text, side(text)] as const);
+    return {
+      horizon: steps,
+      worst: found.worst.value,
+      accuracy: ACCURACY,
+      best: found.best,
+      right: Object.fromEntries(sides),
+    };
+  });
+};
+
+function solved(about: Subject, { left, right, best }: Extreme, horizon: number): { worst: WorstCase; best?: number } {
+  // The worst case is that of a claim about every run, with the last iterate in the place of all.
+  const claim = {
+    left,
+    right,
+    is: '<=',
+    when: 'k == T',
+    assumes: [],
+    quantifier: { kind: 'every-run' },
+    expected: 'holds',
+    nonNegative: false,
+  } as const;
+  const alone: Subject = { ...about, theorem: { ...about.theorem, claims: [claim] } };
+  if (!best) return { worst: worstCase(alone, { horizon }) };
+  const found = minimize(alone, { horizon }, best, RESOLUTION);
+  return { worst: found.worst, best: Number(found.best.toPrecision(4)) };
+}

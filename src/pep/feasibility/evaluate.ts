@@ -1,0 +1,86 @@
+import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.js';
+import type { Posed } from '../formulate.js';
+import type { EmbeddingFault, LearntUnknowns } from './unknowns.js';
+
+/** The forms of a program at a run. */
+export class Evaluation {
+  private readonly gram: number[][];
+  private readonly reach: number[];
+  private readonly values: Map<number, number>;
+  /** Columns that stand for the root of a further matrix, and nothing in the run. */
+  private readonly roots: readonly number[];
+
+  constructor(
+    private readonly posed: Posed,
+    private readonly unknowns: LearntUnknowns,
+  ) {
+    const { basis, sizes, values, reality } = unknowns;
+    const columns = [...posed.position.keys()];
+    this.values = new Map([...values].map(([m, value]) => [m, value / posed.heights[m]]));
+    this.reach = columns.map((i) => (sizes.get(i) ?? 0) / Math.sqrt(reality.paths.length));
+    this.roots = columns.flatMap((i, column) => (basis.has(i) ? [] : [column]));
+    this.gram = columns.map((i) =>
+      columns.map((j) => {
+        const [u, v] = [basis.get(i), basis.get(j)];
+        return u && v ? reality.dot(u, v) : 0;
+      }),
+    );
+  }
+
+  /** The value of a form where the run is scaled, and the size of its terms. */
+  read({ constant, gram, free }: LinearForm, scale = 1): { value: number; size: number } {
+    let [value, size] = [constant, Math.abs(constant)];
+    const add = (term: number, rounding: number): void => {
+      value += term * scale;
+      size += Math.max(Math.abs(term), rounding) * scale;
+    };
+    for (const [i, j, a] of gram) add(a * this.gram[i][j], Math.abs(a) * this.reach[i] * this.reach[j]);
+    for (const [m, a] of free)
+      add(a * (this.values.get(m) ?? 0), (Math.abs(a) * (this.unknowns.heights.get(m) ?? 0)) / this.posed.heights[m]);
+    return { value, size };
+  }
+
+  /** Finds what the run leaves open: the root of a further matrix, which must exist, and the least of several numbers. */
+  settle(): EmbeddingFault | undefined {
+    const { sdp, scale, heights } = this.posed;
+    if (scale !== undefined) this.values.set(scale, 1 / heights[scale]);
+    const isRoot = ([i, j]: LinearForm['gram'][number]): boolean => this.roots.includes(i) && this.roots.includes(j);
+    let size = 0;
+    for (const { form } of sdp.constraints) {
+      const own = form.gram.filter(isRoot);
+      if (own.length !== 1) continue;
+      const [[i, j, by]] = own;
+      const rest = this.read(form);
+      this.gram[i][j] = this.gram[j][i] = this.gram[i][j] - rest.value / by;
+      size = Math.max(size, rest.size / Math.abs(by));
+    }
+    const [open, ...more] = new Set(
+      [sdp.objective, ...sdp.constraints.map(({ form }) => form)].flatMap(({ free }) =>
+        free.flatMap(([m]) => (this.values.has(m) ? [] : [m])),
+      ),
+    );
+    if (more.length > 0) return { what: `${more.length + 1} function values are not known of the run`, by: 1 };
+    if (open !== undefined) {
+      this.values.set(open, 0);
+      const above = sdp.constraints.filter(({ form }) => form.free.some(([m]) => m === open));
+      this.values.set(open, Math.min(...above.map(({ form }) => -this.read(form).value)));
+    }
+    if (this.roots.length === 0) return undefined;
+    const matrix = new Matrix(this.roots.map((i) => this.roots.map((j) => this.gram[i][j])));
+    const { realEigenvalues } = new EigenvalueDecomposition(matrix, { assumeSymmetric: true });
+    const least = Math.min(...realEigenvalues);
+    return least < 0 ? { what: 'no symmetric matrix has these curvatures', by: -least / (size || 1) } : undefined;
+  }
+
+  /** The condition that the run breaks most. */
+  broken(scale: number): EmbeddingFault {
+    let worst: EmbeddingFault = { what: '', by: 0 };
+    for (const { form, is, name } of this.posed.sdp.constraints as readonly Constraint[]) {
+      const { value, size } = this.read(form, scale);
+      const by = (is === '=' ? Math.abs(value) : value) / (size || 1);
+      if (by > worst.by) worst = { what: `"${name}" does not hold`, by };
+    }
+    return worst;
+  }
+}

@@ -1,0 +1,88 @@
+import { Refusal, refusing } from '../../common/errors.js';
+import type { Stream } from '../../numerics/random.js';
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import type { Oracle } from '../../simulation/method.js';
+import type { Listener } from '../formulate.js';
+import type { Functions } from '../functions/functions.js';
+import { inside } from '../gram/affine.js';
+import { rowOf } from '../gram/gramSpace.js';
+import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.js';
+import { lengthOf, plus, type Real } from './reals.js';
+import type { LearntUnknowns } from './unknowns.js';
+
+/** Only additive noise and sampled components have sample paths that can be enumerated. */
+const otherNoise = refusing('the noise is neither additive nor a sampled component');
+const NO_DRAWS = { sign: otherNoise, uniform: otherNoise, normal: otherNoise };
+
+/** Asks an instance whatever the program's oracle is asked, so that the unknowns in its answers get their real values. */
+export function listener(unknowns: LearntUnknowns): Listener {
+  const { reality } = unknowns;
+  const { A } = reality;
+  let asked: Functions;
+  const at = (x: Vector): Real => {
+    if (!unknowns.place(rowOf(x))) unknowns.separate({ functions: asked });
+    const place = unknowns.place(rowOf(x));
+    if (!place) throw new Refusal('a vector of the run is made of answers that no instance tells apart');
+    return place;
+  };
+
+  const both =
+    (gram: Readonly<Record<string, Ask>>, of: (oracle: Oracle) => Readonly<Record<string, Ask>>) =>
+    (name: string, question: OracleQuestion): Ask =>
+    (...given) => {
+      // The answer may overwrite the question.
+      const known = given.map((one, i) => {
+        if (i === question.at) return at(one as Vector);
+        if (i === question.along)
+          return Array.isArray(one) && name === 'subspaceSearch' ? one.map(at) : at(one as Vector);
+        return i === question.step ? A.of(inside(one as Scalar) as number) : one;
+      });
+      // Of a sum, the instance takes the component that the program has drawn.
+      let drawn = 0;
+      const stream = given[question.out + 1] as Stream | undefined;
+      const noted =
+        name === 'sample' && stream ? { ...stream, index: (n: number) => (drawn = stream.index(n)) } : stream;
+      gram[name](...given.map((one, i) => (i === question.out + 1 ? noted : one)));
+      const answer = reality.ask((oracle, out, on) => {
+        const put = (one: unknown, i: number): unknown => {
+          if (i === question.out) return out;
+          if (i === question.at) return on(one as Real);
+          if (i === question.along) return name === 'subspaceSearch' ? (one as Real[]).map(on) : on(one as Real);
+          return i === question.out + 1 && name === 'sample' ? { ...NO_DRAWS, index: () => drawn } : one;
+        };
+        of(oracle)[name](...known.map(put));
+      });
+      unknowns.learn(rowOf(given[question.out] as Vector), answer, name);
+    };
+
+  return (space, gram, start, functions) => {
+    for (const path of reality.paths) path.restart();
+    asked = functions;
+    unknowns.begin({ functions });
+    unknowns.learn(start, reality.start, 'the start');
+    const { onLineStep } = space;
+    space.onLineStep = (from, to, along) => {
+      onLineStep(from, to, along);
+      const [x, direction] = [from, along].map((row) => at(row as never));
+      unknowns.learn(to, plus(A, x, A.neg(lineSearch(x, direction)), direction), 'a line search');
+    };
+    const lineSearch = (x: Real, along: Real): Scalar => {
+      if (reality.paths.length > 1) throw new Refusal('a line search sees one sample path at a time');
+      return lengthOf(A, along) === 0
+        ? A.of(0)
+        : reality.mean((oracle, on) => oracle.exactLineSearch(on(x), on(along)));
+    };
+    const own: Partial<Oracle> = {
+      ...answers(
+        QUESTIONS,
+        both(gram as never, (oracle) => oracle as never),
+      ),
+      operator: (letter) =>
+        answers(
+          questionsTo(letter),
+          both(gram.operator(letter) as never, (oracle) => oracle.operator(letter) as never),
+        ) as never,
+    };
+    return Object.assign(Object.create(gram), own);
+  };
+}

@@ -1,0 +1,41 @@
+import type { InterpolationPoint } from '../classes/functionClass.js';
+import type { Posed } from '../formulate.js';
+import { plus } from './reals.js';
+import type { LearntUnknowns } from './unknowns.js';
+
+/**
+ * Moves a linear function from one function to another where the program takes the gradient of the first at x* as zero.
+ * Points stay where they are; gradients move, and values with the place of their point.
+ */
+export function untilt({ tilted }: Pick<Posed, 'tilted'>, unknowns: LearntUnknowns): void {
+  const { basis, values, reality } = unknowns;
+  const { A } = reality;
+  for (const { part, by } of tilted) {
+    const [{ g: slope }] = part.points;
+    if (!unknowns.isKnown(slope)) continue;
+    const tilt = unknowns.along(slope);
+    const points = [part, by].flatMap((of) => of.points.map((point) => ({ ...point, sign: of === part ? 1 : -1 })));
+    // Points are made of gradients: their places are read before any of these moves.
+    const heights = points.map(({ x, f, sign }) => {
+      const place = x.reduce((sum, a, i) => (a === 0 ? sum : sum + a * reality.dot(basis.get(i)!, tilt)), 0);
+      return unknowns.read(f) - sign * place;
+    });
+    const moved = new Set<number>();
+    for (const { g, sign } of points) {
+      const [i, more] = own(g);
+      if (i === undefined || more !== undefined || moved.has(i)) continue;
+      moved.add(i);
+      basis.set(i, plus(A, basis.get(i)!, A.of(-sign / g[i]), tilt));
+    }
+    const settled = new Set<number>();
+    for (const [p, { f }] of points.entries()) {
+      const [own] = [...f.free].filter(([m]) => values.has(m) && !settled.has(m));
+      if (!own) continue;
+      const [m, factor] = own;
+      settled.add(m);
+      values.set(m, values.get(m)! + (heights[p] - unknowns.read(f)) / factor);
+    }
+  }
+}
+
+const own = (g: InterpolationPoint['g']): number[] => g.flatMap((a, i) => (a !== 0 ? [i] : []));

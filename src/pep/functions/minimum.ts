@@ -1,0 +1,64 @@
+import { Refusal } from '../../common/errors.js';
+import type { Condition } from '../classes/functionClass.js';
+import { Affine } from '../gram/affine.js';
+import { accumulate, type GramRow, times } from '../gram/gramRow.js';
+import type { GramSpace } from '../gram/gramSpace.js';
+import { type Functions, type Summand, summandsOf } from './functions.js';
+import type { UnknownFunction } from './unknownFunction.js';
+
+/** A function whose gradient at x* is a basis vector of its own, and the one whose gradient there makes up for it. */
+export interface Balanced {
+  readonly part: UnknownFunction;
+  readonly by: UnknownFunction;
+  readonly slope: number;
+}
+
+/**
+ * Stationarity at x*: subgradients there that add up to zero. Values there are 0, which only shifts the functions.
+ *
+ * @returns  the functions whose gradient there is not known to be zero
+ */
+export function minimize(functions: Functions, space: GramSpace, interpolation: boolean): Balanced[] {
+  const { h } = functions;
+  const balanced: Balanced[] = [];
+  const opposite: GramRow = [];
+  const terms: readonly Summand[] = [...summandsOf(functions), ...(h ? [{ part: h, weight: 1 }] : [])];
+  // What a linear map makes of a gradient others make up for, if there are any.
+  const all = [...terms.filter(({ map }) => map), ...terms.filter(({ map }) => !map)];
+  all.forEach(({ part, weight, map }, i) => {
+    const isLast = i === all.length - 1;
+    if (map && !interpolation) {
+      const slope = space.size.basis;
+      const g = space.fresh().slice(1);
+      part.minimizedAt(g);
+      if (isLast) map.transposes(slope, times(-1 / (weight * g[slope]), opposite));
+      else accumulate(opposite, weight, map.transpose(g));
+      return;
+    }
+    if (isLast || interpolation) {
+      part.minimizedAt(interpolation ? [] : times(-1 / weight, opposite));
+      return;
+    }
+    balanced.push({ part, by: all[all.length - 1].part, slope: space.size.basis });
+    const g = space.fresh().slice(1);
+    part.minimizedAt(g);
+    accumulate(opposite, weight, g);
+  });
+  return balanced;
+}
+
+/** mean ||g_i||^2 <= sigma2 for the gradients of the components at x*, which are their first answers. */
+export function varianceAtMinimizer({ components }: Functions, sigma2: number): Condition {
+  if (components.length === 0) throw new Refusal('a variance at x* is assumed, but nothing of the components');
+  const form = new Affine(-sigma2);
+  for (const { points } of components) form.plusInner(1 / components.length, points[0].g, points[0].g);
+  return { form, is: '<=', name: 'variance at x*' };
+}
+
+/** A zero at x*: values of the operators there that add up to zero, with a normal vector where there is a feasible set. */
+export function settle({ operators, h }: Functions, space: GramSpace): void {
+  const [first, second] = [...Object.values(operators), ...(h ? [h] : [])];
+  const g = second ? space.fresh().slice(1) : [];
+  first?.minimizedAt(g);
+  second?.minimizedAt(times(-1, g));
+}

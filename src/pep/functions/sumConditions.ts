@@ -1,0 +1,58 @@
+import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
+import { Affine } from '../gram/affine.js';
+import { accumulate, type GramRow, same } from '../gram/gramRow.js';
+import type { GramSpace } from '../gram/gramSpace.js';
+import { type Functions, type Summand, summandsOf } from './functions.js';
+
+/** What a sum of functions satisfies beyond what each does, in words. */
+export const SUM_RELAXATION =
+  'what is assumed of the sum is imposed at the points only: necessary, not known to suffice';
+
+/**
+ * The conditions of the class of f where it is a sum, and how many pairs of points they are about: all at which every term is
+ * known. Of a difference, of which x* is a minimizer, also that it is nowhere below f*.
+ */
+export function sumConditions(
+  functions: Functions,
+  space: GramSpace,
+  isAttained: boolean,
+): { readonly pairs: number; readonly conditions: readonly Condition[] } {
+  const terms = summandsOf(functions);
+  if (terms.some(({ map }) => map)) return { pairs: 0, conditions: [] };
+  const isDifference = isAttained && terms.some(({ weight }) => weight < 0);
+  if (!functions.sum && !isDifference) return { pairs: 0, conditions: [] };
+  const points = sumsOf(terms);
+  const fresh = (size?: number): GramRow => space.fresh(size).slice(1);
+  const ofClass = functions.sum ? [...conditionsOf(functions.sum.conditions, points, false, fresh)] : [];
+  return { pairs: points.length ** 2, conditions: [...ofClass, ...(isDifference ? floors(points, terms) : [])] };
+}
+
+function sumsOf([first, ...others]: readonly Summand[]): InterpolationPoint[] {
+  return first.part.points.flatMap((point) => {
+    const there = others.map(({ part }) => part.points.find(({ x }) => same(x, point.x)));
+    if (!there.every((one) => one !== undefined)) return [];
+    const g: GramRow = [];
+    const f = new Affine();
+    [point, ...there].forEach((part, i) => {
+      const { weight } = [first, ...others][i];
+      accumulate(g, weight, part.g);
+      f.plus(weight, part.f);
+    });
+    return [{ name: `sum at ${point.name}`, x: point.x, g, f }];
+  });
+}
+
+/** f - ||grad f||^2 / (2 L) >= f* = 0, for the largest curvature that the terms leave a difference. */
+function floors(points: readonly InterpolationPoint[], terms: readonly Summand[]): Condition[] {
+  const L = terms.reduce((sum, { part, weight }) => {
+    const {
+      curvature: [mu, most] = [part.chosen.conditions.below ?? Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY],
+    } = part.chosen.conditions;
+    return sum + weight * (weight < 0 ? mu : most);
+  }, 0);
+  return points.map(({ name, f, g }) => ({
+    form: new Affine().plus(-1, f).plusInner(Number.isFinite(L) ? 1 / (2 * L) : 0, g, g),
+    is: '<=',
+    name: `${name} above f*`,
+  }));
+}

@@ -1,0 +1,237 @@
+import { Refusal } from '../../common/errors.js';
+import { float64 } from '../../numerics/arithmetic.js';
+import type { LinearForm } from '../../numerics/sdp/sdp.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+
+/** Room for column numbers in a key i * STRIDE + j, which stays a small integer of the engine. */
+const STRIDE = 2 ** 15;
+
+/** A form of a program that is still being made. */
+export interface EditableForm extends LinearForm {
+  constant: number;
+  readonly gram: [i: number, j: number, value: number][];
+  readonly free: [index: number, value: number][];
+}
+
+/**
+ * An affine form in what the worst case chooses: inner products of basis vectors, and function values.
+ *
+ * constant + sum of gram[i, j] <b_i, b_j> + sum of free[m] f_m
+ */
+export class Affine {
+  readonly gram = new Map<number, number>();
+  readonly free = new Map<number, number>();
+
+  constructor(public constant = 0) {}
+
+  /** The m-th function value. */
+  static value(m: number): Affine {
+    const form = new Affine();
+    form.free.set(m, 1);
+    return form;
+  }
+
+  /** this + weight * other, in place. */
+  plus(weight: number, other: Affine): this {
+    this.constant += weight * other.constant;
+    other.gram.forEach((value, key) => increase(this.gram, key, weight * value));
+    other.free.forEach((value, m) => increase(this.free, m, weight * value));
+    return this;
+  }
+
+  /** this + weight * <u, v> for rows of coefficients over the basis, in place. */
+  plusInner(weight: number, u: readonly number[], v: readonly number[]): this {
+    for (let i = 0; i < u.length; i++) {
+      if (!u[i]) continue;
+      for (let j = 0; j < v.length; j++)
+        if (v[j]) increase(this.gram, i < j ? i * STRIDE + j : j * STRIDE + i, weight * u[i] * v[j]);
+    }
+    return this;
+  }
+
+  /** Whether nothing in it is unknown. */
+  get known(): boolean {
+    return this.gram.size === 0 && this.free.size === 0;
+  }
+
+  /** Coefficients of inner products of basis vectors. */
+  eachEntry(visit: (i: number, j: number, value: number) => void): void {
+    this.gram.forEach((value, key) => value !== 0 && visit(Math.floor(key / STRIDE), key % STRIDE, value));
+  }
+
+  /** The same as a list. */
+  entries(): (readonly [i: number, j: number, value: number])[] {
+    const all: [number, number, number][] = [];
+    this.eachEntry((i, j, value) => all.push([i, j, value]));
+    return all;
+  }
+
+  /** Basis vectors it speaks of, beside others. */
+  basis(others = new Set<number>()): Set<number> {
+    this.eachEntry((i, j) => others.add(i).add(j));
+    return others;
+  }
+
+  /** Without the inner products of basis vectors i and j where they are 0: where i and j differ modulo `blocks`. */
+  within(blocks: number): Affine {
+    const form = new Affine().plus(1, this);
+    for (const key of form.gram.keys())
+      if ((Math.floor(key / STRIDE) - (key % STRIDE)) % blocks !== 0) form.gram.delete(key);
+    return form;
+  }
+
+  /** The form over a renumbered basis; vectors without a number are zero. */
+  over(position: ReadonlyMap<number, number>): EditableForm {
+    const gram: [number, number, number][] = [];
+    this.eachEntry((i, j, value) => {
+      const row = position.get(i);
+      const column = position.get(j);
+      if (row !== undefined && column !== undefined) gram.push([row, column, value]);
+    });
+    const free: [number, number][] = [];
+    this.free.forEach((value, m) => value !== 0 && free.push([m, value]));
+    return { constant: this.constant, gram, free };
+  }
+}
+
+function increase(terms: Map<number, number>, key: number, by: number): void {
+  terms.set(key, (terms.get(key) ?? 0) + by);
+}
+
+/** The square root of an affine form: a distance or a norm. Its worst case is that of its square. */
+export class Root {
+  constructor(readonly square: Affine) {}
+}
+
+/** The least of several forms or roots. */
+export class Least {
+  constructor(readonly among: readonly (number | Affine | Root)[]) {}
+}
+
+/** A step length that makes f stationary along a direction, known by the conditions it imposes only. */
+export class LineStep {
+  constructor(
+    readonly from: readonly number[],
+    readonly direction: readonly number[],
+    readonly sign = 1,
+  ) {}
+}
+
+/** A scalar of the Gram interpretation: a plain number where it is known. */
+export type GramScalar = number | Affine | Root | Least | LineStep;
+
+export const inside = (a: Scalar): GramScalar => a as unknown as GramScalar;
+const outside = (a: GramScalar): Scalar => a as unknown as Scalar;
+const isKnown = (a: GramScalar): a is number => typeof a === 'number';
+
+function refuse(what: string): never {
+  throw new Refusal(`it needs ${what} an inner product or function value, which the worst case chooses`);
+}
+
+/** Two sides of a condition as forms: lengths are compared by their squares. */
+export function comparable(a: GramScalar, b: GramScalar): readonly [Affine, Affine] {
+  const isLength = a instanceof Root || b instanceof Root;
+  const form = (side: GramScalar): Affine => {
+    if (typeof side === 'number') return new Affine(isLength ? side * Math.abs(side) : side);
+    if (side instanceof Root) return side.square;
+    if (side instanceof Affine && !isLength) return side;
+    throw new Refusal('a condition compares lengths with something else than lengths');
+  };
+  return [form(a), form(b)];
+}
+
+/** The number itself, where it must be known: as coefficient of a vector, in a branch. */
+export function known(a: Scalar, use: string): number {
+  const value = inside(a);
+  return isKnown(value) ? value : refuse(use);
+}
+
+function affine(a: GramScalar, use: string): Affine {
+  if (isKnown(a)) return new Affine(a);
+  if (a instanceof Affine) return a;
+  if (a instanceof LineStep) throw new Refusal('a step of an exact line search is used otherwise than along its line');
+  throw new Refusal(
+    `${use} ${a instanceof Root ? 'a distance or norm' : 'a minimum'}: only its own worst case is taken`,
+  );
+}
+
+/** A form in which nothing is unknown is its constant. */
+export function simple(form: Affine): GramScalar {
+  return form.known ? form.constant : form;
+}
+
+function scaled(a: GramScalar, factor: number): GramScalar {
+  if (isKnown(a)) return a * factor;
+  if (a instanceof Affine) return simple(new Affine().plus(factor, a));
+  if (a instanceof LineStep && Math.abs(factor) === 1) return new LineStep(a.from, a.direction, a.sign * factor);
+  if (factor < 0 || a instanceof LineStep) throw new Refusal('a negative multiple of a norm or a minimum');
+  if (a instanceof Root) return new Root(new Affine().plus(factor * factor, a.square));
+  return new Least(a.among.map((one) => scaled(one, factor) as number | Affine | Root));
+}
+
+function sum(a: GramScalar, b: GramScalar, sign: 1 | -1): GramScalar {
+  if (isKnown(a) && isKnown(b)) return a + sign * b;
+  if (b === 0) return a;
+  if (a instanceof Least && isKnown(b)) return new Least(a.among.map((one) => sum(one, b, sign) as Affine));
+  return simple(new Affine().plus(1, affine(a, 'a sum with')).plus(sign, affine(b, 'a sum with')));
+}
+
+function product(a: GramScalar, b: GramScalar): GramScalar {
+  if (isKnown(a)) return scaled(b, a);
+  if (isKnown(b)) return scaled(a, b);
+  if (a === b && a instanceof Root) return a.square;
+  return refuse('a product of two numbers that depend on');
+}
+
+function power(a: GramScalar, exponent: GramScalar): GramScalar {
+  if (!isKnown(exponent)) return refuse('an exponent that depends on');
+  if (isKnown(a)) return a ** exponent;
+  if (exponent === 1) return a;
+  return exponent === 2 ? product(a, a) : refuse('a power of');
+}
+
+const number = (use: string, f: (x: number) => number): ((a: Scalar) => Scalar) => {
+  return (a) => outside(f(known(a, use)));
+};
+
+/** Arithmetic on numbers and affine forms; refuses what would not be affine, and branches on unknowns. */
+export const gramField: Field = {
+  ...(float64 as unknown as Field),
+  name: 'Gram',
+  toNumber: (a) => known(a, 'the value of'),
+  add: (a, b) => outside(sum(inside(a), inside(b), 1)),
+  sub: (a, b) => outside(sum(inside(a), inside(b), -1)),
+  mul: (a, b) => outside(product(inside(a), inside(b))),
+  div: (a, b) => {
+    const divisor = known(b, 'a division by');
+    return outside(isKnown(inside(a)) ? (inside(a) as number) / divisor : scaled(inside(a), 1 / divisor));
+  },
+  neg: (a) => outside(scaled(inside(a), -1)),
+  pow: (a, b) => outside(power(inside(a), inside(b))),
+  sqrt: (a) => {
+    const value = inside(a);
+    return outside(isKnown(value) ? Math.sqrt(value) : new Root(affine(value, 'the root of')));
+  },
+  abs: number('the absolute value of', Math.abs),
+  exp: number('the exponential of', Math.exp),
+  log: number('the logarithm of', Math.log),
+  sin: number('the sine of', Math.sin),
+  cos: number('the cosine of', Math.cos),
+  acos: number('the arc cosine of', Math.acos),
+  floor: number('the integer part of', Math.floor),
+  compare: (a, b) => {
+    const use = 'a branch on';
+    return float64.compare(known(a, use), known(b, use));
+  },
+};
+
+/** The least of two scalars, without a branch. */
+export function least(a: Scalar, b: Scalar): Scalar {
+  const [p, q] = [inside(a), inside(b)];
+  if (isKnown(p) && isKnown(q)) return outside(Math.min(p, q));
+  if (p === Number.POSITIVE_INFINITY) return b;
+  if (q === Number.POSITIVE_INFINITY) return a;
+  const among = (s: GramScalar): Least['among'] =>
+    s instanceof Least ? s.among : s instanceof LineStep ? refuse('a minimum with') : [s];
+  return outside(new Least([...among(p), ...among(q)]));
+}

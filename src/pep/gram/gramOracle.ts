@@ -1,0 +1,208 @@
+import { Refusal } from '../../common/errors.js';
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { type Oracle, oracleOf } from '../../problems/oracle.js';
+import type { Evaluated, Share, SumToMinimize, UnknownProblem } from '../../problems/oracleDefinition.js';
+import type { Condition } from '../classes/functionClass.js';
+import { type Functions, type Summand, summandsOf, termGradient, termValue } from '../functions/functions.js';
+import { ImplicitSteps } from '../functions/implicitSteps.js';
+import { NoNoise } from '../functions/noNoise.js';
+import type { UnknownFunction } from '../functions/unknownFunction.js';
+import { Affine, comparable, inside, known, LineStep, simple } from './affine.js';
+import { accumulate, type GramRow, minus, same, times } from './gramRow.js';
+import { direction, type GramSpace, rowOf } from './gramSpace.js';
+
+export interface GramOracle extends Oracle {
+  /** Conditions that steps themselves impose, beside those of the classes. */
+  readonly imposed: readonly Condition[];
+  /** What only bounds the answers of the oracle, in words. */
+  readonly relaxations: ReadonlySet<string>;
+}
+
+const CALLED: Readonly<Record<string, string>> = {
+  f: 'objective of one function',
+  h: 'proximal part',
+  A: 'operator A',
+  B: 'operator B',
+  T: 'operator T',
+};
+
+const scalarOf = (a: Affine): Scalar => simple(a) as unknown as Scalar;
+
+const asDirection = (g: readonly number[]): GramRow => [0, ...g];
+
+/**
+ * An oracle that answers with unknowns, one function at a time; what is asked twice is answered alike.
+ *
+ * @param isAttained  whether x* has the least value, f* = 0
+ */
+export function gramOracle(space: GramSpace, functions: Functions, isAttained = false): GramOracle {
+  const { f, h, components, constrained, operators, proximable, noise, inexact, losses, stored } = functions;
+  const imposed: Condition[] = [];
+  const relaxations = new Set<string>();
+  const steps = new ImplicitSteps(space);
+  const summands = summandsOf(functions);
+  const put = (out: Vector, x: readonly number[]): void => space.copy(out, x as unknown as Vector);
+  const gradientAt = (x: GramRow, sum = summands): GramRow => {
+    const total: GramRow = [];
+    for (const one of sum) accumulate(total, one.weight, termGradient(one, x));
+    return total;
+  };
+  const valueAt = (x: GramRow, sum = summands): Affine => {
+    const total = new Affine();
+    for (const one of sum) total.plus(one.weight, termValue(one, x));
+    return total;
+  };
+  const answeringSum = (sum: readonly Summand[]): Evaluated => ({
+    value: (x) => scalarOf(valueAt(rowOf(x), sum)),
+    gradient: (x, out) => put(out, asDirection(gradientAt(rowOf(x), sum))),
+  });
+  const answering = (part: UnknownFunction): Evaluated => answeringSum([{ part, weight: 1 }]);
+  const knownAs = (letter: string): readonly Summand[] | undefined => {
+    const part = { f, h, ...operators }[letter];
+    return part ? [{ part, weight: 1 }] : functions.letters[letter];
+  };
+  /** Those of which steps may be taken along the gradient at their end. */
+  const stepping = (letter: string): readonly Summand[] => {
+    const sum = named(letter);
+    if (sum.some(({ map }) => map))
+      throw new Refusal(`it takes a proximal step of ${letter}, which is made with a linear map`);
+    return sum;
+  };
+  const named = (letter: string): readonly Summand[] => {
+    const sum = knownAs(letter);
+    if (!sum) throw new Refusal(`there is no ${CALLED[letter] ?? `function ${letter}`}`);
+    return sum;
+  };
+  /** Shares of functions as one of each unknown function. */
+  const summandsIn = (shares: readonly Share[]): readonly Summand[] => {
+    const weights = new Map<UnknownFunction, number>();
+    for (const { letter, index, by } of shares) {
+      const factor = known(by, 'a minimizer of a function times');
+      for (const { part, weight } of sharing(letter, index))
+        weights.set(part, (weights.get(part) ?? 0) + factor * weight);
+    }
+    const sum = [...weights].flatMap(([part, weight]) => (weight === 0 ? [] : { part, weight }));
+    if (sum.some(({ part, weight }) => weight < 0 || part.chosen.conditions.nonConvex))
+      relaxations.add('a minimizer of a sum that need not be convex is known here by being stationary only');
+    return sum;
+  };
+  const sharing = (letter: string, index: number | undefined): readonly Summand[] => {
+    if (index === undefined) return stepping(letter);
+    const part = letter === 'l' ? losses?.round(index) : components[index];
+    if (!part) throw new Refusal(`there is no function ${letter} with an index`);
+    return [{ part, weight: 1 }];
+  };
+  /** Imposes that the gradient at a point is orthogonal to some directions. */
+  const stationary = (at: GramRow, directions: readonly (readonly number[])[], name: string): void => {
+    const slope = gradientAt(at);
+    for (const u of directions) imposed.push({ form: new Affine().plusInner(1, slope, u), is: '=', name });
+  };
+
+  space.onLineStep = (from, to, along) => {
+    relaxations.add('an exact line search is known here by f being stationary along it only');
+    stationary(to, [along.slice(1), minus(to, from).slice(1)], 'exact line search');
+  };
+
+  const unknowns: UnknownProblem = {
+    space,
+    objective:
+      summands.length > 0
+        ? {
+            value: (x) => scalarOf(valueAt(rowOf(x))),
+            gradient: (x, out) => put(out, asDirection(gradientAt(rowOf(x)))),
+          }
+        : undefined,
+    components:
+      components.length > 0
+        ? {
+            count: components.length,
+            value: (i, x) => answering(components[i]).value(x),
+            gradient: (i, x, out) => answering(components[i]).gradient(x, out),
+          }
+        : undefined,
+    sample:
+      noise &&
+      ((x, out, stream) => {
+        if (noise === 'sampled') return answering(components[stream.index(components.length)]).gradient(x, out);
+        if (noise instanceof NoNoise) return put(out, asDirection(gradientAt(rowOf(x))));
+        relaxations.add(noise.relaxation);
+        put(out, asDirection(noise.answer(gradientAt(rowOf(x)), space, imposed)));
+      }),
+    inexact: inexact && ((x, out) => put(out, asDirection(inexact.answer(gradientAt(rowOf(x)), space, imposed)))),
+    minimum: isAttained ? space.scalar.of(0) : undefined,
+    knows: (letter) => knownAs(letter) !== undefined,
+    constrained,
+    proximable,
+    of: (letter) => answeringSum(named(letter)),
+    implicit(of, x, step, out) {
+      const length = known(step, 'a proximal step that depends on');
+      const sum = of.flatMap(stepping);
+      put(
+        out,
+        steps.take(
+          rowOf(x),
+          sum.map(({ part, weight }) => ({ part, weight: length * weight })),
+        ),
+      );
+    },
+    argmin({ shares, slope, center, pull }: SumToMinimize, out) {
+      const sum = summandsIn(shares);
+      if (sum.length === 0) throw new Refusal('it minimizes a sum in which there is no function');
+      if (!center) return put(out, steps.balance(slope ? rowOf(slope) : [], sum));
+      const strength = known(pull!, 'a proximal step that depends on');
+      const from = [...rowOf(center)];
+      if (slope) accumulate(from, -1 / strength, rowOf(slope));
+      put(
+        out,
+        steps.take(
+          from,
+          sum.map(({ part, weight }) => ({ part, weight: weight / strength })),
+        ),
+      );
+    },
+    any: (is, out) => put(out, is === 'point' ? space.freshPoint() : space.fresh()),
+    suppose(lesser, is, greater) {
+      const [a, b] = comparable(inside(lesser), inside(greater));
+      imposed.push({ form: new Affine().plus(1, a).plus(-1, b), is, name: 'what is supposed' });
+    },
+    opposing(slope, out) {
+      const [{ part: set }] = named('h');
+      const inward = times(-1, direction(rowOf(slope), 'a linear minimization'));
+      const known = set.points.find((other) => same(other.g, inward));
+      const corner = known?.x ?? space.freshStep().slice(1);
+      if (!known) set.answer(corner, inward);
+      put(out, [1, ...corner]);
+    },
+    blocks:
+      space.blocks > 1 ? { count: space.blocks, part: (x, i, out) => put(out, space.part(rowOf(x), i)) } : undefined,
+    stored:
+      stored &&
+      ((i, out) => {
+        stored[i] ??= space.freshPoint();
+        put(out, stored[i]);
+      }),
+    losses: losses && {
+      round: (t) => answering(losses.round(t)),
+      best: (rounds) => scalarOf(losses.best(rounds)),
+    },
+    lineStep(x, along) {
+      direction(rowOf(along), 'a line search');
+      return new LineStep(rowOf(x).slice(), rowOf(along).slice()) as unknown as Scalar;
+    },
+    polyakStep(x, g, factor) {
+      if (!f || h) throw new Refusal('it takes a Polyak step on a sum of functions');
+      const { curvature } = f.chosen.conditions;
+      const times = known(factor, 'a Polyak step with a factor that depends on');
+      const from = { g: rowOf(g).slice(1), factor: times, gap: valueAt(rowOf(x)), curvature };
+      return space.scalar.of(functions.polyak.length(rowOf(x), from, imposed));
+    },
+    stationaryPoint(x, directions, out) {
+      relaxations.add('a search over a subspace is known here by f being stationary along it only');
+      const end = space.freshPoint();
+      const along = directions.map((u) => direction(rowOf(u), 'a direction of a search'));
+      stationary(end, [...along, minus(end, rowOf(x)).slice(1)], 'search over a subspace');
+      put(out, end);
+    },
+  };
+  return Object.assign(oracleOf('worstCase', unknowns), { imposed, relaxations });
+}

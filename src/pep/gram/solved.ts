@@ -1,0 +1,51 @@
+import { type LinearForm, type Sdp, type Solution, unitOf } from '../../numerics/sdp/sdp.js';
+import { type SolverOptions, solveSdp } from '../../numerics/sdp/solve.js';
+
+/** The programs asked about last, the latest first. */
+let known: readonly { readonly sdp: Sdp; readonly gap?: number; readonly solution: Solution }[] = [];
+/** As many as one claim asks about. */
+const KEPT = 8;
+
+/** Solves a program. Claims that bound one quantity ask about the same ones: each is solved once. */
+export function solved(sdp: Sdp, options: SolverOptions = {}): Solution {
+  const { gap } = options;
+  const before = known.find((one) => one.gap === gap && isSameProgram(one.sdp, sdp));
+  const found = before ?? { sdp, gap, solution: solvedInUnits(sdp, options) };
+  known = [found, ...known.filter((one) => one !== found)].slice(0, KEPT);
+  return found.solution;
+}
+
+const isSameProgram = (a: Sdp, b: Sdp): boolean =>
+  a.order === b.order &&
+  a.free === b.free &&
+  a.constraints.length === b.constraints.length &&
+  isSameForm(a.objective, b.objective) &&
+  a.constraints.every(({ form, is, name }, k) => {
+    const other = b.constraints[k];
+    return is === other.is && name === other.name && isSameForm(form, other.form);
+  });
+
+const isSameForm = (a: LinearForm, b: LinearForm): boolean =>
+  a.constant === b.constant && areSame(a.gram, b.gram) && areSame(a.free, b.free);
+
+const areSame = (a: readonly (readonly number[])[], b: readonly (readonly number[])[]): boolean =>
+  a.length === b.length && a.every((entry, k) => entry.every((value, i) => value === b[k][i]));
+
+/** The objective may have a unit, such as 1e-12: the solver sees one of about 1. */
+function solvedInUnits(sdp: Sdp, options: SolverOptions): Solution {
+  const { constant, gram, free } = sdp.objective;
+  const unit = unitOf(sdp.objective);
+  const objective = {
+    constant: constant / unit,
+    gram: gram.map(([i, j, value]) => [i, j, value / unit] as const),
+    free: free.map(([m, value]) => [m, value / unit] as const),
+  };
+  const solution = solveSdp({ ...sdp, objective }, options);
+  return {
+    ...solution,
+    value: solution.value * unit,
+    lower: solution.lower * unit,
+    upper: solution.upper * unit,
+    multipliers: solution.multipliers.map((value) => value * unit),
+  };
+}

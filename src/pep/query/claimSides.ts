@@ -1,0 +1,108 @@
+import { BoundlabError, Refusal } from '../../common/errors.js';
+import { compile, symbolsOf } from '../../language/check/formula.js';
+import type { Streams } from '../../numerics/random.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { enumeratePaths } from '../../simulation/enumerate.js';
+import { methodParameters, type Trajectory, type TrajectoryPlan } from '../../simulation/trajectory.js';
+import { Affine, gramField } from '../gram/affine.js';
+import type { ReadClaim } from './readClaim.js';
+import { startScalars } from './starts.js';
+import { STARTS, type Symbols } from './symbols.js';
+
+/** Most sample paths over which an expectation is taken. */
+const PATHS = 256;
+
+/** Both sides of a claim at the horizon: the mean over the sample paths where there are several. */
+export interface ClaimSides {
+  readonly left: Scalar;
+  readonly right: Scalar;
+}
+
+/** What is run along one sample path. */
+export type Run = (plan: TrajectoryPlan, scope: Readonly<Record<string, Scalar>>, streams: Streams) => Trajectory;
+
+/**
+ * Both sides of a claim after a run at the symbols of a worst case.
+ *
+ * @param start  what the bound says of a start that is measured
+ * @throws Refusal if the claim compares several things there, or nothing
+ */
+export function sidesOf(
+  read: ReadClaim,
+  symbols: Symbols,
+  A: Field,
+  run: Run,
+  start: Readonly<Record<string, Scalar>> = {},
+): ClaimSides {
+  const { where, claim, method, measures, previous } = read;
+  const scope = Object.fromEntries(Object.entries(symbols).map(([symbol, value]) => [symbol, A.of(value)]));
+  const beside = [claim.left, claim.when ?? '0']
+    .flatMap((text) => symbolsOf(text))
+    .find((symbol) => STARTS.some((one) => one === symbol) && !(symbol in symbols));
+  if (beside) throw new Refusal(`it speaks of ${beside} beside its bound, which worst cases are measured against`);
+  const parameters = methodParameters(method!, read.with, scope, A);
+  const plan = { method: method!, parameters, measures, at: [symbols.T], horizon: symbols.T, previous, floors: false };
+  const [left, right] = [claim.left, claim.right].map((text) => compile(text, A, where));
+  const when = claim.when ? compile(claim.when, A, where) : undefined;
+  const compared = ({ initial, rows }: Trajectory): ClaimSides => {
+    const last = rows.filter(({ k }) => k === symbols.T);
+    if (last.length !== 1) throw new Refusal('the claim is about each entry of a list, such as coordinates');
+    const all = { ...scope, ...start, ...initial, ...last[0], k: A.of(symbols.T) } as Record<string, Scalar>;
+    if (when && A.toNumber(when(all)) === 0)
+      throw new Refusal(`the claim does not speak of this point: "${claim.when}" is false at k = ${symbols.T}`);
+    return { left: left(all), right: right(all) };
+  };
+  let total: ClaimSides | undefined;
+  let path: ClaimSides | undefined;
+  const added = (sum: Scalar | undefined, weight: number, term: Scalar): Scalar => {
+    const share = A.mul(A.of(weight), term);
+    return sum === undefined ? share : A.add(sum, share);
+  };
+  enumeratePaths(
+    PATHS,
+    (streams) => (path = compared(run(plan, scope, streams))),
+    (probability) => {
+      if (!path) return;
+      if (probability === 1) total = path;
+      else if (claim.quantifier.kind !== 'in-expectation')
+        throw new Refusal('the claim is about every one of several sample paths');
+      else
+        total = {
+          left: added(total?.left, probability, path.left),
+          right: added(total?.right, probability, path.right),
+        };
+    },
+  );
+  return total!;
+}
+
+/**
+ * Whether a bound says several things of the start at once, as f(x0) - f* + mu/2*|x0 - x*|^2 does. Then the worst case is over all starts,
+ * in units of the bound: no two numbers say what one does.
+ *
+ * @param given  where either is given the worst case is one for these numbers
+ */
+export function isStartMeasured({ claim, measures, inSteps }: ReadClaim, given: Symbols, symbols: Symbols): boolean {
+  const { right, is } = claim;
+  if (is !== '<=') return false;
+  const measured = measures.map(({ symbol }) => `${symbol}0`);
+  const said = symbolsOf(right).filter((symbol) => [...STARTS, ...measured].includes(symbol));
+  if (said.length < 2 || !STARTS.some((symbol) => said.includes(symbol))) return false;
+  if (STARTS.some((symbol) => symbol in given || inSteps.has(symbol))) return false;
+  const known = Object.entries(symbols).map(([symbol, value]) => [symbol, gramField.of(value)]);
+  const scope = {
+    ...Object.fromEntries(known),
+    k: gramField.of(symbols.T),
+    ...Object.fromEntries(measured.map((symbol, i) => [symbol, Affine.value(i + 2) as unknown as Scalar])),
+    ...startScalars(Affine.value(0), Affine.value(1)),
+  };
+  try {
+    compile(right, gramField)(scope);
+    return true;
+  } catch (error) {
+    // Another mean of the two than a sum, or a bound on what is measured, too.
+    if (error instanceof Refusal) return false;
+    if (error instanceof BoundlabError && !symbolsOf(right).every((symbol) => symbol in scope)) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,88 @@
+import { Refusal } from '../../common/errors.js';
+import type { Claim } from '../../simulation/theorem.js';
+import type { Condition } from '../classes/functionClass.js';
+import { Affine, type GramScalar, gramField, inside, Least, Root } from '../gram/affine.js';
+import type { GramSpace } from '../gram/gramSpace.js';
+import type { ClaimSides } from './claimSides.js';
+
+/** What of a claim is maximized, and what the optimal value then says of it. */
+export interface Goal {
+  readonly objective: Affine;
+  /** What the optimal value of the program says of the claim's left side. */
+  readonly left: (optimum: number) => number;
+  readonly bound: number;
+  /** Whether the worst case is the smallest left side, not the largest. */
+  readonly least: boolean;
+  /** Whether the program's value is that of the squared left side. */
+  readonly squared: boolean;
+  /** What becomes of a right side that is measured: left over right or left minus right is maximized. */
+  readonly measuredRight: 'none' | 'ratio' | 'difference';
+  /** The measured right side, or its square, by which all is divided. */
+  readonly unit?: Affine;
+  /** Conditions that the goal itself imposes. */
+  readonly extra: readonly Condition[];
+}
+
+/** Whether a side of a claim can't be negative, whatever is measured. */
+export type IsSize = (side: 'left' | 'right') => boolean;
+
+/**
+ * A claim as a goal. Where the right side is measured too, the sides are divided, as long as that says as much: of two numbers
+ * that may both be negative, the difference is taken, against 0.
+ */
+export function goalOf(is: Claim['is'], sides: ClaimSides, isSize: IsSize, space: GramSpace): Goal {
+  const [left, right] = [inside(sides.left), inside(sides.right)];
+  if (!isFiniteForm(right)) throw new Refusal('its bound is not finite at this step');
+  // Of a number that may be negative 0 says nothing of the size, which accuracy is relative to.
+  const isSign = right === 0 && left instanceof Affine && !isSize('left');
+  if (typeof right === 'number' && !isSign) return { ...aimed(is, left, space), bound: right, measuredRight: 'none' };
+  if (!isSign && is !== '>=' && (isSize('right') || (isSize('left') && typeof left !== 'number'))) {
+    const goal = aimed(is, left, space);
+    if (right instanceof Least) throw new Refusal('a bound that is a minimum of what the worst case chooses');
+    if (right instanceof Root !== goal.squared)
+      throw new Refusal('a norm is compared with what is measured and no norm, and they do not scale alike');
+    return {
+      ...goal,
+      bound: 1,
+      measuredRight: 'ratio',
+      unit: right instanceof Root ? right.square : (right as Affine),
+    };
+  }
+  const difference = inside(gramField.sub(sides.left, sides.right));
+  return { ...aimed(is, difference, space), bound: 0, measuredRight: 'difference' };
+}
+
+/** Whether what is measured has finite coefficients: 2/(k*(k - 1)) is none at k = 1. */
+function isFiniteForm(side: GramScalar): boolean {
+  const form = side instanceof Root ? side.square : side;
+  return !(form instanceof Affine) || [...form.gram.values(), ...form.free.values()].every(Number.isFinite);
+}
+
+/** The left side as an objective. */
+function aimed(
+  is: Claim['is'],
+  left: GramScalar,
+  space: GramSpace,
+): Pick<Goal, 'objective' | 'left' | 'least' | 'squared' | 'extra'> {
+  const least = is === '>=';
+  const identity = (optimum: number): number => optimum;
+  if (typeof left === 'number' || left instanceof Affine) {
+    const objective = new Affine().plus(least ? -1 : 1, left instanceof Affine ? left : new Affine(left));
+    return { objective, left: least ? (x) => -x : identity, least, squared: false, extra: [] };
+  }
+  if (least) throw new Refusal('the least value of a norm or of a minimum is no convex problem');
+  const root = (optimum: number): number => Math.sqrt(Math.max(0, optimum));
+  if (left instanceof Root) return { objective: left.square, left: root, least, squared: true, extra: [] };
+  if (!(left instanceof Least)) throw new Refusal('the claim is about a step of a line search');
+  const roots = left.among.filter((one) => one instanceof Root).length;
+  if (roots > 0 && roots < left.among.length) throw new Refusal('a minimum of norms and other numbers');
+  const lowest = space.freshValue();
+  const extra = left.among.map((one, i): Condition => {
+    const form = new Affine().plus(1, lowest);
+    if (typeof one === 'number') form.constant -= one;
+    else form.plus(-1, one instanceof Root ? one.square : one);
+    return { form, is: '<=', name: `minimum, ${i}` };
+  });
+  const squared = roots > 0;
+  return { objective: lowest, left: squared ? root : identity, least, squared, extra };
+}

@@ -1,0 +1,82 @@
+import { Refusal } from '../../common/errors.js';
+import { compile, type Formula } from '../../language/check/formula.js';
+import { floatField } from '../../numerics/spaces/float64.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Measure } from '../../simulation/measure.js';
+import { STARTS, type Symbols } from './symbols.js';
+
+/** Where a number may lie. */
+interface Range {
+  readonly low: number;
+  readonly high: number;
+}
+
+const ANY: Range = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+
+/** Whether a side of a claim is at least 0 whatever is measured, as far as its formula shows. */
+export function neverNegative(text: Formula, symbols: Symbols, measures: readonly Measure[]): boolean {
+  const scope: Record<string, Range> = Object.fromEntries(STARTS.map((symbol) => [symbol, { ...ANY, low: 0 }]));
+  // A quantity that is written out is a size where its letters are: constants may be given that are not.
+  const areSizes = Object.values(symbols).every((value) => value >= 0);
+  for (const { symbol, signed } of measures)
+    for (const name of [symbol, `${symbol}0`, `${symbol}Prev`])
+      scope[name] = signed || !(areSizes || /^\w/.test(symbol)) ? ANY : { ...ANY, low: 0 };
+  for (const [symbol, value] of [...Object.entries(symbols), ['k', symbols.T] as const])
+    scope[symbol] = { low: value, high: value };
+  try {
+    const { low } = range(compile(text, ranges, 'claim')(scope as unknown as Record<string, Scalar>));
+    return low >= 0;
+  } catch (error) {
+    if (error instanceof Refusal) return false;
+    throw error;
+  }
+}
+
+const range = (a: Scalar): Range => a as unknown as Range;
+const scalar = (a: Range): Scalar => a as unknown as Scalar;
+/** 0 times anything measured is 0: what is measured is finite. */
+const times = (x: number, y: number): number => (x === 0 || y === 0 ? 0 : x * y);
+const hull = (ends: readonly number[]): Scalar => scalar({ low: Math.min(...ends), high: Math.max(...ends) });
+
+function known(a: Scalar): number {
+  const { low, high } = range(a);
+  if (low !== high) throw new Refusal('the sign is not followed through this');
+  return low;
+}
+
+/** Arithmetic on ranges, as far as sums, products, roots and powers go. */
+const ranges: Field = {
+  ...floatField,
+  ...Object.fromEntries(
+    (['exp', 'log', 'sin', 'cos', 'acos', 'floor'] as const).map((name) => [
+      name,
+      (a: Scalar) => ranges.of((floatField[name] as unknown as (x: number) => number)(known(a))),
+    ]),
+  ),
+  of: (x) => scalar({ low: x, high: x }),
+  literal: (text) => ranges.of(Number(text)),
+  toNumber: known,
+  add: (a, b) => scalar({ low: range(a).low + range(b).low, high: range(a).high + range(b).high }),
+  sub: (a, b) => scalar({ low: range(a).low - range(b).high, high: range(a).high - range(b).low }),
+  neg: (a) => scalar({ low: -range(a).high, high: -range(a).low }),
+  mul: (a, b) => {
+    const [p, q] = [range(a), range(b)];
+    return hull([times(p.low, q.low), times(p.low, q.high), times(p.high, q.low), times(p.high, q.high)]);
+  },
+  div: (a, b) => ranges.mul(a, ranges.of(1 / known(b))),
+  pow(a, b) {
+    const { low, high } = range(a);
+    const power = known(b);
+    if (low >= 0 && power > 0) return scalar({ low: low ** power, high: high ** power });
+    if (power % 2 === 0 && power > 0) return scalar({ low: 0, high: Number.POSITIVE_INFINITY });
+    return ranges.of(known(a) ** power);
+  },
+  sqrt: (a) => scalar({ low: Math.sqrt(Math.max(0, range(a).low)), high: Math.sqrt(Math.max(0, range(a).high)) }),
+  abs: (a) =>
+    scalar({
+      low: Math.max(0, range(a).low, -range(a).high),
+      high: Math.max(Math.abs(range(a).low), Math.abs(range(a).high)),
+    }),
+  compare: (a, b) => known(a) - known(b),
+  pi: scalar({ low: Math.PI, high: Math.PI }),
+};

@@ -1,0 +1,45 @@
+import type { Scalar } from '../../numerics/spaces/space.js';
+import type { Condition } from '../classes/functionClass.js';
+import { type Functions, summandsOf, termValue } from '../functions/functions.js';
+import { Affine, type GramScalar, Root } from '../gram/affine.js';
+import type { GramRow } from '../gram/gramRow.js';
+import { STARTS, type Symbols } from './symbols.js';
+
+/** f(x) - f*, with the proximal part. */
+function gapAt(functions: Functions, x: GramRow): Affine {
+  const gap = new Affine();
+  for (const one of summandsOf(functions)) gap.plus(one.weight, termValue(one, x));
+  return functions.h ? gap.plus(1, functions.h.valueAt(x)) : gap;
+}
+
+/** ||x_0 - x*||^2 <= D^2 and f(x_0) - f* <= Delta, as far as the bound speaks of them. */
+export function startConditions(
+  spoken: ReadonlySet<string>,
+  symbols: Symbols,
+  functions: Functions,
+  start: GramRow,
+): Condition[] {
+  const conditions: Condition[] = [];
+  const [distance, gap] = STARTS;
+  if (spoken.has(distance)) {
+    const form = new Affine(-(symbols.D ** 2)).plusInner(1, start.slice(1), start.slice(1));
+    conditions.push({ form, is: '<=', name: 'start' });
+  }
+  if (spoken.has(gap)) {
+    const form = new Affine(-symbols.Delta);
+    form.plus(1, gapAt(functions, start));
+    conditions.push({ form, is: '<=', name: 'start' });
+  }
+  return conditions;
+}
+
+/** What D and Delta are of a start that the worst case chooses. */
+export function startOf(functions: Functions, start: GramRow): Readonly<Record<string, Scalar>> {
+  return startScalars(new Affine().plusInner(1, start.slice(1), start.slice(1)), gapAt(functions, start));
+}
+
+export function startScalars(squaredDistance: Affine, gap: Affine): Readonly<Record<string, Scalar>> {
+  const [distance, height] = STARTS;
+  const scalars: Record<string, GramScalar> = { [distance]: new Root(squaredDistance), [height]: gap };
+  return scalars as unknown as Record<string, Scalar>;
+}

@@ -1,0 +1,186 @@
+import { InstanceError, Refusal } from '../../common/errors.js';
+import { didYouMean } from '../../common/suggestions.js';
+import { dimension, isPure } from '../../language/check/dimension.js';
+import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { floatField } from '../../numerics/spaces/float64.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import type { ParameterRule } from '../../simulation/theorem.js';
+import type { GramUnits } from '../gram/gramSpace.js';
+import type { ReadClaim } from './readClaim.js';
+
+/** Constants and parameters of a worst case by their symbols. */
+export type Symbols = Readonly<Record<string, number>>;
+
+/** What the start may be known by: the distance to x*, and the gap. */
+export const STARTS = ['D', 'Delta'] as const;
+
+/** The number of components of a sum where the theorem has no letter for it. */
+export const COUNT = 'n';
+
+/** Values where none are given: constants by what they bound, the start, and where parameters lie in their ranges. */
+export interface Draw {
+  readonly upper: number;
+  readonly lower: number;
+  /** A count, such as n. */
+  readonly exact: number;
+  readonly start: number;
+  /** From 0 to 1; parameters at 1, at what a tight case has, or in the middle of their ranges where missing. */
+  readonly within?: number;
+}
+
+/** One everywhere, but a lower bound such as mu, or a fraction, a tenth, and a count two. */
+const DEFAULTS: Draw = { upper: 1, lower: 0.1, exact: 2, start: 1 };
+/** Further draws: short steps and good conditioning, long steps and bad conditioning, none of the units 1. */
+export const DRAWS: readonly Draw[] = [
+  DEFAULTS,
+  { upper: 2, lower: 0.8, exact: 2, start: 0.5, within: 0.2 },
+  { upper: 0.5, lower: 0.01, exact: 3, start: 2, within: 0.9 },
+];
+
+/** Sizes up to which, and down to whose reciprocal, squares stay in the range of doubles. */
+const LARGEST = 1e150;
+const isExtreme = (value: number): boolean => Math.abs(value) > LARGEST || Math.abs(value) < 1 / LARGEST;
+
+/**
+ * Completes symbols by defaults: constants of the assumptions, the start that the bound speaks of, then the parameters in
+ * their order.
+ *
+ * @throws InstanceError for symbols the theorem doesn't have, or values outside its region
+ */
+export function completed(read: ReadClaim, horizon: number, given: Symbols, draw: Draw = DEFAULTS): Symbols {
+  const { where, needs, constants, spoken } = read;
+  const symbols: Record<string, number> = {};
+  const sizes = new Set<string>(STARTS);
+  const counts = new Set<string>([COUNT]);
+  for (const { symbol, is, dimension: measuredIn, isCount } of constants) {
+    if (is === 'upper') sizes.add(symbol);
+    if (isCount) counts.add(symbol);
+    // Bounds that are pure numbers, such as a relative error, are fractions.
+    symbols[symbol] = given[symbol] ?? draw[is === 'upper' && measuredIn === '1' ? 'lower' : is];
+  }
+  const uncounted = needs.some(({ property, symbols: own }) => property === 'finite-sum' && !own.length);
+  if (uncounted) symbols[COUNT] ??= given[COUNT] ?? draw.exact;
+  for (const symbol of STARTS) if (spoken.has(symbol)) symbols[symbol] = given[symbol] ?? draw.start;
+  if (symbols.L !== undefined && symbols.mu !== undefined) {
+    if (symbols.mu !== 0) symbols.kappa = symbols.L / symbols.mu;
+    else if (spoken.has('kappa'))
+      throw new InstanceError({ where, expected: 'mu > 0, as it speaks of kappa = L/mu', received: 'mu = 0' });
+  }
+  symbols.T = horizon;
+  for (const [name, rule] of Object.entries(read.parameters))
+    symbols[name] = given[name] ?? defaultOf(read, name, rule, symbols, draw.within);
+  const unknown = Object.keys(given).find((symbol) => !(symbol in symbols) || symbol === 'T' || symbol === 'kappa');
+  if (unknown !== undefined) {
+    const settable = Object.keys(symbols).filter((symbol) => symbol !== 'T' && symbol !== 'kappa');
+    const advice =
+      unknown === 'T'
+        ? 'The number of steps is the horizon: --horizon, or { horizon } in code.'
+        : didYouMean(unknown, settable).trim();
+    throw new InstanceError({
+      where,
+      expected: `symbols among ${settable.join(', ')}`,
+      received: `"${unknown}"`,
+      advice,
+    });
+  }
+  for (const [symbol, value] of Object.entries(symbols)) {
+    const expected =
+      (!Number.isFinite(value) && `a finite ${symbol}`) ||
+      (symbol in given &&
+        value !== 0 &&
+        isExtreme(value) &&
+        `${symbol} of a size between ${1 / LARGEST} and ${LARGEST}`) ||
+      (sizes.has(symbol) && value < 0 && `${symbol} >= 0`) ||
+      (counts.has(symbol) && !(Number.isInteger(value) && value >= 1) && `a whole number ${symbol} >= 1`);
+    if (expected) throw new InstanceError({ where, expected, received: String(value) });
+  }
+  expectInside(read, symbols);
+  return symbols;
+}
+
+/** A parameter where none is given. */
+function defaultOf(
+  read: ReadClaim,
+  name: string,
+  rule: ParameterRule,
+  symbols: Symbols,
+  within: number | undefined,
+): number {
+  const where = `${read.where}, parameter ${name}`;
+  if (rule.kind === 'formula') return valueIn(rule.formula, symbols, where);
+  const wanted = [1, ...read.near[name]].find((value) => outsideRule(name, rule, value, symbols) === undefined);
+  if (wanted !== undefined && within === undefined) return wanted;
+  const u = within ?? 0.5;
+  if (rule.kind === 'choice') return rule.values[Math.floor(u * rule.values.length)];
+  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols, where));
+  const inside = rule.scale === 'log' && low > 0 ? low * (high / low) ** u : low + u * (high - low);
+  return rule.whole ? Math.round(inside) : inside;
+}
+
+export function valueIn(formula: Formula, symbols: Symbols, where: string): number {
+  const missing = symbolsOf(formula, where).find((symbol) => !(symbol in symbols));
+  if (missing === 'd') throw new Refusal('it speaks of the dimension, and the worst case is over functions of any');
+  if (missing !== undefined) throw new Refusal(`it uses ${missing}, which is not a constant of the function class`);
+  return compile(formula, floatField, where)(symbols as unknown as Record<string, Scalar>) as unknown as number;
+}
+
+function outsideRule(name: string, rule: ParameterRule, value: number, symbols: Symbols): string | undefined {
+  if (rule.kind === 'formula') return undefined;
+  if (rule.kind === 'choice') return rule.values.includes(value) ? undefined : `one of ${rule.values.join(', ')}`;
+  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols, `parameter ${name}`));
+  // Ends that were computed are met to their rounding.
+  const slack = 4 * Number.EPSILON * Math.abs(high);
+  const fits =
+    (rule.open.low ? value > low : value >= low - slack) &&
+    (rule.open.high ? value < high : value <= high + slack) &&
+    (!rule.whole || Number.isInteger(value));
+  return fits ? undefined : `${rule.open.low ? '(' : '['}${low}, ${high}${rule.open.high ? ')' : ']'}`;
+}
+
+function expectInside({ where, parameters, conditions }: ReadClaim, symbols: Symbols): void {
+  for (const [name, rule] of Object.entries(parameters)) {
+    const expected = outsideRule(name, rule, symbols[name], symbols);
+    if (expected) throw new InstanceError({ where, expected: `${name} in ${expected}`, received: `${symbols[name]}` });
+  }
+  for (const condition of conditions) {
+    const names = symbolsOf(condition, where);
+    const free = STARTS.some((symbol) => names.includes(symbol) && !(symbol in symbols));
+    if (free || valueIn(condition, symbols, where) !== 0) continue;
+    const received = names.map((symbol) => `${symbol} = ${symbols[symbol]}`).join(', ');
+    throw new InstanceError({ where, expected: condition, received });
+  }
+}
+
+/**
+ * Units in which the first constants of a worst case are 1: upper bounds such as L, then the start, then the rest. They say
+ * how large the unknowns are, and so what rounding is; the program means the same in any others.
+ */
+export function unitsOf(read: ReadClaim, symbols: Symbols): GramUnits {
+  const equations: { F: number; X: number; is: number }[] = [];
+  for (const [text, value] of sized(read, symbols)) {
+    const { F, X } = dimension(text);
+    if (isPure({ F, X }) || !(value > 0)) continue;
+    const [first] = equations;
+    if (first && first.F * X - first.X * F === 0) continue;
+    equations.push({ F, X, is: value });
+    if (equations.length === 2) break;
+  }
+  // Where one thing alone has a size, such as L, the length is free.
+  if (equations.length === 1) equations.push(equations[0].F === 0 ? { F: 1, X: 0, is: 1 } : { F: 0, X: 1, is: 1 });
+  const [a = { F: 1, X: 0, is: 1 }, b = { F: 0, X: 1, is: 1 }] = equations;
+  const both = a.F * b.X - a.X * b.F;
+  const value = a.is ** (b.X / both) * b.is ** (-a.X / both);
+  const length = a.is ** (-b.F / both) * b.is ** (a.F / both);
+  return { value, length, gradient: value / length };
+}
+
+/** Dimensions and values of what has a size, what should fix the units first. Most theorems need not be asked for their parameters. */
+function* sized(read: ReadClaim, symbols: Symbols): Generator<readonly [dimension: string, value: number]> {
+  const from = (is: string): (readonly [string, number])[] =>
+    read.constants.flatMap((one) =>
+      one.is === is && one.dimension ? [[one.dimension, symbols[one.symbol]] as const] : [],
+    );
+  const starts = STARTS.map((symbol, i) => [['X', 'F'][i], symbols[symbol]] as const);
+  yield* [...from('upper'), ...starts, ...from('lower')].filter(([, value]) => value !== undefined);
+  for (const name of Object.keys(read.parameters)) yield [read.dimensions()?.[name] ?? '1', symbols[name]];
+}

@@ -1,0 +1,160 @@
+import { InstanceError, Refusal } from '../common/errors.js';
+import { lowRank } from '../numerics/sdp/lowRank.js';
+import type { Sdp, Solution } from '../numerics/sdp/sdp.js';
+import type { Subject } from '../simulation/experiment.js';
+import { type KnownSides, knownSides } from './exactness.js';
+import { type Posed, pose } from './formulate.js';
+import { solved } from './gram/solved.js';
+import type { WorstCaseQuestion } from './query/query.js';
+import type { Symbols } from './query/symbols.js';
+import { type WorstPoints, worstPoints } from './worstCaseFunction/coordinates.js';
+import { type WorstFunction, type WorstFunctionOptions, worstFunction } from './worstCaseFunction/worstFunction.js';
+
+/** The schema of a worst case as JSON; fields may be added, never renamed or dropped. */
+export const WORST_CASE_SCHEMA = 'boundlab/worst-case@1';
+
+/** The exact worst case of one claim at one horizon, over all functions of a class. */
+export interface WorstCase extends KnownSides {
+  readonly schema: typeof WORST_CASE_SCHEMA;
+  readonly id: string;
+  readonly claim: number;
+  readonly horizon: number;
+  readonly symbols: Symbols;
+  readonly status: Solution['status'];
+  /** The largest left side of the claim (the smallest for a claim >=); with a measured right side, of left/right. */
+  readonly value: number;
+  /**
+   * The worst case lies in between; one end is infinite, which JSON writes as null, where the conditions are only necessary.
+   * @nullable
+   */
+  readonly lower: number;
+  /** @nullable */
+  readonly upper: number;
+  /** Whether it is the smallest left side, of a claim >=. */
+  readonly least: boolean;
+  readonly bound: number;
+  /** @nullable where the worst case is 0 */
+  readonly boundOverWorst: number;
+  readonly residuals: Solution['residuals'];
+  readonly iterations: number;
+  readonly seconds: { readonly build: number; readonly solve: number };
+  readonly classes: readonly string[];
+  /** Why the value only bounds the worst case from above. */
+  readonly relaxed?: string;
+  /** Why the solver did not finish. */
+  readonly reason?: string;
+  readonly worstFunction?: WorstFunction;
+  /** Why no worst function is given. */
+  readonly whyNoFunction?: string;
+  /** Where it was asked for: the points of a worst case in as few dimensions as were found, or why there are none. */
+  readonly lowDimension?: WorstPoints | { readonly why: string };
+}
+
+/** What is wanted of a worst case beside its value. */
+export interface WorstCaseWishes {
+  /** Relative width at which its bracket counts as closed, from 1e-10 to 1e-4; 1e-8 where missing. */
+  readonly accuracy?: number;
+  /** Whether a few more programs look for one in few dimensions. */
+  readonly lowDimension?: boolean;
+}
+
+const ACCURACY = { most: 1e-10, least: 1e-4 };
+
+/** What is told of a program that is solved: how large it is, and each iteration when it ends. */
+export interface SolvingWatch {
+  posed(program: Sdp): void;
+  iterated(): void;
+}
+
+export interface WorstCaseOptions extends WorstCaseWishes {
+  /** Also construct the worst function and run the method on it; 'rough' leaves it as large as it was found. */
+  readonly construct?: boolean | 'rough';
+  /** What the command line calls the theorem; its id where missing. */
+  readonly called?: string;
+  /** Clock in milliseconds; only the reported seconds depend on it. */
+  readonly now?: () => number;
+  readonly watch?: SolvingWatch;
+}
+
+/** A worst case with the program it came from, for export and certificates. */
+export interface SolvedWorstCase {
+  readonly worst: WorstCase;
+  readonly posed: Posed;
+  readonly solution: Solution;
+}
+
+/**
+ * Computes the exact worst case of a claim.
+ *
+ * @throws Refusal        where it can't be expressed, with the reason
+ * @throws InstanceError  for a horizon or symbols that are out of range
+ */
+export function answer(subject: Subject, question: WorstCaseQuestion, options: WorstCaseOptions = {}): SolvedWorstCase {
+  const { construct = false, called, now = () => 0, watch, accuracy, lowDimension } = options;
+  if (accuracy !== undefined && !(accuracy >= ACCURACY.most && accuracy <= ACCURACY.least))
+    throw new InstanceError({ where: 'accuracy', expected: 'a number from 1e-10 to 1e-4', received: String(accuracy) });
+  const started = now();
+  const posed = pose(subject, question);
+  const built = now();
+  watch?.posed(posed.sdp);
+  const solution = solved(posed.sdp, { gap: accuracy, iterated: watch?.iterated });
+  const isLow = lowDimension && solution.status === 'solved';
+  const shown = isLow ? lowRank(posed.sdp, solution, { iterated: watch?.iterated }) : solution;
+  const finished = now();
+  const ends = [posed.left(solution.lower), posed.left(solution.upper)];
+  const [lower, upper] = posed.least ? ends.reverse() : ends;
+  const value = posed.left(solution.value);
+  const worst = {
+    schema: WORST_CASE_SCHEMA as typeof WORST_CASE_SCHEMA,
+    id: subject.id,
+    claim: posed.claim,
+    horizon: question.horizon,
+    symbols: posed.symbols,
+    status: solution.status,
+    value,
+    lower: posed.relaxed && !posed.least ? Number.NEGATIVE_INFINITY : lower,
+    upper: posed.relaxed && posed.least ? Number.POSITIVE_INFINITY : upper,
+    least: posed.least,
+    bound: posed.bound,
+    boundOverWorst: posed.bound / value,
+    residuals: solution.residuals,
+    iterations: solution.iterations,
+    seconds: { build: (built - started) / 1000, solve: (finished - built) / 1000 },
+    classes: posed.classes,
+    relaxed: posed.relaxed,
+    reason: solution.reason,
+    ...(construct ? constructed(subject, posed, shown, { called, rough: construct === 'rough' }) : {}),
+    ...(lowDimension ? { lowDimension: pointsOf(posed, shown) } : {}),
+  };
+  return { worst: Object.assign(worst, knownSides(worst)), posed, solution };
+}
+
+export function worstCase(subject: Subject, question: WorstCaseQuestion, options: WorstCaseOptions = {}): WorstCase {
+  return answer(subject, question, options).worst;
+}
+
+function constructed(
+  subject: Subject,
+  posed: Posed,
+  solution: Solution,
+  options: WorstFunctionOptions,
+): Pick<WorstCase, 'worstFunction' | 'whyNoFunction'> {
+  const found = madeOf(solution, () => worstFunction(subject, posed, solution, options));
+  return typeof found === 'string' ? { whyNoFunction: found } : { worstFunction: found };
+}
+
+function pointsOf(posed: Posed, solution: Solution): WorstCase['lowDimension'] {
+  const found = madeOf(solution, () => worstPoints(posed, solution));
+  return typeof found === 'string' ? { why: found } : found;
+}
+
+/** @returns  or why not */
+function madeOf<Made extends object>({ status }: Solution, make: () => Made): Made | string {
+  if (status !== 'solved') return 'the program is not solved';
+  try {
+    return make();
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return error.message;
+  }
+}

@@ -1,0 +1,96 @@
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Objective, Problem } from '../problem.js';
+import { generic } from './buildingBlock.js';
+import { dot } from './fieldVectors.js';
+
+/**
+ * f(x) = sum_i curvatures_i/2 x_i^2 + cubic/6 |x_i|^3. Its Hessian diag(curvatures_i + cubic |x_i|) is Lipschitz with
+ * constant |cubic|.
+ */
+export function cubicSum(curvatures: readonly number[], cubic: number): Objective {
+  return generic(curvatures.length, (A) => {
+    const mu = curvatures.map(A.of);
+    const c = A.of(cubic);
+    return {
+      value: (x) =>
+        x.reduce((sum, xi, i) => {
+          const slope = A.add(A.div(mu[i], A.of(2)), A.div(A.mul(c, A.abs(xi)), A.of(6)));
+          return A.add(sum, A.mul(slope, A.mul(xi, xi)));
+        }, A.of(0)),
+      gradient(x, out) {
+        for (let i = 0; i < mu.length; i++) {
+          const slope = A.add(mu[i], A.div(A.mul(c, A.abs(x[i])), A.of(2)));
+          out[i] = A.mul(slope, x[i]);
+        }
+      },
+    };
+  });
+}
+
+/** The Hessian solve of `cubicSum`. */
+export function cubicSumNewton(curvatures: readonly number[], cubic: number): Problem['newton'] {
+  return (A, x, g, out) => {
+    for (let i = 0; i < curvatures.length; i++)
+      out[i] = A.div(g[i], A.add(A.of(curvatures[i]), A.mul(A.of(cubic), A.abs(x[i]))));
+  };
+}
+
+/** The cubic-regularized step of `cubicSum`. */
+export function cubicSumStep(curvatures: readonly number[], cubic: number): Problem['cubicStep'] {
+  return (A, x, g, M, out) => {
+    const hessian = curvatures.map((mu, i) => A.add(A.of(mu), A.mul(A.of(cubic), A.abs(x[i]))));
+    regularizedStep(A, hessian, g, M, out);
+  };
+}
+
+export const smallest = (A: Field, all: readonly Scalar[]): Scalar =>
+  all.reduce((a, b) => (A.compare(b, a) < 0 ? b : a));
+
+/**
+ * out = argmin_d <g, d> + <d, H d> / 2 + M ||d||^3 / 6 for a diagonal H and M > 0.
+ *
+ * d = -(H + s)^-1 g with 2 s = M ||d|| and H + s >= 0. The function 1/||d(s)|| - M/(2 s) is concave and increases, so Newton's
+ * method for its root climbs from the left, until rounding stops it. Where g has no part along the lowest curvature, there may
+ * be no such root: then d is filled up along it.
+ */
+export function regularizedStep(
+  A: Field,
+  hessian: readonly Scalar[],
+  g: readonly Scalar[],
+  M: Scalar,
+  out: Scalar[],
+): void {
+  const [zero, one, two] = [A.of(0), A.of(1), A.of(2)];
+  const lowest = smallest(A, hessian);
+  /** s is this and more; curvatures are counted from there, so that no digits cancel. */
+  const least = A.compare(lowest, zero) < 0 ? A.neg(lowest) : zero;
+  const down = A.compare(least, zero) > 0;
+  const curvatures = hessian.map((h) => A.add(h, least));
+  const along = down ? g.map((gi, i) => (A.compare(hessian[i], lowest) === 0 ? gi : zero)) : g;
+  const length = A.sqrt(dot(A, along, along));
+  // ||d(s)|| is at least what this part of g makes it: no s below this one is the root.
+  const most = down ? least : curvatures.reduce((a, b) => (A.compare(b, a) > 0 ? b : a));
+  const root = A.sqrt(A.add(A.mul(most, most), A.mul(A.mul(two, M), length)));
+  let more = A.compare(length, zero) === 0 ? zero : A.div(A.mul(M, length), A.add(most, root));
+  const stepLength = (): Scalar => {
+    for (let i = 0; i < out.length; i++)
+      out[i] = A.compare(g[i], zero) === 0 ? zero : A.neg(A.div(g[i], A.add(curvatures[i], more)));
+    return A.sqrt(dot(A, out, out));
+  };
+  for (let r = stepLength(); A.compare(r, zero) > 0; r = stepLength()) {
+    const s = A.add(least, more);
+    const bend = out.reduce(
+      (sum, d, i) => (A.compare(d, zero) === 0 ? sum : A.add(sum, A.div(A.mul(d, d), A.add(curvatures[i], more)))),
+      zero,
+    );
+    const value = A.sub(A.div(one, r), A.div(M, A.mul(two, s)));
+    const slope = A.add(A.div(bend, A.mul(r, A.mul(r, r))), A.div(M, A.mul(two, A.mul(s, s))));
+    const next = A.sub(more, A.div(value, slope));
+    if (A.compare(next, more) <= 0) break;
+    more = next;
+  }
+  const wanted = A.div(A.mul(two, least), M);
+  const missing = A.sub(A.mul(wanted, wanted), dot(A, out, out));
+  if (down && A.compare(length, zero) === 0 && A.compare(missing, zero) > 0)
+    out[hessian.findIndex((h) => A.compare(h, lowest) === 0)] = A.sqrt(missing);
+}

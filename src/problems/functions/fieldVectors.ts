@@ -1,0 +1,25 @@
+import { innerProduct } from '../../numerics/spaces/matrices.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+
+/** <x, y> */
+export const dot = innerProduct;
+
+type Point = readonly Scalar[];
+
+/** x - y */
+export function difference(A: Field, x: Point, y: Point): Scalar[] {
+  const off = new Array<Scalar>(x.length);
+  for (let i = 0; i < x.length; i++) off[i] = A.sub(x[i], y[i]);
+  return off;
+}
+
+/** sum_i a_i y_i, of which few weights are not 0. */
+export function combination(A: Field, points: readonly Point[], weights: readonly Scalar[]): Scalar[] {
+  const zero = A.of(0);
+  const sum = new Array<Scalar>(points[0].length).fill(zero);
+  points.forEach((y, i) => {
+    if (A.compare(weights[i], zero) === 0) return;
+    for (let j = 0; j < sum.length; j++) sum[j] = A.add(sum[j], A.mul(weights[i], y[j]));
+  });
+  return sum;
+}

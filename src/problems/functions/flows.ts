@@ -1,0 +1,78 @@
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Problem } from '../problem.js';
+
+/** x(t) of dx/dt = -f'(x), x(0) = x, for a function f of one variable. */
+export type Flow = (A: Field, x: Scalar, t: Scalar) => Scalar;
+
+/** Each coordinate by itself: the gradient flow of a separable function. */
+export const separableFlow = (flows: readonly Flow[]): Problem['flow'] => {
+  return (A, x, t, out) => {
+    for (let i = 0; i < flows.length; i++) out[i] = flows[i](A, x[i], t);
+  };
+};
+
+const towards = (A: Field, x: Scalar, length: Scalar): Scalar => (A.compare(x, A.of(0)) < 0 ? A.neg(length) : length);
+
+/** Of lambda x^2 / 2: x exp(-lambda t). */
+export const decay =
+  (lambda: number): Flow =>
+  (A, x, t) =>
+    A.mul(x, A.exp(A.neg(A.mul(A.of(lambda), t))));
+
+/** Of L times a Huber function: straight to the kink, which it reaches after (|x|/kink - 1)/L, then a decay. */
+export const huberFlow =
+  (L: number, kink: number): Flow =>
+  (A, x, t) => {
+    const rest = A.sub(t, A.div(A.sub(A.div(A.abs(x), A.of(kink)), A.of(1)), A.of(L)));
+    if (A.compare(A.abs(x), A.of(kink)) <= 0) return decay(L)(A, x, t);
+    if (A.compare(rest, A.of(0)) >= 0) return decay(L)(A, towards(A, x, A.of(kink)), rest);
+    return towards(A, x, A.sub(A.abs(x), A.mul(A.of(L * kink), t)));
+  };
+
+/** Of weight |x - center|: straight to the center, and there it stays. */
+export const slide =
+  (weight: number, center = 0): Flow =>
+  (A, x, t) => {
+    const [away, way] = [A.sub(x, A.of(center)), A.mul(A.of(weight), t)];
+    return A.compare(A.abs(away), way) <= 0 ? A.of(center) : A.sub(x, towards(A, away, way));
+  };
+
+/** Of weight |x|^power, power > 2: |x(t)|^(2 - power) grows by weight power (power - 2) t. */
+export const powerFlow =
+  (weight: number, power: number): Flow =>
+  (A, x, t) => {
+    if (A.compare(x, A.of(0)) === 0) return x;
+    const [two, p] = [A.of(2), A.of(power)];
+    const pace = A.mul(A.mul(A.of(weight), p), A.mul(A.sub(p, two), t));
+    return towards(A, x, A.pow(A.add(A.pow(A.abs(x), A.sub(two, p)), pace), A.div(A.of(1), A.sub(two, p))));
+  };
+
+/** Of weight times a minimax concave penalty: ever faster down to 0, and at rest on the plateau beyond the width. */
+export const penaltyFlow =
+  (weight: number, width: number): Flow =>
+  (A, x, t) => {
+    const w = A.of(width);
+    if (A.compare(A.abs(x), w) >= 0) return x;
+    const left = A.sub(w, A.mul(A.sub(w, A.abs(x)), A.exp(A.div(A.mul(A.of(weight), t), w))));
+    return A.compare(left, A.of(0)) <= 0 ? A.of(0) : towards(A, x, left);
+  };
+
+/** Of `threeSlopes`: on each piece towards the point where its line would vanish, or away from it. */
+export const threeSlopesFlow =
+  (steep: number, flat: number, kink: number): Flow =>
+  (A, x, t) => {
+    const pieces = [
+      { curvature: steep, end: 2 * kink, still: kink * (1 - flat / steep) },
+      { curvature: flat, end: kink, still: kink * (1 - steep / flat) },
+    ];
+    let [at, left] = [x, t];
+    for (const piece of pieces) {
+      const [h, end, still] = [piece.curvature, piece.end, piece.still].map(A.of);
+      if (A.compare(at, end) <= 0) continue;
+      const away = A.sub(at, still);
+      const arrival = A.div(A.log(A.div(away, A.sub(end, still))), h);
+      if (A.compare(left, arrival) <= 0) return A.add(still, A.mul(away, A.exp(A.neg(A.mul(h, left)))));
+      [at, left] = [end, A.sub(left, arrival)];
+    }
+    return decay(steep)(A, at, left);
+  };

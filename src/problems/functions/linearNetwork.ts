@@ -1,0 +1,99 @@
+import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
+import { symmetricPower } from '../../numerics/spaces/singularValues.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { FieldFunction, Objective, Problem } from '../problem.js';
+import { generic, perField } from './buildingBlock.js';
+
+type Rows = readonly (readonly number[])[];
+
+interface LinearNetwork {
+  /** One row for each example. */
+  readonly inputs: Rows;
+  readonly targets: Rows;
+  /** Rows and columns of W_1, W_2, ... */
+  readonly shapes: readonly (readonly [rows: number, columns: number])[];
+  readonly ridge: number;
+}
+
+/** W_1, W_2, ... of a point. */
+function layersOf(x: readonly Scalar[], shapes: LinearNetwork['shapes']): Matrix[] {
+  let from = 0;
+  return shapes.map(([rows, columns]) =>
+    Array.from({ length: rows }, () => {
+      from += columns;
+      return Array.from({ length: columns }, (_, j) => x[from - columns + j]);
+    }),
+  );
+}
+
+/** What each layer is given: the inputs, then what the layers before make of them; one more than there are layers. */
+function activations(A: Field, layers: readonly Matrix[], inputs: Matrix): Matrix[] {
+  const { multiply, transpose } = matrices(A);
+  const seen = [inputs];
+  for (const W of layers) seen.push(multiply(seen[seen.length - 1], transpose(W)));
+  return seen;
+}
+
+/**
+ * f(W_1, ..., W_l) = 1/(2n) sum_i ||W_l ... W_1 x_i - y_i||^2 + ridge/2 ||W||^2, with the matrices one after the other and
+ * each row by row. A single layer is linear regression with several outputs.
+ */
+export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork): Objective {
+  const dim = shapes.reduce((sum, [rows, columns]) => sum + rows * columns, 0);
+  return generic(dim, (A): FieldFunction => {
+    const { add, dot, multiply, of, scale, subtract, transpose } = matrices(A);
+    const [X, Y] = [of(inputs), of(targets)];
+    const [n, lambda] = [A.of(inputs.length), A.of(ridge)];
+    return {
+      value(x) {
+        const layers = layersOf(x, shapes);
+        const errors = subtract(activations(A, layers, X)[layers.length], Y).flat();
+        return A.div(A.add(A.div(dot(errors, errors), n), A.mul(lambda, dot(layers.flat(2), layers.flat(2)))), A.of(2));
+      },
+      gradient(x, out) {
+        const layers = layersOf(x, shapes);
+        const seen = activations(A, layers, X);
+        let slopes = scale(A.div(A.of(1), n), subtract(seen[layers.length], Y));
+        const gradients: Matrix[] = [];
+        for (let l = layers.length - 1; l >= 0; l--) {
+          gradients.unshift(add(multiply(transpose(slopes), seen[l]), scale(lambda, layers[l])));
+          slopes = multiply(slopes, layers[l]);
+        }
+        gradients.flat(2).forEach((g, i) => (out[i] = g));
+      },
+    };
+  });
+}
+
+/**
+ * The step of K-FAC on such a network: (S + s I)^-1 G (C + c I)^-1 for each layer, where C is the second moment of its inputs
+ * and S that of the slopes at its outputs when labels are drawn from the model. The damping, with the ridge, is s c, split so
+ * that s : c is the ratio of the mean eigenvalues of S and C. Without damping, inverses are taken on the range.
+ */
+export function linearNetworkStep({ inputs, shapes, ridge }: LinearNetwork): NonNullable<Problem['kroneckerStep']> {
+  const data = perField((A) => matrices(A).of(inputs));
+  return (A, x, g, damping, out) => {
+    const { add, identity, multiply, scale, transpose } = matrices(A);
+    const layers = layersOf(x, shapes);
+    const seen = activations(A, layers, data(A));
+    const total = A.sqrt(A.add(damping, A.of(ridge)));
+    const meanEigenvalue = (M: Matrix): Scalar =>
+      A.div(
+        M.reduce((sum, row, i) => A.add(sum, row[i]), A.of(0)),
+        A.of(M.length),
+      );
+    const inverse = (M: Matrix, shift: Scalar): Matrix =>
+      symmetricPower(A, add(M, scale(shift, identity(M.length))), A.of(-1));
+    const steps: Matrix[] = [];
+    let slopes = identity(shapes[shapes.length - 1][0]);
+    for (let l = layers.length - 1; l >= 0; l--) {
+      const C = scale(A.div(A.of(1), A.of(inputs.length)), multiply(transpose(seen[l]), seen[l]));
+      const ratio = A.div(meanEigenvalue(slopes), meanEigenvalue(C));
+      const share = A.toNumber(ratio) > 0 && Number.isFinite(A.toNumber(ratio)) ? A.sqrt(ratio) : A.of(1);
+      const G = layersOf(g, shapes)[l];
+      steps.unshift(multiply(multiply(inverse(slopes, A.mul(total, share)), G), inverse(C, A.div(total, share))));
+      slopes = multiply(multiply(transpose(layers[l]), slopes), layers[l]);
+    }
+    steps.flat(2).forEach((step, i) => (out[i] = step));
+  };
+}

@@ -1,0 +1,14 @@
+import { matrices } from '../../numerics/spaces/matrices.js';
+import type { Objective, Problem } from '../problem.js';
+
+/** The proximal step of quadratics that give their matrix and center: (H + 1/step) y = H b + x/step. */
+export function proxOfForms(components: readonly Objective[]): NonNullable<Problem['componentProx']> {
+  return (A, i, x, step, out) => {
+    const { add, apply, identity, of, scale, solve } = matrices(A);
+    const { matrix, center } = components[i].form!;
+    const H = of(matrix);
+    const weight = A.div(A.of(1), step);
+    const right = apply(H, center.map(A.of)).map((pull, j) => A.add(pull, A.mul(weight, x[j])));
+    solve(add(H, scale(weight, identity(right.length))), right).forEach((y, j) => (out[j] = y));
+  };
+}

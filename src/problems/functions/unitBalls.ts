@@ -1,0 +1,56 @@
+import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
+import { polarFactor } from '../../numerics/spaces/singularValues.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import type { Problem } from '../problem.js';
+import { dot } from './fieldVectors.js';
+import { roundedUp } from './noiseFacts.js';
+
+type Steepest = NonNullable<Problem['steepest']>;
+
+/** Norms of a matrix that is held row by row: the largest singular value, the largest entry, the Euclidean length. */
+export const NORMS = ['spectral', 'entries', 'euclidean'] as const;
+export type Norm = (typeof NORMS)[number];
+
+/** The largest squared Euclidean length in the unit ball of m x n matrices. */
+export function largestSquare(norm: Norm, m: number, n: number): number {
+  return { spectral: Math.min(m, n), entries: m * n, euclidean: 1 }[norm];
+}
+
+/** The largest dual norm of an m x n matrix of Euclidean length 1. */
+export function largestDual(norm: Norm, m: number, n: number): number {
+  return roundedUp(Math.sqrt(largestSquare(norm, m, n)));
+}
+
+/**
+ * The direction of the unit ball of a norm with the least inner product with g; 0 where g is 0, and where a coordinate or
+ * singular value of g is 0, also 0 there.
+ *
+ * @param rows  of the matrix
+ */
+export function steepestIn(norm: Norm, rows: number): Steepest {
+  if (norm === 'spectral')
+    return (A, g, out) => {
+      const columns = g.length / rows;
+      const matrix = Array.from({ length: rows }, (_, i) => Array.from(g.slice(i * columns, (i + 1) * columns)));
+      polarFactor(A, matrix)
+        .flat()
+        .forEach((entry, i) => (out[i] = A.neg(entry)));
+    };
+  if (norm === 'entries')
+    return (A, g, out) => {
+      const zero = A.of(0);
+      for (let i = 0; i < g.length; i++) out[i] = A.of(-A.compare(g[i], zero));
+    };
+  return (A, g, out) => {
+    const length = A.sqrt(dot(A, g, g));
+    const unit = (gi: Scalar): Scalar => (A.compare(length, A.of(0)) === 0 ? gi : A.neg(A.div(gi, length)));
+    for (let i = 0; i < g.length; i++) out[i] = unit(g[i]);
+  };
+}
+
+/** The dual norm of a matrix that is held row by row, rounded up. */
+export function dualNorm(norm: Norm, rows: number, matrix: readonly number[]): number {
+  const direction: number[] = [];
+  steepestIn(norm, rows)(FLOAT, matrix as unknown as Scalar[], direction as unknown as Scalar[]);
+  return -matrix.reduce((sum, entry, i) => sum + entry * direction[i], 0) * (1 + 1e-12);
+}

@@ -1,0 +1,45 @@
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { ability, reading } from '../oracleDefinition.js';
+
+/** How many functions f is the mean of. */
+export const components = reading<number>({
+  title: 'components',
+  everywhere: ({ components }) => components?.count,
+});
+
+/** out = gradient of the i-th component. */
+export const component = ability<(i: number, x: Vector, out: Vector) => void>({
+  title: 'components',
+  everywhere: ({ components }) => components && ((i, x, out) => components.gradient(i, x, out)),
+});
+
+export const componentValue = ability<(i: number, x: Vector) => Scalar>({
+  title: 'components',
+  everywhere: ({ components }) => components && ((i, x) => components.value(i, x)),
+});
+
+/** f_i(x*), which a method may be told though it does not know x*. */
+export const componentAtMinimizer = ability<(i: number) => Scalar>({
+  title: 'known values of its components at the minimizer',
+  coordinates: ({ A, components, items, problem, space }) => {
+    const minimizer = problem?.minimizer;
+    if (!components || !minimizer) return undefined;
+    const found = (): readonly Scalar[] => {
+      const at = space.zeros();
+      minimizer.forEach((xj, j) => (items(at)[j] = A.of(xj)));
+      return Array.from({ length: components.count }, (_, i) => components.value(i, at));
+    };
+    let values: readonly Scalar[] | undefined;
+    return (i) => (values ??= found())[i];
+  },
+});
+
+/** out = the point at which a method that remembers something of the i-th component is told to have seen it last. */
+export const storedPoint = ability<(i: number, out: Vector) => void>({
+  title: 'points stored before the start',
+  coordinates: ({ A, items, problem }) => {
+    const stored = problem?.stored?.map((point) => point.map(A.of));
+    return stored && ((i, out) => stored[i].forEach((xj, j) => (items(out)[j] = xj)));
+  },
+  worstCase: ({ stored }) => stored,
+});

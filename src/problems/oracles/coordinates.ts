@@ -1,0 +1,28 @@
+import type { Vector } from '../../numerics/spaces/space.js';
+import { ability, reading } from '../oracleDefinition.js';
+
+/** How many coordinates there are. */
+export const coordinates = reading<number>({
+  title: 'single coordinates',
+  coordinates: ({ problem }) => problem?.dim,
+  worstCase: ({ blocks }) => blocks?.count,
+});
+
+/** out = the gradient with all but its i-th coordinate set to zero. */
+export const partialGradient = ability<(i: number, x: Vector, out: Vector) => void>({
+  title: 'partial derivatives',
+  coordinates: ({ A, items, objective: f }) =>
+    f &&
+    ((i, x, out) => {
+      f.gradient(x, out);
+      const [g, zero] = [items(out), A.of(0)];
+      for (let j = 0; j < g.length; j++) if (j !== i) g[j] = zero;
+    }),
+  worstCase: ({ objective: f, blocks }) =>
+    f &&
+    blocks &&
+    ((i, x, out) => {
+      f.gradient(x, out);
+      blocks.part(out, i, out);
+    }),
+});

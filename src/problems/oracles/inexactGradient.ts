@@ -1,0 +1,45 @@
+import { refusing } from '../../common/errors.js';
+import type { Stream } from '../../numerics/random.js';
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { ERRORS, type ErrorKind, errorDirection } from '../errorDirection.js';
+import { ability, type Sampler } from '../oracleDefinition.js';
+
+/** out = a vector near the gradient: its error is bounded in length, not in expectation. */
+export const inexactGradient = ability<Sampler>({
+  title: 'gradient with an error of known size',
+  coordinates({ A, items, objective: f, noise }) {
+    if (!f || !noise) return f && ((x, out) => f.gradient(x, out));
+    const { inexact = refusing('the error of the gradient has no bound') } = noise;
+    return (x, out, stream) => {
+      f.gradient(x, out);
+      inexact(A, items(out), stream);
+    };
+  },
+  worstCase: ({ inexact }) => inexact,
+});
+
+/** out = any direction that is at most `most` away from g. A run keeps to one kind of error, drawn in its first step. */
+export const within = ability<(g: Vector, most: Scalar, out: Vector, stream: Stream, k: number) => void>({
+  title: 'vector that may be any near another',
+  coordinates({ A, space: { coordinates } }) {
+    const kinds = new WeakMap<Stream, ErrorKind>();
+    return (g, most, out, stream, k) => {
+      if (k === 0 || !kinds.has(stream)) kinds.set(stream, ERRORS[stream.index(ERRORS.length)]);
+      const exact = coordinates.read(g);
+      const error = errorDirection(A, kinds.get(stream)!, exact, stream);
+      coordinates.write(
+        out,
+        exact.map((gi, i) => A.add(gi, A.mul(most, error[i]))),
+      );
+    };
+  },
+  worstCase:
+    ({ space, any, suppose }) =>
+    (g, most, out) => {
+      const error = space.zeros();
+      any('direction', out);
+      space.copy(error, out);
+      space.subtractScaled(error, space.scalar.of(1), g);
+      suppose(space.scalar.sqrt(space.dot(error, error)), '<=', most);
+    },
+});

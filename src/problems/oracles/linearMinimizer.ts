@@ -1,0 +1,9 @@
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { brought } from '../oracleDefinition.js';
+
+/** out = a point s of the feasible set with the least <g, s>. */
+export const linearMinimizer = brought<(A: Field, g: readonly Scalar[], out: Scalar[]) => void>({
+  title: 'linear minimization over its set',
+  kinds: ['gradient', 'point'],
+  worstCase: ({ constrained, opposing }) => (constrained ? opposing : undefined),
+});

@@ -1,0 +1,16 @@
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { ability } from '../oracleDefinition.js';
+
+/** factor (f(x) - f*) / ||g||^2 for a (sub)gradient g at x; 0 where g is 0. */
+export const polyakStep = ability<(x: Vector, g: Vector, factor: Scalar) => Scalar>({
+  title: 'known minimum',
+  everywhere({ objective: f, minimum, space: { scalar, dot } }) {
+    if (!f || minimum === undefined) return undefined;
+    return (x, g, factor) => {
+      const square = dot(g, g);
+      if (scalar.compare(square, scalar.of(0)) === 0) return square;
+      return scalar.div(scalar.mul(factor, scalar.sub(f.value(x), minimum)), square);
+    };
+  },
+  worstCase: ({ polyakStep }) => polyakStep,
+});

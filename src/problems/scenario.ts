@@ -1,0 +1,93 @@
+import { type Check, calls, checkDefinition, flag, text, words } from '../common/validateFields.js';
+import type { Axis } from './assumption.js';
+import type { Shape } from './generators.js';
+import type { Compressor, Network, Noise, Problem } from './problem.js';
+
+interface Parts {
+  objective: Problem;
+  noise: Noise;
+  network: Network;
+  compressor: Compressor;
+}
+
+/**
+ * A family of instances of one axis, and the pure function that builds them. Its name is its path under `scenarios/`.
+ *
+ * `build` throws an InstanceError for data that fits the shape but not the family. Noise is built knowing the problem
+ * it is added to.
+ */
+export interface Scenario<I = unknown, X extends Axis = Axis> {
+  readonly axis: X;
+  readonly title: string;
+  /** A formula in the fields of an instance, which reports print if the title does not determine the function. */
+  readonly formula?: string;
+  /** Properties every built instance has facts about: 'convex smooth finite-sum smooth@each'. */
+  readonly satisfies: readonly string[];
+  /** What the problem must satisfy for this part to be built for it, such as 'finite-sum'; only objectives have none. */
+  readonly needs: readonly string[];
+  /** Whether it is the case in which its axis does nothing, such as no noise: every scenario of other axes is tried with it. */
+  readonly idle?: boolean;
+  readonly instance: Shape<I>;
+  build(instance: I, problem?: Problem): Parts[X];
+}
+
+type Definition<I, X extends Axis> = Omit<Scenario<I, X>, 'satisfies' | 'needs' | 'axis'> & {
+  satisfies: string;
+  needs?: string;
+};
+
+/** A scenario that is called with an instance: `huber({ L: 1, kink: 0.1, start: 1 })`. */
+export type Family<I, X extends Axis> = Scenario<I, X> & ((instance: I) => Placed);
+
+/** A family of problems. */
+export function scenario<I>(definition: Definition<I, 'objective'>): Family<I, 'objective'> {
+  return onAxis('objective', definition);
+}
+
+/** A family of gradient noises. */
+export function noise<I>(definition: Definition<I, 'noise'>): Family<I, 'noise'> {
+  return onAxis('noise', definition);
+}
+
+/** A family of mixing matrices. */
+export function network<I>(definition: Definition<I, 'network'>): Family<I, 'network'> {
+  return onAxis('network', definition);
+}
+
+/** A family of compressors. */
+export function compressor<I>(definition: Definition<I, 'compressor'>): Family<I, 'compressor'> {
+  return onAxis('compressor', definition);
+}
+
+const isShape: Check = (value) =>
+  typeof (value as Shape<unknown> | null)?.check === 'function' && typeof (value as Shape<unknown>).draw === 'function'
+    ? undefined
+    : 'a shape such as record({ L: positive(0.1, 10) })';
+
+const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
+  title: text,
+  formula: text,
+  satisfies: words,
+  needs: words,
+  idle: flag,
+  instance: isShape,
+  build: calls,
+};
+
+function onAxis<I, X extends Axis>(axis: X, definition: Definition<I, X>): Family<I, X> {
+  checkDefinition(definition, FIELDS, ['title', 'satisfies', 'instance', 'build'], 'scenario');
+  const listed = (text = ''): string[] => text.split(/\s+/).filter(Boolean);
+  const family = (instance: I): Placed => ({ scenario: family as unknown as Scenario, instance });
+  const scenario = { ...definition, axis, satisfies: listed(definition.satisfies), needs: listed(definition.needs) };
+  return Object.assign(family, scenario);
+}
+
+/** An instance of a scenario, as a leaf writes it down: `at(huber, { L: 1, kink: 0.1, start: 1 })`. */
+export interface Placed {
+  readonly scenario: Scenario;
+  readonly instance: unknown;
+}
+
+export function at<I>(scenario: Scenario<I>, instance: I): Placed {
+  return { scenario: scenario as Scenario, instance };
+}

@@ -1,0 +1,32 @@
+import { aboutSubject } from '../language/check/subject.js';
+import { latexOfCondition } from '../language/print/latex.js';
+import { textOf } from '../language/print/printer.js';
+import { replaced, type Tree } from '../language/syntax/tree.js';
+import type { Assumption, Requirement } from './assumption.js';
+
+/** An assumption as a theorem makes it. */
+interface StatedAssumption {
+  readonly definition: string;
+  /** Its condition, if it is one. */
+  readonly text?: string;
+  readonly latex: string;
+}
+
+/** smooth(M)@each in the letters of the theorem: |∇f_i(x) - ∇f_i(y)| <= M*|x - y|. */
+export function statedAssumption(
+  { definition, latex, holds, constants = [] }: Assumption,
+  { symbols, subject }: Requirement,
+): StatedAssumption {
+  if (!holds) return { definition, latex };
+  const own = new Map(constants.map(({ symbol }, i) => [symbol, symbols[i] ?? symbol]));
+  const renamed = (part: Tree): Tree | undefined => {
+    const name = part.is === 'name' && !part.mark ? own.get(part.name!) : undefined;
+    return name === undefined ? undefined : { ...part, name };
+  };
+  const trees = holds.map(({ tree }) => aboutSubject(replaced(tree, renamed), subject));
+  return {
+    definition,
+    text: trees.map(textOf).join(', '),
+    latex: trees.map((tree) => latexOfCondition(tree, new Set(own.values()))).join(',\\; '),
+  };
+}

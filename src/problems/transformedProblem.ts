@@ -1,0 +1,114 @@
+import type { Field, Scalar } from '../numerics/spaces/space.js';
+import * as abilities from './oracles/index.generated.js';
+import type { Problem } from './problem.js';
+import type { Noise, Objective, ProblemData } from './problemData.js';
+import { factorOf, followed, type Similarity } from './rescaling.js';
+
+const parts = Object.entries(abilities as Readonly<Record<string, object>>).filter(([, part]) => 'kinds' in part);
+
+/**
+ * A problem after a similarity, with all that it brings for methods. Facts and constants stay as they are: their
+ * dimensions are known to who declares them.
+ */
+export function transformedProblem(problem: Problem, by: Similarity): Problem {
+  const { start, minimizer, minimum, stored, objective, components, ofStart } = problem;
+  const point = (x: readonly number[]): number[] => x.map((xi, i) => by.length * xi + (by.shift?.[i] ?? 0));
+  const ground: { [K in keyof Required<ProblemData>]: ProblemData[K] } = {
+    dim: problem.dim,
+    start: point(start),
+    minimizer: minimizer && point(minimizer),
+    minimum: minimum === undefined ? undefined : by.value * minimum,
+    stored: stored?.map(point),
+    objective: objective && movedObjective(objective, by),
+    components: components?.map((component) => movedObjective(component, by)),
+    facts: problem.facts,
+    constants: problem.constants,
+    ofStart:
+      ofStart &&
+      Object.fromEntries(Object.entries(ofStart).map(([name, of]) => [name, movedObjective(of, { ...by, value: 1 })])),
+  };
+  const brought = parts.flatMap(([name, { kinds }]: [string, { kinds?: unknown }]) => {
+    const part = problem[name as keyof Problem];
+    return part === undefined ? [] : [[name, followed(part, kinds, by)] as const];
+  });
+  return { ...ground, ...Object.fromEntries(brought) };
+}
+
+function movedObjective(objective: Objective, by: Similarity): Objective {
+  const { dim, diagonal, form, ridges } = objective;
+  const { value, length } = by;
+  const curvature = value / length ** 2;
+  const shift = by.shift ?? new Array<number>(dim).fill(0);
+  const point = (x: readonly number[]): number[] => x.map((xi, i) => length * xi + shift[i]);
+  return {
+    dim,
+    diagonal: diagonal && {
+      spectrum: diagonal.spectrum.map((lambda) => curvature * lambda),
+      center: point(diagonal.center),
+    },
+    form: form && {
+      matrix: form.matrix.map((row) => row.map((entry) => curvature * entry)),
+      center: point(form.center),
+    },
+    ridges: ridges && {
+      link: ridges.link,
+      rows: ridges.rows.map((row) => row.map((a) => a / length)),
+      offsets: ridges.offsets.map((b, i) => b + ridges.rows[i].reduce((sum, a, j) => sum + a * shift[j], 0) / length),
+      weights: ridges.weights.map((weight) => value * weight),
+    },
+    float64(kernels) {
+      const f = objective.float64(kernels);
+      const old = kernels.floats(dim);
+      const before = (x: Float64Array): Float64Array => {
+        for (let i = 0; i < dim; i++) old[i] = (x[i] - shift[i]) / length;
+        return old;
+      };
+      return {
+        value: (x) => value * f.value(before(x)),
+        gradient(x, out) {
+          f.gradient(before(x), out);
+          for (let i = 0; i < dim; i++) out[i] *= value / length;
+        },
+      };
+    },
+    over:
+      objective.over &&
+      ((A) => {
+        const f = objective.over!(A);
+        const kinds = { value: ['point', 'F'], gradient: ['point', 'gradient'] };
+        const any = {
+          value: (_: Field, x: readonly Scalar[]) => f.value(x),
+          gradient: (_: Field, x: readonly Scalar[], out: Scalar[]) => f.gradient(x, out),
+        };
+        const { value, gradient } = followed(any, kinds, by);
+        return { value: (x) => value(A, x), gradient: (x, out) => gradient(A, x, out) };
+      }),
+  };
+}
+
+/** The noise beside a problem after a similarity. */
+export function transformedNoise(noise: Noise, by: Similarity): Noise {
+  const force = factorOf('gradient', by);
+  const { additive, inexact, dependent } = noise;
+  const scale = (A: Field, g: Scalar[], factor: number): void => {
+    for (let i = 0; i < g.length; i++) g[i] = A.mul(g[i], A.of(factor));
+  };
+  /** What turns a gradient into one with noise, in the units it was made for. */
+  const inUnits = (disturb: Noise['inexact']): Noise['inexact'] =>
+    disturb &&
+    ((A, g, stream) => {
+      scale(A, g, 1 / force);
+      disturb(A, g, stream);
+      scale(A, g, force);
+    });
+  return {
+    ...noise,
+    inexact: inUnits(inexact),
+    dependent: inUnits(dependent),
+    additive: additive && {
+      mean: additive.mean?.map((m) => m * force),
+      variance: additive.variance.map((v) => v * force ** 2),
+      add: (to, stream) => additive.add((i, value) => to(i, value * force), stream),
+    },
+  };
+}

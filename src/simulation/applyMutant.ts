@@ -1,0 +1,21 @@
+import { type Subject, subject } from './experiment.js';
+import { type Change, changed, type Theorem } from './theorem.js';
+
+/** The changes of single claims that a change stands for: of any claim that ought to hold, where it names none. */
+export function singled<C extends Change>(theorem: Theorem, change: C): C[] {
+  if (!change.anyClaim) return [change];
+  const each = theorem.claims.flatMap(({ expected }, claim) =>
+    expected === 'violated' ? [] : [{ ...change, claim, anyClaim: false }],
+  );
+  return each.length > 0 ? each : [{ ...change, anyClaim: false }];
+}
+
+/** A theorem with a change made, and the measures that its claim speaks of: on a place for one claim the others may not exist. */
+export function changedSubject({ id, theorem, library }: Subject, change: Change & { readonly on?: unknown }): Subject {
+  const other = changed(theorem, change);
+  const { mentioned } = subject(id, other, library);
+  const measures = other.measures.filter(({ symbol }) =>
+    [symbol, `${symbol}Prev`, `${symbol}0`].some((form) => mentioned.has(form)),
+  );
+  return subject(id, { ...other, measures }, library);
+}

@@ -1,0 +1,324 @@
+import { DefinitionError } from '../common/errors.js';
+import { compile, symbolsOf } from '../language/check/formula.js';
+import type { Field, Scalar } from '../numerics/spaces/space.js';
+import { assumedName, floatField, roughField } from './experiment.js';
+import type { Claim, ObservedRow } from './theorem.js';
+import { FLOOR } from './trajectory.js';
+
+/** Relative rounding of a float64 run: closer calls than this are decided with many digits. */
+export const SLACK = 1e-9;
+/** What sides with many digits may differ by, relative to the larger, and still be equal. */
+const PRECISE_SLACK = 1e-40;
+/** An excess of float64 below this many rounding errors is left to many digits; so are sides that both are. */
+const FLOORS = 1e3;
+
+/** One comparison of a claim with one row. */
+export interface Comparison {
+  /** left/right for '<=', right/left for '>=', the larger of both for '='; above 1 means violated. */
+  readonly ratio: number;
+  /** `close`: within rounding, for many digits to decide; `skipped`: both sides are rounding; `undefined`: a side is NaN or infinite. */
+  readonly outcome: 'holds' | 'close' | 'violated' | 'skipped' | 'undefined';
+  /** By how much the claim fails, in the unit of its sides; what is not above 0 does not. */
+  readonly excess: Scalar;
+  readonly left: number;
+  readonly right: number;
+  readonly leftText: string;
+  readonly rightText: string;
+}
+
+/** Rounding errors of the symbols of a row, where they are known, in their own units. */
+export type Floors = Readonly<Record<string, number>>;
+
+/** Its texts are written when they are read: of many comparisons few are shown. */
+class Compared implements Comparison {
+  constructor(
+    readonly ratio: number,
+    readonly outcome: Comparison['outcome'],
+    readonly left: number,
+    readonly right: number,
+    private readonly l: Scalar,
+    private readonly r: Scalar,
+    readonly excess: Scalar,
+  ) {}
+
+  get leftText(): string {
+    return String(this.l);
+  }
+
+  get rightText(): string {
+    return String(this.r);
+  }
+}
+
+/** A claim compiled for one arithmetic. */
+export interface Comparer {
+  applies(scope: Record<string, Scalar>): boolean;
+  left(scope: Record<string, Scalar>): Scalar;
+  right(scope: Record<string, Scalar>): Scalar;
+  /**
+   * Compares two sides.
+   *
+   * @param floor     a rough rounding error of their difference, for all rows
+   * @param rounding  a better one, for those that seem to fail
+   */
+  compare(
+    left: Scalar,
+    right: Scalar,
+    scope: Record<string, Scalar>,
+    floor: number,
+    rounding?: () => number,
+  ): Comparison;
+  /** Sum of the rounding errors of the symbols the claim compares. */
+  floor(floors: Floors): number;
+  /** What float64 loses of left - right: what it changes by as each symbol moves by its own rounding error. */
+  rounding(scope: Record<string, Scalar>, floors: Floors): number;
+}
+
+export interface ComparerOptions {
+  /** Whether the test case is outside the assumptions of the theorem, where a bound need not make sense. */
+  readonly outside?: boolean;
+  /** The symbols whose values come from the run. */
+  readonly measured?: ReadonlySet<string>;
+}
+
+/** Compiles a claim. An infinite bound holds. A bound that is NaN for admissible constants and parameters is an input error. */
+export function comparer(claim: Claim, A: Field, where: string, options: ComparerOptions = {}): Comparer {
+  const { outside = false, measured = new Set() } = options;
+  const when = claim.when ? compile(claim.when, A, where) : undefined;
+  const scale = claim.scale ? compile(claim.scale, A, where) : undefined;
+  const left = compile(claim.left, A, where);
+  const right = compile(claim.right, A, where);
+  const compared = [...symbolsOf(claim.left, where), ...symbolsOf(claim.right, where)];
+  const needed = neededBy(claim, compared);
+  const float = A === floatField;
+  const zero = A.of(0);
+  // A bound of measured values may fall below 0 by rounding, or because the claim is false.
+  const constant = !compared.some((symbol) => symbol.endsWith('Prev'));
+  const neverNegative = constant && claim.nonNegative && claim.is === '<=' && claim.expected === 'holds' && !outside;
+  const context: Context = { claim, A, where, scale, neverNegative, outside, measured };
+  return {
+    applies(scope) {
+      for (const name of needed) if (!(name in scope)) return false;
+      return !when || A.toNumber(when(scope)) !== 0;
+    },
+    left,
+    right,
+    floor(floors) {
+      let sum = 0;
+      for (let i = 0; i < compared.length; i++) sum += floors[compared[i]] ?? 0;
+      return sum;
+    },
+    rounding(scope, floors) {
+      const [l, r] = [A.toNumber(left(scope)), A.toNumber(right(scope))];
+      let total = Number.EPSILON * (Math.abs(l) + Math.abs(r));
+      const moved = { ...scope };
+      for (const symbol of new Set(compared)) {
+        const value = A.toNumber(scope[symbol]);
+        if (Number.isInteger(value) && !floors[symbol]) continue;
+        moved[symbol] = A.of(value + Math.max(floors[symbol] ?? 0, FLOOR * Math.abs(value)));
+        total += Math.abs(A.toNumber(left(moved)) - l - (A.toNumber(right(moved)) - r));
+        moved[symbol] = scope[symbol];
+      }
+      return total;
+    },
+    compare(l, r, scope, floor, rounding = () => floor) {
+      const [ln, rn] = [A.toNumber(l), A.toNumber(r)];
+      // Most comparisons by far: well below a bound that is well above rounding.
+      if (float && claim.is === '<=' && ln >= 0 && ln < rn * (1 - 2 * SLACK) && rn < Infinity && rn >= FLOORS * floor)
+        return new Compared(ln / rn, 'holds', ln, rn, l, r, zero);
+      const sides = { l, r, scope, floor, rounding };
+      const { ratio, outcome, excess = zero } = compareSides(context, sides);
+      return new Compared(ratio, outcome, ln, rn, l, r, excess);
+    },
+  };
+}
+
+/** The parts of a comparison that are the same in every row. */
+interface Context extends Required<ComparerOptions> {
+  readonly claim: Claim;
+  readonly A: Field;
+  readonly where: string;
+  readonly scale?: (scope: Record<string, Scalar>) => Scalar;
+  /** Whether the left side is never negative, so that a negative bound is an input error. */
+  readonly neverNegative: boolean;
+}
+
+/** Both sides of a claim in one row, with the arguments of `Comparer.compare`. */
+interface Sides {
+  readonly l: Scalar;
+  readonly r: Scalar;
+  readonly scope: Record<string, Scalar>;
+  readonly floor: number;
+  readonly rounding: () => number;
+}
+
+type Result = Pick<Comparison, 'ratio' | 'outcome'> & { readonly excess?: Scalar };
+
+const HOLDS: Result = { ratio: 0, outcome: 'holds' };
+const SKIPPED: Result = { ratio: 0, outcome: 'skipped' };
+const UNDEFINED: Result = { ratio: 0, outcome: 'undefined' };
+
+function compareSides(context: Context, sides: Sides): Result {
+  const { claim, A } = context;
+  const { l, r } = sides;
+  if (claim.is === '<=>') {
+    if ([l, r].some((side) => Number.isNaN(A.toNumber(side)))) return UNDEFINED;
+    const agree = (A.toNumber(l) !== 0) === (A.toNumber(r) !== 0);
+    return agree ? HOLDS : { ratio: Number.POSITIVE_INFINITY, outcome: 'violated', excess: A.of(1) };
+  }
+  if (!isFiniteIn(A, l) || !isFiniteIn(A, r)) return compareNonFinite(context, sides);
+  expectNonNegativeBound(context, sides);
+  return claim.is === '=' ? compareEquality(context, sides) : compareInequality(context, sides);
+}
+
+/** Whether a value is finite in its own arithmetic, whose range may exceed that of float64. */
+const isFiniteIn = (A: Field, a: Scalar): boolean => A.toNumber(A.sub(a, a)) === 0;
+
+/** At least one side is NaN or infinite. This is never a violation. */
+function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
+  const { claim, A, measured, outside } = context;
+  const [ln, rn] = [A.toNumber(l), A.toNumber(r)];
+  const [small, big] = claim.is === '>=' ? [rn, ln] : [ln, rn];
+  // Minus infinity, of what is never negative, is what a maximum makes of a point that is no number.
+  const isSpurious = context.neverNegative && ln === Number.NEGATIVE_INFINITY;
+  if (claim.is !== '=' && small < big && !isSpurious) return HOLDS;
+  const isUnbounded = claim.is !== '=' && rn === (claim.is === '<=' ? Infinity : -Infinity);
+  // A mean over no steps is 0/0, beside a bound over k.
+  if (isUnbounded && Number.isNaN(ln) && 'k' in scope && A.toNumber(scope.k) === 0) return SKIPPED;
+  const bounding = symbolsOf(claim.right).filter((symbol) => symbol in scope);
+  // The bound has overflowed with the run: 1/A_k is 0 then, and a measured bound is NaN.
+  const overflows =
+    bounding.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) || (isInfinite(ln) && Number.isNaN(rn));
+  if (overflows && !outside && A === floatField) return SKIPPED;
+  const isBadBound = Number.isNaN(rn) || (isInfinite(rn) && Number.isFinite(ln));
+  if (!isBadBound || outside || A !== floatField) return UNDEFINED;
+  // D^2/k at k = 0, or D^2/eta with eta = D/G, is 0/0 if the run starts at the minimizer: nothing is claimed in that limit.
+  const hasZero = bounding.some((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
+  if (Number.isNaN(rn) && hasZero) return SKIPPED;
+  if (isInputBound(context, scope)) expectFiniteBound(context, scope, rn);
+  return UNDEFINED;
+}
+
+/**
+ * Whether an invalid bound is an input error. One that depends on the run is compared like any other, and so is one with a
+ * negative constant, which may be a rounded zero: Delta is, if the run starts at the minimizer.
+ */
+const isInputBound = ({ claim, A, measured }: Context, scope: Record<string, Scalar>): boolean =>
+  symbolsOf(claim.right).every(
+    (symbol) => !measured.has(symbol) && !(symbol in scope && A.toNumber(scope[symbol]) < 0),
+  );
+
+/** @throws DefinitionError unless float64 is the reason that a bound is not finite, as in `sqrt(1 - eta*L)` or `exp(k)/exp(k)` */
+function expectFiniteBound({ claim, where }: Context, scope: Record<string, Scalar>, bound: number): void {
+  const entries = symbolsOf(claim.right).map((symbol) => [symbol, floatField.toNumber(scope[symbol])] as const);
+  // A constant that is not a number is the fault of the scenario, which its audit will find.
+  if (entries.some(([, value]) => Number.isNaN(value))) return;
+  const values = Object.fromEntries(entries.map(([symbol, value]) => [symbol, roughField.of(value)]));
+  if (isFiniteIn(roughField, compile(claim.right, roughField, where)(values))) return;
+  throw new DefinitionError({
+    where,
+    expected: 'a finite right side in the admissible region',
+    received: `${bound} for "${claim.right}"`,
+    advice: 'Check the range of the parameters, or restrict the claim with `when`.',
+  });
+}
+
+function expectNonNegativeBound(context: Context, { r, scope, floor, rounding }: Sides): void {
+  const { claim, A, where, neverNegative } = context;
+  const bound = A.toNumber(r);
+  if (!neverNegative || bound >= -floor || !isInputBound(context, scope)) return;
+  if (A === floatField && isBelowRounding(A, r, rounding())) return;
+  throw new DefinitionError({
+    where,
+    expected: `a bound >= 0, as ${claim.left} is never negative`,
+    received: `${bound} for "${claim.right}"`,
+    advice: 'Check the range of the parameters, or restrict the claim with `when`.',
+  });
+}
+
+const isBelowRounding = (A: Field, value: Scalar, error: number): boolean =>
+  error > 0 && A.compare(A.abs(value), A.of(FLOORS * error)) < 0;
+
+const slackOf = (A: Field): number => (A === floatField ? SLACK : PRECISE_SLACK);
+
+function compareEquality({ claim, A, scale }: Context, sides: Sides): Result {
+  const { l, r, scope, floor } = sides;
+  const unit = scale ? A.abs(scale(scope)) : larger(A, l, r);
+  const error = A.abs(A.sub(l, r));
+  if (isBelowRounding(A, unit, floor) && isBelowRounding(A, error, floor)) return SKIPPED;
+  const excess = A.sub(error, A.mul(A.of(Math.max(claim.tolerance ?? 0, slackOf(A))), unit));
+  if (Number.isNaN(A.toNumber(excess))) return UNDEFINED;
+  const ratio = 1 + quotient(A, error, unit);
+  return A.compare(excess, A.of(0)) <= 0 ? { ratio, outcome: 'holds' } : classifyExcess(A, sides, excess, ratio);
+}
+
+function compareInequality({ claim, A }: Context, sides: Sides): Result {
+  const { l, r, floor } = sides;
+  const [small, big] = claim.is === '>=' ? [r, l] : [l, r];
+  if (isBelowRounding(A, big, floor) && isBelowRounding(A, small, floor)) return SKIPPED;
+  const [zero, size, excess] = [A.of(0), larger(A, l, r), A.sub(small, big)];
+  const nonNegative = A.compare(small, zero) >= 0 && A.compare(big, zero) > 0;
+  // 0 <= 0 says nothing of how tight a bound is.
+  const trivial = A.compare(size, zero) === 0;
+  const ratio = nonNegative ? quotient(A, small, big) : trivial ? 0 : Math.max(0, 1 + quotient(A, excess, size));
+  if (A.compare(excess, A.mul(A.of(slackOf(A)), size)) > 0) return classifyExcess(A, sides, excess, ratio);
+  const close = A === floatField && A.compare(excess, A.mul(A.of(-SLACK), size)) > 0;
+  // What exceeds the bound by rounding only attains it.
+  return { ratio: Math.min(1, ratio), outcome: close ? 'close' : 'holds' };
+}
+
+/** Distinguishes an excess from the rounding error of float64. */
+function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, ratio: number): Result {
+  const error = A === floatField ? rounding() : 0;
+  if (isBelowRounding(A, larger(A, l, r), error)) return { ...SKIPPED, excess };
+  if (isBelowRounding(A, excess, error)) return { ratio: Math.min(1, ratio), outcome: 'close', excess };
+  return { ratio, outcome: 'violated', excess };
+}
+
+/** What a row must have for the claim to speak of it: the facts it assumes, and a row before if it compares with that. */
+function neededBy(claim: Claim, compared: readonly string[]): string[] {
+  const spoken = [...compared, ...(claim.when ? symbolsOf(claim.when) : [])];
+  return [...claim.assumes.map(assumedName), ...spoken.filter((symbol) => symbol.endsWith('Prev'))];
+}
+
+const isInfinite = (x: number): boolean => Math.abs(x) === Number.POSITIVE_INFINITY;
+
+function larger(A: Field, a: Scalar, b: Scalar): Scalar {
+  const [x, y] = [A.abs(a), A.abs(b)];
+  return A.compare(x, y) > 0 ? x : y;
+}
+
+/** a/b as a double, with 0/0 = 0 and the sign of a over zero. */
+function quotient(A: Field, a: Scalar, b: Scalar): number {
+  if (A.compare(b, A.of(0)) !== 0) return A.toNumber(A.div(a, b));
+  const sign = A.compare(a, A.of(0));
+  return sign === 0 ? 0 : sign * Number.POSITIVE_INFINITY;
+}
+
+/** Plain numbers of a row as scalars of the arithmetic, over the scope of the run. */
+export function rowScope(scope: Readonly<Record<string, Scalar>>, row: ObservedRow, A: Field): Record<string, Scalar> {
+  return overwrite({ ...scope }, row, A);
+}
+
+/** The scopes of a run's rows, one after the other in the same object: each is good until the next is asked for. */
+export function rowScopes(
+  scope: Readonly<Record<string, Scalar>>,
+  A: Field,
+): (row: ObservedRow) => Record<string, Scalar> {
+  let all: Record<string, Scalar> | undefined;
+  let last: ObservedRow = {};
+  return (row) => {
+    for (const symbol in last) if (!(symbol in row)) all = undefined;
+    last = row;
+    all = overwrite(all ?? { ...scope }, row, A);
+    return all;
+  };
+}
+
+function overwrite(all: Record<string, Scalar>, row: ObservedRow, A: Field): Record<string, Scalar> {
+  for (const symbol in row) {
+    const value = row[symbol];
+    all[symbol] = typeof value === 'number' ? A.of(value) : value;
+  }
+  return all;
+}

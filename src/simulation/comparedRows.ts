@@ -1,0 +1,190 @@
+import { DefinitionError, Refusal } from '../common/errors.js';
+import { symbolsOf } from '../language/check/formula.js';
+import type { Field, Scalar } from '../numerics/spaces/space.js';
+import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
+import { measuredSymbols, type Observed, type Precision } from './experiment.js';
+import { leastSquares } from './fitRate.js';
+import type { Entry, RunPath, TrialRunner } from './testRunner.js';
+import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
+
+/** One comparison, and everything needed to make it again. */
+export interface ComparedRow {
+  readonly comparison: Comparison;
+  readonly entry: Entry;
+  readonly run: number;
+  /** Position of the row, and its indices (k, i, ...) for people. */
+  readonly index: number;
+  readonly at: Readonly<Record<string, number>>;
+}
+
+/** Symbols that name a row rather than measure something. */
+const INDICES = ['k', 'i', 'j', 't'];
+
+/** Tolerated excess of a measured slope over the claimed exponent, where the claim doesn't say. */
+const SLOPE_MARGIN = 0.05;
+
+export function rowIndices(row: ObservedRow, A: Field): Record<string, number> {
+  const { k, i, j, t } = row;
+  if (typeof k === 'number' && (i ?? j ?? t) === undefined) return { k };
+  const at: Record<string, number> = {};
+  for (const symbol of INDICES) {
+    const value = row[symbol];
+    if (value !== undefined) at[symbol] = typeof value === 'number' ? value : A.toNumber(value);
+  }
+  return at;
+}
+
+/** How a claim is turned into comparisons that need no statistics. */
+export type Directness = 'every-run' | 'expectation';
+
+/**
+ * Compares a claim with the rows of one run (every-run, limit, rate), or with the exact expectation of a trial.
+ *
+ * @param options  `only` makes these comparisons again, all of the run, `step` those after so many steps
+ * @throws Refusal if the arithmetic or the expectation is out of reach
+ */
+export function comparedRows(
+  runner: TrialRunner,
+  claim: Claim,
+  entry: Entry,
+  options: {
+    run: number;
+    precision?: Precision;
+    only?: readonly ComparedRow[];
+    step?: number;
+    as: Directness;
+    outside?: boolean;
+    /** Changes the values of a run before they are compared. */
+    adjust?: (observed: Observed) => Observed;
+  },
+): ComparedRow[] {
+  const { run, precision, only, step, as, outside, adjust } = options;
+  const where = `theorem ${runner.subject.id}, claim "${claim.left} ${claim.is} ${claim.right}"`;
+  const comparerIn = (A: Field): Comparer =>
+    comparer(claim, A, where, { outside, measured: measuredSymbols(runner.subject) });
+  const seen: ComparedRow[] = [];
+  const note = (comparison: Comparison, index: number, at: Record<string, number>): void => {
+    seen.push({ comparison, entry, run, index, at });
+  };
+  const steps = step === undefined ? only?.map(({ at }) => at.k) : [step];
+  const known = !adjust && steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
+  const wanted = known ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
+  if (as === 'expectation') {
+    const exact = runner.exact(entry.trial, averagedIn(claim), precision, wanted);
+    if (exact instanceof Refusal) throw exact;
+    const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
+    compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, note);
+  } else {
+    const direct = runner.direct(entry.trial, run, precision, wanted);
+    const observed = adjust?.(direct) ?? direct;
+    if (claim.quantifier.kind === 'rate') compareSlope(claim, observed, where, note);
+    else compareRows(comparerIn(observed.A), observed, step, note);
+  }
+  const names = only && new Set(only.map(rowName));
+  return names ? seen.filter((other) => names.has(rowName(other))) : seen;
+}
+
+/** What a row is known by in another run of the same trial. */
+export function rowName({ at, index }: ComparedRow): string {
+  return JSON.stringify(Object.keys(at).length > 0 ? at : index);
+}
+
+type Note = (comparison: Comparison, index: number, at: Record<string, number>) => void;
+
+function compareRows(test: Comparer, { A, scope, rows, floors }: Observed, step: number | undefined, note: Note): void {
+  const scopeOf = rowScopes(scope, A);
+  rows.forEach((row, index) => {
+    if (step !== undefined && rowIndices(row, A).k !== step) return;
+    const all = scopeOf(row);
+    if (!test.applies(all)) return;
+    const floor = floors[index] ?? {};
+    const rounding = (): number => test.rounding(all, floor);
+    note(test.compare(test.left(all), test.right(all), all, test.floor(floor), rounding), index, rowIndices(row, A));
+  });
+}
+
+/**
+ * E[left] over the paths, row by row.
+ *
+ * @throws DefinitionError where the condition depends on the path, or a right side that is no mean
+ */
+function compareMeans(
+  claim: Claim,
+  test: Comparer,
+  paths: readonly RunPath[],
+  step: number | undefined,
+  note: Note,
+): void {
+  const { A, rows, scope } = paths[0].observed;
+  // Paths that begin alike take turns in one scope.
+  const same = rowScopes(scope, A);
+  const scopes = paths.map(({ observed }) => (observed.scope === scope ? same : rowScopes(observed.scope, A)));
+  const weights = paths.map(({ probability }) => weight(A, probability));
+  rows.forEach((row, index) => {
+    if (step !== undefined && rowIndices(row, A).k !== step) return;
+    const all = rowScope(scope, row, A);
+    const applies = test.applies(all);
+    const onPath = (i: number): Record<string, Scalar> => scopes[i](paths[i].observed.rows[index]);
+    if (claim.when && speaksOfRow(claim.when, row) && paths.some((_, i) => test.applies(onPath(i)) !== applies))
+      throw varying('a condition', claim.when, 'A mean is one over all runs: put the case into what is averaged.');
+    if (!applies) return;
+    let right = test.right(all);
+    const rights = speaksOfRow(claim.right, row) ? paths.map((_, i) => test.right(onPath(i))) : [];
+    if (rights.some((one) => Math.abs(A.compare(one, right)) > 0)) {
+      if (averagedIn(claim).length === 1) throw varying('a right side', claim.right, 'Write E[...] around it.');
+      right = rights.reduce((sum, one, i) => A.add(sum, A.mul(weights[i], one)), A.of(0));
+    }
+    let mean = A.of(0);
+    let floor = 0;
+    for (let i = 0; i < paths.length; i++) {
+      const { probability, observed } = paths[i];
+      mean = A.add(mean, A.mul(weights[i], test.left(onPath(i))));
+      floor += probability * test.floor(observed.floors[index] ?? {});
+    }
+    const rounding = (): number =>
+      paths.reduce((sum, { probability, observed }) => {
+        const path = rowScope(observed.scope, observed.rows[index], A);
+        return sum + probability * test.rounding(path, observed.floors[index] ?? {});
+      }, 0);
+    note(test.compare(mean, right, all, floor, rounding), index, rowIndices(row, A));
+  });
+}
+
+/** What is said of a part of a claim about a mean that differs between runs. */
+export const varying = (what: string, formula: string, advice: string): DefinitionError =>
+  new DefinitionError({
+    where: 'claim',
+    expected: `${what} that is the same in every run`,
+    received: `"${formula}", which varies from run to run`,
+    advice,
+  });
+
+/** A probability 1/m, as exactly that. */
+function weight(A: Field, probability: number): Scalar {
+  return A.div(A.of(1), A.of(Math.round(1 / probability)));
+}
+
+/** Least-squares slope of log left against log k over the rows the claim speaks of. */
+function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string, note: Note): void {
+  const test: Comparer = comparer(claim, A, where);
+  const points: { x: number; y: number; all: Record<string, Scalar>; at: Record<string, number> }[] = [];
+  for (const row of rows) {
+    const all = rowScope(scope, row, A);
+    const y = Math.log(Math.max(A.toNumber(test.left(all)), Number.MIN_VALUE));
+    if (test.applies(all)) points.push({ x: Math.log(A.toNumber(all.k)), y, all, at: rowIndices(row, A) });
+  }
+  if (points.length < 3) return;
+  const { slope } = leastSquares(points);
+  const last = points.at(-1)!;
+  const claimed = A.toNumber(test.right(last.all));
+  const allowed = claimed + (claim.tolerance ?? SLOPE_MARGIN);
+  const outcome = Number.isNaN(slope - allowed) ? 'undefined' : slope <= allowed ? 'holds' : 'violated';
+  const text = { left: slope, right: claimed, leftText: String(slope), rightText: String(claimed) };
+  const ratio = outcome === 'undefined' ? 0 : Math.min(outcome === 'holds' ? 1 : Infinity, Math.exp(slope - claimed));
+  note({ ...text, ratio, outcome, excess: A.of(slope - allowed) }, rows.length - 1, last.at);
+}
+
+/** Whether a formula's value differs between runs: whether it speaks of something that a row measures. */
+export function speaksOfRow(formula: string, row: ObservedRow): boolean {
+  return symbolsOf(formula).some((symbol) => symbol in row && !INDICES.includes(symbol));
+}

@@ -1,0 +1,34 @@
+/** Collects the titles and symbol values that a report needs to describe a test case to a reader. */
+import { AXES } from '../problems/assumption.js';
+import type { CaseDescription } from '../testing/verdict.js';
+import { spoken } from './describe.js';
+import { buildWorld, floatField, type Subject, scopeOf, type Trial } from './experiment.js';
+import { requirementsOf } from './registry.js';
+
+export function describeCase(subject: Subject, testCase: Trial): CaseDescription {
+  const { id, library, theorem, mentioned } = subject;
+  const setup = buildWorld(subject, testCase.instance);
+  const scope = scopeOf(subject, testCase, setup, floatField);
+  const valuesOf = (symbols: readonly string[]): Record<string, number> =>
+    Object.fromEntries(
+      symbols
+        .filter((symbol) => symbol in scope)
+        .map((symbol) => [spoken(symbol), floatField.toNumber(scope[symbol])] as const)
+        .filter(([, value]) => Number.isFinite(value)),
+    );
+  const parameters = [...Object.keys(theorem.parameters), ...(mentioned.has('T') ? ['T'] : [])];
+  const assumed = requirementsOf(library, theorem, `theorem ${id}`).flatMap(({ requirement }) => requirement.symbols);
+  const titles = AXES.flatMap((axis) => {
+    const name = testCase.instance[axis]?.scenario;
+    return name === undefined ? [] : [[axis, library.scenarios[name].title]];
+  });
+  const { objective } = testCase.instance;
+  const formula = objective && library.scenarios[objective.scenario].formula;
+  return {
+    ...(formula && { formula }),
+    titles: Object.fromEntries(titles),
+    ...(setup.objective && { initialPoint: [...setup.objective.start] }),
+    constants: valuesOf([...assumed, ...mentioned].filter((symbol) => !parameters.includes(symbol))),
+    parameters: valuesOf(parameters),
+  };
+}

@@ -1,0 +1,211 @@
+import { expectedly, Refusal } from '../common/errors.js';
+import type { Arena } from '../numerics/arena.js';
+import { fieldSpace } from '../numerics/spaces/field.js';
+import { besideFloats, floatField, floatSpace, floatsOf, placeFloats } from '../numerics/spaces/float64.js';
+import { momentsSpace } from '../numerics/spaces/moments.js';
+import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
+import { StackedRidges } from '../problems/functions/stackedRidges.js';
+import { type Oracle, oracleOf } from '../problems/oracle.js';
+import type { Components, Coordinated, Evaluated, Sampler } from '../problems/oracleDefinition.js';
+import { broughtBy, type Noise, type Objective, type Problem } from '../problems/problem.js';
+import type { World } from '../problems/problemSetup.js';
+
+/** A world made runnable: a space, an oracle on it, and the problem's points in it. */
+export interface Interpretation {
+  readonly space: Space;
+  readonly oracle: Oracle;
+  readonly A: Field;
+  /** A vector of the space with these coordinates. */
+  place(coordinates: readonly number[]): Vector;
+  /** The number behind a scalar of the space, in `A`. */
+  reveal(a: Scalar): Scalar;
+}
+
+function refuse(reason: string): never {
+  throw expectedly(() => new Refusal(reason));
+}
+
+class Listed implements Components {
+  readonly count: number;
+
+  constructor(private readonly functions: readonly Evaluated[]) {
+    this.count = functions.length;
+  }
+
+  value(i: number, x: Vector): Scalar {
+    return this.functions[i].value(x);
+  }
+
+  gradient(i: number, x: Vector, out: Vector): void {
+    this.functions[i].gradient(x, out);
+  }
+}
+
+/** What is peculiar to a space whose vectors have coordinates. */
+interface Coordinates {
+  readonly A: Field;
+  readonly space: Space;
+  items(x: Vector): Scalar[];
+  evaluate(objective: Objective): Evaluated;
+  evaluateAll(components: readonly Objective[]): Components;
+}
+
+/** What is known of a world on vectors with coordinates; only evaluation differs by space. */
+function coordinated(world: World, { A, space, items, evaluate, evaluateAll }: Coordinates): Coordinated {
+  const { objective: problem, noise, network, compressor } = world;
+  const objective = problem?.objective && evaluate(problem.objective);
+  const components = problem?.components && evaluateAll(problem.components);
+  const { diagonal, form } = problem?.objective ?? {};
+  return {
+    A,
+    space,
+    items,
+    objective,
+    components,
+    sample: sampler(noise, objective, components, A, items),
+    stacked: noise?.sampling && components instanceof StackedRidges ? components : undefined,
+    quadratic: Boolean(diagonal || form || problem?.facts.quadratic),
+    minimum: problem?.minimum === undefined ? undefined : A.of(problem.minimum),
+    weights: network?.weights?.map((row) => row.map(A.of)),
+    part: (of) => broughtBy(problem, of),
+    problem,
+    noise,
+    compressor,
+  };
+}
+
+function sampler(
+  noise: Noise | undefined,
+  f: Evaluated | undefined,
+  components: Components | undefined,
+  A: Field,
+  items: Coordinates['items'],
+): Sampler | undefined {
+  if (noise?.sampling && components)
+    return (x, out, stream) => components.gradient(stream.index(components.count), x, out);
+  const additive = noise?.additive;
+  if (additive && f) {
+    let to: Scalar[];
+    const draw = (i: number, value: number): void => {
+      to[i] = A.add(to[i], A.of(value));
+    };
+    return (x, out, stream) => {
+      f.gradient(x, out);
+      to = items(out);
+      additive.add(draw, stream);
+    };
+  }
+  const dependent = noise?.dependent;
+  if (dependent && f)
+    return (x, out, stream) => {
+      f.gradient(x, out);
+      dependent(A, items(out), stream);
+    };
+  // Without noise the stochastic gradient is the gradient: the noise-free edge of every stochastic setting.
+  return f && !noise ? (x, out) => f.gradient(x, out) : undefined;
+}
+
+/** float64, in an arena. */
+export function interpretFloat(world: World, arena: Arena): Interpretation {
+  const space = floatSpace(dimOf(world).dim, arena);
+  const evaluate = (objective: Objective): Evaluated => {
+    const f = objective.float64(arena);
+    return {
+      value: (x) => f.value(floatsOf(x)) as unknown as Scalar,
+      gradient: (x, out) => f.gradient(floatsOf(x), floatsOf(out)),
+    };
+  };
+  return {
+    space,
+    oracle: oracleOf(
+      'coordinates',
+      coordinated(world, {
+        A: floatField,
+        space,
+        items: (x) => floatsOf(x) as unknown as Scalar[],
+        evaluate,
+        evaluateAll: (components) => StackedRidges.of(components, arena) ?? new Listed(components.map(evaluate)),
+      }),
+    ),
+    A: floatField,
+    place: (coordinates) => placeFloats(coordinates, arena),
+    reveal: (a) => a,
+  };
+}
+
+/** Any arithmetic; refuses problems that are known to float64 accuracy only. */
+export function interpretField(world: World, A: Field): Interpretation {
+  const space = besideFloats(fieldSpace(dimOf(world).dim, A));
+  const evaluate = (objective: Objective): Evaluated =>
+    (objective.over?.(A) ?? refuse('the problem is known to float64 accuracy only')) as unknown as Evaluated;
+  return {
+    space,
+    oracle: oracleOf(
+      'coordinates',
+      coordinated(world, {
+        A,
+        space,
+        items: (x) => x as unknown as Scalar[],
+        evaluate,
+        evaluateAll: (components) => new Listed(components.map(evaluate)),
+      }),
+    ),
+    A,
+    place: (coordinates) => coordinates.map(A.of) as unknown as Vector,
+    reveal: (a) => a,
+  };
+}
+
+/** Exact expectations; refuses whatever is not a diagonal quadratic with additive noise. */
+export function interpretMoments(world: World, A: Field): Interpretation {
+  const { dim, problem } = dimOf(world);
+  const diagonal = problem?.objective?.diagonal ?? refuse('moments need a diagonal quadratic');
+  const additive = world.noise?.additive ?? refuse('moments need additive noise');
+  const space = momentsSpace(dim, A, additive.variance.map(A.of));
+  const spectrum = diagonal.spectrum.map(A.of);
+  const center = diagonal.center.map(A.of);
+  const centerPoint = { fixed: center, noises: [] } as unknown as Vector;
+  const shift = additive.mean && ({ fixed: additive.mean.map(A.of), noises: [] } as unknown as Vector);
+  const gap = space.zeros();
+  const force = space.zeros();
+  const gradient = (x: Vector, out: Vector): void => space.applyDiagonal(x, spectrum, center, out);
+  const oracle = oracleOf('moments', {
+    space,
+    objective: {
+      value(x) {
+        space.copy(gap, x);
+        space.subtractScaled(gap, A.of(1), centerPoint);
+        gradient(x, force);
+        return space.scalar.mul(A.of(0.5), space.dot(gap, force));
+      },
+      gradient,
+    },
+    sample(x, out) {
+      gradient(x, out);
+      if (shift) space.addScaled(out, A.of(1), shift);
+      space.addNoise(out);
+    },
+    quadratic: true,
+    composite: problem?.proximal !== undefined,
+    proximalPoint(x, step, out) {
+      const length = space.reveal(step);
+      const shares = spectrum.map((lambda) => A.div(A.mul(length, lambda), A.add(A.of(1), A.mul(length, lambda))));
+      space.applyDiagonal(x, shares, center, force);
+      space.copy(out, x);
+      space.subtractScaled(out, A.of(1), force);
+    },
+    weights: world.network?.weights.map((row) => row.map(A.of)),
+  });
+  return {
+    space: besideFloats(space),
+    oracle,
+    A,
+    place: (coordinates) => ({ fixed: coordinates.map(A.of), noises: [] }) as unknown as Vector,
+    reveal: (a) => space.reveal(a),
+  };
+}
+
+function dimOf(world: World): { dim: number; problem?: Problem } {
+  const problem = world.objective ?? refuse('the theorem has no objective to run a method on');
+  return { dim: problem.dim, problem };
+}

@@ -1,0 +1,113 @@
+import { DefinitionError } from '../common/errors.js';
+import { lazyRecord } from '../common/lazy.js';
+import { under } from '../common/suggestions.js';
+import { type Check, calls, checkDefinition, flag, text, words } from '../common/validateFields.js';
+import { type Dimension, dimension, showDimension, standardDimensions } from '../language/check/dimension.js';
+import { unitOf } from '../language/check/vectorUnits.js';
+import { latexOfTree } from '../language/print/latex.js';
+import { read } from '../language/syntax/parser.js';
+import { replaced, type Tree } from '../language/syntax/tree.js';
+import { measuredAs, roundingAs } from './compile/measured.js';
+import type { Observer, Read, RunView } from './methodContext.js';
+
+export type { Observer, Read, RunView } from './methodContext.js';
+
+/** A measured quantity: the symbol formulas know it by, its dimension, and how it is read. */
+export interface Measure {
+  readonly title: string;
+  readonly symbol: string;
+  readonly dimension: string;
+  readonly latex: string;
+  /** Whether values may be negative; a bound of a measure that can't be must not be either. */
+  readonly signed?: boolean;
+  start(run: RunView): Read | Observer;
+  /** Its text, unless it is a program. */
+  readonly is?: string;
+  /**
+   * Size of the terms that cancel in the value, in its own unit, as its text tells: float64 knows the value to about 64 ulps of
+   * this, and a finer arithmetic to as many of its own.
+   */
+  rounding?(run: RunView): Read | Observer;
+}
+
+/** A quantity that no text can say. */
+export type ProgramMeasure = Omit<Measure, 'is' | 'rounding'>;
+
+const FIELDS: Readonly<Record<keyof ProgramMeasure, Check>> = {
+  title: text,
+  symbol: (value) =>
+    typeof value === 'string' && /^([A-Za-z]\w*|‹.*›)$/.test(value) ? undefined : 'a name for formulas',
+  dimension: text,
+  latex: words,
+  signed: flag,
+  start: calls,
+};
+
+/** A quantity as papers write it. */
+export interface WrittenMeasure extends Pick<Measure, 'title' | 'symbol' | 'signed'> {
+  /** '|x - x*|^2'. It may speak of x, of names in the method's lines, and of constants. */
+  readonly is: string;
+  /** What it is measured in, where that does not follow from the text: names of a method's lines may be anything. */
+  readonly dimension?: string;
+}
+
+const WRITTEN_FIELDS: Readonly<Record<keyof WrittenMeasure, Check>> = {
+  title: text,
+  symbol: FIELDS.symbol,
+  is: text,
+  signed: flag,
+  dimension: text,
+};
+
+/** A quantity as mathematics. */
+export function measure(definition: WrittenMeasure): Measure;
+/** A quantity that a program measures. */
+export function measure(definition: ProgramMeasure): Measure;
+export function measure(definition: ProgramMeasure | WrittenMeasure): Measure {
+  if (!('start' in definition) && 'is' in definition) return written(definition);
+  // A program that is made from another measure no longer does what that one's text says.
+  const { is: _text, rounding: _rounding, ...program } = definition as Measure;
+  checkDefinition(program, FIELDS, ['title', 'symbol', 'dimension', 'latex', 'start'], 'measure');
+  return program;
+}
+
+/** What a letter of the handbook is measured in. */
+function standardUnit(name: string): Dimension | undefined {
+  const unit = under(standardDimensions, name);
+  return unit === undefined ? undefined : dimension(unit);
+}
+
+/** Its text is read when somebody asks what it says: most quantities of a library are only listed. */
+function written(definition: WrittenMeasure): Measure {
+  checkDefinition(definition, WRITTEN_FIELDS, ['title', 'symbol', 'is'], 'measure');
+  const { is, title } = definition;
+  const where = `measure ${title}`;
+  const text = lazyRecord({ tree: () => read(is, { where }) });
+  const said = lazyRecord<Pick<Required<Measure>, 'dimension' | 'latex' | 'start' | 'rounding'>>({
+    dimension: () => dimensionOf(text.tree, is, where),
+    latex: () => latexOfTree(withoutPenalty(text.tree)),
+    start: () => measuredAs(text.tree, is, where),
+    rounding: () => roundingAs(text.tree, is, where),
+  });
+  // What the author says goes before what the text does.
+  return Object.assign(said, definition);
+}
+
+/** The gap is f(x) + h(x) - f*; where a problem has no h, that is 0 and is not printed. */
+export function withoutPenalty(tree: Tree): Tree {
+  return replaced(tree, ({ is, args: [a, b] }) => {
+    const isOf = (name: string, call: Tree): boolean => call.is === 'call' && call.name === name;
+    return is === '+' && isOf('f', a) && isOf('h', b) ? a : undefined;
+  });
+}
+
+function dimensionOf(tree: Tree, is: string, where: string): string {
+  const unit = unitOf(tree, standardUnit);
+  if (unit) return showDimension(unit);
+  throw new DefinitionError({
+    where,
+    expected: 'terms of one dimension, of names whose dimension is known',
+    received: `"${is}"`,
+    advice: "Add dimension: 'X^2' or what it is measured in.",
+  });
+}

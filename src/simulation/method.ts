@@ -1,0 +1,152 @@
+import { DefinitionError } from '../common/errors.js';
+import { lazyRecord, oncePerText } from '../common/lazy.js';
+import { didYouMean } from '../common/suggestions.js';
+import {
+  type Check,
+  calls,
+  checkDefinition,
+  either,
+  formula,
+  listOf,
+  recordOf,
+  text,
+  words,
+} from '../common/validateFields.js';
+import { latexOfLines } from '../language/print/latex.js';
+import type { Line } from '../language/syntax/tree.js';
+import { methodOfLines } from './compile/method.js';
+import type {
+  MethodContext,
+  MethodParameters,
+  OutsideMethod,
+  ParameterKind,
+  ParameterKinds,
+  Step,
+  Views,
+} from './methodContext.js';
+
+export type { Oracle } from '../problems/oracle.js';
+export type { MethodContext, MethodParameters, Schedule, Step, Views } from './methodContext.js';
+
+type Given<P extends MethodParameters> = { readonly [K in keyof P]: ParameterKinds[P[K][0]] };
+
+/**
+ * A method as one text for all interpretations. `init` allocates; the step it returns works in place on the iterate and
+ * allocates nothing. Step k takes x_k to x_{k+1}, k = 0, 1, ...
+ */
+export interface Method<P extends MethodParameters = MethodParameters> {
+  /** The text it was made of, if it is lines of mathematics. */
+  readonly lines?: readonly Line[];
+  /** Of a program that `boundlab/program` starts. */
+  readonly outside?: OutsideMethod;
+  readonly title: string;
+  /** One step as a reader writes it, LaTeX. */
+  readonly latex: string;
+  readonly parameters: P;
+  init(context: MethodContext, parameters: Given<P>): Step | { step: Step; views: Views };
+}
+
+/** A method with formulas for its parameters, as a theorem names it: `heavyBall({ beta: '0.9' })`. */
+export interface Tuned {
+  readonly method: Method;
+  readonly with: Readonly<Record<string, string>>;
+}
+export type Tunable<P> = Method & ((formulas: { readonly [K in keyof P]?: string | number }) => Tuned);
+
+const KINDS: readonly unknown[] = ['scalar', 'schedule', 'integer'] satisfies ParameterKind[];
+const isParameter: Check = (value) =>
+  Array.isArray(value) && value.length === 2 && KINDS.includes(value[0]) && text(value[1]) === undefined
+    ? undefined
+    : '';
+
+/** A method as papers write it. */
+export interface WrittenMethod {
+  readonly title: string;
+  /** ['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)'] */
+  readonly steps: string | readonly string[];
+  /** What letters are where a theorem does not say otherwise: { c: '1/(k + 2)' }. */
+  readonly where?: Readonly<Record<string, string>>;
+}
+
+const FIELDS: Readonly<Record<keyof Method, Check>> = {
+  lines: () => undefined,
+  outside: () => undefined,
+  title: text,
+  latex: words,
+  parameters: recordOf(isParameter, "a kind and a formula, such as ['scalar', 'eta'],"),
+  init: calls,
+};
+
+const WRITTEN_FIELDS: Readonly<Record<keyof WrittenMethod, Check>> = {
+  title: text,
+  steps: either(text, listOf(text, ''), "a line such as 'x+ = x - eta*∇f(x)', or a list of them"),
+  where: recordOf(formula, 'a formula'),
+};
+
+/** Lines of mathematics as a method; the letters that they leave open are its parameters. */
+export function method(definition: WrittenMethod): Tunable<MethodParameters>;
+/** A method that is a program. Its text is checked against its own parameters. */
+export function method<const P extends MethodParameters>(definition: Method<P>): Tunable<P>;
+export function method(definition: Method | WrittenMethod): Tunable<MethodParameters> {
+  if ('steps' in definition) return tunable(written(definition));
+  checkDefinition(definition, FIELDS, ['title', 'latex', 'parameters', 'init'], 'method');
+  return tunable(definition);
+}
+
+/** A method, or its lines alone, which are then its title too. */
+export type MethodText = Method | Tuned | string | readonly string[];
+
+export function methodOf(text: MethodText): Method | Tuned {
+  const isLines = typeof text === 'string' || Array.isArray(text);
+  return isLines ? untitled(JSON.stringify(text)) : (text as Method | Tuned);
+}
+
+/** Many theorems have the same lines, and each asks for its own several times. */
+const untitled = oncePerText((json): Method => {
+  const steps: string | string[] = JSON.parse(json);
+  return method({ title: [steps].flat().join(', '), steps });
+});
+
+/** Its text is read when somebody asks what it says. */
+function written(definition: WrittenMethod): Method {
+  checkDefinition(definition, WRITTEN_FIELDS, ['title', 'steps'], 'method');
+  const { title, steps, where = {} } = definition;
+  const made = methodOfLines(steps, `method ${title}`);
+  const said = lazyRecord<Pick<Method, 'lines' | 'latex' | 'parameters'>>({
+    lines: () => made.lines,
+    latex: () => latexOfLines(made.lines),
+    parameters: () =>
+      Object.fromEntries(
+        Object.entries(made.parameters).map(([letter, [kind]]) => [letter, [kind, where[letter] ?? letter]]),
+      ),
+  });
+  return Object.defineProperties({ title, init: made.init }, Object.getOwnPropertyDescriptors(said)) as Method;
+}
+
+function tunable<const P extends MethodParameters>(definition: Method<P>): Tunable<P> {
+  const tuned = (formulas: Readonly<Record<string, string | number>>): Tuned => {
+    expectParameters(definition, formulas);
+    return {
+      method: tuned as unknown as Method,
+      with: Object.fromEntries(Object.entries(formulas).map(([name, formula]) => [name, String(formula)])),
+    };
+  };
+  return Object.defineProperties(tuned, Object.getOwnPropertyDescriptors(definition)) as unknown as Tunable<P>;
+}
+
+/** @throws DefinitionError for a formula of a parameter that the method does not have: it would change nothing */
+export function expectParameters(
+  { title, parameters }: Pick<Method, 'title' | 'parameters'>,
+  formulas: Readonly<Record<string, unknown>>,
+): void {
+  const names = Object.keys(parameters);
+  const unknown = Object.keys(formulas).find((name) => !names.includes(name));
+  if (unknown === undefined) return;
+  const own = names.find((name) => parameters[name][1] === unknown);
+  throw new DefinitionError({
+    where: `method ${title}`,
+    expected: names.length > 0 ? `parameters among ${names.join(', ')}` : 'no parameters',
+    received: `"${unknown}"`,
+    advice: own ? `Did you mean "${own}"?` : didYouMean(unknown, names).trim(),
+  });
+}

@@ -1,0 +1,212 @@
+import { DefinitionError } from '../common/errors.js';
+import { extensionOf } from '../common/lazy.js';
+import { known, under } from '../common/suggestions.js';
+import {
+  type Assumption,
+  type Axis,
+  conditionAssumption,
+  isCondition,
+  type Requirement,
+  requirement,
+} from '../problems/assumption.js';
+import { closure, closureOfNames, type Facts, type Rule } from '../problems/facts.js';
+import type { Scenario } from '../problems/scenario.js';
+import type { ReadingOrder } from './readingOrder.js';
+import type { Work } from './reference.js';
+import type { Theorem } from './theorem.js';
+
+/** Everything the engine is handed; it imports no leaf itself. */
+export interface Library {
+  readonly theorems: Readonly<Record<string, Theorem>>;
+  readonly scenarios: Readonly<Record<string, Scenario>>;
+  readonly assumptions: Readonly<Record<string, Assumption>>;
+  /** The bibliography that sources speak of. */
+  readonly works: Readonly<Record<string, Work>>;
+  /** The order in which the theorems are read. */
+  readonly book?: ReadingOrder;
+  /** Names of the scenarios that a person brought: they are tried wherever they fit. */
+  readonly brought?: readonly string[];
+}
+
+/** Looks something up once for each set of assumptions. */
+function once<K extends object, V>(look: (library: Library, key: K, where: string) => V) {
+  const known = new WeakMap<Library['assumptions'], WeakMap<K, V>>();
+  return (library: Library, key: K, where = ''): V => {
+    const { assumptions } = library;
+    const found = known.get(assumptions) ?? new WeakMap<K, V>();
+    known.set(assumptions, found);
+    if (!found.has(key)) found.set(key, look(library, key, where));
+    return found.get(key)!;
+  };
+}
+
+const rulesOf = once((_, assumptions: Library['assumptions']): readonly Rule[] =>
+  Object.values(assumptions).flatMap((assumption) => assumption.implies ?? []),
+);
+
+export const rules = (library: Library): readonly Rule[] => rulesOf(library, library.assumptions);
+
+const closuresOf = once(() => new Map<string, ReadonlySet<string>>());
+
+/** The names of all properties that follow from some. */
+export function following(library: Library, names: readonly string[]): ReadonlySet<string> {
+  const closures = closuresOf(library, library.assumptions);
+  const key = names.join('\n');
+  if (!closures.has(key)) closures.set(key, closureOfNames(names, rules(library)));
+  return closures.get(key)!;
+}
+
+export function knownAssumption(library: Library, { property }: Requirement, where: string): Assumption {
+  const found = isCondition(property) ? conditionAssumption(property) : under(library.assumptions, property);
+  if (!found)
+    throw new DefinitionError({
+      where,
+      expected: 'a known assumption',
+      received: `"${property}"`,
+      advice: known(property, Object.keys(library.assumptions)),
+    });
+  return found;
+}
+
+type Assuming = Pick<Theorem, 'assumptions' | 'claims'>;
+type Needed = { readonly requirement: Requirement; readonly assumption: Assumption };
+
+/**
+ * A theorem's assumptions, taken apart and looked up; symbols must be as many as the property has constants.
+ * `all` adds what single claims assume.
+ */
+export function requirementsOf(
+  library: Library,
+  theorem: Assuming,
+  where: string,
+  which: 'theorem' | 'all' = 'theorem',
+): readonly Needed[] {
+  return (which === 'all' ? allNeeded : needed)(library, theorem, where);
+}
+
+const needed = once((library, { assumptions }: Assuming, where) => lookedUp(library, assumptions, where));
+const allNeeded = once((library, { assumptions, claims }: Assuming, where) =>
+  lookedUp(library, [...assumptions, ...claims.flatMap(({ assumes }) => assumes)], where),
+);
+
+function lookedUp(library: Library, texts: readonly string[], where: string): readonly Needed[] {
+  return [...new Set(texts)].map((text) => {
+    const parsed = requirement(text);
+    const assumption = knownAssumption(library, parsed, where);
+    const constants = assumption.constants ?? [];
+    if (parsed.symbols.length > constants.length)
+      throw new DefinitionError({
+        where,
+        expected: `${parsed.property}(${constants.map((c) => c.symbol).join(', ')})`,
+        received: `"${text}"`,
+      });
+    return { requirement: parsed, assumption };
+  });
+}
+
+/** All facts that follow from the certified ones. */
+export function allFacts(library: Library, facts: Facts): Facts {
+  const direction = (fact: string): 'upper' | 'lower' | undefined => {
+    const is = library.assumptions[fact.split('@')[0]]?.constants?.[0]?.is;
+    return is === 'exact' ? undefined : is;
+  };
+  return closure(facts, rules(library), direction);
+}
+
+/** The axes a theorem needs, each with the scenarios that satisfy what it assumes there. */
+export function candidates(
+  library: Library,
+  theorem: Theorem,
+  where: string,
+): { axis: Axis; scenarios: [string, Scenario][] }[] {
+  const needs = new Map<Axis, string[]>();
+  if (theorem.method || theorem.problem) needs.set('objective', []);
+  for (const { requirement, assumption } of requirementsOf(library, theorem, where))
+    needs.set(assumption.axis, [...(needs.get(assumption.axis) ?? []), requirement.fact]);
+  const { problem } = theorem;
+  return [...needs].map(([axis, facts]) => ({
+    axis,
+    scenarios: Object.entries(axis === 'objective' && problem ? ownScenario(problem) : library.scenarios).filter(
+      ([, scenario]) =>
+        scenario.axis === axis &&
+        satisfiesAll(library, scenario, facts) &&
+        !isForeign(library, scenario, facts, needs.get('noise')),
+    ),
+  }));
+}
+
+const ownScenario = (problem: Scenario): Library['scenarios'] => ({ [problem.title]: problem });
+
+const joined = new WeakMap<Library, WeakMap<Scenario, Library>>();
+
+/** The leaves for one theorem: with the function that it brings. */
+export function libraryFor({ problem }: Theorem, library: Library): Library {
+  if (!problem || library.scenarios[problem.title] === problem) return library;
+  const known = joined.get(library) ?? new WeakMap<Scenario, Library>();
+  joined.set(library, known);
+  let found = known.get(problem);
+  if (!found) {
+    found = { ...library, scenarios: extensionOf(library.scenarios) };
+    Object.assign(found.scenarios, ownScenario(problem));
+    known.set(problem, found);
+  }
+  return found;
+}
+
+/** Facts by which a feasible set is smaller than the whole space, and others by which a theorem knows that there may be one. */
+const SMALL = ['box', 'bounded-set', 'feasible-radius', 'simplex'];
+const AWARE = [...SMALL, 'composite', 'linearly-minimizable', 'proximable', 'splittable', 'online-losses'];
+
+/** Facts about the length of stochastic gradients, which noise takes from the slopes of a problem on its set. */
+export const GRADIENT_LENGTHS = ['bounded-second-moment', 'surely-bounded-gradient'];
+
+/** Whether an objective is outside the theorem although it has every assumed fact. */
+function isForeign(
+  library: Library,
+  scenario: Scenario,
+  assumed: readonly string[],
+  ofNoise: readonly string[] = [],
+): boolean {
+  if (scenario.axis !== 'objective') return false;
+  const names = factNames(library, scenario);
+  // Stochastic gradients are bounded only where the gradient is.
+  const needsBoundedGradient = ofNoise.some((fact) => [...GRADIENT_LENGTHS, 'bounded-moment'].includes(fact));
+  if (needsBoundedGradient && !names.has('lipschitz@set')) return true;
+  // With a penalty or a feasible set, x* and f* are those of f + h. A scenario that also certifies `minimizer` has h = 0.
+  const isRestricted =
+    SMALL.some((fact) => names.has(fact)) ||
+    (names.has('composite') && !names.has('minimizer')) ||
+    (needsBoundedGradient && !names.has('lipschitz'));
+  if (!isRestricted) return false;
+  const known = closureOfNames(assumed, rules(library));
+  return !AWARE.some((fact) => known.has(fact)) && !assumed.some((fact) => fact.endsWith('@set'));
+}
+
+/** Whether a scenario has facts for all of these, itself or by what follows. */
+export function satisfiesAll(library: Library, scenario: Scenario, facts: readonly string[]): boolean {
+  const names = factNames(library, scenario);
+  return facts.every((fact) => names.has(fact));
+}
+
+/** The names of everything that is certified about a scenario, itself or by what follows. */
+export const factNames = once(
+  (library, { satisfies }: Scenario): ReadonlySet<string> => closureOfNames(satisfies, rules(library)),
+);
+
+export function scenarioNamed(library: Library, name: string, where: string): Scenario {
+  const found = under(library.scenarios, name);
+  if (!found)
+    throw new DefinitionError({
+      where,
+      expected: 'the name of a scenario',
+      received: `"${name}"`,
+      advice: known(name, Object.keys(library.scenarios)),
+    });
+  return found;
+}
+
+/** The name under which the library holds a scenario; a leaf refers to the object itself. */
+export function nameOf(library: Library, scenario: Scenario): string {
+  const entry = Object.entries(library.scenarios).find(([, known]) => known === scenario);
+  return entry?.[0] ?? scenario.title;
+}

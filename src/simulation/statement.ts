@@ -1,0 +1,158 @@
+import type { Meanings } from '../language/print/meanings.js';
+import { isCondition } from '../problems/assumption.js';
+import { statedAssumption } from '../problems/statedAssumption.js';
+import { claimLatex, meaningsOf } from './claimLatex.js';
+import { claimText, isErratum, mutantText, parameterText, spoken } from './describe.js';
+import { type Composed, composed } from './experiment.js';
+import { type Citation, citation } from './reference.js';
+import { candidates, type Library, requirementsOf } from './registry.js';
+import { type Case, type Claim, changed, type Quantifier, type Relation, type Theorem } from './theorem.js';
+
+/** Everything a reader may ask of a theorem, as data. */
+export interface Statement {
+  readonly id: string;
+  readonly title: string;
+  readonly says?: string;
+  readonly about?: string;
+  readonly sources: readonly Citation[];
+  readonly expected: 'holds' | 'violated';
+  readonly claims: readonly ClaimStatement[];
+  /** What is said of the exact worst case itself. */
+  readonly extremes: readonly { readonly text: string; readonly says?: string; readonly best?: string }[];
+  readonly assumptions: readonly {
+    readonly text: string;
+    readonly property: string;
+    readonly definition: string;
+    readonly latex: string;
+  }[];
+  /** What it is about, where it says so itself: a function with the ranges of its letters, or data. */
+  readonly given: readonly string[];
+  readonly parameters: readonly string[];
+  /** Conditions on parameters. */
+  readonly where: readonly string[];
+  /** Fewest and most steps that are taken. */
+  readonly horizon: readonly [number, number];
+  /** Missing for an experiment of its own. */
+  readonly method?: { readonly title: string; readonly latex: string; readonly with: Readonly<Record<string, string>> };
+  readonly measures: readonly {
+    readonly symbol: string;
+    readonly title: string;
+    readonly latex: string;
+    readonly dimension: string;
+  }[];
+  /** What the theorem says of its own letters. */
+  readonly symbols: readonly { readonly symbol: string; readonly words: string }[];
+  /** Those that satisfy what is assumed. */
+  readonly scenarios: readonly { readonly axis: string; readonly names: readonly string[] }[];
+  readonly tight: readonly PlaceStatement[];
+  readonly mutants: readonly {
+    readonly claim: number;
+    readonly text: string;
+    readonly why: string;
+    readonly on: readonly PlaceStatement[];
+  }[];
+  readonly counterexamples: readonly {
+    readonly drops: string;
+    readonly why: string;
+    readonly on: readonly PlaceStatement[];
+  }[];
+}
+
+interface ClaimStatement {
+  readonly text: string;
+  readonly left: string;
+  readonly is: Relation;
+  readonly right: string;
+  readonly when?: string;
+  readonly says?: string;
+  /** Why there is no proof for every k. */
+  readonly unproved?: string;
+  readonly expected: 'holds' | 'violated';
+  readonly assumes: readonly string[];
+  readonly quantifier: Quantifier;
+  readonly latex: string;
+}
+
+/** An instance with its parameters. */
+interface PlaceStatement {
+  readonly instance: Composed;
+  readonly params: Readonly<Record<string, number>>;
+}
+
+export function statementOf(id: string, theorem: Theorem, library: Library): Statement {
+  const { title, says, about, sources, method, parameters, where, horizon, measures, tight, mutants, counterexamples } =
+    theorem;
+  const letters = meaningsOf(theorem);
+  const told = method ? { method, with: theorem.with } : theorem.iterated;
+  const place = `theorem ${id}`;
+  return {
+    id,
+    title,
+    says,
+    about,
+    sources: sources.map((source) => citation(source, library.works)),
+    expected: isErratum(theorem) ? 'violated' : 'holds',
+    claims: theorem.claims.map((claim) => claimOf(claim, letters)),
+    extremes: theorem.extremes.map(({ text, says, unproved, best }) => ({ text, says, unproved, best })),
+    assumptions: requirementsOf(library, theorem, place).map(({ requirement, assumption }, i) => {
+      const { definition, text, latex } = statedAssumption(assumption, requirement);
+      const isSaid = text === undefined || isCondition(requirement.property);
+      return {
+        text: theorem.assumptions[i],
+        property: requirement.property,
+        definition: isSaid ? definition : `${definition} ${text}`,
+        latex,
+      };
+    }),
+    given: theorem.given,
+    parameters: Object.entries(parameters).map(([name, rule]) => parameterText(name, rule)),
+    where: where.map(spoken),
+    horizon,
+    method: told && { title: told.method.title, latex: told.method.latex, with: told.with },
+    measures: measures.map(({ symbol, title, latex, dimension }) => ({ symbol, title, latex, dimension })),
+    symbols: Object.entries(theorem.letters).flatMap(([symbol, { words }]) =>
+      words === symbol || symbol.startsWith('‹') ? [] : [{ symbol, words }],
+    ),
+    scenarios: candidates(library, theorem, place).map(({ axis, scenarios }) => ({
+      axis,
+      names: scenarios.map(([name]) => name),
+    })),
+    tight: tight.map((case_) => caseOf(library, case_)),
+    mutants: mutants.map((mutant) => {
+      const [claim] = changed(theorem, mutant).claims;
+      return {
+        claim: mutant.claim ?? 0,
+        text: mutantText(mutant, claim),
+        why: mutant.why,
+        on: casesOf(library, mutant.on),
+      };
+    }),
+    counterexamples: counterexamples.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
+  };
+}
+
+function claimOf(claim: Claim, letters: Meanings): ClaimStatement {
+  const { left, is, right, when, says, unproved, expected, assumes, quantifier } = claim;
+  const latex = claimLatex(claim, letters);
+  return {
+    text: claimText(claim),
+    left,
+    is,
+    right,
+    when: when && spoken(when),
+    says,
+    unproved,
+    expected,
+    assumes,
+    quantifier,
+    latex,
+  };
+}
+
+function caseOf(library: Library, place: Case): PlaceStatement {
+  return { instance: composed(library, place), params: place.parameters ?? {} };
+}
+
+function casesOf(library: Library, on: Case | readonly Case[] | undefined): PlaceStatement[] {
+  return on === undefined ? [] : [on].flat().map((place) => caseOf(library, place as Case));
+}

@@ -1,0 +1,342 @@
+import { DefinitionError } from '../common/errors.js';
+import type { Formula } from '../language/check/formula.js';
+import type { Letter } from '../language/check/symbolTable.js';
+import type { Tree } from '../language/syntax/tree.js';
+import type { Streams } from '../numerics/random.js';
+import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
+import type { Shape } from '../problems/generators.js';
+import type { World } from '../problems/problemSetup.js';
+import type { Placed, Scenario } from '../problems/scenario.js';
+import type { Measure } from './measure.js';
+import type { Method, Oracle, Tuned } from './method.js';
+
+/**
+ * Where and how often a claim holds.
+ *
+ * - every-run: in every row of every run.
+ * - in-expectation: the mean of `left` over runs, row by row. Upper bounds need left >= 0. Lower bounds and equalities
+ *   are judged by exact moments or enumeration, or sampled with a declared `range`, `secondMoment` bound (left >= 0) or
+ *   `variance` bound (either sign) of left.
+ * - with-probability: fails with probability at most `delta` in each row, or in any row of a run if `simultaneous`;
+ *   `over` is the letter that these rows are told by, if not k.
+ * - almost-surely: about the infinite run; `surrogate` says in words what finite event, of probability at most `delta`,
+ *   the claim's formulas describe.
+ * - limit: left approaches right; compared where `when` holds (late in the run), to the claim's tolerance.
+ * - rate: the slope of log left against log k over the rows where `when` holds is at most the claim's right side.
+ */
+export type Quantifier =
+  | { readonly kind: 'every-run' }
+  | {
+      readonly kind: 'in-expectation';
+      readonly range?: readonly [Formula, Formula];
+      readonly secondMoment?: Formula;
+      readonly variance?: Formula;
+      /** Whether the right side is a mean, too. Such a claim is judged where expectations are exact. */
+      readonly isOfBothSides?: boolean;
+    }
+  | {
+      readonly kind: 'with-probability';
+      readonly delta: Formula;
+      readonly simultaneous?: boolean;
+      readonly over?: string;
+    }
+  | { readonly kind: 'almost-surely'; readonly delta: Formula; readonly surrogate: string }
+  | { readonly kind: 'limit' }
+  | { readonly kind: 'rate' };
+
+export const everyRun: Quantifier = { kind: 'every-run' };
+
+/** The sides of a claim of which the mean is taken. */
+export const averagedIn = ({
+  left,
+  right,
+  quantifier,
+}: Pick<Claim, 'left' | 'right' | 'quantifier'>): readonly Formula[] =>
+  quantifier.kind === 'in-expectation' && quantifier.isOfBothSides ? [left, right] : [left];
+
+export type Relation = '<=' | '>=' | '=' | '<=>';
+
+export interface Claim {
+  /** What a theorem of several claims calls this one: it survives an edit, where positions do not. */
+  readonly name?: string;
+  /** The claim as its author wrote it, and the parts it was parsed to. Reports use it as long as the parts are unchanged. */
+  readonly original?: { readonly text: string } & Pick<Claim, 'left' | 'is' | 'right' | 'when'>;
+  readonly left: Formula;
+  /** '<=>' compares two conditions. */
+  readonly is: Relation;
+  readonly right: Formula;
+  /** Rows the claim speaks of; all where missing. */
+  readonly when?: Formula;
+  /** What this claim assumes beyond the theorem, such as 'quadratic': it speaks of those instances only. */
+  readonly assumes: readonly string[];
+  readonly quantifier: Quantifier;
+  /** What equalities are measured against; max(|left|, |right|) where missing. */
+  readonly scale?: Formula;
+  /** Relative accuracy of an equality; the float64 rounding slack where missing. */
+  readonly tolerance?: number;
+  readonly expected: 'holds' | 'violated';
+  /** Whether left is a measure that is never negative; its bound then must not be negative either. */
+  readonly nonNegative: boolean;
+  /** One line in words, for readers. */
+  readonly says?: string;
+  /** What of it only numbers support, without a proof. */
+  readonly unproved?: string;
+  readonly proof?: readonly Proof[];
+  /** Why it holds, as its author tells it. */
+  readonly because?: readonly ReasonedLine[];
+}
+
+/** A line of an argument for readers: it is read and typeset, but not checked. */
+export interface ReasonedLine {
+  /** '|∇f(x)|^2 >= 2*mu*(f(x) - f*)' */
+  readonly that: string;
+  /** Its reason in words, with LaTeX between dollars. */
+  readonly by: string;
+  /** Assumptions that the reason rests on, by name. */
+  readonly needs?: readonly string[];
+}
+
+/**
+ * A proof for every k: a potential that never grows along the method. Its terms, and the multipliers of the inequalities that
+ * show it, are formulas in k, constants and parameters.
+ */
+export interface Proof {
+  /**
+   * By what is multiplied: { 'x': 'L', gap: '2*h*k', 'x, g': '...' }; x is x_k - x*, g the gradient there, y, v what is kept, and p the
+   * next point whose gradient is asked for: 'gap p', 'g(p)'.
+   */
+  readonly potential?: Readonly<Record<string, Formula>>;
+  /**
+   * In its place, a potential in terms of the method's own lines, with components and what is drawn: { '|x - x*|^2': '1',
+   * 'mean_i |t_i - ∇f_i(x*)|^2': 'c' }. Its inequalities have names of their own, { 'each x*, x': '2*eta' }: see docs/proofs.md.
+   */
+  readonly terms?: Readonly<Record<string, Formula>>;
+  /** Beside `terms`: what the method keeps that is made of the rest, at the start and after each step: { x: 'mean_i x_i' }. */
+  readonly always?: Readonly<Record<string, string>>;
+  /**
+   * Multipliers by inequality, { 'x*, x': '2*h' }: f(x*) lies above what the class allows from the tangent at x. Where steps are tuned to
+   * D, the start may use { distSquared: '1' }, |x_0 - x*|^2 <= D^2.
+   */
+  readonly start?: Readonly<Record<string, Formula>>;
+  readonly step?: Readonly<Record<string, Formula>>;
+  readonly end?: Readonly<Record<string, Formula>>;
+  /**
+   * Another potential, which is at most 0 after any number of steps: shown first, by induction, with multipliers for its start and its
+   * step. Then every part may use that, as { invariant: '2*L' }; its own step may use it as it was before.
+   */
+  readonly invariant?: Invariant;
+  /** How many D^2 the first potential is at most; the coefficient of x there where missing. */
+  readonly scale?: Formula;
+  /** The piece of a parameter's range that this part of a proof is about. */
+  readonly region?: Readonly<Record<string, ParameterRule>>;
+  /** Which argument of max(...) in the bound this part shows. */
+  readonly largest?: number;
+}
+
+export type Invariant = Pick<Proof, 'potential' | 'start' | 'step'>;
+
+/** How a parameter is chosen: computed by a formula, drawn from a range, or one of a few values. */
+export type ParameterRule =
+  | { readonly kind: 'formula'; readonly formula: Formula }
+  | {
+      readonly kind: 'range';
+      readonly low: Formula;
+      readonly high: Formula;
+      readonly open: { readonly low: boolean; readonly high: boolean };
+      readonly scale: 'linear' | 'log';
+      readonly whole: boolean;
+    }
+  | { readonly kind: 'choice'; readonly values: readonly number[] };
+
+/** Symbols by name: numbers, or scalars of the arithmetic the observation was asked for. */
+export type ObservedRow = Readonly<Record<string, number | Scalar>>;
+export interface Observation {
+  readonly constants: ObservedRow;
+  readonly rows: readonly ObservedRow[];
+  /** Absolute rounding errors of symbols, in each row, where they are known. */
+  readonly floors?: Readonly<Record<string, number>>;
+}
+
+export interface ObserveContext {
+  readonly streams: Streams;
+  readonly parameters: Readonly<Record<string, Scalar>>;
+  /** Symbols of the assumptions and of the built world (L, mu, n, d, ...). */
+  readonly constants: Readonly<Record<string, Scalar>>;
+  readonly A: Field;
+  /** The parameters and constants as doubles, for texts that stay in float64. */
+  readonly number: (symbol: string) => number;
+  /** The world made runnable in the arithmetic, for experiments that step a method themselves; needs an objective. */
+  readonly machine: () => Machine;
+}
+
+/** A space and an oracle on it: what a method is run with. */
+export interface Machine {
+  readonly space: Space;
+  readonly oracle: Oracle;
+  /** A vector of the space with these coordinates. */
+  place(coordinates: readonly number[]): Vector;
+}
+
+/** One exactly specified experiment: placed scenarios, own data, and the drawn parameters. */
+export interface Case {
+  readonly objective?: Placed;
+  readonly noise?: Placed;
+  readonly network?: Placed;
+  readonly compressor?: Placed;
+  readonly own?: unknown;
+  /** Values of drawn parameters; may also override computed ones (a step beyond its range). `T` is the horizon. */
+  readonly parameters?: Readonly<Record<string, number>>;
+  /** Constants claimed for this instance instead of its facts: what a counterexample pretends. */
+  readonly pretend?: Readonly<Record<string, number>>;
+}
+
+/** What a mutant or counterexample changes in the theorem before it is judged by the same engine. */
+export interface Change {
+  /** Index of the claim that is changed or tried; the first where missing. */
+  readonly claim?: number;
+  /** Enough that one of the claims fails. */
+  readonly anyClaim?: boolean;
+  /** The bound is made this much smaller: 0.999 of it is refuted where it is attained. */
+  readonly factor?: number;
+  readonly left?: Formula;
+  readonly is?: Relation;
+  readonly right?: Formula;
+  readonly when?: Formula;
+  readonly quantifier?: Quantifier;
+  readonly method?: Method;
+  readonly with?: Readonly<Record<string, Formula>>;
+  readonly parameters?: Readonly<Record<string, ParameterRule>>;
+  readonly observe?: (world: World, context: ObserveContext) => Observation;
+  readonly why: string;
+}
+
+export interface Mutant extends Change {
+  /** Where it is seen to fail; the theorem's own observations where missing. */
+  readonly on?: Case | readonly Case[];
+}
+
+export interface Counterexample extends Change {
+  /** The assumption or condition that is dropped. */
+  readonly drops: string;
+  readonly on: Case | readonly Case[];
+}
+
+/** A claim about the exact worst case over the whole class, at the best value of a parameter where one is chosen. */
+export interface Extreme {
+  readonly name?: string;
+  /** 'min[c] sup[gap] <= 1.036*D*G/sqrt(T + 1)' */
+  readonly text: string;
+  /** The parameter that is chosen best, for this horizon and these constants. */
+  readonly best?: string;
+  readonly left: Formula;
+  readonly is: Relation;
+  readonly right: Formula;
+  readonly says?: string;
+  readonly unproved?: string;
+  /** False variants: right sides, each with what is wrong in it. */
+  readonly wrong: Readonly<Record<Formula, string>>;
+}
+
+export const RUNGS = [
+  'well-formed',
+  'dimensions',
+  'simulated',
+  'searched',
+  'sensitive',
+  'exact',
+  'certified',
+  'proved',
+] as const;
+export type Rung = (typeof RUNGS)[number];
+
+export interface Theorem {
+  readonly title: string;
+  /** What is claimed, as a headline: a sentence one can disagree with. */
+  readonly says?: string;
+  /** Notes for readers who want more. */
+  readonly about?: string;
+  /** 'drori2014, Theorem 3.1': a key of the bibliography and the place in it, or words such as 'derived here'. */
+  readonly sources: readonly string[];
+  /** Words, unit and LaTeX of letters of the theorem's own. */
+  readonly letters: Readonly<Record<string, Letter>>;
+  /** Short forms as they were written, { q: '(1 - eta*mu)^(2*k)' }; formulas hold their meaning instead. */
+  readonly short: Readonly<Record<string, Formula>>;
+  /** Of a theorem about data: the lines that tell each of its letters. */
+  readonly defining?: Readonly<Record<string, readonly DefiningLine[]>>;
+  readonly assumptions: readonly string[];
+  /** Shape of the theorem's own instance data. */
+  readonly instance?: Shape<unknown>;
+  /** What parameters may speak of in such an instance: d of eta: '(0, 1/d]'. */
+  readonly counts?: (instance: unknown) => Readonly<Record<string, number>>;
+  readonly parameters: Readonly<Record<string, ParameterRule>>;
+  readonly where: readonly Formula[];
+  /** Steps taken, drawn for each run: [fewest, most]. */
+  readonly horizon: readonly [number, number];
+  /** Whether it speaks of every number of steps, and the range is only what is usually tried. */
+  readonly lasting: boolean;
+  /** Whether there are steps: a method makes them, an experiment that was given a horizon too. */
+  readonly steps: boolean;
+  readonly method?: Method;
+  /** The method that it is about, where `observe` reads off one step where runs lead. */
+  readonly iterated?: Tuned;
+  /** The one function that it is about, where it brings it itself: no other is tried. */
+  readonly problem?: Scenario;
+  /** Functions that are made of others, { f: 'p(x) - q(x)' }, where the assumptions speak of p and q. */
+  readonly functions?: Readonly<Record<string, string>>;
+  /** What the text says of this function, or of data: 'f(x) = log(1 + exp(-x))', 'x0 in [-4, 4]'. */
+  readonly given: readonly string[];
+  /** Formulas for the method's parameters; the method's own letter where missing. May speak of k in schedules. */
+  readonly with: Readonly<Record<string, Formula>>;
+  readonly measures: readonly Measure[];
+  /** `twoRunsOf` where it tells how far `apart` two runs of a method are, from different starts. */
+  readonly observe?: ((world: World, context: ObserveContext) => Observation) & { readonly twoRunsOf?: Tuned };
+  /** 'any' if `observe` computes in the arithmetic it is given. */
+  readonly precision: 'float64' | 'any';
+  /** Dimensions of symbols that are not standard letters. */
+  readonly symbols: Readonly<Record<string, string>>;
+  readonly claims: readonly Claim[];
+  readonly extremes: readonly Extreme[];
+  readonly tight: readonly Case[];
+  readonly mutants: readonly Mutant[];
+  readonly counterexamples: readonly Counterexample[];
+  /** Reasons why a rung does not apply, where the engine can't know. */
+  readonly why: Readonly<Partial<Record<Rung, string>>>;
+}
+
+/**
+ * The theorem with a mutant's or counterexample's change made. On a case of its own the claim is tried whatever that
+ * case satisfies.
+ */
+export function changed(theorem: Theorem, change: Change & { readonly on?: unknown }): Theorem {
+  const index = change.claim ?? 0;
+  const claim = theorem.claims[index];
+  if (!claim)
+    throw new DefinitionError({
+      where: `theorem "${theorem.title}"`,
+      expected: `a claim index below ${theorem.claims.length}`,
+      received: String(index),
+    });
+  const { left, is, right, when, quantifier } = change;
+  const less = claim.is === '>=' ? 1 / (change.factor ?? 1) : change.factor;
+  const smaller = change.factor === undefined ? undefined : `${less}*(${claim.right})`;
+  const edits = Object.fromEntries(
+    Object.entries({ left, is, right: right ?? smaller, when, quantifier }).filter(([, value]) => value !== undefined),
+  );
+  const alone = change.on !== undefined;
+  return {
+    ...theorem,
+    assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
+    claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
+    method: change.method ?? theorem.method,
+    with: change.with ?? theorem.with,
+    parameters: { ...theorem.parameters, ...change.parameters },
+    observe: change.observe ?? theorem.observe,
+  };
+}
+
+/** x_{t+1} = x_t - eta*A*x_t, or xi_t ~ normal^d, as it is printed. */
+export interface DefiningLine {
+  readonly what: Tree;
+  readonly is: Tree;
+  readonly isDrawn?: boolean;
+}

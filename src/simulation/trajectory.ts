@@ -1,0 +1,250 @@
+import { DefinitionError, shown } from '../common/errors.js';
+import { under } from '../common/suggestions.js';
+import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
+import type { Streams } from '../numerics/random.js';
+import type { Field, Scalar, Vector } from '../numerics/spaces/space.js';
+import type { Problem } from '../problems/problem.js';
+import type { Interpretation } from './interpret.js';
+import type { Measure, Observer, RunView } from './measure.js';
+import type { Method, MethodContext, Step, Views } from './method.js';
+import type { ObservedRow } from './theorem.js';
+
+export interface TrajectoryPlan {
+  readonly method: Method;
+  /** The method's parameters, made by `methodParameters`. */
+  readonly parameters: Readonly<Record<string, unknown>>;
+  readonly measures: readonly Measure[];
+  /** Steps whose rows are wanted, ascending. */
+  readonly at: readonly number[];
+  readonly horizon: number;
+  /** Also give each symbol's value in the row before as `<symbol>Prev`. */
+  readonly previous: boolean;
+  /** Also give the absolute rounding error of each symbol, in float64. */
+  readonly floors: boolean;
+}
+
+/** Rounding of a value that float64 measures, relative to the size of the terms that cancel in it: a few ulps. */
+export const FLOOR = 64 * Number.EPSILON;
+
+export interface Trajectory {
+  /** Values measured at k = 0, as `<symbol>0`. */
+  readonly initial: ObservedRow;
+  readonly rows: readonly ObservedRow[];
+  /** floors[r][symbol]: absolute rounding error of that symbol in row r. */
+  readonly floors: readonly Floors[];
+}
+
+/** Absolute rounding errors by symbol, where they are known. */
+type Floors = Readonly<Record<string, number>>;
+
+/**
+ * The parameters of a method by its own names, in an arithmetic.
+ *
+ * @param formulas  those that are not the method's own letter
+ */
+export function methodParameters(
+  { parameters, title }: Method,
+  formulas: Readonly<Record<string, Formula>>,
+  scope: Readonly<Record<string, Scalar>>,
+  A: Field,
+): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(parameters).map(([name, [kind, letter]]) => {
+      const formula = under(formulas, name) ?? letter;
+      const evaluate = compile(formula, A, `parameter ${name} of ${title}`);
+      if (kind === 'integer') {
+        const whole = (all: typeof scope): number => Math.round(A.toNumber(evaluate(all)));
+        if (!symbolsOf(formula).includes('k')) return [name, whole(scope)];
+        // The length of an epoch, or the worker who answers, may be another one at each step.
+        const wholes: number[] = [];
+        return [name, (k: number) => (wholes[k] ??= whole({ ...scope, k: A.of(k) }))];
+      }
+      if (kind === 'scalar') return [name, evaluate(scope)];
+      if (!symbolsOf(formula).includes('k')) {
+        const constant = evaluate(scope);
+        return [name, () => constant];
+      }
+      const values: Scalar[] = [];
+      return [name, (k: number) => (values[k] ??= evaluate({ ...scope, k: A.of(k) }))];
+    }),
+  );
+}
+
+type Visit = NonNullable<Observer['each']>;
+
+/** Steps from x_k to x_stop, k < stop, and lets observers see what lies between. Most of the time is spent here. */
+function advance(step: Step, each: readonly Visit[], x: Vector, k: number, stop: number): number {
+  for (;;) {
+    step(x, k);
+    if (++k === stop) return k;
+    for (let i = 0; i < each.length; i++) each[i](x, k);
+  }
+}
+
+/** Runs the method once and reads the measures at the wanted steps. */
+export function trajectory(
+  plan: TrajectoryPlan,
+  problem: Problem,
+  scope: Readonly<Record<string, Scalar>>,
+  interpretation: Interpretation,
+  streams: Streams,
+): Trajectory {
+  const { space, oracle, A, place, reveal } = interpretation;
+  const x = place(problem.start);
+  const start = place(problem.start);
+  const context: MethodContext = { space, oracle, start, streams };
+  const started = plan.method.init(context, plan.parameters as never);
+  const { step, views }: { step: Step; views: Views } =
+    typeof started === 'function' ? { step: started, views: {} } : (started ?? {});
+  if (typeof step !== 'function')
+    throw new DefinitionError({
+      where: `method ${plan.method.title}`,
+      expected: 'init to return a step: a function of x and k',
+      received: shown(started),
+    });
+  const view: RunView = {
+    space,
+    oracle,
+    start,
+    streams,
+    views,
+    minimizer: () => place(problem.minimizer ?? missing('minimizer')),
+    minimum: () => A.of(problem.minimum ?? missing('minimum')),
+    scope,
+    parameters: plan.parameters,
+  };
+  const observers = plan.measures.map((measure) => observer(measure.title, measure.start(view)));
+  const roundings = plan.floors
+    ? plan.measures.map(({ title, rounding }) => rounding && observer(title, rounding(view)))
+    : [];
+  const each: Visit[] = [];
+  for (const one of observers) if (one.each) each.push(one.each);
+  for (const one of roundings) if (one?.each) each.push(one.each);
+
+  const { names, first, before } = symbolsFor(plan.measures);
+  const rows: ObservedRow[] = [];
+  const floors: Floors[] = [];
+  let initial: Record<string, Scalar> = {};
+  let valuesBefore: Measured[] = [];
+  let floorsBefore: number[] = [];
+  const { at, horizon, previous } = plan;
+  const looked = previous ? withBefore(at) : at;
+  let next = 0;
+  let look = 0;
+  for (let k = 0; ; k = advance(step, each, x, k, Math.min(looked[look] ?? horizon, horizon))) {
+    for (const visit of each) visit(x, k);
+    const wanted = k === at[next];
+    const looks = k === looked[look];
+    if (looks) look++;
+    if (looks || k === 0) {
+      const values = observers.map(({ read }) => revealed(read(x, k)));
+      if (k === 0) initial = numbersIn(first, values);
+      if (looks) {
+        const floor = roundings.map((size) => (size ? roundingAt(size, x, k) : 0));
+        if (wanted) {
+          next++;
+          emit(k, values, floor);
+        }
+        floorsBefore = floor;
+      }
+      valuesBefore = values;
+    }
+    if (k === horizon || next === at.length) break;
+  }
+  return { initial, rows, floors };
+
+  function revealed(value: Measured): Measured {
+    return isList(value) ? value.map(reveal) : reveal(value);
+  }
+
+  /** Absolute rounding error of a measure whose terms are of some size. */
+  function roundingAt({ read }: Observer, x: Vector, k: number): number {
+    const size = read(x, k);
+    const largest = isList(size)
+      ? Math.max(...size.map((value) => Math.abs(A.toNumber(value))))
+      : Math.abs(A.toNumber(size));
+    // A run that has left the range of doubles diverged: no rounding explains that.
+    return Number.isFinite(largest) ? FLOOR * largest : 0;
+  }
+
+  function emit(k: number, values: readonly Measured[], floor: readonly number[]): void {
+    const shared: Record<string, number | Scalar> = { k };
+    numbersIn(names, values, shared);
+    if (previous && k > 0) numbersIn(before, valuesBefore, shared);
+    const errors: Record<string, number> = {};
+    for (let i = 0; i < floor.length; i++) {
+      if (!roundings[i]) continue;
+      errors[names[i]] = floor[i];
+      if (previous && k > 0) errors[before[i]] = floorsBefore[i];
+    }
+    const length = values.find(isList)?.length;
+    if (length === undefined) {
+      rows.push(shared);
+      floors.push(errors);
+      return;
+    }
+    for (let i = 0; i < length; i++) {
+      const row: Record<string, number | Scalar> = { ...shared, i };
+      for (const [at, value] of values.entries()) if (isList(value)) row[names[at]] = value[i];
+      rows.push(row);
+      floors.push(errors);
+    }
+  }
+}
+
+const symbols = new WeakMap<readonly Measure[], Record<'names' | 'first' | 'before', readonly string[]>>();
+
+/** What measures are called in a row, at the start and in the row before: made once, since a name that is new is slow to look up. */
+function symbolsFor(measures: readonly Measure[]) {
+  let known = symbols.get(measures);
+  if (!known) {
+    const ending = (end: string): string[] => measures.map(({ symbol }) => `${symbol}${end}`);
+    symbols.set(measures, (known = { names: ending(''), first: ending('0'), before: ending('Prev') }));
+  }
+  return known;
+}
+
+/** What a measure gives of one step: a number, or one for each component. */
+type Measured = Scalar | readonly Scalar[];
+const isList = (value: Measured): value is readonly Scalar[] => Array.isArray(value);
+
+/** The numbers among what was measured, under their names; lists are left out. */
+function numbersIn<T extends Record<string, number | Scalar>>(
+  names: readonly string[],
+  values: readonly Measured[],
+  out: T = {} as T,
+): T {
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i];
+    if (!isList(value)) (out as Record<string, Scalar>)[names[i]] = value;
+  }
+  return out;
+}
+
+/** Some steps, and the one before each. */
+function withBefore(at: readonly number[]): readonly number[] {
+  const steps: number[] = [];
+  for (const k of at) {
+    if (k > 0 && steps.at(-1) !== k - 1) steps.push(k - 1);
+    steps.push(k);
+  }
+  return steps;
+}
+
+function observer(title: string, started: ReturnType<Measure['start']>): Observer {
+  const found = typeof started === 'function' ? { read: started } : started;
+  if (typeof found?.read === 'function') return found;
+  throw new DefinitionError({
+    where: `measure "${title}"`,
+    expected: 'start to return a function',
+    received: shown(found),
+  });
+}
+
+function missing(what: string): never {
+  throw new DefinitionError({
+    where: 'assumes',
+    expected: `"minimizer", since something is measured from the ${what}`,
+    received: 'a theorem whose problems may have none',
+  });
+}

@@ -1,0 +1,64 @@
+import { closureOfNames } from '../problems/facts.js';
+import type { Subject } from '../simulation/experiment.js';
+import { settings } from '../simulation/generateTestCase.js';
+import { factNames, type Library, requirementsOf, rules } from '../simulation/registry.js';
+
+/** The scenarios that try an assumption in its own right. */
+export interface Coverage {
+  /** 'smooth', or 'smooth@each' for a subject. */
+  readonly property: string;
+  /** Those that satisfy it, and nothing that it follows from. */
+  readonly alone: readonly string[];
+  /** Those among them that are not convex either, where the property does not make them so. */
+  readonly withoutConvexity: readonly string[];
+}
+
+/**
+ * What is known of each assumption that some theorem makes. A claim about a class whose scenarios all have more than the class
+ * asks for has not been tried.
+ */
+export function coverage(library: Library): Coverage[] {
+  const implications = rules(library);
+  const follows = (names: readonly string[]): Set<string> => closureOfNames(names, implications);
+  const scenarios = Object.entries(library.scenarios).map(([name, { satisfies }]) => ({
+    name,
+    facts: follows(satisfies),
+  }));
+  const known = [...new Set(scenarios.flatMap(({ facts }) => [...facts]))].sort();
+  return known.map((property) => {
+    const stronger = known.filter((other) => other !== property && follows([other]).has(property));
+    // Properties that follow from each other are one.
+    const strictly = stronger.filter((other) => !follows([property]).has(other));
+    const alone = scenarios.filter(({ facts }) => facts.has(property) && !strictly.some((other) => facts.has(other)));
+    const convex = follows([property]).has('convex');
+    const withoutConvexity = alone.filter(({ facts }) => convex || !facts.has('convex'));
+    return {
+      property,
+      alone: alone.map(({ name }) => name),
+      withoutConvexity: withoutConvexity.map(({ name }) => name),
+    };
+  });
+}
+
+/** What makes functions so tame that a claim may hold for these alone. */
+const TAME = { convex: 'convex', quadratic: 'quadratics' };
+
+/**
+ * Why runs say less of a theorem than it claims: there are convex functions only to try it on, or quadratics, and it does not assume
+ * that. Theorems in which `convex` was forgotten look like this.
+ */
+export function tameOnly(about: Subject): string | undefined {
+  const { library, theorem, id } = about;
+  const assumed = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
+  const known = closureOfNames(assumed, rules(library));
+  const functions = settings(about).flatMap(({ parts }) =>
+    parts.flatMap(([axis, , scenario]) => (axis === 'objective' ? [factNames(library, scenario)] : [])),
+  );
+  const found = Object.entries(TAME).find(
+    ([property]) => functions.length > 0 && !known.has(property) && functions.every((facts) => facts.has(property)),
+  );
+  return (
+    found &&
+    `all tested functions are ${found[1]}, which is not assumed: assume '${found[0]}', or add a scenario without that property`
+  );
+}

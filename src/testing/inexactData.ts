@@ -1,0 +1,133 @@
+/** Tests whether a violation depends on the last digits of data that was computed in float64. */
+
+import type { Scalar } from '../numerics/spaces/space.js';
+import { AXES } from '../problems/assumption.js';
+import type { World } from '../problems/problemSetup.js';
+import type { Comparison } from '../simulation/compare.js';
+import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
+import {
+  buildWorld,
+  measuredSymbols,
+  type Observed,
+  type Precision,
+  preciseField,
+  roughField,
+  type Subject,
+  type Trial,
+} from '../simulation/experiment.js';
+import { TrialRunner } from '../simulation/testRunner.js';
+import type { Claim, ObservedRow } from '../simulation/theorem.js';
+import { placeSize } from './instanceScale.js';
+
+/** Relative residual below which a minimizer is exact; one that was computed in float64 leaves 1e-34 or more. */
+const EXACT = 1e-45;
+/** Relative error of a constant that was computed in float64. */
+const CONSTANT_ERROR = 1e-14;
+/** In float64, a measure below this fraction of its earlier values, or of the scale of the problem, may be zero. */
+const NEGLIGIBLE = 1e-9;
+
+/** Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60 digits. */
+export function hasExactSolution(subject: Subject, { instance }: Trial): boolean {
+  const { objective, proximal, minimizer, minimum, start, facts } = buildWorld(subject, instance).objective ?? {};
+  const A = preciseField;
+  const f = objective?.over?.(A);
+  if (!f || !minimizer || minimum === undefined) return true;
+  const sizeOf = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
+  const [x, x0] = [minimizer.map(A.of), start!.map(A.of)];
+  const value = A.add(f.value(x), proximal?.value(A, x) ?? A.of(0));
+  if (!(sizeOf([A.sub(value, A.of(minimum))]) <= EXACT * sizeOf([value, f.value(x0), A.of(1)]))) return false;
+  if (!Number.isFinite(A.toNumber(value))) return false;
+  if (!facts!.smooth?.[0]) return true;
+  const step = A.of(1 / facts!.smooth[0]);
+  const gradient = x.map(() => A.of(0));
+  f.gradient(x, gradient);
+  const next = x.map((xi, i) => A.sub(xi, A.mul(step, gradient[i])));
+  proximal?.prox(A, [...next], step, next);
+  return sizeOf(next.map((yi, i) => A.sub(yi, x[i]))) <= EXACT * sizeOf([...x, ...x0, A.of(1)]);
+}
+
+/**
+ * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in which it
+ * remains valid. Returns a test of whether the excess of a row changes by less than a factor of two.
+ */
+export function survivesLooserConstants(
+  { subject, seed, effort }: TrialRunner,
+  claim: Claim,
+  rows: readonly ComparedRow[],
+  options: { readonly as: Directness; readonly precision: Precision },
+): (row: ComparedRow, before: Comparison) => boolean {
+  const [{ entry, run }] = rows;
+  if (!AXES.some((axis) => entry.trial.instance[axis])) return () => true;
+  const runner = new TrialRunner(subject, seed, effort, (world) => withLooserConstants(subject, world));
+  const repeated = comparedRows(runner, claim, entry, { ...options, run, only: rows });
+  const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
+  return (row, before) => {
+    const after = comparisons.get(rowName(row));
+    // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
+    if (after?.outcome === 'undefined') return true;
+    if (after?.outcome !== 'violated') return false;
+    const [a, b] = [after, before].map(({ excess }) => preciseField.literal(String(excess)));
+    return Math.abs(Math.log2(preciseField.toNumber(preciseField.div(a, b)))) < 1;
+  };
+}
+
+function withLooserConstants({ library }: Subject, world: World): World {
+  const moved = (value: number, direction?: string): number =>
+    Number.isInteger(value) ? value : value * (direction === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
+  const parts = AXES.flatMap((axis) => {
+    const part = world[axis];
+    if (!part) return [];
+    const facts = Object.entries(part.facts).map(([fact, values]) => {
+      const constants = library.assumptions[fact.split('@')[0]]?.constants;
+      return [fact, values.map((value, i) => moved(value, constants?.[i]?.is))];
+    });
+    const constants = Object.entries(part.constants ?? {}).map(([symbol, value]) => [symbol, moved(value)]);
+    return [[axis, { ...part, facts: Object.fromEntries(facts), constants: Object.fromEntries(constants) }]];
+  });
+  return { ...world, ...Object.fromEntries(parts) };
+}
+
+/**
+ * Filters rows of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
+ * largest negligible value, and when arguments within rounding of a jump are moved onto it. Close calls are always retained.
+ */
+export function survivesUncertainty(
+  runner: TrialRunner,
+  claim: Claim,
+  rows: readonly ComparedRow[],
+  as: Directness,
+): ComparedRow[] {
+  const only = rows.filter(({ comparison }) => comparison.outcome === 'violated');
+  if (only.length === 0) return rows.filter(({ comparison }) => comparison.outcome === 'close');
+  const { subject } = runner;
+  const [{ entry, run }] = only;
+  const scales = new Map(
+    [...measuredSymbols(subject)]
+      .filter((symbol) => subject.mentioned.has(symbol))
+      .map((symbol) => [symbol, placeSize(subject, { ...claim, left: symbol }, entry.trial)]),
+  );
+  const violations = [0, NEGLIGIBLE].map((fraction) => {
+    const adjust = (observed: Observed): Observed => withNegligibleValues(observed, scales, fraction);
+    const repeated = comparedRows(runner, { ...claim, nonNegative: false }, entry, { run, as, only, adjust });
+    return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(rowName));
+  });
+  return rows.filter(
+    (row) => row.comparison.outcome === 'close' || violations.every((names) => names.has(rowName(row))),
+  );
+}
+
+/** Converts a float64 run to `roughField`, and replaces each negligible measure by a fraction of its scale. */
+function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, number>, fraction: number): Observed {
+  const largest = new Map(scales);
+  const converted = (row: ObservedRow): Record<string, Scalar> =>
+    Object.fromEntries(
+      Object.entries(row as Record<string, number>).map(([symbol, value]) => {
+        const scale = largest.get(symbol);
+        if (scale === undefined || !Number.isFinite(value)) return [symbol, roughField.of(value)];
+        // Rows without k are not a sequence, and may differ in scale.
+        if ('k' in row) largest.set(symbol, Math.max(scale, Math.abs(value)));
+        return [symbol, roughField.of(Math.abs(value) < NEGLIGIBLE * scale ? fraction * scale : value)];
+      }),
+    );
+  return { A: roughField, scope: converted(observed.scope), rows: observed.rows.map(converted), floors: [] };
+}

@@ -1,0 +1,30 @@
+import { dimensionOf } from '../language/check/units.js';
+import { plainKernels } from '../numerics/kernels.js';
+import type { Objective } from '../problems/problem.js';
+import { buildWorld, factsOf, type Subject, type Trial } from '../simulation/experiment.js';
+import type { Claim } from '../simulation/theorem.js';
+import { symbolDimensions } from './units.js';
+
+/**
+ * How large a measure is where its instance takes place, by its unit: L |x|^2 or G |x| for values, |x| for lengths, with what the
+ * gradients of single components would move x by. Points far from 0 that are close together differ by the rounding of this, and
+ * so do sides that are both 0.
+ */
+export function placeSize(about: Subject, { left }: Claim, { instance }: Trial): number {
+  const unit = dimensionOf(left, symbolDimensions(about), `theorem ${about.id}`);
+  const world = buildWorld(about, instance);
+  const { start, minimizer = [], components = [] } = world.objective ?? { start: [] };
+  if (unit === 'zero' || (unit.F === 0 && unit.X <= 0)) return 0;
+  const { smooth, lipschitz } = factsOf(about.library, world);
+  const pulls = smooth ? components.map((component) => slopeAt(component, start) / smooth[0]) : [];
+  const length = Math.hypot(...start, ...minimizer) + Math.max(0, ...pulls);
+  const value = smooth ? smooth[0] * length ** 2 : lipschitz ? lipschitz[0] * length : 0;
+  const size = value ** unit.F * length ** unit.X;
+  return Number.isFinite(size) ? size : 0;
+}
+
+function slopeAt(component: Objective, at: readonly number[]): number {
+  const gradient = new Float64Array(component.dim);
+  component.float64(plainKernels).gradient(Float64Array.from(at), gradient);
+  return Math.hypot(...gradient);
+}

@@ -1,0 +1,51 @@
+import { stream } from '../numerics/random.js';
+import type { World } from '../problems/problemSetup.js';
+import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
+import { TrialRunner } from '../simulation/testRunner.js';
+import type { Claim } from '../simulation/theorem.js';
+
+/** Part of the size of a problem by which its start is moved: a few roundings. */
+const MOVED = 1e-14;
+/** Rounding is about as large in a twin, and of the same sign, one time in five or so. */
+const TWINS = 4;
+/** An excess stays if no twin finds less than this part of it, or as much more. */
+const STAYS = 0.5;
+
+/**
+ * Whether a comparison that is known in float64 only fails by as much where the run begins a few roundings away. What is rounding changes
+ * with it altogether, however large it has grown: the idea of stochastic arithmetic (Vignes, 1974).
+ */
+export function survivesJitter(runner: TrialRunner, claim: Claim, seen: ComparedRow, as: Directness): boolean {
+  const { entry, run, comparison } = seen;
+  const excess = Math.abs(comparison.left - comparison.right);
+  return twinsOf(runner).every((runner) => {
+    const again = comparedRows(runner, claim, entry, { run, as }).find((other) => rowName(other) === rowName(seen));
+    const { outcome, left, right } = again?.comparison ?? comparison;
+    return outcome === 'violated' && staysLike(excess, Math.abs(left - right));
+  });
+}
+
+/** The same runs, begun a few roundings away. */
+export const twinsOf = ({ subject, seed, effort }: TrialRunner): readonly TrialRunner[] =>
+  Array.from({ length: TWINS }, (_, twin) => new TrialRunner(subject, seed, effort, (world) => jittered(world, twin)));
+
+/** Whether an excess is about as large as a twin finds it. */
+export const staysLike = (excess: number, other: number): boolean =>
+  !(other < STAYS * excess) && !(excess < STAYS * other);
+
+function jittered(world: World, twin: number): World {
+  const { objective, own } = world;
+  const random = stream('jitter', twin);
+  // Whole numbers count something, or are exact.
+  const near = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(near);
+    return typeof value === 'number' && !Number.isInteger(value) ? value * (1 + MOVED * random.normal()) : value;
+  };
+  if (!objective)
+    return own
+      ? { ...world, own: Object.fromEntries(Object.entries(own).map(([name, all]) => [name, near(all)])) }
+      : world;
+  const { start, minimizer = [] } = objective;
+  const size = MOVED * Math.hypot(...start, ...minimizer);
+  return { ...world, objective: { ...objective, start: start.map((xi) => xi + size * random.normal()) } };
+}

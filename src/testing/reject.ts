@@ -1,0 +1,55 @@
+import { Refusal } from '../common/errors.js';
+import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { type Entry, refusable, type TrialRunner } from '../simulation/testRunner.js';
+import type { Claim } from '../simulation/theorem.js';
+import { type Finding, FLOAT_DIGITS, type Refuting } from './claimResult.js';
+import { FLOAT_MARGIN } from './confirm.js';
+import { judgeClaim } from './testClaim.js';
+
+/** The share of drawn trials that must refute a claim, or another seed may draw none that does. */
+const SURE = 1 / 8;
+
+/**
+ * Judges a claim that ought to fail: the first trial that exceeds it far beyond the rounding of float64 settles it. Only where
+ * there is none is it judged like a claim that ought to hold. Where few drawn trials refute it, and no place that the theorem
+ * names, `refuters` says how many.
+ */
+export function reject(runner: TrialRunner, claim: Claim, entries: readonly Entry[]): Finding {
+  const as = DIRECTLY[claim.quantifier.kind];
+  const all: Refuting[] = [];
+  const refuted = (refuters?: number): Finding => {
+    return { verdict: 'violated', how: [], flags: [], places: new Map(), refuting: all[0], refuters };
+  };
+  if (as)
+    for (const entry of entries) {
+      const comparedRow = refusable(() => clearest(runner, claim, entry, as));
+      if (comparedRow === undefined || comparedRow instanceof Refusal) continue;
+      const { leftText: measured, rightText: bound } = comparedRow.comparison;
+      all.push({ as, comparedRow, measured, bound, digits: FLOAT_DIGITS });
+      if (NAMED.has(entry.origin) || all.length >= SURE * entries.length) return refuted();
+    }
+  return all.length > 0 ? refuted(all.length) : judgeClaim(runner, claim, entries);
+}
+
+/** Where trials come from that are there on every seed. */
+const NAMED: ReadonlySet<Entry['origin']> = new Set(['tight', 'case']);
+
+/** Claims that single comparisons can refute, and by which route. */
+export const DIRECTLY: Partial<Record<Claim['quantifier']['kind'], Directness>> = {
+  'every-run': 'every-run',
+  limit: 'every-run',
+  'in-expectation': 'expectation',
+};
+
+/** The largest excess of a trial that no rounding explains; an equivalence is broken or not. */
+export function clearest(runner: TrialRunner, claim: Claim, entry: Entry, as: Directness): ComparedRow | undefined {
+  const runs = as === 'every-run' && runner.isRandom(entry.trial) ? runner.effort.runs : 1;
+  let largest: ComparedRow | undefined;
+  for (let run = 0; run < runs; run++)
+    for (const seen of comparedRows(runner, claim, entry, { run, as })) {
+      const { outcome, ratio } = seen.comparison;
+      const isClear = claim.is === '<=>' || (ratio > 1 + FLOAT_MARGIN && ratio < Number.POSITIVE_INFINITY);
+      if (outcome === 'violated' && isClear && ratio > (largest?.comparison.ratio ?? 0)) largest = seen;
+    }
+  return largest;
+}

@@ -1,0 +1,156 @@
+import { InstanceError, Refusal } from '../common/errors.js';
+import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { claimStatement, claimText } from '../simulation/describe.js';
+import { describeCase } from '../simulation/describeTestCase.js';
+import { type EffortOptions, effortOf, type Level } from '../simulation/effort.js';
+import { placeName, subject } from '../simulation/experiment.js';
+import type { Library } from '../simulation/registry.js';
+import { type Entry, refusable, TrialRunner } from '../simulation/testRunner.js';
+import { averagedIn, type Claim, type Theorem } from '../simulation/theorem.js';
+import { claimNumber, exactTrial, type UserPoint } from '../simulation/userTestCase.js';
+import { decide } from './confirm.js';
+import { judgeClaim } from './testClaim.js';
+import type { CaseDescription, Outcome, Refutation, SampledInterval } from './verdict.js';
+
+export interface ReplayOptions extends UserPoint, EffortOptions {
+  /** The row: its k, i, ...; the worst row where missing. */
+  readonly at?: Readonly<Record<string, number>>;
+  /** Index of the claim; the first where missing. */
+  readonly claim?: number;
+  /** Number of the run, for random ones. */
+  readonly run?: number;
+  readonly seed?: number;
+}
+
+/** The fields of a counterexample that determine its replay. */
+export type ReplayInputs = Pick<
+  Refutation,
+  'claim' | 'instance' | 'params' | 'at' | 'run' | 'seed' | 'level' | 'runs' | 'outside'
+>;
+
+export function replayInputs(counterexample: ReplayInputs): ReplayInputs & { readonly level: Level } {
+  const { claim, instance, params, at, run, seed, level, runs, outside } = counterexample;
+  return { claim, instance, params, at, run, seed, level: level as Level, runs, outside };
+}
+
+/** One comparison in one arithmetic. */
+export interface ReplayedSides {
+  readonly arithmetic: string;
+  readonly measured: string;
+  readonly bound: string;
+  readonly ratio: number;
+}
+
+/** A comparison made again. */
+export interface Replay {
+  readonly schema: 'boundlab/replay@1';
+  readonly id: string;
+  readonly claim: {
+    readonly index: number;
+    readonly text: string;
+    /** The claim in its author's notation. */
+    readonly statement: string;
+    readonly when?: string;
+    readonly quantifier: string;
+  };
+  readonly scenario: string;
+  readonly instance: unknown;
+  readonly params: Readonly<Record<string, number>>;
+  readonly description: CaseDescription;
+  readonly at: Readonly<Record<string, number>>;
+  readonly run: number;
+  readonly verdict: Outcome;
+  /** Why it is inconclusive, or why many digits are out of reach. */
+  readonly reason?: string;
+  /** Empty for a claim that was judged by sampling. */
+  readonly sides: readonly ReplayedSides[];
+  readonly sampled?: readonly Omit<SampledInterval, 'claim'>[];
+}
+
+/** Makes one comparison again, in float64 and with many digits, or judges one trial again by sampling. */
+export function replay(id: string, theorem: Theorem, library: Library, options: ReplayOptions): Replay {
+  const { seed = 1, run = 0, claim: index = 0 } = options;
+  const about = subject(id, theorem, library);
+  const runner = new TrialRunner(about, seed, effortOf(options));
+  const claim = claimNumber(about, index);
+  const trial = exactTrial(about, options);
+  const entry: Entry = { trial, place: placeName(trial.instance), origin: 'case' };
+  const header = {
+    schema: 'boundlab/replay@1' as const,
+    id,
+    claim: {
+      index,
+      text: claimText(claim),
+      statement: claimStatement(claim),
+      when: claim.when,
+      quantifier: claim.quantifier.kind,
+    },
+    scenario: entry.place,
+    instance: trial.instance,
+    params: trial.parameters,
+    description: describeCase(about, trial),
+  };
+  const as = directness(runner, claim, entry);
+  if (as) return { ...header, run, ...compareAgain(runner, claim, { entry, run, as, at: options.at }) };
+  const { verdict, reason, sampled } = judgeClaim(runner, claim, [entry]);
+  return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
+}
+
+/** The route that needs no sampling, where there is one. */
+function directness(runner: TrialRunner, claim: Claim, entry: Entry): Directness | undefined {
+  switch (claim.quantifier.kind) {
+    case 'in-expectation':
+      return runner.exact(entry.trial, averagedIn(claim)) instanceof Refusal ? undefined : 'expectation';
+    case 'with-probability':
+    case 'almost-surely':
+      return undefined;
+    default:
+      return 'every-run';
+  }
+}
+
+function compareAgain(
+  runner: TrialRunner,
+  claim: Claim,
+  { entry, run, as, at }: { entry: Entry; run: number; as: Directness; at?: Readonly<Record<string, number>> },
+): Pick<Replay, 'at' | 'verdict' | 'reason' | 'sides'> {
+  const found = worst(comparedRows(runner, claim, entry, { run, as }).filter((seen) => sameRow(seen, at)));
+  if (!found) throw noSuchRow(claim, at);
+  const decided = decide(runner, claim, [found], as);
+  const exactly =
+    claim.quantifier.kind === 'rate'
+      ? new Refusal('slopes are fitted in float64')
+      : refusable(() => comparedRows(runner, claim, entry, { run, as, precision: 'precise', only: [found] }));
+  const sides = [sidesOf('float64', found), ...(exactly instanceof Refusal ? [] : exactly.map(precisely))];
+  const reason =
+    decided.outcome === 'unknown' ? decided.reason : exactly instanceof Refusal ? exactly.message : undefined;
+  return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };
+}
+
+function worst(seen: readonly ComparedRow[]): ComparedRow | undefined {
+  return seen.reduce<ComparedRow | undefined>(
+    (best, other) => (best && !(other.comparison.ratio > best.comparison.ratio) ? best : other),
+    undefined,
+  );
+}
+
+function sameRow(seen: ComparedRow, at: Readonly<Record<string, number>> = {}): boolean {
+  return Object.entries(at).every(([symbol, value]) => seen.at[symbol] === value);
+}
+
+function precisely(seen: ComparedRow): ReplayedSides {
+  return sidesOf('60 digits', seen);
+}
+
+function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio } }: ComparedRow): ReplayedSides {
+  return { arithmetic, measured: leftText, bound: rightText, ratio };
+}
+
+function noSuchRow(claim: Claim, at: Readonly<Record<string, number>> | undefined): InstanceError {
+  return new InstanceError({
+    where: 'at',
+    expected: `a row the claim speaks of${claim.when ? `, one with ${claim.when}` : ''}`,
+    received: at ? JSON.stringify(at) : 'a run without any',
+    advice: 'Rows go from k = 0 to the horizon T.',
+  });
+}

@@ -1,0 +1,124 @@
+import { dimension, scaleOf } from '../language/check/dimension.js';
+import { FormulaError } from '../language/check/formula.js';
+import { seededStreams } from '../numerics/random.js';
+import type { Problem } from '../problems/problem.js';
+import type { World } from '../problems/problemSetup.js';
+import type { Similarity } from '../problems/rescaling.js';
+import { transformedNoise, transformedProblem } from '../problems/transformedProblem.js';
+import { comparer, rowScope, SLACK } from '../simulation/compare.js';
+import { measuredSymbols, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { refusable } from '../simulation/testRunner.js';
+import { symbolDimensions } from './units.js';
+
+/** Powers of four, so that float64 scales, divides and takes roots exactly. */
+const TWIN: Similarity = { value: 16, length: 4 };
+
+/**
+ * The dynamic twin of the dimension check: with f replaced by 16 f(x/4), and every constant and parameter scaled by its
+ * dimension, measured/bound must not change. Finds constants declared with a wrong dimension, and methods or measures
+ * that are not what their dimension says.
+ *
+ * @returns why it does not apply, or nothing if it does and the ratio is unchanged
+ * @throws FormulaError if the ratio changes
+ */
+export function checkRescaling(subject: Subject, trials: readonly Trial[]): string | undefined {
+  const { theorem, id } = subject;
+  if (theorem.observe) return 'the rescaling twin needs an objective; the dimensions of the formulas were checked';
+  if (theorem.problem) return 'it is about one function, whose values and lengths are pure numbers';
+  if (theorem.method?.outside)
+    return 'a program may have numbers of its own; the dimensions of the formulas were checked';
+  const symbols = symbolDimensions(subject);
+  for (const trial of trials) {
+    const { instance, parameters } = trial;
+    const scaledTrial: Trial = {
+      instance: { ...instance, pretend: instance.pretend && scaledValues(instance.pretend, symbols) },
+      parameters: scaledValues(parameters, symbols),
+    };
+    const modes = theorem.claims.some(({ quantifier }) => quantifier.kind === 'in-expectation')
+      ? (['float64 moments', 'float64'] as const)
+      : (['float64'] as const);
+    for (const mode of modes) {
+      const streams = () => seededStreams('rescale', id);
+      const plain = refusable(() => prepare(subject, trial, mode).run(streams()));
+      const twin = refusable(() =>
+        prepare(subject, scaledTrial, mode, (world) => scaledWorld(subject, world, symbols)).run(streams()),
+      );
+      if (plain instanceof Error || twin instanceof Error) continue;
+      compareRatios(subject, plain, twin);
+      break;
+    }
+  }
+  return undefined;
+}
+
+/** Ratios below this may have lost digits of float64: roots of squares, which are below 1e-290. */
+const UNDERFLOW = 1e-145;
+
+function factor(text: string): number {
+  return scaleOf(dimension(text), TWIN.value, TWIN.length);
+}
+
+/** Values of symbols, each scaled by its dimension. */
+function scaledValues(
+  values: Readonly<Record<string, number>>,
+  dimensions: Readonly<Record<string, string>>,
+): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(values).map(([symbol, value]) => [symbol, value * factor(dimensions[symbol] ?? '1')]),
+  );
+}
+
+type Seen = ReturnType<ReturnType<typeof prepare>['run']>;
+
+function compareRatios(subject: Subject, plain: Seen, twin: Seen): void {
+  const { theorem, id } = subject;
+  for (const claim of theorem.claims) {
+    if (claim.is === '<=>' || claim.quantifier.kind === 'rate') continue;
+    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(subject) });
+    plain.rows.forEach((row, index) => {
+      const here = rowScope(plain.scope, row, plain.A);
+      const there = rowScope(twin.scope, twin.rows[index], twin.A);
+      if (!test.applies(here)) return;
+      const [a, b] = [here, there].map((scope, i) => {
+        const floors = [plain, twin][i].floors[index] ?? {};
+        return test.compare(test.left(scope), test.right(scope), scope, test.floor(floors));
+      });
+      if (claim.is === '=' || [a, b].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined')) return;
+      if (a.ratio === b.ratio || Math.abs(a.ratio - b.ratio) <= SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW))
+        return;
+      throw new FormulaError({
+        where: `theorem ${id}, dimensions`,
+        expected: `the same measured/bound after rescaling f and x`,
+        received: `${a.ratio} before and ${b.ratio} after, at ${JSON.stringify(row.k ?? index)}`,
+        advice: 'A constant, a parameter or a measure does not have the dimension it is declared with.',
+      });
+    });
+  }
+}
+
+/** The world with values and lengths of the twin. */
+function scaledWorld({ library }: Subject, world: World, symbols: Readonly<Record<string, string>>): World {
+  const facts = (old: Problem['facts']): Problem['facts'] =>
+    Object.fromEntries(
+      Object.entries(old).map(([fact, values]) => [
+        fact,
+        values.map(
+          (value, i) => value * factor(library.assumptions[fact.split('@')[0]]?.constants?.[i]?.dimension ?? '1'),
+        ),
+      ]),
+    );
+  const { objective, noise } = world;
+  return {
+    ...world,
+    objective: objective && {
+      ...transformedProblem(objective, TWIN),
+      facts: facts(objective.facts),
+      constants: scaledValues(objective.constants ?? {}, symbols),
+    },
+    noise: noise && {
+      ...transformedNoise(noise, TWIN),
+      facts: facts(noise.facts),
+      constants: scaledValues(noise.constants ?? {}, symbols),
+    },
+  };
+}

@@ -1,0 +1,94 @@
+import { dimension, sameDimension, showDimension, standardDimensions } from '../language/check/dimension.js';
+import { FormulaError, symbolsOf } from '../language/check/formula.js';
+import { dimensionOf, mending } from '../language/check/units.js';
+import { claimFormulas, type Subject } from '../simulation/experiment.js';
+import { requirementsOf } from '../simulation/registry.js';
+import type { Claim, ParameterRule } from '../simulation/theorem.js';
+
+/** The dimension of every symbol a theorem may speak of. Later sources override earlier ones; the theorem has the last word. */
+export function symbolDimensions({ theorem, library, id }: Subject): Record<string, string> {
+  const symbols: Record<string, string> = { ...standardDimensions };
+  for (const { requirement, assumption } of requirementsOf(library, theorem, `theorem ${id}`, 'all'))
+    requirement.symbols.forEach((symbol, i) => {
+      // A map T takes points to points: what bounds its slope is a pure number.
+      symbols[symbol] = requirement.subject === 'T' ? '1' : assumption.constants![i].dimension;
+    });
+  Object.assign(symbols, theorem.symbols);
+  for (const [name, rule] of Object.entries(theorem.parameters)) {
+    if (name in theorem.symbols) continue;
+    if (rule.kind === 'formula')
+      symbols[name] = dimensionText(rule.formula, symbols, `theorem ${id}, parameter ${name}`);
+    // A count is a pure number, whatever its letter is used for elsewhere; other letters are measured as their range is.
+    else if (!(name in standardDimensions) || isCount(rule))
+      symbols[name] =
+        rule.kind === 'range' ? dimensionText(rule.high, symbols, `theorem ${id}, range of ${name}`) : '1';
+  }
+  for (const { symbol, dimension: text } of theorem.measures)
+    for (const form of [symbol, `${symbol}0`, `${symbol}Prev`]) symbols[form] ??= text;
+  return symbols;
+}
+
+const isCount = (rule: ParameterRule): boolean => rule.kind === 'range' && rule.whole === true;
+
+function dimensionText(formula: string, symbols: Record<string, string>, where: string): string {
+  const found = dimensionOf(formula, symbols, where);
+  if (found === 'zero') return '1';
+  return `F^${found.F}*X^${found.X}`;
+}
+
+/** Both sides of every claim have one dimension, and conditions compare like with like. Throws a FormulaError if not. */
+export function checkDimensions(subject: Subject): void {
+  const { theorem, id } = subject;
+  const symbols = symbolDimensions(subject);
+  for (const condition of theorem.where) dimensionOf(condition, symbols, `theorem ${id}, where`);
+  for (const [name, rule] of Object.entries(theorem.parameters)) {
+    if (rule.kind !== 'range') continue;
+    for (const end of [rule.low, rule.high]) expectDimension(end, name, symbols, `theorem ${id}, range of ${name}`);
+  }
+  const silent = Object.keys(theorem.parameters).filter(
+    (name) => theorem.parameters[name].kind !== 'formula' && !theorem.letters[name] && !(name in standardDimensions),
+  );
+  for (const claim of theorem.claims)
+    try {
+      checkClaim(claim, symbols, `theorem ${id}`);
+    } catch (error) {
+      const spoken = silent.filter((name) => claimFormulas(claim).some((formula) => symbolsOf(formula).includes(name)));
+      if (!(error instanceof FormulaError) || spoken.length === 0) throw error;
+      throw new FormulaError({
+        ...error,
+        advice: `${error.advice} ${spoken.join(', ')} ${spoken.length > 1 ? 'are' : 'is'} taken for a pure number; a unit stands in symbols: { ${spoken[0]}: 'words [X]' }.`,
+      });
+    }
+}
+
+function checkClaim(claim: Claim, symbols: Record<string, string>, where: string): void {
+  const { left, right, when, scale, quantifier } = claim;
+  if (when) dimensionOf(when, symbols, `${where}, when`);
+  if (quantifier.kind === 'rate') return;
+  const a = dimensionOf(left, symbols, where);
+  const b = dimensionOf(right, symbols, where);
+  const unit = scale ? dimensionOf(scale, symbols, where) : a;
+  for (const other of [b, unit])
+    if (a !== 'zero' && other !== 'zero' && !sameDimension(a, other)) {
+      const [factor] = mending(a, other, symbols);
+      throw new FormulaError({
+        where,
+        expected: `a bound with the dimension of "${left}", ${showDimension(a)}`,
+        received: `${showDimension(other)} for "${other === b ? right : scale}"`,
+        advice: factor ? `A factor ${factor} would mend that.` : 'Check for a forgotten or doubled constant.',
+      });
+    }
+}
+
+function expectDimension(formula: string, name: string, symbols: Record<string, string>, where: string): void {
+  const found = dimensionOf(formula, symbols, where);
+  const wanted = dimension(symbols[name]);
+  if (found === 'zero' || sameDimension(found, wanted)) return;
+  const unit = sameDimension(found, dimension('1')) ? '1' : showDimension(found);
+  throw new FormulaError({
+    where,
+    expected: `an end of dimension ${showDimension(wanted)}`,
+    received: `${showDimension(found)} for "${formula}"`,
+    advice: `Measure it in constants of the theorem, such as L or D, or give ${name} another unit: symbols: { ${name}: 'words [${unit}]' }.`,
+  });
+}

@@ -1,0 +1,57 @@
+/** Rejects assumptions about an oracle that the method never calls, which would make every bound about that oracle hold. */
+
+import { DefinitionError, Refusal } from '../common/errors.js';
+import { seededStreams } from '../numerics/random.js';
+import type { Axis } from '../problems/assumption.js';
+import { effortOf } from '../simulation/effort.js';
+import { prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { requirementsOf } from '../simulation/registry.js';
+import { type Entry, refusable, TrialRunner } from '../simulation/testRunner.js';
+
+const ORACLES = {
+  noise: {
+    name: 'a stochastic or inexact gradient',
+    hint: "Write the stochastic gradient as g(x), as in 'x+ = x - eta*g(x)'",
+  },
+  network: { name: 'the network', hint: 'Use a decentralized method' },
+  compressor: { name: 'the compressor', hint: "Write the compressor as C(...), as in 'x+ = x - eta*C(∇f(x))'" },
+} as const;
+
+/** @throws DefinitionError if all test cases run without an oracle about which something is assumed */
+export function checkOraclesAreUsed(subject: Subject, pool: readonly Entry[]): void {
+  const { id, theorem, library } = subject;
+  if (!theorem.method || theorem.observe) return;
+  const requirements = requirementsOf(library, theorem, `theorem ${id}`);
+  for (const [axis, { name, hint }] of Object.entries(ORACLES)) {
+    const facts = requirements.flatMap(({ assumption, requirement }) =>
+      assumption.axis === axis ? [requirement.fact] : [],
+    );
+    if (facts.length === 0 || pool.some(({ trial }) => isUsed(subject, trial, axis as Axis, facts))) continue;
+    throw new DefinitionError({
+      where: `theorem ${id}, assumes`,
+      expected: `a method that uses ${name}, because of ${facts.join(', ')}`,
+      received: 'one that never does',
+      advice: `${hint}, or remove ${facts.length > 1 ? 'these assumptions' : 'this assumption'}.`,
+    });
+  }
+}
+
+/** Runs the method with an oracle that refuses every call. */
+function isUsed(subject: Subject, trial: Trial, axis: Axis, facts: readonly string[]): boolean {
+  // A method may sample a component by itself, as in ∇f_i(x).
+  if (facts.includes('uniform-sampling') && new TrialRunner(subject, 1, effortOf({})).isRandom(trial)) return true;
+  const run = refusable(() =>
+    prepare(subject, trial, 'float64', (world) => {
+      const { facts, constants } = world[axis] ?? { facts: {} };
+      const refusing = {
+        facts,
+        constants,
+        compress() {
+          throw new Refusal('the compressor is called');
+        },
+      };
+      return { ...world, [axis]: refusing };
+    }).run(seededStreams('oracles')),
+  );
+  return run instanceof Refusal;
+}

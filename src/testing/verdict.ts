@@ -1,0 +1,220 @@
+import type { Axis } from '../problems/assumption.js';
+import type { Relation, Rung } from '../simulation/theorem.js';
+
+export type Outcome = 'holds' | 'violated' | 'inconclusive';
+export type RungOutcome = Outcome | 'not-applicable';
+
+/** The schema of a verdict as JSON; fields may be added, never renamed or dropped. */
+export const VERDICT_SCHEMA = 'boundlab/verdict@1';
+
+/** Where the largest measured/bound was seen. */
+export interface TightnessRecord {
+  readonly ratio: number;
+  readonly claim: number;
+  readonly scenario: string;
+  readonly instance: unknown;
+  readonly params: Readonly<Record<string, number>>;
+  readonly at: Readonly<Record<string, number>>;
+}
+
+/** What a report needs, besides the instance, to describe a test case. */
+export interface CaseDescription {
+  /** The title of each component's scenario. */
+  readonly titles: Readonly<Partial<Record<Axis, string>>>;
+  /** The objective as a formula in the fields of the instance, if its scenario gives one. */
+  readonly formula?: string;
+  readonly initialPoint?: readonly number[];
+  /** The constants of the problem that the theorem uses, such as L and D. */
+  readonly constants: Readonly<Record<string, number>>;
+  /** All parameters, including computed ones. */
+  readonly parameters: Readonly<Record<string, number>>;
+}
+
+/** A violated comparison, and how to see it again. */
+export interface Refutation {
+  readonly claim: number;
+  readonly scenario: string;
+  readonly instance: unknown;
+  readonly params: Readonly<Record<string, number>>;
+  readonly run: number;
+  readonly at: Readonly<Record<string, number>>;
+  readonly measured: string;
+  readonly bound: string;
+  /** Significant digits of the arithmetic that confirmed it. */
+  readonly digits: number;
+  readonly relation: Relation;
+  readonly description: CaseDescription;
+  /** The options of the check that a replay must repeat. */
+  readonly seed: number;
+  readonly level: string;
+  readonly runs?: number;
+  /** Whether the test case is outside the theorem's declared ranges. */
+  readonly outside?: boolean;
+  /** The file that the command line saved it in. */
+  readonly file?: string;
+  /** A command that reproduces it: `boundlab replay` if there is a file, otherwise `boundlab run`. */
+  readonly replay: string;
+}
+
+export interface ClaimVerdict {
+  readonly index: number;
+  /** 'gap <= L*D^2 / (4*k*h + 2)' */
+  readonly text: string;
+  /** The claim in its author's notation, with E[...], P[...] and its condition. */
+  readonly statement: string;
+  readonly relation: Relation;
+  /** Assumptions of this claim in addition to the theorem's. */
+  readonly assumes?: readonly string[];
+  readonly verdict: Outcome;
+  readonly expected: 'holds' | 'violated';
+  readonly tightness: number | null;
+  /** How it was judged: every run, exact expectation, sampled, ... */
+  readonly how: string;
+  readonly reason?: string;
+  readonly flags: readonly string[];
+  /** What the bound is never below, though it is known without any step: a bound that says nothing. */
+  readonly vacuous?: string;
+  /** Numbers of the bound that could be half, or twice, as large without anything that was seen telling: generous, or wrong. */
+  readonly unguarded?: readonly string[];
+}
+
+/** The rate that a bound claims beside the one that was seen. */
+export interface RateRecord {
+  readonly claim: number;
+  readonly kind: 'power' | 'linear';
+  /** 'k^-1', or '0.81^k' where each step gains a factor. */
+  readonly claimed: string;
+  /** The exponent of k, or the factor per step, of the worst that is known after k steps. */
+  readonly measured: number;
+  /** Twice the standard error of the fit to either side: how straight the late rows lie, not a confidence. */
+  readonly low: number;
+  readonly high: number;
+  /** The same fit to the bound at the same steps, where its lower terms still count. */
+  readonly bound: number;
+  /** What is known: the exact worst cases, or the largest ratios of runs, which lie below. */
+  readonly from: 'worst cases' | 'runs';
+}
+
+export interface SettingReport {
+  readonly name: string;
+  readonly instances: number;
+  readonly runs: number;
+  readonly comparisons: number;
+  readonly maxRatio: number | null;
+}
+
+export interface MutantVerdict {
+  readonly claim: string;
+  readonly why: string;
+  readonly verdict: Outcome;
+  readonly ratio: number | null;
+  readonly scenario?: string;
+  readonly reason?: string;
+  /** How many drawn trials refute it, where they are so few that another seed may draw none. */
+  readonly refuters?: number;
+}
+
+export interface CounterexampleVerdict {
+  readonly drops: string;
+  readonly why: string;
+  readonly verdict: Outcome;
+  readonly ratio: number | null;
+  readonly reason?: string;
+}
+
+export interface Statistics {
+  /** Largest e-value against a sampled claim, as its natural logarithm; null where nothing was sampled. */
+  readonly evalue: number | null;
+  readonly level: number | null;
+  readonly runs: number;
+  /** Sampled means with their limits, in units of the bound. */
+  readonly intervals?: readonly SampledInterval[];
+}
+
+export interface SampledInterval {
+  readonly claim: number;
+  readonly scenario: string;
+  /** The compared row. */
+  readonly at: Readonly<Record<string, number>>;
+  readonly runs: number;
+  readonly mean: number;
+  readonly upper: number;
+  readonly lower: number;
+}
+
+/** The exact worst case of a claim over its whole class of functions, beside the bound. */
+export interface ExactRecord {
+  readonly claim: number;
+  readonly horizon: number;
+  readonly symbols: Readonly<Record<string, number>>;
+  readonly value: number;
+  readonly bound: number;
+  /**
+   * Looseness: how far the bound is above what can happen; 1 where it is attained.
+   * @nullable where the worst case is 0
+   */
+  readonly boundOverWorst: number;
+  /** Whether a run attains the value that bounds the worst case, or one side of it is known only. */
+  readonly says?: 'exact' | 'at most' | 'at least' | 'contradiction' | 'unknown';
+  /** Why the value only bounds the worst case; missing where it is exact. */
+  readonly relaxed?: string;
+}
+
+/** An upper bound of a worst case that was verified in exact arithmetic. */
+export interface CertifiedRecord {
+  readonly claim: number;
+  readonly horizon: number;
+  readonly symbols: Readonly<Record<string, number>>;
+  /** A fraction, '1000001/22000000'. */
+  readonly upper: string;
+  /** What it bounds: the left side of the claim, its square, or minus it. */
+  readonly of: string;
+  readonly bound: number;
+}
+
+/** A proof of a claim for every k that was checked, with the region it covers, or why it does not check. */
+export interface ProofRecord {
+  readonly claim: number;
+  readonly region?: readonly string[];
+  readonly why?: string;
+}
+
+/** How hard violations of a theorem were looked for, beyond the trials that each is tried on. */
+export interface SearchRecord {
+  /** Kinds of problems that were looked at. */
+  readonly families: number;
+  readonly trials: number;
+  /** Most steps of a run. */
+  readonly longest: number;
+  /** The largest measured/bound that was found, where it is no violation. */
+  readonly most: number | null;
+}
+
+export interface Verdict {
+  readonly schema: typeof VERDICT_SCHEMA;
+  readonly id: string;
+  readonly title: string;
+  /** The command-line arguments that select the theorem, if its id does not. */
+  readonly argument?: string;
+  readonly verdict: Outcome;
+  readonly expected: 'holds' | 'violated';
+  readonly seed: number;
+  readonly level: string;
+  readonly seconds: number;
+  readonly rungs: Readonly<Record<Rung, RungOutcome>>;
+  readonly why: Readonly<Partial<Record<Rung, string>>>;
+  readonly claims: readonly ClaimVerdict[];
+  readonly tightness: TightnessRecord | null;
+  readonly scenarios: readonly SettingReport[];
+  readonly searched?: SearchRecord;
+  readonly mutants: readonly MutantVerdict[];
+  readonly counterexamples: readonly CounterexampleVerdict[];
+  /** Of the first claim that has one. */
+  readonly rate: RateRecord | null;
+  readonly whyNoRate?: string;
+  readonly statistics: Statistics;
+  readonly worstCases: readonly ExactRecord[];
+  readonly certificates: readonly CertifiedRecord[];
+  readonly proofs: readonly ProofRecord[];
+  readonly counterexample?: Refutation;
+}

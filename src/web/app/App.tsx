@@ -1,0 +1,94 @@
+import { useEffect } from 'preact/hooks';
+import type { FirstData, ReportData } from '../../api/report/data.js';
+import { AskPage } from './ask/AskPage.js';
+import { HandoutPage } from './book/HandoutPage.js';
+import { FalsePage } from './FalsePage.js';
+import { FrontPage } from './front/FrontPage.js';
+import { KnownPage } from './known/KnownPage.js';
+import { Masthead } from './Masthead.js';
+import { StoryPage } from './notebook/NotebookPage.js';
+import { headline } from './phrases.js';
+import { useReachable } from './reachable.js';
+import { type Route, useRoute } from './route.js';
+import { SchedulePage } from './schedule/SchedulePage.js';
+import { useReturning } from './scrollRestoration.js';
+import { TheoremPage } from './theorem/TheoremPage.js';
+
+interface Props {
+  readonly first: FirstData;
+  /** Missing until the page is read. */
+  readonly data?: ReportData;
+}
+
+export function App({ first, data }: Props) {
+  const route = useRoute();
+  const { view, id } = route;
+  useReachable();
+  useEffect(() => {
+    if (data) document.title = titleOf(data, route);
+  }, [data, view, id]);
+  useReturning(route);
+  return (
+    <>
+      <button
+        type="button"
+        class="skip"
+        onClick={() => {
+          const main = document.getElementById('main')!;
+          main.tabIndex = -1;
+          main.focus();
+        }}
+      >
+        To the content
+      </button>
+      <Masthead view={view} />
+      <Page first={first} data={data} route={route} />
+      <footer class="mast">
+        <div class="small">
+          {view === 'theorem' && <span class="mono">{id}</span>}
+          <span>
+            Every number on this page was computed by boundlab {first.version}, level {first.level}, seed {first.seed}.
+          </span>
+          <span>Nothing you type leaves this page.</span>
+        </div>
+      </footer>
+    </>
+  );
+}
+
+function Page({ first, data, route: { view, id, query } }: Props & { readonly route: Route }) {
+  if (view === 'front') return <FrontPage first={first} data={data} query={query} />;
+  if (!data) return <main id="main" class="waiting" />;
+  switch (view) {
+    case 'ask':
+      return <AskPage data={data} query={query} />;
+    case 'known':
+      return <KnownPage data={data} query={query} />;
+    case 'theorem':
+      return <TheoremPage data={data} id={id} query={query} />;
+    case 'schedules':
+      return <SchedulePage data={data} query={query} />;
+    case 'false':
+      return <FalsePage data={data} />;
+    case 'handout':
+      return <HandoutPage data={data} query={query} />;
+    case 'notebook':
+      return <StoryPage data={data} id={id} />;
+  }
+}
+
+function titleOf({ theorems, stories }: ReportData, { view, id }: Route): string {
+  const theorem = theorems.find((one) => one.id === id);
+  const names = {
+    front: '',
+    theorem: '',
+    ask: 'Ask',
+    known: 'What is known',
+    schedules: 'Draw a schedule',
+    false: 'Claims that were false',
+    handout: 'Handout',
+    notebook: stories.find(({ name }) => name === id)?.title ?? 'Notebooks',
+  };
+  const name = theorem ? `${theorem.title}: ${headline(theorem)}` : names[view];
+  return name ? `${name}. boundlab` : 'boundlab: theorems of optimization you can break';
+}

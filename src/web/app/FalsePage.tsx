@@ -1,0 +1,52 @@
+import type { Listed, ReportData } from '../../api/report/data.js';
+import { Formula } from './Math.js';
+import { headline, upper } from './phrases.js';
+import { hashOf } from './route.js';
+
+/** Claims that are false, each with a run that refutes it: those that stand in a work, and those that are only believed. */
+export function FalsePage({ data }: { readonly data: ReportData }) {
+  const refuted = data.theorems.filter(({ state }) => state === 'refuted');
+  return (
+    <main id="main">
+      <div class="title">
+        <h1>Claims that were false</h1>
+      </div>
+      <p class="lead">Each is refuted here by a run that you can make again, with as many digits as it takes.</p>
+      {refuted.length === 0 && (
+        <p>
+          None is among the theorems of this report. <a href={hashOf('ask', '', { q: ' ' })}>Search them</a>
+        </p>
+      )}
+      <Refuted title="Published claims" theorems={refuted.filter(({ claimedIn }) => claimedIn)} />
+      <Refuted title="Common beliefs" theorems={refuted.filter(({ claimedIn }) => !claimedIn)} />
+    </main>
+  );
+}
+
+function Refuted({ title, theorems }: { readonly title: string; readonly theorems: readonly Listed[] }) {
+  if (theorems.length === 0) return null;
+  return (
+    <section class="refuted" aria-label={title}>
+      <h2>{title}</h2>
+      <ul class="false-claims">
+        {theorems.map((theorem) => (
+          <li key={theorem.id}>
+            <h3>
+              <a href={hashOf('theorem', theorem.id, { claim: String(theorem.falseClaim) })}>
+                {theorem.claimed ? `“${upper(theorem.claimed)}”` : `A claim of ${theorem.claimedIn}`}
+              </a>
+            </h3>
+            <p>
+              In fact: {headline(theorem)}.{theorem.foundBy && ` Refuted by ${theorem.foundBy}.`}
+            </p>
+            <p class="formula">
+              <s>
+                <Formula text={theorem.refuted ?? theorem.math} />
+              </s>
+            </p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,202 @@
+import type { AskAnswer, AskFound } from '../../../api/interactive/askProtocol.js';
+import { withPrelude } from '../assets.js';
+import { CopyButton } from '../CopyButton.js';
+import { saveFile } from '../copy.js';
+import type { AskedNow } from '../engine.js';
+import { Figure } from '../figure/Figure.js';
+import { numberText } from '../figure/scale.js';
+import type { PlottedSides } from '../figure/sides.js';
+import { Formula } from '../Math.js';
+import { stepsText } from '../phrases.js';
+import { linkHere } from '../route.js';
+
+/** A question of mathematics as it was understood, with the answer in it once there is one. */
+export function Statement({ now: { read, answer, failure } }: { readonly now: AskedNow }) {
+  const statement = answer?.statement ?? read?.statement;
+  const trouble = troubleOf({ read, answer, failure });
+  const says = answer?.found?.says;
+  return (
+    <div class={says === 'false' ? 'read broken' : 'read'} aria-live="polite">
+      {statement && (
+        <>
+          <p class="sentence" dangerouslySetInnerHTML={{ __html: statement.sentence }} />
+          <div class={says === 'bound' ? 'formula found' : 'formula'}>
+            {statement.terms.map((term, i) => (
+              <Formula key={i} class="term" text={term} />
+            ))}
+          </div>
+          {statement.here && <p class="small here" dangerouslySetInnerHTML={{ __html: statement.here }} />}
+        </>
+      )}
+      {trouble ? <p class="trouble">{trouble}</p> : !statement && <p class="waiting">Starting the engine…</p>}
+    </div>
+  );
+}
+
+const troubleOf = ({ read, answer, failure }: AskedNow): string | undefined =>
+  read?.trouble ?? answer?.trouble ?? failure;
+
+interface Props {
+  readonly text: string;
+  readonly now: AskedNow;
+  /** Puts another claim in the place of the one that was asked about. */
+  readonly use: (text: string) => void;
+}
+
+/** The answer as a headline, how far the evidence goes, and the worst case after each number of steps. */
+export function Result({ text, now, use }: Props) {
+  const { answer } = now;
+  if (troubleOf(now)) return null;
+  const found = answer?.found;
+  return (
+    <section class="result-of" aria-label="Answer" data-says={found?.says}>
+      <div>
+        <div role="status">
+          <h2 class={found?.says === 'false' ? 'no' : ''}>
+            {found ? WORDS[found.says] : 'Computing exact worst cases…'}
+          </h2>
+        </div>
+        {found && <p>{meaningOf(found)}</p>}
+        {found?.claim && found.math && (found.says === 'loose' || found.says === 'false') && (
+          <p class="sharp">
+            Sharp is <Formula text={found.math} />.{' '}
+            <button type="button" class="link" onClick={() => use(withClaim(text, found.claim!))}>
+              Use this
+            </button>
+          </p>
+        )}
+        {found && <Evidence found={found} now={now} />}
+        {answer?.statement && (
+          <div class="tools">
+            <CopyButton text={answer.statement.latex}>Copy as LaTeX theorem</CopyButton>
+            <CopyButton text={answer.statement.file}>Copy as theorem file</CopyButton>
+            <CopyButton text={linkHere}>Copy link</CopyButton>
+          </div>
+        )}
+      </div>
+      {found && found.worst.length > 1 && (
+        <div>
+          <Worst found={found} />
+          <p class="small">
+            {found.attaining && `The worst function for ${stepsText(found.attaining.k)}, and the`}
+            {found.attaining ? '' : 'The'} exact worst case after each number of steps
+            {found.place && `, for ${found.place}`}.
+          </p>
+        </div>
+      )}
+      {found?.best && <Best found={found} />}
+    </section>
+  );
+}
+
+const WORDS: Readonly<Record<AskFound['says'], string>> = {
+  bound: 'Tight bound',
+  sharp: 'Matches the worst case',
+  loose: 'No counterexample found, but not tight',
+  false: 'It is false',
+  numbers: 'No short formula',
+};
+
+function meaningOf({ says, failsAt, slack, why, best }: AskFound): string {
+  switch (says) {
+    case 'bound':
+    case 'sharp':
+      return 'After every number of steps that was asked some function gets this far, and none gets farther.';
+    case 'loose':
+      return `It is up to ${numberText(slack!, 3)} times what the worst function reaches.`;
+    case 'false':
+      return `After ${stepsText(failsAt!)} some function is above it.`;
+    case 'numbers':
+      return `The ${best ? 'best values' : 'worst cases'} themselves are the answer${why ? `: ${why}` : ''}.`;
+  }
+}
+
+/** How far the evidence goes; what is open stays in the list. */
+function Evidence({
+  found: { points, tests, claim, only },
+  now: { proof, busy },
+}: {
+  readonly found: AskFound;
+  readonly now: AskedNow;
+}) {
+  if (!claim) return null;
+  return (
+    <ul class="rungs evidence">
+      <li>fits {points - tests} exact worst cases</li>
+      {tests > 0 && <li>predicts {tests} more that were held out</li>}
+      {only && <li class="is-inconclusive">only for {only}</li>}
+      {proofLine(proof, busy === 'proof')}
+      {proof?.region && <LeanLine lean={proof.lean} />}
+    </ul>
+  );
+}
+
+function proofLine(proof: AskAnswer | undefined, isSought: boolean) {
+  if (proof?.region)
+    return <li>proved for {proof.region.join(', ').replaceAll('>=', '≥').replaceAll('<=', '≤')}, in any dimension</li>;
+  if (isSought) return <li class="is-inconclusive">a proof for every k is looked for</li>;
+  return proof ? <li class="is-inconclusive">not proved for every k: {proof.unproved}</li> : null;
+}
+
+/** The best value of a parameter, which depends on how many steps are planned. */
+function Best({ found: { best, place } }: { readonly found: AskFound }) {
+  return (
+    <div>
+      <dl class="best">
+        {best!.map(({ k, value }) => (
+          <div key={k}>
+            <dt>for {stepsText(k)}</dt>
+            <dd>{numberText(value, 4)}</dd>
+          </div>
+        ))}
+      </dl>
+      {place && <p class="small">Where {place}.</p>}
+    </div>
+  );
+}
+
+/** No Lean runs in a page: that point stays open, with the file that settles it. */
+function LeanLine({ lean }: Pick<AskAnswer, 'lean'>) {
+  if (!lean) return <li class="is-inconclusive">not checked by Lean</li>;
+  return (
+    <li class="is-inconclusive">
+      for Lean to check:{' '}
+      <button type="button" class="link" onClick={async () => saveFile('answer.lean', await withPrelude(lean))}>
+        save the proof
+      </button>
+    </li>
+  );
+}
+
+/** The worst case after each number of steps, below the bound that was asked about. */
+function Worst({ found: { worst, says, attaining } }: { readonly found: AskFound }) {
+  const shown = worst.findIndex(({ k }) => k === attaining?.k);
+  const bound = worst.map((one) => one.bound ?? one.value);
+  const sides: PlottedSides = {
+    at: worst.map(({ k }) => k),
+    measured: worst.map(({ value }) => value),
+    bound,
+    broken: worst.map(({ value }, i) => value > bound[i] * (1 + 1e-5)),
+    runs: [],
+    is: '<=',
+    index: 'steps k',
+    isIndexLog: false,
+    never: says === 'false' ? undefined : 'no function gets here',
+  };
+  return (
+    <Figure
+      sides={sides}
+      isGap={false}
+      picture={shown < 0 ? undefined : attaining?.picture}
+      ball={shown < 0 ? worst.length - 1 : shown}
+      says={`The worst of all functions after ${worst.map(({ k, value }) => `${k} steps: ${numberText(value)}`).join(', ')}`}
+    />
+  );
+}
+
+/** The same question with another claim. */
+function withClaim(text: string, claim: string): string {
+  const lines = text.split('\n');
+  const at = lines.findLastIndex((line) => /<=|>=|≤|≥|\\leq?/.test(line));
+  return at < 0 || lines.length === 1 ? `${text}\n${claim}` : lines.with(at, claim).join('\n');
+}

@@ -1,0 +1,129 @@
+import { useState } from 'preact/hooks';
+import type { AnswerEntry, Listed, ReportData } from '../../../api/report/data.js';
+import { Formula } from '../Math.js';
+import { headline } from '../phrases.js';
+import { hashOf } from '../route.js';
+
+/** Theorems that a reader collects for a handout. */
+interface Handout {
+  readonly chosen: readonly string[];
+  readonly toggle: (id: string) => void;
+}
+
+/** All theorems from question to question: in the order of the book, or of a survey. */
+export function Book({ data }: { readonly data: ReportData }) {
+  const { orders } = data;
+  const [key, setKey] = useState(orders[0]?.key);
+  const [open, setOpen] = useState(0);
+  const [chosen, choose] = useState<readonly string[]>([]);
+  const order = orders.find((one) => one.key === key);
+  if (!order) return null;
+  const chapter = order.chapters[Math.min(open, order.chapters.length - 1)];
+  const handout: Handout = {
+    chosen,
+    toggle: (id) => choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]),
+  };
+  return (
+    <section id="book" aria-labelledby="read">
+      <h2 id="read">Read it like a book</h2>
+      {orders.length > 1 && (
+        <fieldset class="chips small-chips">
+          <legend class="sr">In which order</legend>
+          {orders.map((one) => (
+            <label key={one.key}>
+              <input
+                type="radio"
+                name="order"
+                checked={one.key === key}
+                onChange={() => {
+                  setKey(one.key);
+                  setOpen(0);
+                }}
+              />
+              <span>{one.name}</span>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {order.source && (
+        <p class="small">
+          {order.source}. This list was reconstructed from the survey’s abstract and from the methods’ own papers,
+          because the survey’s full text was not available to us.
+        </p>
+      )}
+      <div class="book">
+        <ol class="contents">
+          {order.chapters.map(({ title, asks, answers }, i) => (
+            <li key={title}>
+              <button
+                type="button"
+                aria-current={title === chapter.title ? 'true' : undefined}
+                onClick={() => setOpen(i)}
+              >
+                <span>
+                  {title}
+                  {asks && <small>{asks}</small>}
+                </span>
+                <small>{new Set(answers.flatMap(({ theorems }) => theorems)).size}</small>
+              </button>
+            </li>
+          ))}
+        </ol>
+        <div>
+          <div class="chapter">
+            <h3>{chapter.title}</h3>
+            {chosen.length === 0 ? (
+              <span class="small">Tick theorems for a handout</span>
+            ) : (
+              <a class="button" href={hashOf('handout', '', { of: chosen.join() })}>
+                Handout of {chosen.length}
+              </a>
+            )}
+          </div>
+          {chapter.answers.map((answer) => (
+            <Answer key={answer.asks} data={data} answer={answer} handout={handout} />
+          ))}
+        </div>
+      </div>
+    </section>
+  );
+}
+
+interface AnswerProps {
+  readonly data: ReportData;
+  readonly answer: AnswerEntry;
+  readonly handout: Handout;
+}
+
+function Answer({ data, answer: { asks, but, theorems }, handout }: AnswerProps) {
+  const listed = theorems.flatMap((id) => data.theorems.find((theorem) => theorem.id === id) ?? []);
+  return (
+    <section class="leads">
+      <h4>
+        {asks}
+        {but && <small> ({but})</small>}
+      </h4>
+      {listed.map((theorem) => (
+        <Row key={theorem.id} theorem={theorem} handout={handout} />
+      ))}
+    </section>
+  );
+}
+
+function Row({ theorem, handout }: { readonly theorem: Listed; readonly handout: Handout }) {
+  const { id, math } = theorem;
+  return (
+    <div class="row">
+      <input
+        type="checkbox"
+        aria-label={`For the handout: ${headline(theorem)}`}
+        checked={handout.chosen.includes(id)}
+        onChange={() => handout.toggle(id)}
+      />
+      <div>
+        <a href={hashOf('theorem', id)}>{headline(theorem)}</a>
+        <Formula text={math} />
+      </div>
+    </div>
+  );
+}

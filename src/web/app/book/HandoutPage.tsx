@@ -1,0 +1,76 @@
+import { useEffect, useState } from 'preact/hooks';
+import { firstClaim, type ReportData, type TheoremEntry } from '../../../api/report/data.js';
+import { theoremEntry } from '../assets.js';
+import { Figure } from '../figure/Figure.js';
+import { sidesOf } from '../figure/sides.js';
+import { headline } from '../phrases.js';
+import { hashOf, type Query } from '../route.js';
+import { Claim } from '../theorem/Claim.js';
+import { Credit } from '../theorem/Credit.js';
+import { figureName, readingOf } from '../theorem/reading.js';
+import { Idea, Why } from '../theorem/Why.js';
+
+/** Theorems one below the other, for paper: the statement, its figure, and a proof where there is one. */
+export function HandoutPage({ data, query }: { readonly data: ReportData; readonly query: Query }) {
+  const wanted = (query.of ?? '').split(',').filter((id) => data.theorems.some((theorem) => theorem.id === id));
+  const [entries, setEntries] = useState<readonly TheoremEntry[]>([]);
+  const [trouble, setTrouble] = useState<string>();
+  useEffect(() => {
+    Promise.all(wanted.map((id) => theoremEntry(id, data))).then(setEntries, ({ message }: Error) =>
+      setTrouble(message),
+    );
+  }, [query.of]);
+  return (
+    <main id="main" class="handout">
+      <div class="chapter noprint">
+        <h1>Handout</h1>
+        <button type="button" disabled={entries.length === 0} onClick={() => print()}>
+          Print
+        </button>
+      </div>
+      {wanted.length === 0 && (
+        <p>
+          Nothing is chosen yet. <a href={hashOf('known')}>Tick theorems in the book</a>
+        </p>
+      )}
+      {trouble && <p>The theorems could not be loaded: {trouble}</p>}
+      {entries.map((theorem) => (
+        <Sheet key={theorem.id} theorem={theorem} />
+      ))}
+    </main>
+  );
+}
+
+function Sheet({ theorem }: { readonly theorem: TheoremEntry }) {
+  const { opening, claims } = theorem;
+  const chosen = firstClaim(claims);
+  const { proof, why, idea } = claims[chosen];
+  return (
+    <article>
+      <h2>{headline(theorem)}</h2>
+      <Claim claim={claims[chosen]} drop={() => {}} />
+      <Credit theorem={theorem} claim={chosen} />
+      {!('none' in opening) && (
+        <>
+          <Figure
+            sides={sidesOf(opening)}
+            picture={opening.picture}
+            isGap={false}
+            ball={opening.series.at.length - 1}
+            says={figureName(opening)}
+          />
+          <p class="small">{readingOf(opening).says}</p>
+        </>
+      )}
+      {why && <Why why={why} />}
+      {idea && <Idea idea={idea} />}
+      {proof && (
+        <div class="proof">
+          {proof.lines.map((line, i) => (
+            <p key={i} dangerouslySetInnerHTML={{ __html: line }} />
+          ))}
+        </div>
+      )}
+    </article>
+  );
+}

@@ -1,0 +1,177 @@
+import { useId } from 'preact/hooks';
+import type { Picture } from '../../../api/interactive/picture.js';
+import { type Box, Course } from './Course.js';
+import { Gauge } from './Gauge.js';
+import { CurvePicture, OtherPicture, rolling } from './Pictures.js';
+import { finite, linear, logarithmic } from './scale.js';
+import { type PlottedSides, scaleOf, verticalOf } from './sides.js';
+import { useWidth } from './useWidth.js';
+
+interface Props {
+  readonly sides: PlottedSides;
+  readonly picture?: Picture;
+  /** A claim of one comparison: both sides along a slider, and where that stands. */
+  readonly along?: { readonly sides: PlottedSides; readonly at: number; readonly isBeside: boolean };
+  /** Whether what is measured is the height of the function: then both panels share their vertical axis. */
+  readonly isGap: boolean;
+  /** A position in `sides.at`. */
+  readonly ball: number;
+  readonly pick?: (position: number) => void;
+  /** What is seen, in words. */
+  readonly says: string;
+  /** The top of the shared axis, while it moves. */
+  readonly top?: number;
+  /** Heights of the panels on narrow screens. */
+  readonly small?: readonly [left: number, right: number];
+}
+
+const WIDE = 640;
+/** Narrower there is nothing to see: a page that is being laid out. */
+const LEAST = 160;
+/** Panels take at most this share of the screen's height. */
+const SHARE = 0.42;
+const TALL = 330;
+
+/** What a theorem is about on the left, and what it claims against what happens on the right. */
+export function Figure({ sides, picture, along, isGap, ball, pick, says, top, small = [150, 180] }: Props) {
+  const [host, width] = useWidth();
+  const id = useId();
+  const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+  const isSingle = sides.at.length <= 1;
+  const isWide = width >= WIDE;
+  // One number needs no panel of its own beside the line that it is on; many have a spread.
+  const isSpread = isSingle && sides.runs.length > 1;
+  const hasLeft = picture !== undefined || isSpread || (isSingle && !along);
+  const isAlone = isSingle && !along && !picture;
+  const { left, right, height } = layout(width, { isWide, hasLeft, isAlone, em, small });
+  const shown = isSingle && along ? along.sides : sides;
+  const isShared = isGap && picture?.kind === 'curve' && !isSingle;
+  const vertical = verticalOf(isSingle && along ? joined(sides, along.sides) : sides, isShared);
+  const range = isShared && top !== undefined ? { isLog: false, from: 0, to: top } : vertical;
+  const y = scaleOf(range, [right.y + right.h, right.y], isWide ? 4 : 3);
+  const isCommon = isShared && !range.isLog;
+  // Above each other the panels have the same axis twice.
+  const beside = isWide ? y : scaleOf(range, [left.y + left.h, left.y], 3);
+  const { at } = shown;
+  const ends = { from: at[0], to: at[at.length - 1], low: right.x, high: right.x + right.w };
+  const count = isWide ? 10 : 5;
+  // Whole steps have no ticks between them.
+  const most = at.every(Number.isInteger) ? Math.min(count, at[at.length - 1] - at[0]) : count;
+  const x = (shown.isIndexLog ? logarithmic : linear)(ends, Math.max(1, most));
+  const position = isSingle && along ? nearest(at, along.at) : Math.min(ball, at.length - 1);
+  const row = Math.floor(position);
+  const step = isSingle ? 0 : at[row] + (position - row) * ((at[row + 1] ?? at[row]) - at[row]);
+  const isBroken = shown.broken[Math.round(position)] ?? false;
+  const ceiling = shown.bound[row];
+  const common = { step, isBroken, em, clip: `${id}a` };
+  const rest =
+    isCommon && picture
+      ? rolling(picture, step, linear({ from: picture.from, to: picture.to, low: left.x, high: left.x + left.w }, 2), y)
+      : undefined;
+  const choose = (event: PointerEvent): void => {
+    if (!pick || isSingle) return;
+    const bounds = host.current!.getBoundingClientRect();
+    const px = event.clientX - bounds.left;
+    if (px < right.x - 12 || event.clientY - bounds.top < right.y - 10) return;
+    pick(nearest(at.map(x), px));
+  };
+  return (
+    <div ref={host} class="figure" onPointerMove={choose}>
+      {width > LEAST && (
+        <svg viewBox={`0 0 ${width} ${height}`} width={width} height={height} role="img" aria-label={says}>
+          <defs>
+            <Clip id={`${id}a`} box={left} />
+            <Clip id={`${id}b`} box={right} />
+          </defs>
+          {picture?.kind === 'curve' ? (
+            <CurvePicture
+              {...common}
+              box={left}
+              picture={picture}
+              shared={isCommon ? beside : undefined}
+              ceiling={isCommon && finite(ceiling) && ceiling < range.to ? ceiling : undefined}
+            />
+          ) : picture ? (
+            <OtherPicture {...common} box={left} picture={picture} />
+          ) : (
+            hasLeft && <Gauge box={left} sides={sides} y={beside} em={em} />
+          )}
+          {!(isSingle && !along) && (
+            <Course
+              box={right}
+              sides={shown}
+              x={x}
+              y={y}
+              ball={position}
+              isAhead={!isSingle}
+              isBeside={isSingle && along?.isBeside}
+              em={em}
+              clip={`${id}b`}
+            />
+          )}
+          {isWide && rest && (
+            <path class={isBroken ? 'leader bad' : 'leader'} d={`M${rest[0]} ${rest[1]}H${x(step)}`} />
+          )}
+        </svg>
+      )}
+    </div>
+  );
+}
+
+function Clip({ id, box }: { readonly id: string; readonly box: Box }) {
+  return (
+    <clipPath id={id}>
+      <rect x={box.x - 8} y={box.y - 8} width={box.w + 16} height={box.h + 9} />
+    </clipPath>
+  );
+}
+
+interface Room {
+  readonly isWide: boolean;
+  readonly hasLeft: boolean;
+  /** Whether the left one is all there is: a single comparison. */
+  readonly isAlone: boolean;
+  readonly em: number;
+  readonly small: readonly [number, number];
+}
+
+/** The panels beside each other, or above each other where there is no room; the right one alone where there is no left one. */
+function layout(
+  width: number,
+  { isWide, hasLeft, isAlone, em, small }: Room,
+): { left: Box; right: Box; height: number } {
+  const foot = 46 * em;
+  const y = 12;
+  const tall = isWide ? Math.min(TALL * em, innerHeight * SHARE) : small[0];
+  const axis = 56 * em;
+  if (isAlone) {
+    const box = { x: 4, y, w: width - 8, h: small[0] };
+    return { left: box, right: box, height: y + box.h + foot };
+  }
+  if (!hasLeft) {
+    const right = { x: axis, y, w: width - axis - 8, h: isWide ? tall : small[1] + 40 };
+    return { left: { x: 0, y, w: 0, h: 0 }, right, height: y + right.h + foot };
+  }
+  if (isWide) {
+    const left = { x: 4, y, w: width * 0.4, h: tall };
+    const from = width * 0.4 + 70 * em;
+    return { left, right: { x: from, y, w: width - from - 6 * em, h: tall }, height: y + tall + foot };
+  }
+  const left = { x: axis, y, w: width - axis - 6, h: tall };
+  const right = { x: axis, y: y + tall + foot + 8, w: width - axis - 6, h: small[1] };
+  return { left, right, height: right.y + right.h + foot };
+}
+
+/** Both sides of a single comparison among those along a slider, for one vertical axis. */
+function joined(one: PlottedSides, all: PlottedSides): PlottedSides {
+  return {
+    ...all,
+    at: [...all.at, Number.NaN],
+    measured: [...all.measured, ...one.measured, ...one.runs.flat()],
+    bound: [...all.bound, ...one.bound],
+  };
+}
+
+function nearest(values: readonly number[], wanted: number): number {
+  return values.reduce((best, value, i) => (Math.abs(value - wanted) < Math.abs(values[best] - wanted) ? i : best), 0);
+}

@@ -1,0 +1,35 @@
+import { useState } from 'preact/hooks';
+import type { ReportData } from '../../../api/report/data.js';
+import { hashOf } from '../route.js';
+
+/** All theorems by area; written when it is opened. */
+export function All({ data }: { readonly data: ReportData }) {
+  const [isOpen, setOpen] = useState(false);
+  const { theorems, areas } = data;
+  const proved = theorems.filter(({ isProved }) => isProved).length;
+  const tested = theorems.filter(({ state, isProved }) => !isProved && ['holds', 'refuted'].includes(state)).length;
+  const summary = `${proved} proved, ${tested} more with no counterexample found`;
+  return (
+    <details class="fold" id="all" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        All {theorems.length} theorems<small>{summary}</small>
+      </summary>
+      {isOpen && (
+        <div class="areas">
+          {areas.map((area) => (
+            <div key={area.key}>
+              <h3>{area.title}</h3>
+              {theorems
+                .filter((theorem) => theorem.area === area.key)
+                .map(({ id, title }) => (
+                  <a key={id} href={hashOf('theorem', id)}>
+                    {title}
+                  </a>
+                ))}
+            </div>
+          ))}
+        </div>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,101 @@
+import { useState } from 'preact/hooks';
+import type { ReportData } from '../../../api/report/data.js';
+import { hashOf } from '../route.js';
+import { useFinder } from '../useFinder.js';
+import { FUNCTIONS, found, GRADIENTS, isAnything, METHOD_CHOICES, type SelectOption, type Wanted } from './search.js';
+import { Table } from './Table.js';
+
+/** Rows that are drawn at once: formulas take time. */
+const ROWS = 30;
+
+interface Props {
+  readonly data: ReportData;
+  readonly wanted: Wanted;
+  readonly want: (some: Partial<Wanted>) => void;
+}
+
+/** The textbook as a table, and whatever else one searches for. */
+export function Find({ data, wanted, want }: Props) {
+  const [most, setMost] = useState(ROWS);
+  const finder = useFinder(wanted.q !== '');
+  const { theorems } = data;
+  const textbook = theorems.filter((one) => one.textbook !== undefined).sort((a, b) => a.textbook! - b.textbook!);
+  const isTextbook = isAnything(wanted) && textbook.length > 0;
+  const { theorems: fitting, isNear } = isTextbook
+    ? { theorems: textbook, isNear: false }
+    : found(theorems, wanted, finder);
+  const shown = fitting.slice(0, most);
+  return (
+    <section id="find" aria-labelledby="textbook">
+      <h2 id="textbook">{wanted.q ? 'What the handbook has' : 'The textbook, tested'}</h2>
+      <search>
+        <form class="ask" onSubmit={(event) => event.preventDefault()}>
+          <Chips
+            name="f"
+            legend="What do you know about f?"
+            choices={FUNCTIONS}
+            value={wanted.f}
+            set={(f) => want({ f })}
+          />
+          <Chips
+            name="noise"
+            legend="The gradients?"
+            choices={GRADIENTS}
+            value={wanted.noise}
+            set={(noise) => want({ noise })}
+          />
+          <Chips
+            name="method"
+            legend="The method?"
+            choices={METHOD_CHOICES}
+            value={wanted.method}
+            set={(method) => want({ method })}
+          />
+        </form>
+      </search>
+      <p class="small">
+        <span role="status">{isNear ? NEAR : countOf(fitting.length, theorems.length, isTextbook)}</span>{' '}
+        {fitting.length === 0 && <a href={hashOf('ask')}>Have it worked out</a>}
+        {isTextbook && <a href={hashOf('known')}>See what is the best for your numbers</a>}
+      </p>
+      {shown.length > 0 && <Table theorems={shown} />}
+      {fitting.length > shown.length && (
+        <p class="more">
+          <button type="button" onClick={() => setMost(most + 4 * ROWS)}>
+            Show {Math.min(4 * ROWS, fitting.length - shown.length)} more
+          </button>
+        </p>
+      )}
+    </section>
+  );
+}
+
+const NEAR = 'No theorem speaks of this. The nearest are:';
+
+function countOf(fitting: number, all: number, isTextbook: boolean): string {
+  if (isTextbook) return `${fitting} of ${all} theorems: those that a textbook has.`;
+  if (fitting === 0) return 'No theorem fits. Ask for less, or:';
+  return `${fitting} of ${all} theorems.`;
+}
+
+interface ChipsProps {
+  readonly name: string;
+  readonly legend: string;
+  readonly choices: readonly SelectOption[];
+  readonly value: string;
+  readonly set: (value: string) => void;
+}
+
+export function Chips({ name, legend, choices, value, set }: ChipsProps) {
+  return (
+    <fieldset class="chips">
+      <legend>{legend}</legend>
+      {choices.map((choice) => (
+        <label key={choice.value}>
+          <input type="radio" name={name} checked={choice.value === value} onChange={() => set(choice.value)} />
+          <span>{choice.words}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,55 @@
+import type { Listed } from '../../../api/report/data.js';
+import { Formula } from '../Math.js';
+import { headline, tightText } from '../phrases.js';
+import { hashOf } from '../route.js';
+
+/** Theorems with what is claimed, the bound, how tight it is, and what breaks it. */
+export function Table({ theorems }: { readonly theorems: readonly Listed[] }) {
+  return (
+    <table class="theorems">
+      <thead>
+        <tr>
+          <th scope="col">What is claimed</th>
+          <th scope="col">The bound</th>
+          <th scope="col">How tight</th>
+          <th scope="col">What breaks it</th>
+        </tr>
+      </thead>
+      <tbody>
+        {theorems.map((theorem) => (
+          <Row key={theorem.id} theorem={theorem} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Row({ theorem }: { readonly theorem: Listed }) {
+  const { id, title, math, tight, breaks, state } = theorem;
+  return (
+    <tr>
+      <td>
+        <a class="name" href={hashOf('theorem', id)}>
+          {headline(theorem)}
+        </a>
+        <p>{title}</p>
+      </td>
+      <td class="formula">
+        <Formula text={math} />
+      </td>
+      <td class="tight">
+        {state === 'refuted' ? (
+          <span class="refuted">refutes a {theorem.claimedIn ? 'published claim' : 'common belief'}</span>
+        ) : (
+          tightText(tight)
+        )}
+        {tight !== null && state !== 'refuted' && (
+          <i>
+            <i style={{ width: `${Math.min(1, Math.max(0, tight)) * 100}%` }} />
+          </i>
+        )}
+      </td>
+      <td class={breaks ? 'breaks' : ''}>{breaks}</td>
+    </tr>
+  );
+}

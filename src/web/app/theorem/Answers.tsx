@@ -1,0 +1,300 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { ControlValues } from '../../../api/interactive/control.js';
+import {
+  type ClaimEntry,
+  firstClaim,
+  type ReachEntry,
+  type RefutationEntry,
+  type TheoremEntry,
+} from '../../../api/report/data.js';
+import { numberText } from '../figure/scale.js';
+import { countText, isEquality, shareText, stepsText, tightText, upper } from '../phrases.js';
+import { hashOf } from '../route.js';
+import { LeanFile } from './LeanFile.js';
+
+interface Props {
+  readonly theorem: TheoremEntry;
+  readonly claim: number;
+  /** The counterexample that the figure shows, if it shows one. */
+  readonly without?: number;
+  /** Sets the figure to a place. */
+  readonly show: (place: string | undefined) => void;
+}
+
+/** Three questions that everybody has about a bound, answered from what was found. */
+export function Answers({ theorem, claim, without, show, turn }: Props & Pick<HowLongProps, 'turn'>) {
+  const entry = theorem.claims[claim];
+  const dropped = without === undefined ? undefined : theorem.counterexamples[without];
+  const isSwitched = entry.sentence.some((part) => part.without !== undefined);
+  return (
+    <section class="answers" aria-label="Three answers">
+      {dropped && entry.expected === 'holds' ? (
+        <Answer question="Is it true?" answer="Not without it" isNo>
+          {upper(dropped.breaks)}: {dropped.why}.
+        </Answer>
+      ) : (
+        <IsTrue theorem={theorem} claim={entry} index={claim} isSwitched={isSwitched} />
+      )}
+      {entry.expected === 'violated' ? (
+        <>
+          <WhatIsTrue theorem={theorem} />
+          <WhoFoundIt theorem={theorem} />
+        </>
+      ) : (
+        <>
+          <IsTight theorem={theorem} claim={entry} index={claim} show={() => show(closestOf(theorem))} />
+          {theorem.reach && claim === firstClaim(theorem.claims) ? (
+            <HowLong reach={theorem.reach} turn={turn} />
+          ) : (
+            <WhatBreaks theorem={theorem} claim={claim} show={show} />
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Where the bound is attained; the figure may open on a run that shows more of what is claimed. */
+const closestOf = ({ opening }: TheoremEntry): string | undefined =>
+  'none' in opening ? undefined : opening.places.find(({ key }) => key.startsWith('attains'))?.key;
+
+interface AnswerProps {
+  readonly question: ComponentChildren;
+  readonly answer: ComponentChildren;
+  readonly isNo?: boolean;
+  readonly children?: ComponentChildren;
+}
+
+function Answer({ question, answer, isNo, children }: AnswerProps) {
+  return (
+    <div>
+      <h2>{question}</h2>
+      <b class={isNo ? 'no' : ''}>{answer}</b>
+      <p>{children}</p>
+    </div>
+  );
+}
+
+interface LinkProps {
+  readonly id: string;
+  readonly place?: string;
+  readonly show: Props['show'];
+  /** What it says; a mere 'See it' is not printed. */
+  readonly children?: ComponentChildren;
+}
+
+/** Sets the figure to what a sentence says; opened elsewhere, it is there from the start. */
+function ShowLink({ id, place, show, children }: LinkProps) {
+  return (
+    <a
+      class={children ? undefined : 'noprint'}
+      href={hashOf('theorem', id, place ? { on: place } : {})}
+      onClick={(event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        show(place);
+      }}
+    >
+      {children ?? 'See it'}
+    </a>
+  );
+}
+
+interface ClaimProps {
+  readonly theorem: TheoremEntry;
+  readonly claim: ClaimEntry;
+  readonly index: number;
+}
+
+function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly isSwitched: boolean }) {
+  const { verdict, refutation } = theorem;
+  if (!verdict) return <Answer question="Is it true?" answer="Not tested" />;
+  const comparisons = verdict.scenarios.reduce((sum, report) => sum + report.comparisons, 0);
+  const kinds = verdict.scenarios.length;
+  const places = `${countText(comparisons, 'comparison')}${kinds > 1 ? ` on ${countText(kinds, 'kind')} of problem` : ''}`;
+  if (claim.verdict === 'violated')
+    return (
+      <Answer question={claim.published ? 'Is the crossed-out claim true?' : 'Is it true?'} answer="No" isNo>
+        {refutation?.claim === index
+          ? `A run reaches ${apart(refutation).join(' where ')} is claimed, computed with ${refutation.digits} digits.`
+          : claim.reason}
+      </Answer>
+    );
+  if (claim.verdict !== 'holds')
+    return (
+      <Answer question="Is it true?" answer="Undecided">
+        {claim.reason ?? `${places} did not settle it.`}
+      </Answer>
+    );
+  const isProved = claim.proof?.region !== undefined;
+  return (
+    <Answer question="Is it true?" answer={isProved ? <span class="proved">Proved</span> : 'No counterexample found'}>
+      {isProved
+        ? `The proof covers every number of steps, and was verified in exact arithmetic${claim.lean ? ' and ' : '.'}`
+        : `Tested in ${places}; boundlab has not proved it.`}
+      {claim.unproved && ` No proof is known to us: ${claim.unproved}.`}
+      {claim.lean && (
+        <>
+          <LeanFile id={theorem.id} claim={index} class="link lean">
+            checked by Lean
+          </LeanFile>
+          .
+        </>
+      )}
+      {isSwitched && <span class="noprint"> Click an assumption to do without it.</span>}
+    </Answer>
+  );
+}
+
+/** Both sides with as many digits as tell them apart. */
+function apart({ measured, bound }: RefutationEntry): string[] {
+  const all = [3, 6, 9, 12].map((digits) => [measured, bound].map((side) => numberText(Number(side), digits)));
+  return all.find(([a, b]) => a !== b) ?? [measured, bound];
+}
+
+function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show'>) {
+  const { tightness } = claim;
+  const worst = (theorem.verdict?.worstCases ?? []).filter(
+    (record) => record.claim === index && record.says === 'exact',
+  );
+  const isLower = claim.is === '>=';
+  const loosest = Math.max(...worst.map(({ boundOverWorst }) => (isLower ? 1 / boundOverWorst : boundOverWorst)));
+  const seen = <ShowLink id={theorem.id} show={show} />;
+  if (isEquality(claim))
+    return (
+      <Answer question="Is it tight?" answer="Exact">
+        {claim.is === '='
+          ? 'It is an equality: both sides are the same.'
+          : 'Each side is true exactly where the other is.'}{' '}
+        {seen}
+      </Answer>
+    );
+  if (tightness === null) return <Answer question="Is it tight?" answer="Unknown" />;
+  if (claim.quantifier.kind === 'with-probability')
+    return (
+      <Answer question="Is it tight?" answer={tightness === 0 ? 'It never failed' : 'It fails as rarely as it says'}>
+        {tightness === 0
+          ? 'A small share of runs may exceed it, and none did.'
+          : `Runs exceed it ${numberText(tightness, 2)} times as often as it allows, at most.`}{' '}
+        {seen}
+      </Answer>
+    );
+  const beyond = isLower ? 'larger' : 'smaller';
+  const isLoose = worst.length > 0 && !(loosest < 1.001);
+  const exact = isLoose
+    ? `exact worst case is up to ${numberText(loosest, 3)} times ${beyond} than the bound.`
+    : 'exact worst case over the whole class equals the bound.';
+  const known = worst.length > 0 && `The ${exact}`;
+  if (tightness >= 0.999)
+    return (
+      <Answer question="Is it tight?" answer={isLoose ? 'In places' : 'Attained'}>
+        {isLoose
+          ? `A run reaches it. Elsewhere the ${exact}`
+          : known || `A run reaches it: no ${beyond} constant is true.`}{' '}
+        {seen}
+      </Answer>
+    );
+  return (
+    <Answer question="Is it tight?" answer={upper(tightText(tightness))}>
+      The closest run {shareText(tightness, claim.is)}. {known} {seen}
+    </Answer>
+  );
+}
+
+function WhatIsTrue({ theorem }: Pick<ClaimProps, 'theorem'>) {
+  const held = theorem.claims.filter(({ expected, verdict }) => expected === 'holds' && verdict === 'holds');
+  return (
+    <Answer question="What is true?" answer={held[0]?.says ? upper(held[0].says) : 'Less than was claimed'}>
+      {theorem.about}
+    </Answer>
+  );
+}
+
+/** Counterexamples that are named. */
+const MOST = 3;
+
+function WhoFoundIt({ theorem: { foundBy, sources } }: Pick<ClaimProps, 'theorem'>) {
+  return (
+    <Answer question="Who refuted it?" answer={foundBy ?? 'Shown by a run here'}>
+      {!foundBy && sources.some(({ link }) => link) && 'Based on '}
+      {sources.map(({ text, short, link }, i) => (
+        <span key={text}>
+          {i > 0 && '; '}
+          {link ? <a href={link}>{short}</a> : short}
+        </span>
+      ))}
+    </Answer>
+  );
+}
+
+interface HowLongProps {
+  readonly reach: ReachEntry;
+  /** Sets the figure to what the answer says. */
+  readonly turn: (turns: ControlValues) => void;
+}
+
+/** Steps that a figure can still show. */
+const MOST_SHOWN = 1000;
+
+/** The bound turned around: the reader says how close, the page how many steps it takes and of which size. */
+function HowLong({ reach: { what, from, reached }, turn }: HowLongProps) {
+  const [chosen, choose] = useState(0);
+  const { steps, letters, turns } = reached[chosen];
+  const question = (
+    <label>
+      How long to {what} of{' '}
+      <select value={chosen} onChange={({ currentTarget }) => choose(currentTarget.selectedIndex)}>
+        {reached.map(({ target }, i) => (
+          <option key={target} value={i}>
+            {numberText(target)}
+          </option>
+        ))}
+      </select>
+      ?
+    </label>
+  );
+  return (
+    <Answer question={question} answer={steps === undefined ? 'It stays above' : stepsText(steps)}>
+      {steps === undefined
+        ? 'No step size brings the bound there.'
+        : `${letters.map(({ label, value }) => `With ${label} = ${numberText(value, 3)}, from`).join() || 'From'} ${what} of ${numberText(from, 3)}.`}{' '}
+      {steps !== undefined && steps <= MOST_SHOWN && (
+        <button type="button" class="link noprint" onClick={() => turn(turns)}>
+          Show
+        </button>
+      )}
+    </Answer>
+  );
+}
+
+function WhatBreaks({ theorem, claim, show }: Props) {
+  const examples = theorem.counterexamples
+    .map((example, i) => ({ ...example, place: `drops ${i}` }))
+    .filter((example) => example.verdict !== 'holds')
+    .sort((a, b) => Number(b.claim === claim) - Number(a.claim === claim))
+    .slice(0, MOST);
+  const [first] = examples;
+  if (!first)
+    return (
+      <Answer question="What breaks it?" answer="No example yet">
+        Nothing here shows what happens when one of its assumptions is dropped.
+      </Answer>
+    );
+  return (
+    <Answer question="What breaks it?" answer={upper(first.breaks)} isNo>
+      {examples.map(({ place, why, breaks, drops }, i) => {
+        const isSaid = why === breaks;
+        return (
+          <span key={place}>
+            {i === 0 && isSaid && `It needs ${drops.includes(' ') ? drops : drops.replaceAll('-', ' ')}. `}
+            <ShowLink id={theorem.id} place={place} show={show}>
+              {i > 0 ? upper(breaks) : isSaid ? undefined : upper(why)}
+            </ShowLink>
+            {i > 0 && !isSaid ? `: ${why}. ` : i === 0 && isSaid ? <span class="noprint">. </span> : '. '}
+          </span>
+        );
+      })}
+    </Answer>
+  );
+}

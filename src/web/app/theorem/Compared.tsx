@@ -1,0 +1,44 @@
+import type { Compared as Data } from '../../../api/report/data.js';
+import { promisedAt, Rivals, tagOf } from '../figure/Baselines.js';
+import { numberText } from '../figure/scale.js';
+import { hashOf } from '../route.js';
+
+/** Steps at which the methods are compared in numbers. */
+const AIM = 100;
+
+/** What else one could run: bounds for the same functions on one scale, the theorem's own first. */
+export function Compared({ id, compared: { steps, lines, unit } }: { readonly id: string; readonly compared: Data }) {
+  const at = steps.indexOf(AIM);
+  const rivals = lines.map(({ bounds: [bounds] }, i) => ({ tag: tagOf(i), bounds, isBest: i === 0 }));
+  return (
+    <section class="compared" aria-labelledby="compared">
+      <div>
+        <h2 id="compared">What else could you run?</h2>
+        <p class="small">Bounds on the gap for the same functions. A lower line promises more.</p>
+        <ol class="rank">
+          {lines.map((line, i) => {
+            const now = promisedAt(line.bounds[0], at);
+            return (
+              <li key={line.id}>
+                <span class="badge" aria-hidden="true">
+                  {tagOf(i)}
+                </span>
+                {line.id === id ? <span>{line.method}</span> : <a href={hashOf('theorem', line.id)}>{line.method}</a>}
+                <span>{now === undefined ? '–' : numberText(now, 2)}</span>
+              </li>
+            );
+          })}
+        </ol>
+        <p class="small">
+          After {AIM} steps, with {unit} and the step size that is best for them.
+        </p>
+      </div>
+      <Rivals
+        steps={steps}
+        rivals={rivals}
+        at={at}
+        says={`Bounds of ${lines.map(({ method }) => method).join(', ')}`}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,41 @@
+/** The boxes that set a theorem's known false claims apart from its true ones. */
+import type { ClaimEntry } from '../../../api/report/data.js';
+import { Formula } from '../Math.js';
+import { Attribution } from './Claim.js';
+
+interface Props {
+  readonly claims: readonly ClaimEntry[];
+  /** The claim that the page is showing; it needs no box. */
+  readonly chosen: number;
+  readonly choose: (claim: number) => void;
+}
+
+export function FalseClaims({ claims, chosen, choose }: Props) {
+  const showCounterexample = (claim: number): void => {
+    choose(claim);
+    scrollTo(0, 0);
+  };
+  return (
+    <>
+      {claims.map(
+        (claim, i) =>
+          claim.expected === 'violated' &&
+          i !== chosen && (
+            <section key={i} class="false-claim" aria-label="Known false claim">
+              <Attribution claim={claim} />
+              <div class="formula">
+                <s>
+                  {claim.terms.map(({ math }, j) => (
+                    <Formula key={j} text={math} />
+                  ))}
+                </s>
+              </div>
+              <button type="button" class="link noprint" onClick={() => showCounterexample(i)}>
+                Show the counterexample
+              </button>
+            </section>
+          ),
+      )}
+    </>
+  );
+}

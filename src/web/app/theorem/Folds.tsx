@@ -1,0 +1,272 @@
+import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../../api/report/data.js';
+import { RUNGS, type Rung } from '../../../simulation/theorem.js';
+import { CopyButton } from '../CopyButton.js';
+import { Fold } from '../Fold.js';
+import { numberText } from '../figure/scale.js';
+import { Formula } from '../Math.js';
+import { beyondText, countText, upper } from '../phrases.js';
+import { LeanFile } from './LeanFile.js';
+
+interface Props {
+  readonly theorem: TheoremEntry;
+  readonly claim: ClaimEntry;
+  readonly seed: number;
+  readonly level: string;
+}
+
+/** Everything that is known, folded: evidence, proof, assumptions, wrong variants, places, commands, source. */
+export function Folds({ theorem, claim, seed, level }: Props) {
+  return (
+    <div class="folds">
+      <Evidence theorem={theorem} claim={claim} />
+      <Extremes theorem={theorem} />
+      {claim.proof && <Proof theorem={theorem} claim={claim} />}
+      <Assumed theorem={theorem} claim={claim} />
+      <Wrong theorem={theorem} />
+      <Tried theorem={theorem} />
+      <Commands theorem={theorem} seed={seed} level={level} />
+      <Sources theorem={theorem} />
+    </div>
+  );
+}
+
+const WORDS: Record<Rung, readonly [name: string, says: string]> = {
+  'well-formed': ['Well formed', 'every symbol has a meaning, and some parameters are allowed'],
+  dimensions: ['Units', 'both sides have the same units'],
+  simulated: ['Simulated', 'nothing got beyond it in any comparison'],
+  searched: ['Attacked', 'a search looked for the worst function and parameters'],
+  sensitive: ['The test can fail', 'wrong variants of the bound are rejected by the same test'],
+  exact: ['Worst case computed', 'over the whole class of functions, by semidefinite programming'],
+  certified: ['Certified', 'the worst case is verified in exact arithmetic'],
+  proved: ['Proved', 'a potential that never grows, checked for every number of steps in exact arithmetic'],
+};
+
+function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem' | 'claim'>) {
+  if (!verdict)
+    return (
+      <Fold title="How we know" summary="not tested yet">
+        <p>The results that this page was made from have no verdict on it.</p>
+      </Fold>
+    );
+  const { rungs, why, runs, interval } = verdict;
+  const held = RUNGS.filter((rung) => rungs[rung] === 'holds' && !['well-formed', 'dimensions'].includes(rung));
+  return (
+    <Fold title="How we know" summary={held.map((rung) => WORDS[rung][0].toLowerCase()).join(', ')}>
+      <ul class="rungs">
+        {RUNGS.map((rung) => (
+          <li key={rung} class={`is-${rungs[rung]}`}>
+            <b>{WORDS[rung][0]}</b>
+            <span class="sr">
+              {rungs[rung] === 'holds' ? ': yes' : rungs[rung] === 'violated' ? ': it fails' : ': no'}
+            </span>
+            <small>{rungs[rung] === 'holds' ? WORDS[rung][1] : (why[rung] ?? WORDS[rung][1])}</small>
+          </li>
+        ))}
+      </ul>
+      <p class="small">
+        {countText(runs, 'run')}
+        {interval &&
+          `. The sampled mean closest to its bound is ${numberText(interval.mean)} of it, from ${numberText(interval.lower)} to ${numberText(interval.upper)}`}
+        . {sources[0] && `First shown by ${sources[0].text}.`}
+        {claim.unguarded && ` ${upper(claim.unguarded)}: such constants are generous, or wrong.`}
+      </p>
+    </Fold>
+  );
+}
+
+function Proof({ theorem: { id, claims }, claim }: Pick<Props, 'theorem' | 'claim'>) {
+  const { region, lines, latex } = claim.proof!;
+  const checked = `checked in exact arithmetic${claim.lean ? ', and by Lean' : ''}`;
+  return (
+    <Fold title="The whole proof" summary={region ? checked : 'not checked here'}>
+      <div class="proof">
+        {region && <p>For {region.join(', ')}, in any dimension.</p>}
+        {lines.map((line, i) => (
+          <p key={i} dangerouslySetInnerHTML={{ __html: line }} />
+        ))}
+        {claim.lean && (
+          <p>
+            Lean {claim.lean} has checked it down to the definitions. Its file needs nothing but Lean, and only the last
+            theorem in it need be read.
+          </p>
+        )}
+      </div>
+      <div class="tools">
+        <CopyButton text={latex}>Copy the proof as LaTeX</CopyButton>
+        {claim.lean && (
+          <LeanFile id={id} claim={claims.indexOf(claim)}>
+            Save the Lean file
+          </LeanFile>
+        )}
+      </div>
+    </Fold>
+  );
+}
+
+function Assumed({ theorem: { assumptions, region }, claim }: Pick<Props, 'theorem' | 'claim'>) {
+  const all = [...assumptions, ...claim.assumes];
+  if (all.length + region.length + claim.compared.length === 0) return null;
+  return (
+    <Fold title="What exactly is assumed" summary={all.map(({ property }) => property.replaceAll('-', ' ')).join(', ')}>
+      <dl class="assumed">
+        {all.map(({ text, property, definition, math }) => (
+          <div key={text}>
+            <dt>{property.replaceAll('-', ' ')}</dt>
+            <dd>
+              {definition}
+              <Formula class="line" text={math} />
+            </dd>
+          </div>
+        ))}
+        {region.length > 0 && (
+          <div>
+            <dt>parameters</dt>
+            <dd>
+              {region.map((condition, i) => (
+                <Formula key={i} class="line" text={condition} />
+              ))}
+            </dd>
+          </div>
+        )}
+        {claim.compared.length > 0 && (
+          <div>
+            <dt>rounding</dt>
+            <dd>
+              It would spoil some comparisons. They are made only where
+              {claim.compared.map((condition, i) => (
+                <Formula key={i} class="line" text={condition} />
+              ))}
+            </dd>
+          </div>
+        )}
+      </dl>
+    </Fold>
+  );
+}
+
+/** A bound that is attained in several places has as many variants a thousandth below it: one is shown. */
+function unlike(mutants: readonly MutantEntry[]): MutantEntry[] {
+  const seen = new Map(mutants.map((mutant) => [`${mutant.math} ${mutant.extra} ${mutant.why}`, mutant]));
+  return [...seen.values()];
+}
+
+function Wrong({ theorem }: Pick<Props, 'theorem'>) {
+  const mutants = unlike(theorem.mutants);
+  if (mutants.length === 0) return null;
+  return (
+    <Fold title="Wrong variants that the same test rejects" summary="how far something gets beyond them">
+      <div class="scroll">
+        <table>
+          <tbody>
+            {mutants.map(({ math, extra, why, ratio, verdict, reason }, i) => (
+              <tr key={i}>
+                <td class="formula">
+                  <Formula text={math} /> {extra && <small>{extra}</small>}
+                </td>
+                <td>{why}</td>
+                <td class="num">
+                  {verdict === undefined
+                    ? 'not tested'
+                    : verdict === 'violated'
+                      ? ratio === null || ratio <= 1
+                        ? (reason ?? 'rejected')
+                        : beyondText(ratio)
+                      : 'not rejected'}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </Fold>
+  );
+}
+
+const MOST_TRIED = 12;
+
+function Tried({ theorem: { verdict } }: Pick<Props, 'theorem'>) {
+  const scenarios = [...(verdict?.scenarios ?? [])].sort((a, b) => (b.maxRatio ?? -1) - (a.maxRatio ?? -1));
+  if (scenarios.length === 0) return null;
+  return (
+    <Fold title="Where it was tried" summary="largest share of the bound, comparisons">
+      <div class="scroll">
+        <table>
+          <thead class="sr">
+            <tr>
+              <th scope="col">kind of problem</th>
+              <th scope="col">share of the bound</th>
+              <th scope="col">in numbers</th>
+              <th scope="col">comparisons</th>
+            </tr>
+          </thead>
+          <tbody>
+            {scenarios.slice(0, MOST_TRIED).map(({ name, maxRatio, comparisons }) => (
+              <tr key={name}>
+                <td>{name.replace(/[\w-]+\//g, '').replaceAll('-', ' ')}</td>
+                <td class="meter">
+                  <i style={{ width: `${Math.min(1, Math.max(0, maxRatio ?? 0)) * 100}%` }} />
+                </td>
+                <td class="num">{maxRatio === null ? '–' : numberText(maxRatio, 3)}</td>
+                <td class="num">{comparisons.toLocaleString('en')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {scenarios.length > MOST_TRIED && (
+        <p class="small">And {countText(scenarios.length - MOST_TRIED, 'more kind')} that stay further below.</p>
+      )}
+    </Fold>
+  );
+}
+
+function Commands({ theorem: { id, tightest, refutation }, seed, level }: Pick<Props, 'theorem' | 'seed' | 'level'>) {
+  const options = `${level === 'quick' ? '' : ` --level ${level}`}${seed === 1 ? '' : ` --seed ${seed}`}`;
+  const lines = [`boundlab check ${id}${options}`, refutation?.command, tightest?.command]
+    .filter((line) => line !== undefined)
+    .map((line) => `npx ${line}`);
+  return (
+    <Fold title="Run it yourself" summary={countText(lines.length, 'command')}>
+      <pre class="wrap">{lines.join('\n')}</pre>
+      <div class="tools">
+        <CopyButton text={lines.join('\n')}>Copy</CopyButton>
+      </div>
+    </Fold>
+  );
+}
+
+const STANDING = { holds: 'no counterexample found', violated: 'false', inconclusive: 'undecided' } as const;
+
+/** What is claimed of the worst function of all, which no single run can show. */
+function Extremes({ theorem: { extremes } }: Pick<Props, 'theorem'>) {
+  if (extremes.length === 0) return null;
+  const [{ best }] = extremes;
+  return (
+    <Fold title="On the worst function" summary={best ? 'with the parameter at its best' : 'over the whole class'}>
+      {extremes.map(({ math, says, unproved, verdict }, i) => (
+        <div key={i}>
+          <Formula text={math} />
+          <p>
+            {says && `${upper(says)}. `}
+            {verdict && `Tested against computed worst cases: ${STANDING[verdict]}. `}
+            {unproved && `Not proved, supported by numbers: ${unproved}.`}
+          </p>
+        </div>
+      ))}
+    </Fold>
+  );
+}
+
+function Sources({ theorem: { sources, about } }: Pick<Props, 'theorem'>) {
+  if (sources.length === 0 && !about) return null;
+  return (
+    <Fold title="Source" summary={sources.map(({ text }) => text.split(',')[0]).join('; ')}>
+      {about && <p>{about}</p>}
+      <ul class="sources">
+        {sources.map(({ text, link }) => (
+          <li key={text}>{link ? <a href={link}>{text}</a> : text}</li>
+        ))}
+      </ul>
+    </Fold>
+  );
+}

@@ -1,0 +1,37 @@
+import type { ReportData } from '../../../api/report/data.js';
+import { headline } from '../phrases.js';
+import { hashOf } from '../route.js';
+import { useFinder } from '../useFinder.js';
+
+const MOST = 6;
+
+/** A link to a theorem that is not here, as from another version: what it may have meant. */
+export function Missing({ data, id }: { readonly data: ReportData; readonly id: string }) {
+  const finder = useFinder(true);
+  const words = id.replace(/[/-]/g, ' ');
+  const close = finder?.find(words) ?? [];
+  const near = close.length > 0 ? close.slice(0, MOST) : (finder?.nearest(words) ?? []);
+  return (
+    <main id="main">
+      <div class="title">
+        <h1>This theorem is not here</h1>
+      </div>
+      <p class="lead">
+        The link asks for <code>{id}</code>. It may have been renamed, or left out of this report. Close to it are:
+      </p>
+      <ul class="list">
+        {near
+          .map((other) => data.theorems.find((theorem) => theorem.id === other)!)
+          .map((theorem) => (
+            <li key={theorem.id}>
+              <a href={hashOf('theorem', theorem.id)}>{headline(theorem)}</a>
+              <small>{theorem.title}</small>
+            </li>
+          ))}
+      </ul>
+      <p>
+        <a href={hashOf('ask', '', { q: ' ' })}>Search all {data.theorems.length}</a>
+      </p>
+    </main>
+  );
+}

@@ -1,0 +1,36 @@
+import type { RefObject } from 'preact';
+import type { TheoremEntry } from '../../../api/report/data.js';
+import { CopyButton } from '../CopyButton.js';
+import { saveFile, svgText } from '../copy.js';
+import { linkHere } from '../route.js';
+import { lecture } from './lecture.js';
+
+interface Props {
+  readonly theorem: TheoremEntry;
+  readonly host: RefObject<HTMLElement | null>;
+  /** Lets the ball go; missing where there is nothing to follow. */
+  readonly play?: () => void;
+}
+
+/** What one does with the figure, and takes along of it. */
+export function Tools({ theorem: { id }, host, play }: Props) {
+  return (
+    <div class="tools">
+      {play && (
+        <button type="button" onClick={play}>
+          Play the steps
+        </button>
+      )}
+      <button type="button" onClick={() => lecture(true)}>
+        Lecture screen
+      </button>
+      <button
+        type="button"
+        onClick={() => saveFile(`${id.replaceAll('/', '-')}.svg`, svgText(host.current!), 'image/svg+xml')}
+      >
+        Save as SVG
+      </button>
+      <CopyButton text={linkHere}>Copy link</CopyButton>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+import type { FirstData, ReportData } from '../api/report/data.js';
+import { plainList } from './plain.js';
+
+/** The built parts of a report's page. */
+export interface PageParts {
+  readonly script: string;
+  readonly styles: string;
+  /** What the page unpacks when it is needed, by name: gzip as text. */
+  readonly packed: Readonly<Record<string, string>>;
+}
+
+/**
+ * One file that needs no other: data, styles, fonts and scripts are in it, and its policy forbids every request. The first
+ * screen is drawn before browsers read the rest, which is unpacked when it is needed.
+ */
+export function reportHtml(data: ReportData, { script, styles, packed }: PageParts): string {
+  const { version, seed, level, front } = data;
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    ...HEAD,
+    '<title>boundlab: theorems of optimization you can break</title>',
+    `<style>${styles.replaceAll('</style', '<\\/style')}</style>`,
+    '</head>',
+    '<body>',
+    '<div id="app"></div>',
+    `<script type="application/json" id="first">${jsonText({ version, seed, level, front } satisfies FirstData)}</script>`,
+    `<script>${scriptText(script)}</script>`,
+    withoutScripts(data),
+    ...Object.entries(packed).map(([name, text]) => `<script type="text/plain" id="${name}">${text}</script>`),
+    '</body>',
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+export const HEAD = [
+  '<meta name="viewport" content="width=device-width, initial-scale=1">',
+  '<meta name="color-scheme" content="light dark">',
+];
+
+/** Nothing is fetched; inline scripts and styles, workers made of the page's own text and WASM are allowed. */
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'unsafe-inline' 'wasm-unsafe-eval'",
+  "style-src 'unsafe-inline'",
+  'font-src data:',
+  'img-src data: blob:',
+  'worker-src blob:',
+].join('; ');
+
+/** What the page says where scripts are off: all theorems with their bounds. */
+const withoutScripts = (data: ReportData): string =>
+  [
+    '<noscript><main class="unscripted">',
+    '<h1>Theorems of optimization, tested</h1>',
+    '<p>The figures of this page need its scripts, which it carries itself. Without them, this is what it knows:</p>',
+    plainList(data),
+    '</main></noscript>',
+  ].join('');
+
+/** JSON that can stand in a script element: nothing in it ends the element, or opens another one or a comment. */
+export function jsonText(value: unknown): string {
+  return JSON.stringify(value).replace(/<(?=\/script|script|!--)/gi, '\\u003c');
+}
+
+/** Code that can stand in a script element; the escape means the same inside of strings and regular expressions. */
+export function scriptText(code: string): string {
+  return code.replace(/<(?=\/script|!--)/gi, '\\x3c');
+}

@@ -1,0 +1,41 @@
+import { reportData, searchTexts } from '../api/report/assemble.js';
+import type { TheoremEntry } from '../api/report/data.js';
+import type { ReportInput } from '../api/report/input.js';
+import { type PageParts, reportHtml } from './html.js';
+import { BUNDLE, byFields, textOfBytes } from './packing.js';
+
+interface BuiltParts extends Omit<PageParts, 'packed'> {
+  readonly engine: string;
+}
+
+/**
+ * The handbook as one file with everything in it.
+ *
+ * @param entries  in the order of the lists
+ */
+export function onePage(
+  input: ReportInput,
+  entries: readonly TheoremEntry[],
+  { engine, script, styles }: BuiltParts,
+  gzip: (text: string) => Uint8Array,
+): string {
+  const data = reportData(input);
+  // What the lists say of a theorem is not said again.
+  const rest = entries.map((entry, i) =>
+    Object.fromEntries(Object.entries(entry).filter(([field]) => !Object.hasOwn(data.theorems[i], field))),
+  );
+  const bundles = Array.from({ length: Math.ceil(rest.length / BUNDLE) }, (_, i) => [
+    `theorems-${i}`,
+    byFields(rest.slice(i * BUNDLE, (i + 1) * BUNDLE)),
+  ]);
+  const texts = [
+    ['lists', JSON.stringify({ ...data, front: undefined })],
+    ...bundles,
+    ['search', JSON.stringify(searchTexts(input))],
+    ['stories', JSON.stringify(Object.fromEntries((input.stories ?? []).map(({ name, html }) => [name, html])))],
+    ['lean', JSON.stringify(input.lean ?? null)],
+    ['engine', engine],
+  ];
+  const packed = Object.fromEntries(texts.map(([name, text]) => [name, textOfBytes(gzip(text))]));
+  return reportHtml(data, { script, styles, packed });
+}

@@ -1,0 +1,163 @@
+import type { Findable } from '../api/catalog/findable.js';
+import type { LeanFiles, ReportData, Story, TheoremEntry } from '../api/report/data.js';
+import { escaped } from '../api/report/escaped.js';
+import { HEAD, type PageParts } from './html.js';
+import { plainList, plainTheorem, summaryOf } from './plain.js';
+
+interface Site {
+  readonly data: ReportData;
+  readonly search: readonly Findable[];
+  readonly entries: readonly TheoremEntry[];
+  readonly stories: readonly Story[];
+  readonly lean?: LeanFiles;
+  readonly parts: Pick<PageParts, 'script' | 'styles'> & {
+    readonly engine: string;
+    /** PNG that previews of links show, 1200 x 630. */
+    readonly preview: Uint8Array;
+  };
+  /** Where it will stand, as https://example.org/boundlab/: site maps and some previews need whole addresses. */
+  readonly url?: string;
+}
+
+/** The screens besides the theorems: file, title, and what they are for. */
+const SCREENS = [
+  ['ask', 'Ask', 'Write what you know of a method and ? where you don’t: a sharp bound, a theorem, or both.'],
+  ['known', 'What is known', 'The best promise for each kind of function, from exact and from noisy gradients.'],
+  [
+    'schedules',
+    'Draw a learning-rate schedule',
+    'Draw a learning-rate schedule and see its exact worst case move: cosine, linear decay, warmup-stable-decay, or your own.',
+  ],
+  [
+    'false',
+    'Claims that were false',
+    'Published claims and common beliefs of optimization theory, each with a run that refutes it.',
+  ],
+] as const;
+
+const TITLE = 'boundlab: theorems of optimization you can break';
+
+/**
+ * The handbook as files for a web server, by their paths: a page for each theorem that search engines and previews can read,
+ * and one copy of styles, scripts and engine for all.
+ */
+export function* siteFiles({
+  data,
+  search,
+  entries,
+  stories,
+  lean,
+  parts,
+  url,
+}: Site): Generator<readonly [string, string | Uint8Array]> {
+  yield ['page.css', parts.styles];
+  yield ['page.js', parts.script];
+  yield ['engine.js', parts.engine];
+  yield ['preview.png', parts.preview];
+  yield ['data.json', JSON.stringify(data)];
+  yield ['search.json', JSON.stringify(search)];
+  if (lean) yield ['lean.json', JSON.stringify(lean)];
+  yield ['stories.json', JSON.stringify(Object.fromEntries(stories.map(({ name, html }) => [name, html])))];
+  const pages: Page[] = [
+    {
+      path: 'index.html',
+      title: TITLE,
+      says: 'The theorems of optimization for deep learning, tested: how tight they are, what breaks them, and bounds of your own.',
+      body: `<h1>Theorems of optimization, tested</h1>${plainList(data, (id) => `theorem/${id}.html`)}`,
+    },
+    ...SCREENS.map(([view, title, says]) => ({
+      ...{ path: `${view}.html`, title: `${title}. boundlab`, says, route: `#/${view}` },
+      body: `<h1>${title}</h1><p>${says}</p>${
+        view === 'false'
+          ? plainList(onlyRefuted(data), (id) => `theorem/${id}.html`)
+          : '<p>This page computes what it shows, and needs scripts for that.</p>'
+      }`,
+    })),
+    ...stories.map(({ name, title, html }) => ({
+      ...{ path: `notebook/${name}.html`, title: `${title}. boundlab`, route: `#/notebook/${name}` },
+      says: `${title}: a notebook about theorems of optimization, with figures.`,
+      body: html.replaceAll('href="#/', 'href="../index.html#/'),
+    })),
+    ...entries.map((entry) => ({
+      path: `theorem/${entry.id}.html`,
+      title: `${entry.says ?? entry.title}: ${entry.title}. boundlab`,
+      says: summaryOf(entry),
+      body: plainTheorem(entry),
+      route: `#/theorem/${entry.id}`,
+    })),
+  ];
+  for (const page of pages) yield [page.path, sitePage(page, url)];
+  for (const entry of entries) yield [`theorem/${entry.id}.json`, JSON.stringify(entry)];
+  if (url === undefined) return;
+  const places = pages.map(({ path }) => `<url><loc>${escaped(addressOf(path, url))}</loc></url>`);
+  yield [
+    'sitemap.xml',
+    `<?xml version="1.0" encoding="UTF-8"?>\n<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${places.join('\n')}\n</urlset>\n`,
+  ];
+  yield ['robots.txt', `User-agent: *\nAllow: /\nSitemap: ${addressOf('sitemap.xml', url)}\n`];
+}
+
+function onlyRefuted(data: ReportData): ReportData {
+  const theorems = data.theorems.filter(({ state }) => state === 'refuted');
+  return { ...data, theorems, areas: data.areas.filter(({ key }) => theorems.some(({ area }) => area === key)) };
+}
+
+const addressOf = (path: string, url: string): string => `${url}${path === 'index.html' ? '' : path}`;
+
+interface Page {
+  readonly path: string;
+  readonly title: string;
+  readonly says: string;
+  /** What is read without scripts. */
+  readonly body: string;
+  readonly route?: string;
+}
+
+/** Nothing is asked of other servers. */
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'self' 'wasm-unsafe-eval'",
+  "style-src 'self' 'unsafe-inline'",
+  "connect-src 'self'",
+  'font-src data:',
+  "img-src 'self' data: blob:",
+  'worker-src blob:',
+].join('; ');
+
+function sitePage({ path, title, says, body, route }: Page, url: string | undefined): string {
+  const root = '../'.repeat(path.split('/').length - 1) || './';
+  const screens = SCREENS.map(([view, name]) => `<a href="${root}${view}.html">${name}</a>`).join(' ');
+  const preview = url === undefined ? `${root}preview.png` : addressOf('preview.png', url);
+  return [
+    '<!doctype html>',
+    `<html lang="en" data-root="${root}"${route ? ` data-route="${escaped(route)}"` : ''}>`,
+    '<head>',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    ...HEAD,
+    `<title>${escaped(title)}</title>`,
+    `<meta name="description" content="${escaped(says)}">`,
+    `<meta property="og:title" content="${escaped(title)}">`,
+    `<meta property="og:description" content="${escaped(says)}">`,
+    `<meta property="og:type" content="${route === undefined ? 'website' : 'article'}">`,
+    `<meta property="og:image" content="${escaped(preview)}">`,
+    '<meta property="og:image:width" content="1200">',
+    '<meta property="og:image:height" content="630">',
+    '<meta name="twitter:card" content="summary_large_image">',
+    ...(url === undefined
+      ? []
+      : [
+          `<link rel="canonical" href="${escaped(addressOf(path, url))}">`,
+          `<meta property="og:url" content="${escaped(addressOf(path, url))}">`,
+        ]),
+    `<link rel="stylesheet" href="${root}page.css">`,
+    `<script defer src="${root}page.js"></script>`,
+    '</head>',
+    '<body><div id="app">',
+    `<header class="mast"><a class="home" href="${root}index.html">boundlab</a><nav>${screens}</nav></header>`,
+    `<main class="unscripted">${body}</main>`,
+    '</div></body>',
+    '</html>',
+    '',
+  ].join('\n');
+}

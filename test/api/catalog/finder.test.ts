@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { findables } from '../../../src/api/catalog/findables.js';
+import { Finder } from '../../../src/api/catalog/finder.js';
+import { indexed } from '../../../src/api/catalog/indexed.js';
+import { library } from '../../support/library.js';
+
+/** What people type, and which theorem should come first. */
+type Asked = readonly (readonly [query: string, first: RegExp])[];
+
+/** Queries that the search before this one mostly failed. */
+const FAILED: Asked = [
+  ['accelerated gradient', /^momentum\/nesterov-convex$/],
+  ['weight decay', /^adam\/(adamw-sign-fixed-point|adamw-box)$/],
+  ['gradient clipping', /^training\/gradient-norm-clipping$/],
+  ['Reddi 2018', /^adam\/reddi-online-counterexample$/],
+  ['Johnson Zhang 2013', /^vr\/svrg$/],
+  ['last iterate SGD', /^sgd\/last-iterate-convex-sqrt-steps$/],
+  ['smallest gradient norm nonconvex', /^gd\/nonconvex-min-gradient$/],
+  ['heavy ball', /^momentum\/heavy-ball-quadratic$/],
+  ['SGD', /^sgd\/((convex-lipschitz|smooth-convex)-average|nonconvex)-fixed-step$/],
+  ['gradient descent', /^gd\/(convex-last-iterate-exact|strongly-convex-distance)$/],
+  ['nesterov', /^momentum\/nesterov-convex$/],
+  ['stochastic gradient descent nonconvex', /^sgd\/nonconvex-fixed-step$/],
+  ['adam convergence', /^adam\/nonconvex-(momentum|epsilon)$/],
+  ['PL inequality', /^gd\/pl-linear$/],
+  ['Polyak-Lojasiewicz', /^gd\/pl-linear$/],
+  ['largest stable learning rate', /^gd\/edge-of-stability-quadratic$/],
+  ['OGM', /^momentum\/ogm$/],
+  ['1407.0202', /^vr\/saga-/],
+  [
+    '(L0,L1)-smoothness',
+    /^(clip\/convex-l0l1-gradient-method|gd\/l0l1-hard-clipping|adaptive\/generalized-smoothness-clipped-gd)$/,
+  ],
+  ['cosine annealing', /^schedule\/cosine-against-linear$/],
+  ['federated averaging non-iid', /^local\/(fedavg-fixed-point|local-gd-heterogeneous-convex)$/],
+  ['lower bound for first-order methods', /^lower\/nesterov-convex$/],
+  ['gradient descent convex smooth O(1/k)', /^gd\/convex-last-iterate-exact$/],
+  ['L D^2/(2k)', /^gd\/convex-last-iterate-exact$/],
+  ['which batch size should I use', /^batch\/gradient-noise-scale$/],
+  ['why does Adam fail', /^adam\/(reddi-(online|stochastic)-counterexample|spike-amnesia)$/],
+  ['nestrov', /^momentum\/nesterov-convex$/],
+  // Theorems on SGD with a constant step and its noise floor.
+  [
+    'does SGD converge with constant step size?',
+    /^sgd\/(nonconvex-fixed|pl-constant|(smooth-convex|convex-lipschitz)-average-fixed)-step$/,
+  ],
+];
+
+/** Others of their kinds. */
+const OTHERS: Readonly<Record<string, Asked>> = {
+  'authors, years and arXiv numbers': [
+    ['arXiv:1412.6980v9', /^adam\/(reddi-.*|update-size)$/],
+    ['Nesterov 1983', /^momentum\/nesterov-convex$/],
+    ['Robbins Monro', /^sgd\/robbins-monro/],
+    ['Karimi, Nutini, Schmidt', /^gd\/pl-linear$/],
+    ['Ghadimi & Lan (2013)', /^sgd\/nonconvex-fixed-step$/],
+    ['Défossez', /^adaptive\/(adagrad|rmsprop)-nonconvex$/],
+    ['Polyak 1964', /^momentum\/heavy-ball-quadratic$/],
+  ],
+  assumptions: [
+    ['strong growth condition', /^sgd\/strong-growth$/],
+    ['Kurdyka-Łojasiewicz', /\/kl-gradient-/],
+    ['bounded variance', /^sgd\/(nonconvex|smooth-convex-average)-fixed-step$/],
+    ['quadratic growth', /^gd\/quadratic-growth-convex$/],
+    ['heavy-tailed noise', /heavy-tail/],
+    ['overparameterized models SGD', /^sgd\/interpolation/],
+  ],
+  methods: [
+    ['stochastic variance reduced gradient', /^vr\/svrg$/],
+    ['Frank-Wolfe', /^fw\/frank-wolfe$/],
+    ['conjugate gradients', /^cg\/(energy-norm|finite-termination)$/],
+    ['sharpness aware minimization', /^landscape\/sam-/],
+    ['proximal point algorithm', /^composite\/proximal-point$/],
+    ['FISTA', /^composite\/fista$/],
+    ['mini-batch variance', /^batch\/minibatch-variance$/],
+    ["Newton's method quadratic convergence", /^newton\/local-quadratic$/],
+  ],
+  formulas: [
+    ['2L||x0-x*||^2/(k+1)^2', /^momentum\/nesterov-convex$/],
+    ['\\frac{L R^2}{2 k}', /^gd\/convex-last-iterate-exact$/],
+    ['LD²/(4k+2)', /^gd\/convex-(last-iterate-exact|exact-all-steps)$/],
+    ['O(1/k^2)', /^momentum\/nesterov-convex$/],
+    ['G D / sqrt(T)', /^(subgradient|gd\/polyak-step-lipschitz|schedule|sgd)/],
+    ['D^2/(2 eta k) + eta G^2/2', /^(sgd\/convex-lipschitz-average-fixed-step|subgradient\/fixed-step)$/],
+  ],
+  'questions in words': [
+    ['is cosine better than linear decay?', /^schedule\/cosine-against-linear$/],
+    ['why does warmup help', /^eos\/warmup-lowers-sharpness$/],
+    ['what is double descent', /^interpolation\/ridgeless-least-squares-risk$/],
+    ['is weight decay the same as L2 regularization', /^regularization\/weight-decay-vs-l2$/],
+    ['is dropout a regularizer', /^regularization\/dropout-linear-regression$/],
+    ['when should I stop training early', /^bias\/early-stopping-vs-ridge$/],
+    ['how fast does gossip converge', /^gossip\/linear-consensus$/],
+    ['how large can the learning rate be', /^gd\/edge-of-stability-quadratic$/],
+  ],
+  misspellings: [
+    ['nesterov acelerated gradiant', /^momentum\/nesterov-convex$/],
+    ['polyak lojasiewiz', /^gd\/pl-linear$/],
+    ['stocastic gradient decent', /^sgd\/((convex-lipschitz|smooth-convex)-average|nonconvex)-fixed-step$/],
+    ['frank wolf', /^fw\/frank-wolfe$/],
+    ['adagard', /^adaptive\/.*adagrad/],
+    ['conjugat gradient', /^cg\//],
+  ],
+};
+
+const finder = new Finder(Object.keys(library.theorems).map(findables(library)).map(indexed));
+
+const missed = (asked: Asked): string[] =>
+  asked.flatMap(([query, first]) => {
+    const [found = 'nothing'] = finder.find(query);
+    return first.test(found) ? [] : [`${query}: ${found}`];
+  });
+
+describe('Finder', () => {
+  it('has a right theorem first for at least 25 of 28 queries that failed before', () => {
+    expect(FAILED.length).toBe(28);
+    expect(missed(FAILED).length, missed(FAILED).join('\n')).toBeLessThanOrEqual(3);
+  });
+
+  it.each([
+    ['Polyak-Lojasiewicz', 'gd/pl-linear'],
+    ['cosine annealing', 'schedule/cosine-against-linear'],
+    ['nestrov', 'momentum/nesterov-convex'],
+    ['1608.04636', 'gd/pl-linear'],
+    ['L D^2/(2k)', 'gd/convex-last-iterate-exact'],
+    ['why does momentum help', 'momentum/nesterov-convex-simplified'],
+    ['largest stable learning rate', 'gd/edge-of-stability-quadratic'],
+  ])('has for "%s" %s among the first three of the whole handbook', (query, id) => {
+    expect(finder.find(query).slice(0, 3)).toContain(id);
+  });
+
+  it.each(Object.entries(OTHERS))('finds by %s', (_, asked) => {
+    expect(missed(asked)).toEqual([]);
+  });
+});

@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { AskedQuestions } from '../../../src/api/interactive/ask.js';
+import type { AskAnswer } from '../../../src/api/interactive/askProtocol.js';
+import { askedText, isAsked } from '../../../src/api/interactive/parseQuery.js';
+import { askedStatement } from '../../../src/api/report/queryStatement.js';
+import { library } from '../../support/library.js';
+
+const asked = new AskedQuestions(library, askedStatement);
+const answer = (text: string): AskAnswer => asked.answer({ kind: 'ask', number: 1, text, stage: 'answer' });
+const descent = (claim: string): string => `f convex, L-smooth\nx+ = x - 1/L*∇f(x)\n${claim}`;
+
+describe('askedText', () => {
+  it('sorts lines of a paper into what is known, the method and the claim, also where they are LaTeX', () => {
+    const sorted = { assumes: ['convex', 'smooth(L)'], parameters: {} };
+    expect(askedText(descent('f(x) - f* <= ?'))).toEqual({
+      ...sorted,
+      method: 'x+ = x - 1/L*∇f(x)',
+      claim: 'f(x) - f* <= ?',
+    });
+    const latex =
+      'Let $f$ be convex and $L$-smooth, and $x_{k+1} = x_k - \\frac{1}{L}\\nabla f(x_k)$. Then $f(x_k) - f^\\star \\le ?$';
+    expect(askedText(latex)).toEqual({
+      ...sorted,
+      method: 'x_{k+1} = x_k - \\frac{1}{L}\\nabla f(x_k)',
+      claim: 'f(x_k) - f^\\star \\le ?',
+    });
+  });
+
+  it('takes a line that only names a letter for its value', () => {
+    expect(askedText('x+ = x - eta*∇f(x)\nη = 1/(2*L)\nf(x) - f* <= ?')).toMatchObject({
+      method: 'x+ = x - eta*∇f(x)',
+      parameters: { eta: '1/(2*L)' },
+    });
+  });
+
+  it('says which word it does not know, and what is missing', () => {
+    expect(() => askedText('f bumpy\nx+ = x - 1/L*∇f(x)\nf(x) - f* <= ?')).toThrow(/“bumpy” is not known here/);
+    expect(() => askedText('f(x) - f* <= ?')).toThrow(/a line for the method/);
+  });
+
+  it('leaves words and formulas to the search', () => {
+    expect(['why does momentum help?', 'L D^2/(2k)', '1608.04636', 'x'].filter(isAsked)).toEqual([]);
+    expect(isAsked(descent('f(x) - f* <= ?'))).toBe(true);
+  });
+});
+
+describe('AskedQuestions', () => {
+  it('puts the sharp bound where the ? stood', () => {
+    const { found, statement } = answer(descent('f(x) - f* <= ?'));
+    expect(found).toMatchObject({ says: 'bound', claim: 'f(x) - f* <= L*D^2/(4*k + 2)' });
+    expect(statement!.latex).toContain('\\le \\frac{L D^{2}}{4 k + 2}');
+    const momentum = 'f convex, L-smooth\ny = x + (k - 1)/(k + 2)*(x - x-)\nx+ = y - 1/L*∇f(y)\nf(x) - f* <= ?';
+    expect(answer(momentum).found!.claim).toBe('f(x) - f* <= 2*L*D^2/(k^2 + 5*k + 6)');
+  });
+
+  it('tells a loose bound from a false one, and gives the sharp one with both', () => {
+    const sharp = 'f(x) - f* <= L*D^2/(4*k + 2)';
+    expect(answer(descent('f(x) - f* <= L*D^2/(2*k)')).found).toMatchObject({ says: 'loose', claim: sharp });
+    const wrong = answer(descent('f(x) - f* <= L*D^2/(k + 1)^2')).found;
+    expect(wrong).toMatchObject({ says: 'false', failsAt: 3, claim: sharp });
+    expect(answer(descent(sharp)).found!.says).toBe('sharp');
+  });
+
+  it('proves what it found for every k', () => {
+    const text = descent('f(x) - f* <= ?');
+    answer(text);
+    const { region } = asked.answer({ kind: 'ask', number: 2, text, stage: 'proof' });
+    expect(region).toContain('every k >= 0');
+  });
+
+  it('says what is wrong with a line in words', () => {
+    expect(answer('f convex\nx+ = x - eta*f(x)\nf(x) - f* <= ?').trouble).toContain('The gradient is ∇f(x).');
+  });
+});

@@ -1,0 +1,24 @@
+import { expect } from 'vitest';
+import { library } from '../../../src/api/handbook.js';
+import type { LiveAnswer, Request } from '../../../src/api/interactive/protocol.js';
+import { Session } from '../../../src/api/interactive/session.js';
+
+export const session = new Session(library, () => 0);
+
+export function answer(theorem: string, more: Partial<Request> = {}): LiveAnswer {
+  const reply = session.answer({ number: 1, theorem, seed: 1, runs: 20, claim: 0, turns: {}, ...more });
+  if (reply.kind === 'failure') throw new Error(`${theorem}: ${reply.message}`);
+  return reply;
+}
+
+/** What the page needs of the run that a theorem opens on. */
+export function expectWithin({ theorem, controls, dropped, series, place, places }: LiveAnswer): void {
+  expect(controls.length, theorem).toBeLessThanOrEqual(8);
+  expect(new Set(controls.map(({ key }) => key)).size, theorem).toBe(controls.length);
+  expect(
+    places.map(({ key }) => key),
+    theorem,
+  ).toContain(place);
+  expect(series.at.length, theorem).toBeGreaterThan(0);
+  expect(dropped, theorem).toEqual([]);
+}

@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+import { knownOf } from '../../../src/api/report/known.js';
+import { library } from '../../support/library.js';
+
+it('knows the sharpest bound for each kind of function, exact and noisy', () => {
+  const ids = [
+    ...['gd/pl-linear', 'momentum/ogm', 'momentum/nesterov-convex', 'gd/convex-last-iterate-exact'],
+    ...['momentum/triple-momentum', 'sgd/pl-constant-step', 'sgd/nonconvex-fixed-step', 'sync/minibatch-sgd-nonconvex'],
+  ];
+  const { steps, conditions, noises, rows, bounds } = knownOf({
+    ...{ ids, library, verdicts: new Map(), version: '0', seed: 1, level: 'quick' },
+  });
+  const [k, c, s] = [steps.indexOf(1000), conditions.indexOf(100), noises.indexOf(0.1)];
+  const best = Object.fromEntries(
+    rows.map(({ about, exact, noisy }) => [
+      about,
+      [exact[c * steps.length + k], noisy[(c * noises.length + s) * steps.length + k]].map(
+        (cell) => cell && [bounds[cell[0]].id, cell[1]],
+      ),
+    ]),
+  );
+  // ((2L - 2mu)/(2L + mu))^k for steps of 1/L.
+  expect(best.pl[0]).toEqual(['gd/pl-linear', 2.9e-7]);
+  expect(best.convex[0]).toEqual(['momentum/ogm', 2e-6]);
+  expect(best.strong[0]?.[0]).toBe('momentum/triple-momentum');
+  expect(best.kinks).toEqual([null, null]);
+  // Many samples at once cost as much as many steps.
+  expect(best.smooth[1]?.[0]).toBe('sgd/nonconvex-fixed-step');
+});
+
+describe('a bound of the table', () => {
+  /** For 1000 steps, the condition number 100 and the noise 0.1: its formula without marks, and its letters. */
+  const shown = (id: string, about: string, cell: 'exact' | 'noisy') => {
+    const input = { ids: [id], library, verdicts: new Map(), version: '0', seed: 1, level: 'quick' };
+    const { steps, conditions, noises, rows, bounds } = knownOf(input);
+    const place =
+      cell === 'exact' ? conditions.indexOf(100) : conditions.indexOf(100) * noises.length + noises.indexOf(0.1);
+    const { math, chosen } =
+      bounds[rows.find((row) => row.about === about)![cell][place * steps.length + steps.indexOf(1000)]![0]];
+    return [math, chosen].map((one) => one?.replaceAll(/<[^>]*>/g, ''));
+  };
+
+  it('has whole parameters put in and worked out', () => {
+    expect(shown('schedule/linear-decay-misspecified-peak', 'kinks', 'exact')).toEqual(['f(xk)−f⋆≤DGk+1', undefined]);
+    expect(shown('gd/pl-linear', 'pl', 'exact')).toEqual(['f(xk)−f⋆≤(2L−2μ2L+μ)kΔ', undefined]);
+  });
+
+  it('shows a parameter with enough digits to reproduce the bound', () => {
+    const { bounds } = knownOf({
+      ids: ['gd/convex-exact-all-steps'],
+      library,
+      verdicts: new Map(),
+      version: '0',
+      seed: 1,
+      level: 'quick',
+    });
+    const values = bounds.map(({ chosen }) => chosen?.replaceAll(/<[^>]*>/g, ''));
+    expect(values).toContainEqual(expect.stringMatching(/^h=1\.99\d/));
+    expect(values).not.toContain('h=2');
+  });
+
+  it('tells the best value of the others', () => {
+    // D^2/(2 eta k) + eta sigma^2/2 is least at eta = D/(sigma sqrt(k)) = 0.447, and within a thousandth of that from 0.43 to 0.47.
+    expect(shown('sgd/smooth-convex-average-fixed-step', 'convex', 'noisy')[1]).toMatch(/^η=0\.4[3-7]$/);
+  });
+});
+
+describe('the marks of the table', () => {
+  const upper = ['schedule/linear-decay-misspecified-peak', 'momentum/ogm', 'momentum/triple-momentum', 'gd/pl-linear'];
+  const lower = ['lower/subgradient', 'lower/nesterov-convex', 'lower/nesterov-strongly-convex'];
+  /** By kind of function, for exact gradients, 1000 steps and the condition number 100. */
+  const marksOf = (ids: readonly string[]) => {
+    const { steps, conditions, rows } = knownOf({
+      ids,
+      library,
+      verdicts: new Map(),
+      version: '0',
+      seed: 1,
+      level: 'quick',
+    });
+    const at = conditions.indexOf(100) * steps.length + steps.indexOf(1000);
+    return Object.fromEntries(
+      rows.flatMap(({ about, exact }) => (exact[at]?.[2] ? [[about, exact[at][2].slice(0, 2)]] : [])),
+    );
+  };
+
+  it('name the lower bound that matches, exactly or up to a constant', () => {
+    expect(marksOf([...upper, ...lower])).toEqual({
+      kinks: ['exact', 'lower/subgradient'],
+      convex: ['constant', 'lower/nesterov-convex'],
+      strong: ['constant', 'lower/nesterov-strongly-convex'],
+    });
+  });
+
+  it('are missing without a lower bound, and for methods of a slower rate', () => {
+    expect(marksOf(upper)).toEqual({});
+    expect(marksOf(['gd/convex-last-iterate-exact', 'gd/pl-linear', ...lower])).toEqual({});
+  });
+});

@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest';
+import { sentenceOf } from '../../../src/api/report/sentence.js';
+import { writtenClaim } from '../../../src/api/report/written.js';
+import { library } from '../../support/library.js';
+
+/** Every claim of the handbook. */
+const claims = Object.entries(library.theorems).flatMap(([id, theorem]) =>
+  theorem.claims.map((claim, index) => ({ id, theorem, claim, name: `${id}, claim ${index}` })),
+);
+
+/** Words of three letters and more that stand for a quantity; least and largest values are functions. */
+const wordsIn = (latex: string): string[] =>
+  [...latex.matchAll(/\\(?:mathrm|mathit|mathsf)\{([^}]*)\}/g)]
+    .map(([, word]) => word)
+    .filter((word) => /[a-z]{3}/i.test(word) && !['min', 'max', 'sup'].includes(word));
+
+describe('writtenClaim', () => {
+  it('has no word for a symbol in any claim of the handbook', () => {
+    const found = claims.flatMap(({ name, theorem, claim }) => {
+      const { latex, when, names, meaningOf } = writtenClaim(theorem, claim);
+      const words = wordsIn([latex, ...when, ...names.map(meaningOf)].join(' '));
+      return words.length > 0 ? [`${name}: ${words.join(', ')}. Give it a letter: ${words[0]}: '$a$ what it is'`] : [];
+    });
+    expect(claims.length).toBeGreaterThan(700);
+    expect(found).toEqual([]);
+  });
+
+  it('says the same in pieces as in one', () => {
+    // Brackets may go where a sum is taken apart.
+    const plain = (latex: string): string => latex.replaceAll(/\s|[{}()]|\\left|\\right/g, '');
+    const other = claims.flatMap(({ name, theorem, claim }) => {
+      const { latex, terms } = writtenClaim(theorem, claim);
+      return plain(terms.map((term) => term.latex).join('')) === plain(latex) ? [] : [name];
+    });
+    expect(other).toEqual([]);
+  });
+
+  it('explains each letter that is left with words or with a formula', () => {
+    const { theorem, claim } = claims.find(({ id }) => id === 'momentum/ogm')!;
+    const { latex, meaningOf } = writtenClaim(theorem, claim);
+    expect(latex).toBe('f(x_k) - f^\\star \\le \\frac{L D^{2}}{2 \\theta_T^{2}}');
+    expect(meaningOf('theta')).toContain('\\sqrt{1 + 8');
+  });
+
+  it('puts formulas in the place of short forms that are spoken of once, and says what they stand for', () => {
+    const { terms } = writtenClaim(...first('sgd/pl-constant-step'));
+    expect(terms).toEqual([
+      { latex: '\\mathbb{E}[f(x_k) - f^\\star]' },
+      { latex: '{} \\le (1 - 2 \\mu \\eta)^{k} \\Delta', says: 'the start, soon forgotten' },
+      { latex: '{} + \\frac{L C^{2} \\eta}{4 \\mu}', says: 'the noise, which stays' },
+    ]);
+  });
+});
+
+describe('sentenceOf', () => {
+  const textOf = (id: string): string =>
+    sentenceOf(...first(id), library)
+      .map(({ text, drops }) => (drops ? `[${text}]` : text))
+      .join('');
+
+  it('says what is assumed, the method and its parameters, with what counterexamples do without', () => {
+    expect(textOf('gd/convex-last-iterate-exact')).toBe(
+      'Let $f$ be [convex] and [$L$-smooth], and have [a minimizer $x^\\star$]. ' +
+        'Then $x_{k+1} = x_k - \\eta \\nabla f(x_k)$ with [$\\eta = \\frac{h}{L}$] and [$h \\in (0,\\, 1]$] satisfies',
+    );
+    expect(textOf('uniform/finite-class-hoeffding')).toBe(
+      'Given [a class fixed before the data] and [losses in [0, 1]],',
+    );
+  });
+
+  it('writes a method as a paper does: no counter that the claim is not about, arrows in a loop, 0 for zeros', () => {
+    const id = 'local/local-sgd-identical-strongly-convex';
+    const theorem = library.theorems[id];
+    const counts = theorem.claims.map((claim) =>
+      sentenceOf(theorem, claim, library).some(({ text }) => text.includes('r_k + 1')),
+    );
+    expect(counts).toEqual([false, true]);
+    expect(textOf(id)).toContain('$\\text{for } i = 1, \\dots, M$');
+    expect(textOf('sgd/epoch-gd-step-decay')).toContain('$s_k = 0$; $m \\text{ times: } s_k \\gets s_k + ');
+  });
+
+  it('can be said of every claim of the handbook, without a word for a symbol', () => {
+    const found = claims.flatMap(({ name, theorem, claim }) =>
+      wordsIn(
+        sentenceOf(theorem, claim, library)
+          .map(({ text }) => text)
+          .join(''),
+      )
+        // Laws and spans are operators.
+        .filter((word) => !['normal', 'span'].includes(word))
+        .map((word) => `${name}: ${word}`),
+    );
+    expect(found).toEqual([]);
+  });
+});
+
+function first(id: string) {
+  const theorem = library.theorems[id];
+  return [theorem, theorem.claims[0]] as const;
+}

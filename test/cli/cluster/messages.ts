@@ -1,0 +1,16 @@
+import { spawn } from 'node:child_process';
+import { type Ended, MAIN } from '../boundlab.js';
+
+/** Runs a command line of the program, and shows it with what it says. */
+export function told(line: string, { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv }): Promise<Ended> {
+  console.log(`\n$ boundlab ${line}`);
+  const child = spawn(process.execPath, [MAIN, ...line.split(' ')], { cwd, env });
+  let stdout = '';
+  let stderr = '';
+  child.stdout.on('data', (data) => (stdout += data));
+  child.stderr.on('data', (data) => {
+    process.stdout.write(data);
+    stderr += data;
+  });
+  return new Promise((resolve) => child.on('close', (status) => resolve({ status, stdout, stderr })));
+}

@@ -1,0 +1,162 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { shellLine } from '../../../src/cli/cluster/job.js';
+import type { kubernetesJobs } from '../../../src/cli/cluster/kubernetes.js';
+import { ranges } from '../../../src/cli/cluster/slurm.js';
+import { ownPart, piecesOf } from '../../../src/cli/tasks.js';
+import { type Ended, emptyFolder, MAIN } from '../boundlab.js';
+
+/** Does at once what Slurm does in time: runs a script, or each task of its array. `npm run slurm` asks a real one. */
+const SBATCH = `
+script=$(cat)
+option() { sed -n "s/^#SBATCH --$1=//p" <<< "$script"; }
+cd "$(option chdir)" || exit 1
+tasks=$(option array | tr , '\\n' | awk -F- '{ for (i = $1; i <= $NF; i++) print i }')
+out=$(option output)
+for i in \${tasks:-all}; do SLURM_ARRAY_TASK_ID=$i bash -c "$script" > "\${out/\\%a/$i}" 2>&1; done
+echo 7`;
+
+/** A folder with commands of its own, first in the path. */
+function folderWith(commands: Readonly<Record<string, string>>): string {
+  const folder = emptyFolder();
+  mkdirSync(join(folder, 'bin'));
+  for (const [name, text] of Object.entries({ boundlab: `exec '${process.execPath}' '${MAIN}' "$@"`, ...commands })) {
+    writeFileSync(join(folder, 'bin', name), `#!/bin/bash\n${text}\n`);
+    chmodSync(join(folder, 'bin', name), 0o755);
+  }
+  return folder;
+}
+
+function shell(folder: string, line: string, env: NodeJS.ProcessEnv = {}): Ended {
+  const path = `${join(folder, 'bin')}:${process.env.PATH}`;
+  return spawnSync('/bin/sh', ['-c', line], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, PATH: path, ...env },
+  });
+}
+
+/** A true bound with room to spare, which cells need. */
+const OWN = `import { gradientDescent, theorem } from 'boundlab';
+export default theorem({
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { eta: '[0.5/L, 1.5/L]' },
+  claim: 'gap <= (1 - mu/(3*L))^k*L*D^2',
+});`;
+
+const THEOREMS = 'quantization/stochastic-rounding byzantine/mean-breaks shampoo/one-step-is-muon';
+
+describe('boundlab submit', () => {
+  it('gives the bytes of one check, in any number of parts, and makes again only what is missing', () => {
+    const folder = folderWith({ sbatch: SBATCH, squeue: '' });
+    const kept = (): string => readFileSync(join(folder, 'boundlab-check', 'results.jsonl'), 'utf8');
+    const whole = shell(folder, `boundlab check ${THEOREMS} --json --timeless --quiet`);
+    expect(whole.status).toBe(0);
+    const line = `boundlab submit check ${THEOREMS} --shards 100`;
+    const first = shell(folder, line);
+    expect(first).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^3 of 3 results are to be made, by 3 of 3 parts: job 7/),
+    });
+    expect(kept()).toBe(whole.stdout);
+    rmSync(join(folder, 'boundlab-check', 'quantization--stochastic-rounding.json'));
+    const again = shell(folder, `${line} --wait`);
+    expect(again.stderr).toMatch(/^1 of 3 results are to be made, by 1 of 3 parts/);
+    expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 passed (seed 1, ') });
+    expect(kept()).toBe(whole.stdout);
+  }, 300_000);
+
+  it('shares the region of a proof among any number of parts, with the same bytes', () => {
+    const folder = folderWith({ sbatch: SBATCH, squeue: '' });
+    writeFileSync(join(folder, 'own.ts'), OWN);
+    const kept = [1, 10, 100].map((shards) => {
+      const ended = shell(folder, `boundlab submit prove ./own.ts --cells 4 --shards ${shards} --out parts-${shards}`);
+      expect(ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/^4 of 4 results are to be made/) });
+      return readFileSync(join(folder, `parts-${shards}`, 'results.jsonl'), 'utf8');
+    });
+    expect(JSON.parse(kept[0])).toMatchObject({ status: 'proved in part', region: expect.arrayContaining(['L > 0']) });
+    expect(new Set(kept).size).toBe(1);
+  }, 300_000);
+
+  it('describes for Kubernetes what does the same', () => {
+    const folder = folderWith({});
+    const line = 'boundlab submit search gd/pl-linear --runs 100 --shards 3 --kubernetes --dry-run';
+    const described = shell(folder, `${line} --image mine --volume files`);
+    const { items } = JSON.parse(described.stdout) as ReturnType<typeof kubernetesJobs>;
+    const [parts, last] = items.map(({ spec }) => spec!.template.spec!.containers[0].command!);
+    expect(items[0].spec).toMatchObject({ completionMode: 'Indexed', completions: 1 });
+    for (const command of [parts, last])
+      expect(shell(folder, shellLine(command), { JOB_COMPLETION_INDEX: '0' })).toMatchObject({ status: 0 });
+    expect(readFileSync(join(folder, 'boundlab-search', 'report.txt'), 'utf8')).toMatch(/100 evaluations, largest/);
+    expect(shell(folder, line).stderr).toMatch(/^--kubernetes: expected --image, .*, got no --image\.\n$/);
+  }, 120_000);
+
+  // What Slurm 22.05 answers.
+  it.each([
+    [
+      'a partition that there is not',
+      'echo "sbatch: error: invalid partition specified: mian" >&2; exit 1',
+      '--partition: expected one of main, gpu, got "mian". Did you mean "main"?',
+    ],
+    [
+      'a full queue, without waiting for it',
+      'echo "sbatch: error: Slurm temporarily unable to accept job, sleeping and retrying" >&2; exec sleep 600',
+      'boundlab submit: expected room in the queue for all parts and the job behind them, got a full one. Try again later, or with fewer --shards.',
+    ],
+    [
+      'whatever else it refuses',
+      'echo "sbatch: error: Batch job submission failed: Requested node configuration is not available" >&2; exit 1',
+      'boundlab submit: expected Slurm to take the job, got "Batch job submission failed: Requested node configuration is not available".',
+    ],
+  ])('has one sentence for %s', (_, sbatch, sentence) => {
+    const folder = folderWith({ sbatch, sinfo: 'echo main; echo gpu', squeue: '' });
+    const ended = shell(folder, 'boundlab submit check gd/pl-linear --shards 1 --partition mian');
+    expect(ended).toMatchObject({ status: 2, stdout: '', stderr: `${sentence}\n` });
+  });
+
+  it('says where Slurm is missing, and that a command has no such option', () => {
+    const folder = folderWith({});
+    const nowhere = { PATH: join(folder, 'bin') };
+    const ended = shell(folder, `/bin/bash bin/boundlab submit check gd/pl-linear --shards 1`, nowhere);
+    expect(ended).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/^boundlab submit: expected sbatch, .*\n$/),
+    });
+    const other = shell(folder, 'boundlab submit prove "gd/*" --level deep --shards 2');
+    expect(other.stderr).toBe('boundlab submit prove: expected only --claim, --cells, got --level.\n');
+  });
+});
+
+describe('parts of a piece of work', () => {
+  const conditions = fc.record({
+    seed: fc.nat(5),
+    seeds: fc.option(fc.integer({ min: 1, max: 9 }), { nil: undefined }),
+    level: fc.constant('quick'),
+    theorems: fc.uniqueArray(fc.string(), { maxLength: 9 }),
+  });
+
+  it('hold each piece once, whatever their number', () => {
+    fc.assert(
+      fc.property(conditions, fc.integer({ min: 1, max: 30 }), (asked, count) => {
+        const pieces = piecesOf(asked);
+        const parts = Array.from({ length: count }, (_, i) => ownPart(pieces, { index: i + 1, count }));
+        expect(parts.flat()).toHaveLength(pieces.length);
+        expect(new Set(parts.flat().map((piece) => JSON.stringify(piece))).size).toBe(pieces.length);
+      }),
+    );
+  });
+
+  it('are written as ranges', () => {
+    expect(ranges([1, 2, 3, 7, 9, 10])).toBe('1-3,7,9-10');
+  });
+
+  it('are given to a shell that reads every word back', () => {
+    const words = fc.sample(fc.string({ unit: 'binary-ascii' }), 200).map((word) => word.replaceAll('\0', ''));
+    const { stdout } = spawnSync('sh', ['-c', `printf '%s\\0' ${shellLine(words)}`], { encoding: 'utf8' });
+    expect(stdout.split('\0').slice(0, -1)).toEqual(words);
+  });
+});

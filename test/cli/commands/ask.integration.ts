@@ -1,0 +1,92 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+
+const asked = (claim: string, parameters = "{ h: '(0, 1]', eta: 'h/L' }"): string =>
+  `import { gradientDescent, theorem } from 'boundlab';
+export default theorem({
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: ${parameters},
+  claim: '${claim}',
+});`;
+
+describe('boundlab ask', () => {
+  it('answers ? with the sharp formula, says what that is worth, and writes claim and proof into the file', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'mine.ts', asked('gap <= ?'));
+    const { status, stdout, stderr } = await boundlab(['ask', './mine.ts', '--write'], folder);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/^gap <= L\*D\^2\/\(4\*k\*h \+ 2\)\n/);
+    expect(stdout).toContain('that is no proof');
+    expect(stdout).toMatch(/\ncertified .*\nproved +for every k >= 0, L > 0, 0 < h <= 1, in any dimension\n/);
+    expect(stderr.trim().split('\n').length).toBeGreaterThan(15);
+    expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain("claim: 'gap <= L*D^2/(4*k*h + 2)',\n  proof: {");
+    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('the proof in the file, checked exactly');
+  });
+
+  it('writes a proof of the larger of two rates, with a part for each', async () => {
+    const folder = emptyFolder();
+    writeText(
+      folder,
+      'mine.ts',
+      asked('dist <= ?', "{ eta: '(0, 2/L]' }").replace("'convex'", "'strongly-convex(mu)'"),
+    );
+    expect((await boundlab(['ask', './mine.ts', '--write', '--quiet'], folder)).status).toBe(0);
+    expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain("region: { eta: '(0, 2/(L + mu)]' }");
+    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('the proof in the file, checked exactly');
+  });
+
+  it('compares with the published bound of a theorem that leaves nothing open', async () => {
+    const [answer] = jsonLines<object>(await boundlab(['ask', 'momentum/nesterov-convex', '--json']));
+    expect(answer).toMatchObject({ schema: 'boundlab/answer@1', status: 'certified', found: 'gap <= L*D^2/(4*s + 2)' });
+  });
+
+  it('finds the best constant step, and what is true of it', async () => {
+    const asked = ['ask', 'gd/strongly-convex-distance', '--no-proof', '--quiet', '--set'];
+    expect((await boundlab([...asked, 'eta=?'])).stdout).toMatch(
+      /^eta = 2\/\(mu \+ L\)\n(.*\n)*dist <= \(\(L - mu\)\/\(mu \+ L\)\)\^k\*D\n/,
+    );
+    const { status, stderr } = await boundlab([...asked, 'et=?']);
+    expect(status).toBe(2);
+    expect(stderr).toContain('expected a parameter: eta, got "et". Did you mean "eta"?');
+  });
+
+  it('resumes from the worst cases that a folder keeps, also where the last is cut off', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'mine.ts', asked('gap <= ?', "{ eta: '1/L' }"));
+    const line = ['ask', './mine.ts', '--no-proof', '--out', 'kept'];
+    const first = await boundlab(line, folder);
+    const file = join(folder, 'kept', readdirSync(join(folder, 'kept'))[0]);
+    writeFileSync(file, readFileSync(file, 'utf8').split('\n').slice(0, 6).join('\n').slice(0, -3));
+    const second = await boundlab(line, folder);
+    expect(second.stderr).toMatch(/^Resuming: 4 results are in kept\.\n/);
+    expect(second.stdout).toBe(first.stdout);
+  });
+
+  it('writes no formula into the file that was found for one value of a letter', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'mine.ts', asked('gap <= ?'));
+    const { status, stdout } = await boundlab(['ask', './mine.ts', '--set', 'h=1', '--write', '--no-proof'], folder);
+    expect(stdout).toMatch(/^gap <= L\*D\^2\/\(4\*k \+ 2\) +for h = 1\n/);
+    expect(status).toBe(2);
+    expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain('gap <= ?');
+  });
+
+  it('gives the numbers, and a simple bound above them, where there is no formula', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'mine.ts', asked('gap <= ?', "{ eta: '?' }"));
+    const { status, stdout } = await boundlab(['ask', './mine.ts', '--quiet'], folder);
+    expect(status).toBe(3);
+    expect(stdout).toMatch(/^no formula.*\n(.*\n)*numbers +1\.5 \(k = 1\), 1\.60583 \(k = 2\)/);
+  });
+
+  it('is what a check of a question does, which claims nothing', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'mine.ts', asked('dist <= ?'));
+    const { status, stdout } = await boundlab(['check', './mine.ts', '--quiet'], folder);
+    expect(status).toBe(3);
+    expect(stdout).toMatch(/^dist <= D\n/);
+  });
+});

@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import * as schedules from '../../../src/library/schedules.js';
+import { library } from '../../support/library.js';
+import { boundlab, jsonLines, start } from '../boundlab.js';
+
+describe('boundlab list', () => {
+  it('gives every theorem with what a program wants to know of it', async () => {
+    const { status, stdout } = await boundlab(['list', '--json']);
+    expect(status).toBe(0);
+    const entries = JSON.parse(stdout) as { id: string; rungs: string[]; quantifiers: string[]; expected: string }[];
+    expect(entries.map(({ id }) => id)).toEqual(Object.keys(library.theorems));
+    const huber = entries.find(({ id }) => id === 'gd/convex-last-iterate-exact');
+    expect(huber).toMatchObject({
+      assumptions: ['convex', 'smooth(L)', 'minimizer'],
+      quantifiers: ['every-run'],
+      expected: 'holds',
+      rungs: ['well-formed', 'dimensions', 'simulated', 'searched', 'sensitive', 'exact', 'certified', 'proved'],
+    });
+    expect(entries.find(({ id }) => id === 'mirror/exponentiated-gradient')?.rungs).not.toContain('exact');
+    expect(entries.find(({ id }) => id === 'momentum/heavy-ball-counterexample')?.expected).toBe('violated');
+  });
+
+  it('lists the theorems that a pattern selects', async () => {
+    const { stdout } = await boundlab(['list', 'gd/*']);
+    const ids = Object.keys(library.theorems).filter((id) => id.startsWith('gd/'));
+    for (const id of ids) expect(stdout).toContain(`${id}  ${library.theorems[id].title}`);
+    expect(stdout).not.toContain('sgd/');
+  });
+
+  it.each([
+    ['heavy ball', /^momentum\/heavy-ball/],
+    ['schedule', /^schedule\//],
+    ['SAM', /^landscape\/sam-/],
+    ['Łojasiewicz', /pl\b|Lojasiewicz/],
+    ['lottery ticket', /^lottery\//],
+  ])('finds by "%s" first what is called so', async (query, id) => {
+    const { stdout } = await boundlab(['list', query]);
+    const found = [...stdout.matchAll(/^(\S+\/\S+) {2}/gm)].map(([, name]) => name);
+    expect(found.slice(0, 3).filter((name) => !id.test(name)).length).toBeLessThan(2);
+    expect(found[0]).toMatch(id);
+    expect(found.length).toBeLessThan(Object.keys(library.theorems).length / 4);
+  });
+
+  it('prints the claim below the title, and marks a published one that is false', async () => {
+    const { stdout } = await boundlab(['list', 'gd/pl-linear', 'momentum/heavy-ball-counterexample']);
+    expect(stdout).toContain(
+      'gd/pl-linear  Gradient descent under PL\n    gap <= (1 - mu*eta*(2 - L*eta))^k * Delta\n',
+    );
+    expect(stdout).toContain('The heavy ball beyond quadratics\n    false: dist <= ');
+  });
+
+  it('takes questions and formulas for what they are, though patterns have their signs', async () => {
+    for (const query of ['does momentum help?', 'L*D^2/(2*k)', '1/sqrt(k)'])
+      expect(await boundlab(['list', query]), query).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('shows the three nearest theorems where nothing is found, and no word about ids', async () => {
+    const { status, stdout, stderr } = await boundlab(['list', 'xyzzy']);
+    expect(status).toBe(0);
+    expect(stderr).toBe('No theorem speaks of "xyzzy". The nearest are:\n');
+    expect(stdout.match(/^\S+\/\S+ {2}/gm)?.length).toBe(3);
+    expect((await boundlab(['list', 'xyzzy', '--json'])).stdout).toBe('[]\n');
+  });
+
+  it('stops quietly when its reader has seen enough', async () => {
+    const { process, ended } = start(['list']);
+    process.stdout?.destroy();
+    const { stderr } = await ended;
+    expect(stderr).toBe('');
+  });
+});
+
+describe('boundlab words', () => {
+  it('has schedules, and what formulas may call', async () => {
+    const ended = await boundlab(['words', '--json']);
+    const words = jsonLines<{ kind: string; word: string }>(ended);
+    const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ word }) => word);
+    expect(ofKind('schedules').sort()).toEqual(Object.keys(schedules).sort());
+    expect(ofKind('functions')).toEqual(expect.arrayContaining(['sqrt', 'log', 'max']));
+  });
+
+  it('sends those who ask for a subject to the theorems', async () => {
+    const { status, stderr } = await boundlab(['words', 'double descent']);
+    expect(status).toBe(2);
+    expect(stderr).toContain('Theorems speak of it: boundlab list "double descent".');
+  });
+});

@@ -1,0 +1,106 @@
+import { chmodSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import type { OptimizerOutput } from '../../../src/cli/commands/optimizer.js';
+import { recordings } from '../../diagnostics/optimizers/recordings.js';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+
+const outside = (name: string): string =>
+  fileURLToPath(new URL(`../../diagnostics/optimizers/${name}`, import.meta.url));
+const plain = (also = ''): string => `"${process.execPath}" "${outside('plainAdam.mjs')}" ${also}`;
+
+const COSINE = 'torch.optim.lr_scheduler.CosineAnnealingLR(optimizer, T)';
+
+/** A Python that has PyTorch, as far as boundlab can tell. */
+function python(folder: string): string {
+  const path = join(folder, 'python');
+  writeText(folder, 'python', `#!/bin/sh\nexec '${process.execPath}' '${outside('standIn.mjs')}' "$2"\n`);
+  chmodSync(path, 0o755);
+  return path;
+}
+
+describe('boundlab optimizer', () => {
+  it('says which optimizer an expression makes, with the settings that the library chose', async () => {
+    const asked = ['optimizer', 'torch.optim.AdamW(params, lr=lr)', '--python', python(emptyFolder())];
+    const { status, stdout } = await boundlab(asked);
+    expect(stdout).toMatch(/^torch\.optim\.AdamW\(params, lr=lr\) is AdamW\n {2}lr = 0\.01, .*decay = 0\.01\n/);
+    expect(status).toBe(0);
+  });
+
+  it('names the line that a program has otherwise, and a run that shows it', async () => {
+    const { status, stdout } = await boundlab([
+      'optimizer',
+      '--program',
+      plain(),
+      '--as',
+      'laprop',
+      '--set',
+      'lr=0.002',
+    ]);
+    expect(stdout).toContain('is not LaProp, but Adam\n  from x = 0 with gradients 1, 0 it comes to');
+    expect(status).toBe(1);
+  });
+
+  it('answers in JSON', async () => {
+    const asked = ['optimizer', 'optax.lion(lr)', '--json', '--python', python(emptyFolder())];
+    const [lion] = jsonLines<OptimizerOutput>(await boundlab(asked));
+    expect(lion).toMatchObject({ schema: 'boundlab/optimizer@1', verdict: 'same', is: 'lion' });
+  });
+
+  it('judges what it recorded as it judged the optimizer', async () => {
+    const folder = emptyFolder();
+    const asked = ['optimizer', 'torch.optim.Adam(params, lr=lr)', '--as', 'adamax', '--python', python(folder)];
+    const first = await boundlab([...asked, '--record', 'adam.jsonl'], folder);
+    const again = await boundlab(['optimizer', '--recorded', 'adam.jsonl', '--junit', 'adam.xml'], folder);
+    expect(readFileSync(join(folder, 'adam.xml'), 'utf8')).toMatch(
+      /failures="1".*\n.*<failure message=".* is not AdaMax/s,
+    );
+    const steps = /\d+ steps/;
+    expect(again.stdout.replace(steps, '')).toBe(first.stdout.replace(steps, ''));
+    expect([first.status, again.status]).toEqual([1, 1]);
+  });
+
+  it('lists no theorem that needs what the optimizer can not be told', async () => {
+    const theoremsOn = async (optimizer: string): Promise<readonly string[]> => {
+      const folder = emptyFolder();
+      writeText(folder, 'one.jsonl', JSON.stringify(recordings.find((one) => one.optimizer === optimizer)));
+      return jsonLines<OptimizerOutput>(await boundlab(['optimizer', '--recorded', 'one.jsonl', '--json'], folder))[0]
+        .theorems;
+    };
+    expect(await theoremsOn('torch.optim.SGD(params, lr=lr)')).toEqual(
+      expect.arrayContaining(['gd/convex-last-iterate-exact', 'schedule/cosine-against-linear']),
+    );
+    // Without the corrections of the start, and with a momentum of k/(k + 3).
+    expect(await theoremsOn('torch.optim.Adam(params, lr=lr, amsgrad=True)')).not.toContain('adam/amsgrad-nonconvex');
+    const nesterov = await theoremsOn('torch.optim.SGD(params, lr=lr, momentum=beta, nesterov=True)');
+    expect(nesterov).toContain('momentum/nesterov-strongly-convex');
+    expect(nesterov).not.toContain('momentum/nesterov-convex-simplified');
+  });
+
+  it('holds the rates of the steps against a scheduler', async () => {
+    const asked = ['optimizer', 'torch.optim.AdamW(params, lr=lr)', '--as', 'adamw', '--schedule', COSINE];
+    const { status, stdout } = await boundlab([...asked, '--python', python(emptyFolder())]);
+    expect(stdout).toMatch(/here {3}lr = schedule\(0\)\n.*\n {2}cause {2}the scheduler is never stepped/);
+    expect(status).toBe(1);
+  });
+
+  it('leaves a scheduler by itself to the judge of schedules', async () => {
+    const { status, stdout } = await boundlab(['schedule', COSINE, '--python', python(emptyFolder())]);
+    expect(stdout).toContain(`${COSINE}, 1000 steps\n\n1.030 times the worst case`);
+    expect(status).toBe(0);
+  });
+
+  it.each([
+    [[], /expected an expression such as .*, got none of them/],
+    [['--schedule', 'a.b(T)'], /boundlab schedule "a\.b\(T\)"/],
+    [['a.b(lr)', '--program', './c'], /got expression and --program/],
+    [['a.b(lr)', '--as', 'adm'], /expected an optimizer that boundlab knows, got "adm"\. Did you mean "adam"/],
+    [['--program', plain('dies')], /got an end with status 1\. It printed/],
+    [['--recorded', 'nothing.jsonl'], /expected a file that --record wrote, got no such file/],
+    [['a.b(lr)', '--python', './no-python'], /can't be started/],
+  ])('refuses %j', async (args, sentence) => {
+    const { status, stderr } = await boundlab(['optimizer', ...args], emptyFolder());
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(sentence) });
+  });
+});

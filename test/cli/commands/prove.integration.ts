@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { boundlab, emptyFolder, writeText } from '../boundlab.js';
+
+const GD = 'gd/convex-last-iterate-exact';
+
+describe('boundlab prove --out', () => {
+  it('writes a proof that verify-certificate accepts, and refuses once it is another', async () => {
+    const folder = emptyFolder();
+    expect((await boundlab(['prove', GD, '--out', 'proof.json'], folder)).status).toBe(0);
+    const checked = await boundlab(['verify-certificate', 'proof.json'], folder);
+    expect(checked).toMatchObject({ status: 0, stderr: '' });
+    expect(checked.stdout).toMatch(/^proved: gap <= .*\n.*for every k >= 0, .*\n.*\n.*are those of gd\/convex-last/);
+
+    const text = readFileSync(join(folder, 'proof.json'), 'utf8');
+    const verify = (name: string, other: string) => {
+      expect(other).not.toBe(text);
+      return boundlab(['verify-certificate', writeText(folder, name, other)], folder);
+    };
+    const sharper = await verify('sharper.json', text.replace('L/(4*k*h + 2)', 'L/(4*k*h + 3)'));
+    expect(sharper).toMatchObject({ status: 1, stdout: expect.stringMatching(/^not proved: in end /) });
+    // True, but not what the theorem says.
+    const narrower = await verify('narrower.json', text.replace('"h":"(0, 1]"', '"h":"(0, 1)"'));
+    expect(narrower).toMatchObject({ status: 1, stdout: expect.stringMatching(/but not claim 0 of gd\/convex-last/) });
+    const lookalike = `import { measure, theorem } from 'boundlab';
+      const gap = measure({ title: 'gap', symbol: 'gap', is: '2*(f(x) - f*) - <∇f(x), x - x*>/2' });
+      export default theorem({ assumes: ['convex'], method: 'x+ = x', measures: [gap], claim: 'gap <= Delta' });`;
+    writeText(folder, 'lookalike.ts', lookalike);
+    expect(await boundlab(['verify-certificate', 'proof.json', './lookalike.ts'], folder)).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('a name that is not built in, got "gap"'),
+    });
+    const beyond = await verify('beyond.json', text.replace('"claim": 0', '"claim": 7'));
+    expect(beyond).toMatchObject({ status: 1, stdout: expect.stringMatching(/has no claim 7/) });
+    const unknown = await verify('unknown.json', text.replace(GD, 'gd/of-someone-else'));
+    expect(unknown).toMatchObject({
+      status: 3,
+      stdout: expect.stringMatching(
+        /^proved, of the method that the file describes:\n.*x to x \+ .*no such theorem is known/s,
+      ),
+    });
+    const half = await verify('half.json', text.slice(0, text.length / 2));
+    expect(half).toMatchObject({ status: 2, stderr: expect.stringMatching(/half\.json: expected a proof .*no JSON/) });
+  });
+});

@@ -1,0 +1,224 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { CounterexampleFile } from '../../../src/cli/counterexampleFile.js';
+import type { Replay } from '../../../src/testing/replay.js';
+import type { Refutation, Verdict } from '../../../src/testing/verdict.js';
+import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
+
+const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
+const writeFalseTheorem = (folder: string): string => writeTheorem(folder, 'too-small', [[BOUND, TOO_SMALL]]);
+
+async function findCounterexample(args: readonly string[], folder: string): Promise<Refutation> {
+  const ended = await boundlab(['check', ...args, '--json', '--quiet', '--known'], folder);
+  expect(ended.status).toBe(1);
+  return jsonLines<Verdict>(ended)[0].counterexample!;
+}
+
+/** Replays a file from an unrelated working directory, and expects the same violation digit for digit. */
+async function expectReproduced(path: string, { at, measured, bound }: Refutation): Promise<void> {
+  const ended = await boundlab(['replay', path, '--json'], emptyFolder());
+  expect(ended).toMatchObject({ status: 1, stderr: '' });
+  expect(jsonLines<Replay>(ended)).toMatchObject([
+    { verdict: 'violated', at, sides: [{ arithmetic: 'float64' }, { arithmetic: '60 digits', measured, bound }] },
+  ]);
+}
+
+describe('a saved counterexample', () => {
+  it('is replayed for a theorem file', async () => {
+    const folder = emptyFolder();
+    const found = await findCounterexample([writeFalseTheorem(folder)], folder);
+    expect(found).toMatchObject({
+      file: 'too-small.counterexample.json',
+      replay: 'boundlab replay too-small.counterexample.json',
+    });
+    await expectReproduced(join(folder, found.file!), found);
+  });
+
+  it('is replayed for a one-line theorem with inferred ranges', async () => {
+    const folder = emptyFolder();
+    const found = await findCounterexample(
+      ['x+ = x - eta*∇f(x)', '--assume', 'convex', '--claim', 'gap <= L*D^2/9'],
+      folder,
+    );
+    await expectReproduced(join(folder, found.file!), found);
+  });
+
+  it('is replayed for one of several theorems of a file', async () => {
+    const folder = emptyFolder();
+    writeFalseTheorem(folder);
+    writeTheorem(folder, 'right');
+    const both = "export { default as first } from './right.ts';\nexport { default as second } from './too-small.ts';";
+    const found = await findCounterexample([`${writeText(folder, 'both.ts', both)}#second`], folder);
+    await expectReproduced(join(folder, 'second.counterexample.json'), found);
+  });
+
+  it('is replayed after its folder has moved, and after it alone was copied', async () => {
+    const [folder, elsewhere] = [join(emptyFolder(), 'project'), emptyFolder()];
+    mkdirSync(folder);
+    const found = await findCounterexample([writeFalseTheorem(folder)], folder);
+    cpSync(join(folder, found.file!), join(elsewhere, 'copy.json'));
+    await expectReproduced(join(elsewhere, 'copy.json'), found);
+    renameSync(folder, `${folder}-moved`);
+    await expectReproduced(join(`${folder}-moved`, found.file!), found);
+  });
+
+  it('goes into the folder of --out, where merge finds it', async () => {
+    const folder = emptyFolder();
+    const found = await findCounterexample([writeFalseTheorem(folder), '--out', 'results'], folder);
+    expect(readdirSync(folder)).toEqual(['results', 'too-small.ts']);
+    await expectReproduced(join(folder, 'results/too-small.counterexample.json'), found);
+    expect(await boundlab(['merge', 'results'], folder)).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('boundlab replay results/too-small.counterexample.json'),
+    });
+  });
+
+  it('is skipped with a warning if it cannot be written', async () => {
+    const folder = emptyFolder();
+    mkdirSync(join(folder, 'too-small.counterexample.json'));
+    expect(await boundlab(['check', writeFalseTheorem(folder), '--known', '--quiet'], folder)).toEqual({
+      status: 1,
+      stdout: expect.stringMatching(/^VIOLATED .*Reproduce: {2}boundlab check \.\/too-small\.ts\n/s),
+      stderr: expect.stringMatching(/^warning: the counterexample was not saved to too-small\.counterexample\.json: /),
+    });
+  });
+
+  it('is tested against the corrected theorem', async () => {
+    const folder = emptyFolder();
+    const { file } = await findCounterexample([writeFalseTheorem(folder)], folder);
+    writeTheorem(folder, 'too-small');
+    const { status, stdout } = await boundlab(['replay', file!], folder);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/^NOT VIOLATED /);
+    expect(stdout).toContain(`The claim has changed; it was: gap <= ${TOO_SMALL}`);
+  });
+
+  it('is refused if the theorem file is gone', async () => {
+    const folder = emptyFolder();
+    const { file } = await findCounterexample([writeFalseTheorem(folder)], folder);
+    rmSync(join(folder, 'too-small.ts'));
+    expect(await boundlab(['replay', file!], folder)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('expected the source file too-small.ts, got no such file'),
+    });
+  });
+
+  it('repeats the statistical test of a sampled claim with the same seed', async () => {
+    const folder = emptyFolder();
+    const found = await findCounterexample([writeText(folder, 'coin.ts', COIN), '--seed', '7'], folder);
+    expect(JSON.parse(readFileSync(join(folder, found.file!), 'utf8'))).toMatchObject({ seed: 7 });
+    expect(await boundlab(['replay', found.file!], folder)).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/^VIOLATED {2}coin\.ts\n {2}E\[heads\] <= 0\.4\*c\n.*mean\/bound = 1\.\d+ in/s),
+    });
+  });
+
+  it('reproduces a violation that only the PEP finds', async () => {
+    const folder = emptyFolder();
+    const path = writeText(folder, 'hidden.ts', HIDDEN);
+    const [verdict] = jsonLines<Verdict>(await boundlab(['check', path, '--json', '--quiet'], folder));
+    expect(verdict).toMatchObject({
+      verdict: 'violated',
+      rungs: { simulated: 'holds', searched: 'not-applicable', exact: 'violated' },
+      counterexample: { scenario: 'worst/smooth-strongly-convex-interpolant', digits: 60 },
+    });
+    const { measured, bound } = verdict.counterexample!;
+    expect(Number(measured) / Number(bound)).toBeGreaterThan(1.01);
+    await expectReproduced(join(folder, 'hidden.counterexample.json'), verdict.counterexample!);
+  });
+});
+
+describe('boundlab replay of a handbook theorem', () => {
+  const huber = (instance: object, scenario = 'convex/huber'): object => ({ objective: { scenario, instance } });
+  const HUBER = { L: 1, kink: 1, start: 1 };
+  const SAVED: CounterexampleFile = {
+    schema: 'boundlab/counterexample@1',
+    id: 'gd/convex-last-iterate-exact',
+    files: [],
+    recorded: { statement: `gap <= ${BOUND}`, measured: '32', bound: '0.0263158' },
+    claim: 0,
+    instance: huber(HUBER),
+    params: { h: 1, T: 3 },
+    at: { k: 3 },
+    run: 0,
+    seed: 1,
+    level: 'quick',
+  };
+
+  function replayText(content: string): Promise<Ended> {
+    const folder = emptyFolder();
+    return boundlab(['replay', writeText(folder, 'saved.json', content)], folder);
+  }
+  const replayWith = (changes: object): Promise<Ended> => replayText(JSON.stringify({ ...SAVED, ...changes }));
+
+  it('prints the verdict, the test case and both sides', async () => {
+    const { status, stdout } = await replayWith({ params: { h: 3, T: 3 }, outside: true });
+    expect(status).toBe(1);
+    await expect(stdout).toMatchFileSnapshot('snapshots/replay-violated.txt');
+  });
+
+  it.each([
+    ['', 'got invalid JSON'],
+    ['{', 'got invalid JSON'],
+    ['null', 'got JSON that is not an object'],
+    ['[]', 'got JSON that is not an object'],
+    ['{}', 'expected "boundlab/counterexample@1" in the field "schema", got no such field'],
+  ])('refuses the content %j with exit status 2', async (content, message) => {
+    expect(await replayText(content)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
+  });
+
+  it.each<readonly [object, RegExp]>([
+    [{ id: 'gd/none' }, /got no theorem of this id/],
+    [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
+    [{ inline: { method: 1 } }, /in the field "inline"/],
+    [{ level: 'constructor' }, /expected quick or full or deep in the field "level"/],
+    [{ run: -1 }, /expected an integer >= 0 in the field "run"/],
+    [{ instance: undefined }, /in the field "instance", got no such field/],
+    [{ instance: [] }, /in the field "instance", got another value/],
+    [{ instance: { noise: { scenario: 'noise/gaussian', instance: { sigma2: 1 } } } }, /expected the part "objective"/],
+    [{ instance: huber(HUBER, 'convex/hubr') }, /got "convex\/hubr"/],
+    [{ instance: huber({ LL: 1, kink: 1, start: 1 }) }, /expected fields L, kink, start, got the field "LL"/],
+    [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: expected a positive number in \[.*\], got -1/],
+    [{ params: { gamma: 1, T: 3 } }, /params: expected parameters of .*: h, eta, T, got "gamma"/],
+    [{ params: { h: 1 } }, /params: expected a horizon T/],
+    [{ params: { T: 3 } }, /expected a value for the parameter h/],
+    [{ params: { h: 3, T: 3 } }, /got h = 3, not in \(0, 1\]\. If the theorem has changed/],
+    [{ at: { k: 9 } }, /at: expected a row .*, got \{"k":9\}/],
+    [{ claim: 4 }, /claim: expected 0 to \d+, the claims of/],
+  ])('refuses a file with %j with exit status 2', async (changes, message) => {
+    const { status, stdout, stderr } = await replayWith(changes);
+    expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
+    expect(stderr).toMatch(/^\.\/saved\.json[:,] /);
+    expect(stderr).toMatch(message);
+  });
+});
+
+/** A fair coin, claimed to show heads in four tenths of the throws. */
+const COIN = `
+import { experiment, theorem } from 'boundlab';
+const coin = experiment({
+  instance: { scale: '[1, 2]' },
+  run: ({ scale }, { random }) => ({ c: scale, heads: random.uniform() < 0.5 ? scale : 0 }),
+});
+export default theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c' });
+`;
+
+/**
+ * The exact worst case of gradient descent on smooth strongly convex functions, less 5 percent: a quadratic gives at most
+ * 1 - (1 - h/kappa)^(2k + 1) of it, with kappa >= 4 and two steps.
+ *
+ * source  Taylor, Hendrickx & Glineur, Smooth strongly convex interpolation and exact worst-case performance of
+ *         first-order methods, 2017, Section 4.1 (conjecture)
+ */
+const HIDDEN = `
+import { gradientDescent, theorem } from 'boundlab';
+export default theorem({
+  title: 'gradient descent, 5 percent below its worst case',
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { T: '1..2', h: '[0.5, 1]', eta: 'h/L' },
+  claim: 'gap <= 0.95 * L*D^2/2 * 1/(1 + kappa*((1 - h/kappa)^(-2*k) - 1)) when kappa >= 4 and k >= 1',
+  wrong: { 'L*D^2 / 1000': 'a hundredth' },
+});
+`;

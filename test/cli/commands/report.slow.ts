@@ -1,0 +1,74 @@
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { bytesOfText } from '../../../src/web/packing.js';
+import { boundlab, emptyFolder } from '../boundlab.js';
+
+describe('boundlab report', () => {
+  const few = ['gd/convex-last-iterate-exact', 'momentum/heavy-ball-counterexample'];
+  const results = mkdtempSync(join(tmpdir(), 'boundlab-report-'));
+  beforeAll(async () => {
+    await boundlab(['check', ...few, '--out', results, '--quiet']);
+  });
+  afterAll(() => rmSync(results, { recursive: true, force: true }));
+
+  it('writes handbook.html from a folder of results, and nothing else', async () => {
+    const folder = emptyFolder();
+    const { status, stdout } = await boundlab(['report', results, '--quiet'], folder);
+    expect(status).toBe(0);
+    expect(stdout).toContain('handbook.html: 2 theorems');
+    expect(readdirSync(folder)).toEqual(['handbook.html']);
+    const html = readFileSync(join(folder, 'handbook.html'), 'utf8');
+    expect(html).not.toMatch(/\b(?:src|href)\s*=\s*["'](?:https?:)?\/\//i);
+    expect(html.length).toBeLessThan(5e6);
+    const lists = gunzipSync(bytesOfText(/id="lists">([^<]*)</.exec(html)![1])).toString();
+    for (const id of few) expect(lists).toContain(id);
+  });
+
+  it('writes a site: a page for each theorem that can be read without scripts, and one copy of the engine', async () => {
+    const folder = emptyFolder();
+    const { status, stdout } = await boundlab(['report', results, '--site', 'public', '--quiet'], folder);
+    expect(status).toBe(0);
+    expect(stdout).toContain('public: 2 theorems');
+    const site = join(folder, 'public');
+    const files = readdirSync(site);
+    expect(files.filter((name) => name.endsWith('.js')).sort()).toEqual(['engine.js', 'page.js']);
+    for (const name of ['index', 'ask', 'known', 'schedules', 'false']) expect(files).toContain(`${name}.html`);
+    for (const id of few) {
+      const page = readFileSync(join(site, 'theorem', `${id}.html`), 'utf8');
+      expect(page).toMatch(/<meta name="description" content="[^"]+">/);
+      expect(page).toMatch(/<h1>[^<]+<\/h1>[\s\S]*<math/);
+      expect(page).toContain('src="../../page.js"');
+      expect(JSON.parse(readFileSync(join(site, 'theorem', `${id}.json`), 'utf8')).id).toBe(id);
+    }
+  });
+
+  it('writes the same page again', async () => {
+    const folder = emptyFolder();
+    await boundlab(['report', results, '--out', 'a.html', '--quiet'], folder);
+    await boundlab(['report', results, '--out', 'deep/b.html', '--quiet'], folder);
+    expect(readFileSync(join(folder, 'a.html'), 'utf8')).toBe(readFileSync(join(folder, 'deep/b.html'), 'utf8'));
+  });
+
+  it('tells how far it is on stderr, unless it is to be quiet', async () => {
+    const { stderr } = await boundlab(['report', results], emptyFolder());
+    expect(stderr).toContain(`${few[0]}: drawn`);
+  });
+
+  it.each([
+    ['a folder that is none', ['nowhere'], /expected a folder of results, or the id of a theorem/],
+    ['a folder of something else', ['.'], /another folder/],
+    ['a place that can not be written', ['--out', '/proc/handbook.html'], /expected to write there/],
+    ['a folder to write to', ['--out', 'there'], /expected a file such as handbook.html, got a folder/],
+  ])('refuses %s in one sentence, with status 2, and leaves nothing behind', async (_, args, says) => {
+    const folder = emptyFolder();
+    mkdirSync(join(folder, 'there'));
+    const { status, stderr } = await boundlab(['report', ...args], folder);
+    expect(status).toBe(2);
+    expect(stderr).toMatch(says);
+    expect(stderr.trim().split('\n').length).toBe(1);
+    expect(existsSync(join(folder, 'handbook.html'))).toBe(false);
+  });
+});

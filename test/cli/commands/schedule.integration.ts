@@ -1,0 +1,43 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+
+const guide = readFileSync(new URL('../../../docs/guide.md', import.meta.url), 'utf8');
+
+/** Linear decay over 1000 steps, logged at every 50th. */
+const log = Array.from({ length: 20 }, (_, i) => 50 * (i + 1))
+  .map((step) => ` iteration ${step}/ 1000 | learning rate: ${(2e-5 * (1001 - step)) / 1000} | lm loss: 3.1E+00 |`)
+  .join('\n');
+
+describe('boundlab schedule, with the log of a run', () => {
+  it('prints what the guide shows', async () => {
+    const folder = emptyFolder();
+    writeText(folder, 'train.log', log);
+    const { stdout, status } = await boundlab(['schedule', 'train.log'], folder);
+    const [, shown] = /\$ boundlab schedule train\.log\n([\s\S]*?)```/.exec(guide)!;
+    expect(status).toBe(0);
+    expect(stdout.startsWith(shown)).toBe(true);
+  });
+
+  it('takes the length of the run, and reads what PowerShell writes', async () => {
+    const folder = emptyFolder();
+    writeFileSync(join(folder, 'train.log'), Buffer.from('\uFEFFstep,lr\r\n300,0.7\r\n600,0.4\r\n900,0.1', 'utf16le'));
+    const ended = await boundlab(['schedule', 'train.log', '--steps', '999', '--json'], folder);
+    expect(jsonLines(ended)).toMatchObject([{ name: 'train.log', steps: 999, column: 'lr' }]);
+  });
+
+  it.each([
+    ['train.log --warmup 0.1', /expected only --steps and --column with the log of a run, got --warmup/],
+    ['train.log --column loss-of-mine', /expected a column of numbers by that name, got "loss-of-mine"/],
+    ['cosine --column lr', /--column: expected the log of a run, got the schedule cosine/],
+    ['--column lr', /--column: expected the name of a schedule before it/],
+    ['one.json', /one\.json: expected learning rates at two steps or more, got one, which is no schedule/],
+  ])('refuses %s', async (line, sentence) => {
+    const folder = emptyFolder();
+    writeText(folder, 'train.log', log);
+    writeText(folder, 'one.json', '{"max_steps": 12, "log_history": [{"step": 10, "learning_rate": 4e-6}]}');
+    const { status, stderr } = await boundlab(['schedule', ...line.split(' ')], folder);
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(sentence) });
+  });
+});

@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import { changesOf, lineText } from '../../../src/diagnostics/optimizers/changes.js';
+import { examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
+import { makesSteps, type ObservedRun, ROUNDING } from '../../../src/diagnostics/optimizers/firstMismatch.js';
+import { FORMATS, roundedTo } from '../../../src/diagnostics/optimizers/floatPrecision.js';
+import { treated } from '../../../src/diagnostics/optimizers/gradientTransforms.js';
+import { identify } from '../../../src/diagnostics/optimizers/identify.js';
+import { type OpenRun, type OptimizerText, openRun } from '../../../src/diagnostics/optimizers/openRun.js';
+import { OPTIMIZERS } from '../../../src/diagnostics/optimizers/optimizers.js';
+import { PROBES } from '../../../src/diagnostics/optimizers/probes.js';
+import { paperOf } from '../../../src/diagnostics/optimizers/referenceUpdateRules.js';
+import { coarseness } from '../../../src/diagnostics/optimizers/robustnessChecks.js';
+import { neighbours } from '../../../src/diagnostics/optimizers/singleEdits.js';
+import { textOf } from '../../../src/language/print/printer.js';
+import { readLines } from '../../../src/language/syntax/lines.js';
+import { seededStreams } from '../../../src/numerics/random.js';
+import { method } from '../../../src/simulation/method.js';
+import { engineRun } from './engineRun.js';
+
+const all = Object.entries(OPTIMIZERS).map(([id, optimizer]) => ({ id, optimizer, text: paperOf(id) }));
+const seenOf = (text: OptimizerText, runs: readonly OpenRun[] = PROBES): readonly ObservedRun[] =>
+  runs.map((run) => ({ run, weights: openRun(text, run) }));
+
+/** Other gradients than optimizers are asked about. */
+const stream = seededStreams('test').of('gradients');
+const OTHERS: readonly OpenRun[] = [0.01, 1, 100].map((size) => ({
+  start: [stream.normal(), stream.normal()],
+  gradients: Array.from({ length: 60 }, () => [size * stream.normal(), stream.normal()]),
+}));
+
+describe('a named optimizer', () => {
+  it.each(all)('$id goes the way that the engine makes of its lines', ({ id, text }) => {
+    const made = method({ title: id, steps: text.lines.map(lineText) });
+    for (const run of PROBES.slice(0, 5)) {
+      const seen = { run, weights: engineRun(made, text.settings, run) };
+      expect(makesSteps(text, [seen], ROUNDING)).toBe(true);
+    }
+  });
+
+  it.each(all.flatMap(({ id, optimizer, text }) => (optimizer.also ?? []).map((also) => ({ id, also, text }))))(
+    '$id goes the way of $also.method.title',
+    ({ also: { method, letters, at }, text }) => {
+      const settings = Object.fromEntries(Object.entries(letters).map(([own, name]) => [own, text.settings[name]]));
+      const [run] = OTHERS;
+      expect(makesSteps(text, [{ run, weights: engineRun(method, settings, run, at) }], ROUNDING)).toBe(true);
+    },
+  );
+
+  it.each(all)('$id is recognized by its steps', ({ id, text }) => {
+    const found = identify(seenOf(text), { lr: text.settings.lr });
+    expect(found).toMatchObject({ id, paper: { settings: text.settings } });
+    expect(found.changed).toBeUndefined();
+  });
+
+  it.each(all)('$id is told from all texts one change away that go another way', ({ text }) => {
+    const [seen, others] = [seenOf(text), seenOf(text, OTHERS)];
+    const next = [...neighbours(text)];
+    const alike = next.filter((one) => makesSteps(one, seen, ROUNDING));
+    const missed = alike.filter((one) => !makesSteps(one, others, ROUNDING));
+    expect(next.length).toBeGreaterThan(40);
+    expect(missed.map((one) => [one.settings, ...one.lines.map(lineText)])).toEqual([]);
+  });
+});
+
+describe('a training step', () => {
+  const ways: readonly { readonly settings: OptimizerText['settings']; readonly says: string }[] = [
+    { settings: { batches: 3 }, says: 'batches*g(x)' },
+    { settings: { limit: 0.3 }, says: 'g(x)*min(1, limit/(|g(x)| + 0.000001))' },
+    { settings: { limit: 0.3 }, says: 'g(x)*min(1, limit/(|65536*g(x)| + 0.000001))' },
+    { settings: {}, says: 'bfloat16(g(x))' },
+    { settings: {}, says: 'sum_{j <= k} g(x_{j})' },
+  ];
+
+  it.each(ways)('is told by what it does to gradients: $says', ({ says, settings }) => {
+    const usual = paperOf('heavy-ball', { lr: 0.03 });
+    const way = treated(usual).find(({ gradient }) => textOf(gradient!) === says)!;
+    const seen = seenOf({ ...way, settings: { ...way.settings, ...settings } });
+    const { id, paper, changed } = identify(seen, { lr: 0.03 }, 'heavy-ball');
+    expect(id).toBe('heavy-ball');
+    expect(changed!.settings).toEqual({ ...usual.settings, ...settings });
+    expect(changesOf(paper!, changed!)).toEqual([{ paper: 'g(x)', here: says, cause: expect.any(String) }]);
+  });
+
+  const schedule = Array.from({ length: 400 }, (_, k) => 0.01 * Math.min(k / 20, (400 - k) / 380));
+
+  it.each<[string | undefined, (k: number) => number]>([
+    [undefined, (k) => schedule[k]],
+    ['lr = schedule(k + 1)', (k) => schedule[k + 1] ?? 0],
+    ['lr = schedule(max(k - 1, 0))', (k) => schedule[k - 1] ?? 0],
+    ['lr = schedule(2*k)', (k) => schedule[2 * k] ?? 0],
+    ['lr = schedule(4*k + 3)', (k) => schedule[4 * k + 3] ?? 0],
+    ['lr = schedule(floor(k/3))', (k) => schedule[Math.floor(k / 3)]],
+    ['lr = 8*schedule(k)', (k) => 8 * schedule[k]],
+    ['lr = lr_k', (k) => 0.01 / (k + 1)],
+  ])('is told by how it goes through its schedule: %s', (here, rate) => {
+    const text = { ...paperOf('adamw', { beta2: 0.95, decay: 0.1 }), rates: () => schedule.map((_, k) => rate(k)) };
+    const verdict = examineRecording({
+      ...{ schema: 'boundlab/recording@1', optimizer: 'loop', as: 'adamw', settings: { lr: 0.01 }, schedule },
+      weights: seenOf(text).map(({ weights }) => weights),
+      complaints: [],
+    });
+    expect(verdict).toMatchObject({ verdict: here ? 'differs' : 'same', settings: { beta2: 0.95, decay: 0.1 } });
+    expect(verdict.changes.map((change) => change.here)).toEqual(here ? [here] : []);
+  });
+
+  it('is not taken for one with a schedule where a line of its optimizer explains it', () => {
+    const paper = paperOf('adam');
+    const lines = paper.lines.map((line) => lineText(line).replace('beta1^(k + 1)', 'beta1^(k + 2)'));
+    const late = { ...paper, lines: readLines(lines, { where: 'late' }) as OptimizerText['lines'] };
+    const { changed } = identify(seenOf(late), { lr: 0.001 }, 'adam');
+    expect(changed?.rates).toBeUndefined();
+    expect(lineText(changed!.lines[2])).toMatch(/k \+ (2|1 \+ 1)/);
+  });
+
+  it('that keeps its weights in half precision is told what is lost', () => {
+    const weights = [Math.PI, -Math.E].map((x) => roundedTo(FORMATS.bfloat16, x));
+    // torch.tensor([math.pi, -math.e]).bfloat16(), PyTorch 2.10
+    expect(weights).toEqual([3.140625, -2.71875]);
+    expect(coarseness(weights)).toEqual([expect.stringContaining('bfloat16, where steps shorter than 1/512')]);
+  });
+});

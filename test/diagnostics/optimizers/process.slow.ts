@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { boundlab, emptyFolder, start, writeText } from '../../cli/boundlab.js';
+
+const ADAM = fileURLToPath(new URL('plainAdam.mjs', import.meta.url));
+
+describe('a program that hangs', () => {
+  const command = `echo $$ > pid; exec "${process.execPath}" "${ADAM}" hangs`;
+  const theorem = (options: string): string => `import { theorem } from 'boundlab';
+    import { program } from 'boundlab/program';
+    export default theorem({ assumes: ['convex', 'minimizer'], method: program(${JSON.stringify(command)}, {}, ${options}), claim: 'gap >= 0' });`;
+
+  it.each([
+    ['SIGINT', ['optimizer', '--program', command]],
+    ['SIGKILL', ['optimizer', '--program', command]],
+    ['SIGINT', ['check', './hangs.ts']],
+  ] as const)('is ended by %s to %j', async (signal, args) => {
+    const folder = emptyFolder();
+    writeText(folder, 'hangs.ts', theorem('{}'));
+    const { process: running, ended } = start(args, folder);
+    const pid = await untilWritten(join(folder, 'pid'));
+    running.kill(signal);
+    await ended;
+    await expect.poll(() => isRunning(pid), { timeout: 30_000 }).toBe(false);
+  });
+
+  it('is ended when the time of a theorem’s step is over', async () => {
+    const folder = emptyFolder();
+    const { status, stderr } = await boundlab(
+      ['run', writeText(folder, 'hangs.ts', theorem('{ seconds: 1 }'))],
+      folder,
+    );
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('got none within 1 s') });
+    const pid = await untilWritten(join(folder, 'pid'));
+    await expect.poll(() => isRunning(pid), { timeout: 30_000 }).toBe(false);
+  });
+});
+
+async function untilWritten(path: string): Promise<number> {
+  const read = (): string => {
+    try {
+      return readFileSync(path, 'utf8');
+    } catch {
+      return '';
+    }
+  };
+  await expect.poll(read, { timeout: 30_000 }).toMatch(/\d+\n/);
+  return Number(read());
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,54 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { examine } from '../../../src/diagnostics/optimizers/examine.js';
+import { plainProgram } from '../../../src/diagnostics/optimizers/program.js';
+
+const ADAM = fileURLToPath(new URL('plainAdam.mjs', import.meta.url));
+
+async function asked(also: string, seconds = 30) {
+  const optimizer = `"${process.execPath}" "${ADAM}" ${also}`;
+  const program = plainProgram(optimizer, { seconds });
+  try {
+    return (await examine(program, { optimizer, as: 'adam', settings: {} })).verdict;
+  } finally {
+    program.close();
+  }
+}
+
+describe('a program in any language', () => {
+  it('is recognized, with settings that nobody told', async () => {
+    const verdict = await asked('');
+    expect(verdict).toMatchObject({ verdict: 'same', is: 'adam', settings: { lr: 0.002, beta1: 0.9 }, own: ['lr'] });
+  });
+
+  it('may print what it likes beside its weights', async () => {
+    expect(await asked('prints')).toMatchObject({ verdict: 'same', is: 'adam' });
+  });
+
+  it('may keep its weights in single precision', async () => {
+    expect(await asked('single')).toMatchObject({ verdict: 'same', is: 'adam', isSingle: true, own: ['lr'] });
+  });
+
+  it('that prints six digits is told to print all', async () => {
+    expect((await asked('short')).complaints).toEqual([expect.stringContaining('it answers with 6 digits')]);
+  });
+
+  it('that is not the same twice is held against nothing', async () => {
+    const verdict = await asked('drifts');
+    expect(verdict).toMatchObject({ verdict: 'differs', complaints: [expect.stringContaining('second time')] });
+    expect(verdict.is).toBeUndefined();
+  });
+
+  it.each([
+    ['dies', /got an end with status 1\. It printed: .*no memory left for moments/],
+    ['hangs', /got none within 2 s/],
+    ['forgets', /expected 2 weights in answer to "start 1 -2", got -2/],
+  ])('that %s ends with a sentence', async (also, sentence) => {
+    await expect(asked(also, 2)).rejects.toThrow(sentence);
+  });
+
+  it('that is none is told at once', async () => {
+    const program = plainProgram('./no-such-program', { seconds: 30 });
+    await expect(program.run([{ start: [1], gradients: [[1]] }])).rejects.toThrow(/not found|status 127/);
+  });
+});

@@ -1,0 +1,147 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import type { OptimizerOutput } from '../../../src/cli/commands/optimizer.js';
+import { askOptimizer } from '../../../src/diagnostics/optimizers/ask.js';
+import { examineRecording, type OptimizerVerdict } from '../../../src/diagnostics/optimizers/examine.js';
+import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from '../../cli/boundlab.js';
+import { recordings } from './recordings.js';
+import { checked, HOLDS, NOISY, TIGHT } from './theorems.js';
+
+const HERE = fileURLToPath(new URL('.', import.meta.url));
+const page = (path: string): string => readFileSync(join(HERE, '../..', path), 'utf8');
+
+async function asked(args: readonly string[], folder = HERE): Promise<OptimizerOutput> {
+  const ended = await boundlab(['optimizer', ...args, '--json'], folder);
+  expect(ended.stderr).toBe('');
+  return jsonLines<OptimizerOutput>(ended)[0];
+}
+
+const changed = ({ changes }: OptimizerVerdict): string[] => changes.map(({ here }) => here);
+
+describe('a real optimizer', () => {
+  it.each([
+    'torch.optim.SGD(params, lr=lr, momentum=beta, dampening=beta)',
+    'torch.optim.SGD(params, lr=lr, momentum=beta, nesterov=True)',
+    'torch.optim.Adam(params, lr=lr)',
+    'torch.optim.NAdam(params, lr=lr)',
+    'torch.optim.RMSprop(params, lr=lr)',
+    'optax.adamw(lr)',
+    'optax.amsgrad(lr)',
+    'optax.rmsprop(lr)',
+    'optax.adan(lr, eps_root=0.)',
+    'timm.optim.Lion(params, lr=lr)',
+    'timm.optim.Adan(params, lr=lr)',
+    'timm.optim.RMSpropTF(params, lr=lr)',
+  ])('%s answers as it was recorded', async (optimizer) => {
+    const old = recordings.find((one) => one.optimizer === optimizer)!;
+    const { verdict, recording } = await askOptimizer(optimizer, { as: old.as, settings: old.settings, seconds: 120 });
+    const said = ({ verdict, is, settings, changes, complaints }: OptimizerVerdict) => ({
+      verdict,
+      is,
+      settings,
+      changes,
+      complaints,
+    });
+    expect(said(verdict)).toEqual(said(examineRecording(old)));
+    // Another processor may fuse products and sums.
+    expect(recording.weights.flat(2)).toEqual(old.weights.flat(2).map((x) => expect.closeTo(x, 12)));
+  });
+
+  it.each([
+    ['Adadelta(params, lr=lr)', 'adadelta', /^\w+\+ = .*g\(x\)\^2$/],
+    ['Adagrad(params, lr=lr)', 'adagrad', /sqrt\(v\+ \+ eps\)$/],
+    ['Lion(params, lr, (beta1, beta2), foreach=False)', 'lion', /^beta2 = 0\.9$/],
+  ])('%s with a planted fault is told its line', async (name, as, line) => {
+    const verdict = await asked([`planted.${name}`, '--as', as]);
+    expect(verdict).toMatchObject({ verdict: 'differs', is: as, changes: [{ here: expect.stringMatching(line) }] });
+  });
+
+  it('identifies the AdamW of the README', async () => {
+    const [, expression] = /boundlab optimizer "(.*)"/.exec(page('README.md'))!;
+    expect((await boundlab(['optimizer', expression])).stdout).toContain(
+      `${expression} is AdamW\n  lr = 0.01, beta1 = 0.9, beta2 = 0.999, eps = 1e-8, decay = 0.01\n`,
+    );
+  });
+
+  it('is tested by pytest as the guide says', () => {
+    const folder = emptyFolder();
+    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/guide.md'))!;
+    writeText(folder, name, text);
+    writeText(folder, 'boundlab', `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`);
+    chmodSync(join(folder, 'boundlab'), 0o755);
+    const env = { ...process.env, PATH: `${folder}:${process.env.PATH}` };
+    const python = process.env.BOUNDLAB_PYTHON || 'python3';
+    expect(spawnSync(python, ['-m', 'pytest', name], { cwd: folder, env, encoding: 'utf8' })).toMatchObject({
+      status: 0,
+    });
+  });
+});
+
+describe('a real training step', () => {
+  it.each([
+    ['scheduled(params, lr, T)', 'cosine', []],
+    ['scheduled(params, lr, T, before=1, after=0)', 'cosine', ['lr = schedule(k + 1)']],
+    [
+      'scheduled(params, lr, T, loops.warm, after=2, limit=0.5)',
+      'warm',
+      ['g(x)*min(1, limit/(|g(x)| + 0.000001))', 'lr = schedule(2*k)'],
+    ],
+  ])('%s is held against its schedule', async (loop, schedule, changes) => {
+    const verdict = await asked([`loops.${loop}`, '--schedule', `loops.${schedule}(optimizer, T)`]);
+    expect([verdict.is, ...changed(verdict)]).toEqual(['adamw', ...changes]);
+  });
+
+  it.each([
+    ['mixed(params, lr)', 'adamw', []],
+    ['mixed(params, lr, told=False)', 'adamw', ['65536*g(x)']],
+    ['mixed(params, lr, limit=1.0, unscaled=False)', 'adamw', ['g(x)*min(1, limit/(|65536*g(x)| + 0.000001))']],
+    ['narrow(params, lr, weights=torch.float32)', 'adamw', []],
+    ['narrow(params, lr, gradients=torch.bfloat16)', 'adamw', ['bfloat16(g(x))']],
+    ['accumulated(params, lr, 8, limit=2.0)', 'heavy-ball', ['batches*g(x)*min(1, limit/(|batches*g(x)| + 0.000001))']],
+  ])('%s is told what it does', async (loop, is, changes) => {
+    const verdict = await asked([`loops.${loop}`]);
+    expect([verdict.is, ...changed(verdict)]).toEqual([is, ...changes]);
+  });
+
+  it('with weights in half precision is told so', async () => {
+    const { complaints } = await asked(['loops.narrow(params, lr, weights=torch.bfloat16)']);
+    expect(complaints).toEqual([expect.stringContaining('kept in bfloat16')]);
+  });
+
+  it('is what the guide says', async () => {
+    const folder = emptyFolder();
+    const [, loop, args, said] =
+      /^```python\n(import torch[^`]*)```\n\n```text\n\$ boundlab optimizer (.*)\n([^`]*)```/m.exec(
+        page('docs/guide.md'),
+      )!;
+    writeText(folder, 'mine.py', loop);
+    const { stdout } = await boundlab(
+      ['optimizer', ...args.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''))],
+      folder,
+    );
+    expect(stdout).toContain(said);
+  });
+});
+
+describe('a real scheduler', () => {
+  it.each(['torch.optim.lr_scheduler.CosineAnnealingLR(optimizer, T)', 'optax.cosine_decay_schedule(1, T)'])(
+    '%s costs what half a cosine does',
+    async (scheduler) =>
+      expect((await boundlab(['schedule', scheduler])).stdout).toContain('1.030 times the worst case'),
+  );
+});
+
+describe('a theorem on real code', () => {
+  it.each([
+    ['torch.optim.SGD(params, lr=lr)', TIGHT],
+    ['torch.optim.SGD(params, lr=lr)', NOISY],
+    ['optax.sgd(lr)', TIGHT],
+  ])('holds for %s', async (code, fields) => expect(await checked(code, fields)).toMatchObject(HOLDS));
+
+  it('is violated by momentum', async () => {
+    expect(await checked('torch.optim.SGD(params, lr=lr, momentum=0.9)', TIGHT)).toMatchObject({ verdict: 'violated' });
+  });
+});

@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { examineRecording, type OptimizerVerdict } from '../../../src/diagnostics/optimizers/examine.js';
+import { recordings } from './recordings.js';
+
+function judged(optimizer: string): OptimizerVerdict {
+  const found = recordings.find((one) => one.optimizer === optimizer);
+  if (!found) throw new Error(`no recording of ${optimizer}`);
+  return examineRecording(found);
+}
+
+describe('a recorded optimizer', () => {
+  it('may have settings of its own', () => {
+    expect(judged('torch.optim.AdamW(params, lr=lr)')).toMatchObject({ verdict: 'same', is: 'adamw', own: [] });
+    expect(judged('optax.adamw(lr)')).toMatchObject({ is: 'adamw', own: ['decay'], settings: { decay: 0.0001 } });
+  });
+
+  it('may have the paper’s lines with a change', () => {
+    const { verdict, changes, smallest } = judged('optax.rmsprop(lr)');
+    expect({ verdict, changes }).toEqual({
+      verdict: 'differs',
+      changes: [{ paper: 'x+ = x - lr*g(x)/(sqrt(v+) + eps)', here: 'x+ = x - lr*g(x)/sqrt(v+ + eps)' }],
+    });
+    expect(smallest).toMatchObject({ start: 0, gradients: [1] });
+  });
+
+  it('may have the same change at two places', () => {
+    const { changes } = judged('optax.adan(lr, eps_root=0.)');
+    expect(changes.map(({ here }) => here)).toEqual([
+      expect.stringContaining('(g(x) + (1 - beta2)*d)^2'),
+      expect.stringContaining('+ (1 - beta2)*v+/(1 - beta2^(k + 1))'),
+    ]);
+  });
+
+  it('may make the steps of another optimizer', () => {
+    expect(judged('optax.amsgrad(lr)')).toMatchObject({
+      verdict: 'differs',
+      is: 'amsgrad-corrected-first',
+      changes: [],
+    });
+  });
+});

@@ -1,0 +1,8 @@
+import { readFileSync } from 'node:fs';
+import type { OptimizerRecording } from '../../../src/diagnostics/optimizers/examine.js';
+
+/** What optimizers of real libraries answered. */
+export const recordings = readFileSync(new URL('recordings.jsonl', import.meta.url), 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line) as OptimizerRecording);

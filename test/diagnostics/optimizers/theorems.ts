@@ -1,0 +1,36 @@
+import type { Verdict } from '../../../src/testing/verdict.js';
+import { boundlab, type Ended, emptyFolder, jsonLines, writeText } from '../../cli/boundlab.js';
+
+/** The exact bound of gradient descent, which is attained. */
+export const TIGHT = `assumes: ['convex', 'smooth(L)', 'minimizer'],
+  parameters: { T: '1..10', eta: '1/L' },
+  claim: 'gap <= L*D^2/(4*k + 2)',
+  attained: on(huber({ L: 1, kink: 1/3, start: 1 }), { T: 1 })`;
+
+/** A bound in the mean, and one that only samples refute. */
+export const NOISY = `assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+  parameters: { T: '1..10', eta: '(0, 1/L]' },
+  claim: 'E[distSquared] <= (1 - eta*mu)^k*D^2 + eta*sigma2/mu',
+  wrong: {
+    '(1 - eta*mu)^k*D^2 + 0.8*eta*sigma2/mu': {
+      fails: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { eta: 1, T: 3 }),
+      why: 'a lower floor',
+    },
+  }`;
+
+/** What a command says of a theorem whose method is a program with the rate eta. */
+export function asked(command: readonly string[], code: string, fields: string): Promise<Ended> {
+  const folder = emptyFolder();
+  const text = `import { gaussian, huber, on, quadratic, theorem } from 'boundlab';
+    import { program } from 'boundlab/program';
+    export default theorem({ method: program(${JSON.stringify(code)}, { lr: 'eta' }), ${fields} });`;
+  return boundlab([...command, writeText(folder, 'real.ts', text)], folder);
+}
+
+export async function checked(code: string, fields: string): Promise<Verdict> {
+  const ended = await asked(['check', '--known', '--json', '--quiet'], code, fields);
+  if (ended.stderr) throw new Error(ended.stderr);
+  return jsonLines<Verdict>(ended)[0];
+}
+
+export const HOLDS = { verdict: 'holds', rungs: { simulated: 'holds', sensitive: 'holds', exact: 'not-applicable' } };

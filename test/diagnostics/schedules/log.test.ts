@@ -1,0 +1,156 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { scheduleCost } from '../../../src/diagnostics/schedules/cost.js';
+import { type LogOptions, ratesOfLog, scheduleOfLog } from '../../../src/diagnostics/schedules/log.js';
+import { ratesOf } from '../../../src/diagnostics/schedules/shapes.js';
+import { BY_STEP, rate as logged, STEPS, WITHOUT_STEPS } from './toolLogs.js';
+
+const read = (text: string, options?: LogOptions) => [...ratesOfLog(text, 'run.log', options)];
+/** Linear decay over so many steps, at its step k from 1. */
+const linear = (k: number, steps: number) => (2e-5 * (steps + 1 - k)) / steps;
+
+describe('ratesOfLog', () => {
+  it('reads lists, tables and records', () => {
+    expect(read('[0.1, 0.2]')).toEqual([0.1, 0.2]);
+    expect(read('0.1\n0.2\n')).toEqual([0.1, 0.2]);
+    expect(read('lr\n0.1\n0.2')).toEqual([0.1, 0.2]);
+    expect(read('epoch;loss;learning_rate\n1;3;0.1\n2;2;0.2', { steps: 2 })).toEqual([0.1, 0.2]);
+    expect(read('{"train/learning_rate": 0.1, "step": 1}\n{"train/learning_rate": 0.2, "step": 2}')).toEqual([
+      0.1, 0.2,
+    ]);
+    expect(read('[{"lr": 0.1}, {"loss": 1}, {"lr": 0.2}]')).toEqual([0.1, 0.2]);
+    expect(read('{"lr": [0.1, 0.2]}')).toEqual([0.1, 0.2]);
+  });
+
+  // Written by the Trainer of transformers 5.17: a linear model, 500 steps, 25 of them warmup, a line every 10 steps.
+  it('costs a log that a real run left what its schedule costs by name', () => {
+    const log = readFileSync(join(import.meta.dirname, 'trainer_state.json'), 'utf8');
+    const { factor } = scheduleCost(ratesOfLog(log, 'trainer_state.json'));
+    const named = scheduleCost(ratesOf('cosine', 500, { warmup: 0.05 }));
+    expect(factor).toBeCloseTo(named.factor, 2);
+    expect(factor).toBeGreaterThan(1.03);
+  });
+
+  it('finds the rates of a run in what training tools write, for each of its steps', () => {
+    const [steps, every] = [400, 10];
+    const rate = (k: number) => 3e-4 * Math.min(1, (k + 1) / 20) * Math.min(1, (steps - k) / 100);
+    const logged = (first: number) => Array.from({ length: steps / every }, (_, i) => first + every * i);
+    const first = logged(0).map((k): [number, number] => [k, rate(k)]);
+    const last = logged(every - 1).map((k): [number, number] => [k, rate(k)]);
+    const table = (heading: string, lines: string[]) => [heading, ...lines].join('\n');
+    const logs = {
+      lightning: table(
+        'epoch,lr-AdamW,step,train_loss',
+        last.flatMap(([k, lr]) => [`0,${lr},${k},`, `0,,${k},2.5`]),
+      ),
+      huggingFace: `{"max_steps": 400, "log_history": [${last
+        .map(([k, lr]) => `{"grad_norm": NaN, "learning_rate": ${lr}, "loss": 2.5, "step": ${k + 1}}`)
+        .join(', ')}, {"eval_loss": 2.4, "step": 400}]}`,
+      tensorBoard: table(
+        'Wall time,Step,Value',
+        first.map(([k, lr]) => `1700000000.5,${k},${lr}`),
+      ),
+      tensorBoardJson: JSON.stringify(first.map(([k, lr]) => [1.7e9, k, lr])),
+      weightsAndBiases: table(
+        '"train/global_step","calm-sea-3 - train/learning_rate","calm-sea-3 - train/learning_rate__MIN"',
+        first.map(([k, lr]) => `"${k}","${lr}","${lr}"`),
+      ),
+      history: table(
+        ',_runtime,_step,loss,lr',
+        first.map(([k, lr], i) => `${i},3.5,${k},2.5,${lr}`),
+      ),
+    };
+    for (const [tool, text] of Object.entries(logs)) {
+      const rates = read(text);
+      expect(rates, tool).toHaveLength(steps);
+      rates.forEach((one, k) => {
+        expect(Math.abs(one - rate(k)), `${tool}, step ${k}`).toBeLessThan(0.11 * 3e-4);
+      });
+    }
+  });
+
+  const truth = scheduleCost(ratesOf(logged, STEPS)).factor;
+
+  it.each(Object.entries(BY_STEP))('finds all steps in the log of %s', (_, text) => {
+    const rates = ratesOfLog(text, 'run.log');
+    expect(rates).toHaveLength(STEPS);
+    expect(Math.abs(scheduleCost(rates).factor - truth)).toBeLessThan(1e-3);
+  });
+
+  it.each(Object.entries(WITHOUT_STEPS))('needs no steps in the log of %s', (_, text) => {
+    const { rates, notes } = scheduleOfLog(text, 'run.log');
+    expect(Math.abs(scheduleCost(rates).factor - truth)).toBeLessThan(2e-3);
+    expect(notes.join()).toContain('does not say how many steps the run had: taken for 1000');
+    expect(ratesOfLog(text, 'run.log', { steps: 700 })).toHaveLength(700);
+  });
+
+  it.each([
+    [1000, 300, '"max_steps": 1000, "global_step": 1000'],
+    [1098, 500, '"max_steps": 1098'],
+    [1098, 500, '"global_step": 1098'],
+  ])('knows that a run of %i steps is longer than its log of every %i', (steps, every, says) => {
+    const history = Array.from({ length: Math.floor(steps / every) }, (_, i) => {
+      const step = every * (i + 1);
+      return { step, learning_rate: linear(step, steps) };
+    });
+    const rates = read(`{${says}, "log_history": ${JSON.stringify(history)}}`);
+    expect(rates).toHaveLength(steps);
+    expect(scheduleCost(rates).factor).toBeCloseTo(1, 6);
+  });
+
+  it('judges what is there of a run that breaks off, or begins late', () => {
+    const line = (step: number) => `iteration ${step}/1000 | lr ${linear(step, 1000)}`;
+    const half = scheduleOfLog([50, 100, 150].map(line).join('\n'), 'run.log');
+    expect(half.rates).toHaveLength(150);
+    expect(half.notes).toContain('It breaks off at 150 of 1000: judged up to there.');
+    const late = scheduleOfLog([900, 950, 1000].map(line).join('\n'), 'run.log');
+    expect(late.rates).toHaveLength(150);
+    expect(late.notes).toContain('It begins at 851: judged from there.');
+  });
+
+  it('is told how long a run was where its log does not say it', () => {
+    const log = 'step,lr\n300,0.7\n600,0.4\n900,0.1';
+    expect(scheduleOfLog(log, 'run.log').notes.join()).toContain('does not say how long the run was');
+    expect(read(log, { steps: 1000 })).toHaveLength(1000);
+    expect(read(log, { steps: 1000 })[999]).toBeCloseTo(0.1 / 101, 12);
+    // So far behind the last line only if the log counts something else.
+    expect(scheduleOfLog(log, 'run.log', { steps: 5000 }).notes).toContain('Its 900 steps are spread over 5000.');
+  });
+
+  it('says which of several runs it judges, and takes another by name', () => {
+    const log =
+      '"Step","calm-sea-3 - train/lr","warm-hill-4 - train/lr","calm-sea-3 - train/lr__MIN"\n0,3,1,3\n1,2,1,2';
+    const { rates, column, notes } = scheduleOfLog(log, 'run.csv');
+    expect([...rates]).toEqual([3, 2]);
+    expect(column).toBe('calm-sea-3 - train/lr');
+    expect(notes[1]).toContain('also has "warm-hill-4 - train/lr": --column says');
+    expect(read(log, { column: 'Hill' })).toEqual([1, 1]);
+    expect(() => read(log, { column: 'warm-hil-4 - train/lr' })).toThrow('Did you mean "warm-hill-4 - train/lr"');
+  });
+
+  it('takes the end of an epoch for its time where a fraction is written', () => {
+    const log = [1, 2, 3, 4].map((epoch) => `{'learning_rate': ${linear(250 * epoch, 1000)}, 'epoch': ${epoch}.0}`);
+    expect(scheduleCost(read(log.join('\n'))).factor).toBeCloseTo(1, 6);
+  });
+
+  it('takes the first of the rates that a scheduler gives for groups of parameters', () => {
+    expect(read('[[0.1, 1], [0.2, 2]]')).toEqual([0.1, 0.2]);
+  });
+
+  it.each([
+    ['lr\n0.1\nfast', 'run.log, line 3: expected a learning rate of at least 0, got "fast".'],
+    ['[0.1, -0.2]', 'run.log, entry 1: expected a learning rate of at least 0, got -0.2.'],
+    ['[0.1, ', 'run.log: expected JSON or CSV, got JSON that breaks off.'],
+    ['loss,time\n1,2', 'run.log: expected a column called lr or learning_rate, got "loss", "time".'],
+    ['', 'run.log: expected learning rates, got none.'],
+    ['[null]', 'run.log: expected learning rates, got none.'],
+    ['lr\n0\n0', 'run.log: expected a learning rate above 0, got none.'],
+    ['step,lr\n0,0.1\n900000000,0.2', /expected at most 20000000 steps/],
+    ['{"max_steps": 12, "log_history": [{"step": 10, "learning_rate": 0.1}]}', /got one, which is no schedule/],
+    ['Name,State,learning_rate\na,finished,0.1\nb,finished,0.2', /got one, which is no schedule/],
+    ['\0\0\u0001', /expected text, got a binary file/],
+  ])('says where %j goes wrong', (text, message) => {
+    expect(() => read(text)).toThrow(message);
+  });
+});

@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import { gradientDescent, heavyBall, theorem } from '../../src/api/publicExports.js';
+import type { Answer } from '../../src/inference/answer.js';
+import { answering } from '../../src/inference/answering.js';
+import { atFreshPlace, proved } from '../../src/inference/confirm.js';
+import { type Question, questionOf } from '../../src/inference/query.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { library } from '../support/library.js';
+
+function answerTo(question: Question): Answer {
+  const work = answering(question);
+  let next = work.next();
+  while (!next.done) next = work.next();
+  return next.value;
+}
+
+const questionAbout = (id: string): Question => questionOf(subject(id, library.theorems[id], library), 0);
+const askedOf = (id: string): Answer => answerTo(questionAbout(id));
+
+const smooth = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: gradientDescent } as const;
+
+/** Questions whose answers differ in kind: one formula, the larger of two, noise, letters of ours, a part of the range, a constant. */
+const QUESTIONS = {
+  'gap <= L*D^2/(4*k*h + 2)': theorem({ ...smooth, parameters: { h: '(0, 1]', eta: 'h/L' }, claim: 'gap <= ?' }),
+  'gap <= max(1/(4*k*h + 2), (h - 1)^(2*k)/2)*L*D^2': theorem({
+    ...smooth,
+    parameters: { h: '(0, 2)', eta: 'h/L' },
+    claim: 'gap <= ?',
+  }),
+  'gap <= D^2/(4*k*eta)': theorem({ ...smooth, parameters: { eta: '(0, 1/L]' }, claim: 'gap <= ?*D^2/k' }),
+  'gap <= L*D^2/(4*s + 2)': theorem({
+    ...smooth,
+    method: heavyBall({ eta: '1/(2*L)', beta: '0.37' }),
+    claim: 'gap <= ?',
+  }),
+};
+
+describe('answering', () => {
+  it.each(Object.entries(QUESTIONS))('finds %s, which holds where it was not asked', (found, stated) => {
+    const question = questionOf(subject('mine', stated, library), 0);
+    const answer = answerTo(question);
+    expect(answer).toMatchObject({ found, status: 'fits' });
+    for (const i of [0, 1, 2]) {
+      const ratio = atFreshPlace(question, answer, 4 + 3 * i, i)!;
+      // A constant that is enough for every k is more than each needs.
+      if (answer.eachStep === undefined) expect(ratio).toBeCloseTo(1, 5);
+      else expect(ratio).toBeGreaterThan(1);
+    }
+  });
+
+  it('says that no constant is enough where the worst case falls more slowly than the rate', () => {
+    const stated = theorem({ ...smooth, parameters: { eta: '1/L' }, claim: 'gap <= ?*L*D^2/k^2' });
+    const answer = answerTo(questionOf(subject('mine', stated, library), 0));
+    expect(answer).toMatchObject({ status: 'none', why: expect.stringContaining('no constant is enough') });
+  });
+
+  it('ends a formula that falls like r^k with the steps that were asked, where nothing is strongly convex', () => {
+    // After 23 steps 1/(1.85*k + 1) is the larger.
+    const stated = theorem({ ...smooth, parameters: { eta: '1.85/L' }, claim: 'gradNorm <= ?' });
+    const { found, where } = answerTo(questionOf(subject('mine', stated, library), 0));
+    expect(found).toContain('(17/20)^k');
+    expect(where?.k[1]).toBeLessThan(23);
+  });
+
+  it('ends a formula that the flattest parabola overtakes after the steps that can be solved', () => {
+    const stated = theorem({
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+      method: 'y = x - 0.6/L*∇f(x); x+ = x - 0.25/L*∇f(y)',
+      claim: 'gap <= ?',
+    });
+    expect(answerTo(questionOf(subject('mine', stated, library), 0)).where).toEqual({ k: [1, 6] });
+  });
+
+  it('knows how far a method with proximal steps gets on a slope', () => {
+    expect(askedOf('composite/fista')).toMatchObject({ found: 'gap <= L*D^2/(4*s)' });
+  });
+
+  it('reads the last gap under a schedule off what its steps bridge', () => {
+    const { bound, letters, where } = askedOf('schedule/cosine-against-linear');
+    expect({ bound, letters: Object.keys(letters!), where }).toEqual({
+      bound: '(m/2 + 1/(2*m) - s)*G*D',
+      letters: ['s', 'm'],
+    });
+  });
+
+  it('adds up what noise brings in each step, while a step that is tuned to the noise is held', () => {
+    const question = questionAbout('sgd/smooth-convex-average-fixed-step');
+    const answer = answerTo(question);
+    expect([Object.keys(answer.sums!), answer.where]).toEqual([['S'], undefined]);
+    expect(atFreshPlace(question, answer, 7)).toBeCloseTo(1, 5);
+  });
+
+  it('says nothing of a count that a formula holds for all values of', () => {
+    const { where, asked } = askedOf('admm/lyapunov-residual');
+    expect([where, asked.n]).toEqual([undefined, [2, 4]]);
+  });
+
+  it.each([
+    ['a step', { eta: '0.5' }],
+    ['the range of a step', { eta: '(0, 1]' }],
+  ])('speaks of L = 1 only where %s does not scale with L', (_, parameters) => {
+    const { where } = answerTo(
+      questionOf(subject('mine', theorem({ ...smooth, parameters, claim: 'gap <= ?' }), library), 0),
+    );
+    expect(where).toEqual({ L: [1, 1] });
+  });
+
+  it('is tested where units are not 1, which shows a wrong power of one', () => {
+    const question = questionAbout('gd/convex-last-iterate-exact');
+    const answer = answerTo(question);
+    expect(atFreshPlace(question, answer, 3)).toBeCloseTo(1, 5);
+    expect(atFreshPlace(question, { ...answer, bound: 'D^2/(4*k*h + 2)' }, 3)).not.toBeCloseTo(1, 1);
+  });
+
+  it('says from which step on a formula holds, and hides no cases in it', () => {
+    const { bound, where, values } = askedOf('minimax/fast-extragradient');
+    expect({ bound, first: where?.k[0] }).toEqual({ bound: '4*L^2*D^2/k^2', first: 2 });
+    expect(new Set(values.map(({ k }) => k)).size).toBe(values.length);
+  });
+
+  it('answers a claim about the first step for that step only', () => {
+    const assumes = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] as const;
+    const stated = theorem({ ...smooth, assumes, parameters: { eta: '1/L' }, claim: 'dist <= D when k = 1' });
+    const answer = answerTo(questionOf(subject('mine', stated, library), 0));
+    expect(answer).toMatchObject({ bound: '(L - mu)*D/L', where: { k: [1, 1] } });
+  });
+
+  it('tells where a method is a simpler one', () => {
+    expect(askedOf('local/local-gd-heterogeneous-convex').simpler).toEqual(['H']);
+  });
+
+  it('gives numbers, and a simple bound above them, where it finds no formula', () => {
+    const { status, numbers = [], above } = askedOf('fw/frank-wolfe');
+    expect(status).toBe('none');
+    expect(numbers.map(({ k }) => k)).toEqual([1, 2, 3, 4, 5, 6]);
+    expect(above!.slack).toBeGreaterThanOrEqual(1 - 1e-6);
+  });
+});
+
+it('says of a sum that proofs do not know that it is not proved', () => {
+  const text = { ...smooth, parameters: { eta: '1/L' }, claim: 'sum_{j<=k} gap_j <= ?' };
+  const question = questionOf(subject('sum', theorem(text), library), 0);
+  const answer = proved(question, { status: 'fits', bound: '(k + 1)*L*D^2/2' } as Answer);
+  expect(answer).toMatchObject({ status: 'fits', unproved: expect.stringMatching(/^proofs do not know sum_/) });
+});

@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { descend } from '../../src/inference/descend.js';
+
+/** The larger of two bowls: least where they meet. */
+const kinked = ([x, y]: readonly number[]) => {
+  const [a, b] = [1 + x ** 2 + (y - 1) ** 2, 1 + (x - 1) ** 2 + 2 * y ** 2];
+  return a > b ? { value: a, slope: [2 * x, 2 * (y - 1)] } : { value: b, slope: [2 * (x - 1), 4 * y] };
+};
+
+describe('the lowest point of a function with kinks', () => {
+  it('is where tangents meet', () => {
+    const { x, value } = descend(kinked, [3, 3]);
+    const around = Array.from({ length: 200 }, (_, i) => [Math.cos(i / 10), Math.sin(i / 10)]);
+    for (const [u, v] of around) expect(kinked([x[0] + 1e-3 * u, x[1] + 1e-3 * v]).value).toBeGreaterThan(value - 1e-7);
+  });
+
+  it('does not leave the region in which there are values', () => {
+    const { x } = descend(
+      ([x]) => (x > 0.5 ? { value: 1 + x, slope: [1] } : { value: Number.POSITIVE_INFINITY, slope: [] }),
+      [2],
+    );
+    expect(x[0]).toBeGreaterThan(0.5);
+    expect(x[0]).toBeLessThan(0.6);
+  });
+});

@@ -1,0 +1,107 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type GrowingValues, growing, summed } from '../../src/inference/regression/growth.js';
+import type { Samples } from '../../src/inference/regression/samples.js';
+import { FormulaFinder } from '../../src/inference/regression/symbolicRegression.js';
+import { asOneRate, tidied } from '../../src/inference/regression/tidy.js';
+import { valuesAt } from '../../src/inference/regression/trees.js';
+import { treeOf } from '../../src/language/check/scalarExpression.js';
+import { textOf } from '../../src/language/print/printer.js';
+import { read } from '../../src/language/syntax/parser.js';
+
+/** Places of h and m, each with two numbers of steps. */
+const places = Array.from({ length: 9 }, (_, i) => [0.1 + ((0.37 * i) % 0.9), 0.05 + ((0.23 * i) % 0.5)]);
+const points = places.flatMap(([h, m], i) => [1 + (i % 5), 2 + ((i + 1) % 4)].map((k) => [k, h, m]));
+const fresh = [
+  [7, 0.33, 0.21],
+  [3, 0.91, 0.44],
+  [11, 0.52, 0.07],
+];
+
+const letters = ['k', 'h', 'm'];
+const samplesOf = (formula: string): Samples => ({ letters, points, values: valuesAt(read(formula), letters, points) });
+
+/** The formula that is found for the values of another. */
+const foundFor = (formula: string): string | undefined => {
+  const found = new FormulaFinder(samplesOf(formula)).formula();
+  return found && textOf(tidied(found.tree));
+};
+
+describe('FormulaFinder', () => {
+  it.each([
+    ['1/(4*k*h + 2)', '1/(4*k*h + 2)'],
+    ['2/(k^2 + 5*k + 2)', '2/(k^2 + 5*k + 2)'],
+    ['sqrt(h/(k + 1))', 'sqrt(h/(k + 1))'],
+    ['((1 - m)/(1 + m))^(2*k)', '((1 - m)/(m + 1))^(2*k)'],
+    ['((2 + h^2*m - 3*h*m)/(2 + h*m))^k', '((h^2*m + 2 - 3*h*m)/(h*m + 2))^k'],
+  ])('finds %s from its values alone', (formula, found) => {
+    expect(foundFor(formula)).toBe(found);
+  });
+
+  it('finds nothing where there is no short formula', () => {
+    expect(foundFor('cos(3*k + h)*exp(m)')).toBeUndefined();
+  });
+
+  it('holds at fresh points whatever the formula was that made the values', () => {
+    const letter = fc.constantFrom('k', 'h', 'm', '1', '2');
+    const sign = fc.constantFrom('+', '*', '/');
+    const formulas = fc.tuple(letter, sign, letter, sign, letter, sign, letter);
+    fc.assert(
+      fc.property(formulas, ([a, s, b, t, c, u, d]) => {
+        const formula = `(${a} ${s} ${b}) ${t} (${c} ${u} ${d})`;
+        const found = new FormulaFinder(samplesOf(formula)).formula();
+        const [wanted, got] = [read(formula), found!.tree].map((tree) => valuesAt(tree, letters, fresh));
+        got.forEach((value, i) => expect(Math.abs(value / wanted[i] - 1)).toBeLessThan(1e-6));
+      }),
+      { numRuns: 12 },
+    );
+  });
+});
+
+describe('a formula with a factor', () => {
+  it('is found where the factor is a fraction that no short formula has', () => {
+    const found = new FormulaFinder(samplesOf('49/400*(k/(k + h))^k/(k + m)')).multiple();
+    const [wanted, got] = [read('49/400*(k/(k + h))^k/(k + m)'), found!.tree].map((tree) =>
+      valuesAt(tree, letters, fresh),
+    );
+    got.forEach((value, i) => expect(value / wanted[i]).toBeCloseTo(1, 9));
+  });
+});
+
+describe('k first', () => {
+  const rowsOf = (value: (k: number, h: number, m: number) => number): GrowingValues[] =>
+    places.map(([h, m]) => ({ at: [h, m], values: [1, 2, 3, 4].map((k) => ({ k, value: value(k, h, m) })) }));
+
+  it('finds a value whose inverse grows geometrically', () => {
+    const value = (k: number, h: number, m: number): number => m / (m - 1 + (1 - m * h) ** (-2 * k));
+    const got = valuesAt(growing(['h', 'm'], rowsOf(value))!.tree, letters, fresh);
+    fresh.forEach(([k, h, m], i) => expect(got[i] / value(k, h, m)).toBeCloseTo(1, 9));
+  });
+
+  it('finds the terms of a mean', () => {
+    const term = (j: number, h: number): number => j / (j * h + 1);
+    const mean = (k: number, h: number): number =>
+      Array.from({ length: k }, (_, j) => term(j, h) / k).reduce((a, b) => a + b);
+    const found = summed(['h', 'm'], rowsOf(mean), 'S')!;
+    expect([found.tree, found.term].map((tree) => textOf(tree))).toEqual(['S/k', 'k/(k*h + 1)']);
+  });
+});
+
+describe('asOneRate', () => {
+  it('takes a shared exponent out of a maximum, and no other', () => {
+    expect(textOf(asOneRate(treeOf('max(abs(h - 1)^k, (1 - m)^k)'))!)).toMatch(/^max\(.*, \|1 - m\|\)\^k$/);
+    expect(asOneRate(treeOf('max(h^k, m^(2*k))'))).toBeUndefined();
+    expect(asOneRate(treeOf('max(k, m^k)'))).toBeUndefined();
+  });
+});
+
+describe('tidied', () => {
+  it.each([
+    ['L*D^2*(1/(4*k*h + 2))', 'L*D^2/(4*k*h + 2)'],
+    ['((1 - mu/L)/(1 + mu/L))^(2*k)*D^2', '((L - mu)/(L + mu))^(2*k)*D^2'],
+    ['(h^2)^k', 'h^(2*k)'],
+    ['L*D^2*(2/4)/k', 'L*D^2/(2*k)'],
+  ])('writes %s as a paper does', (formula, written) => {
+    expect(textOf(tidied(read(formula)))).toBe(written);
+  });
+});

@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { parameterQuestion } from '../../src/inference/bestValues.js';
+import { StepsOfChoice } from '../../src/inference/steps.js';
+import { theorem } from '../../src/language/check/theorem.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { library } from '../support/library.js';
+
+describe('the worst case as a function of the steps', () => {
+  // Of a distance the program has the square.
+  it.each(['|x - x*|^2 <= ?', '|x - x*| <= ?', 'f(x) - f* <= ?'])('has the slope that it says: %s', (claim) => {
+    const text = theorem({
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+      method: 'x+ = x - ?_k*∇f(x)',
+      claim,
+    });
+    const chosen = [{ name: 'eta', eachStep: true }];
+    const { about } = parameterQuestion(subject('asked', text, library), 0, chosen);
+    const choice = new StepsOfChoice(about, 0, chosen, 2, { L: 1, D: 1, mu: 0.1 });
+    const steps = [1.2, 1.3];
+    for (const [k, slope] of choice.at(steps).slope.entries()) {
+      const [up, down] = [1e-4, -1e-4].map((by) => choice.at(steps.with(k, steps[k] + by)).value);
+      expect(slope / ((up - down) / 2e-4)).toBeCloseTo(1, 4);
+    }
+  });
+});

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { gradientDescent, theorem } from '../../../src/index.js';
+import { claimText } from '../../../src/simulation/describe.js';
+
+const claimOf = (claim: string) =>
+  theorem({
+    assumes: ['convex', 'smooth(L)', 'minimizer'],
+    method: gradientDescent,
+    parameters: { eta: '(0, 1/L]' },
+    claim,
+  }).claims[0];
+
+describe('a claim as a paper writes it', () => {
+  it.each([
+    ['f(x) - f* <= L‖x_0 - x*‖²/(2k) when k ≥ 1', 'gap <= L*D^2/(2*k)'],
+    ['f(x_k) - f(x^*) \\le \\frac{L \\|x_0 - x^\\star\\|^2}{4 \\eta L k + 2}', 'gap <= L*D^2/(4*eta*L*k + 2)'],
+    ['gap <= \\tfrac{L}{2} D^2', 'gap <= L/2*D^2'],
+    ['||x - x*||^2 <= D**2', 'distSquared <= D^2'],
+    ['|x* - x| <= |x0 - x*|', 'dist <= D'],
+    ['min_{j<=k} |∇f(x_j)|^2 <= 2 L (f(x0) - f*)/(eta k)', 'leastGradSquared <= 2*L*Delta/(eta*k)'],
+    ['|x_k - x*| <= |x_{k-1} - x*|', 'dist <= distPrev'],
+    ['|x+ - x*|^2 <= |x - x*|^2', 'distSquared <= distSquaredPrev'],
+    ['f(x+) <= f(x)', 'f(x) <= f(x) before'],
+    ['<∇f(x), x - x*> <= L*|x - x*|^2', '<∇f(x), x - x*> <= L*distSquared'],
+  ])('%s', (written, known) => {
+    expect(claimText(claimOf(written))).toBe(known);
+  });
+
+  it('takes a parameter for what it is, though a word of the library has its name', () => {
+    const { claims } = theorem({
+      assumes: ['smooth(L)', 'minimizer'],
+      method: gradientDescent({ eta: 'lambda/L' }),
+      parameters: { lambda: '(0, 1]' },
+      claim: '|x+ - x*| <= (1 + lambda)*|x - x*|',
+    });
+    expect(claimText(claims[0])).toBe('dist <= (1 + lambda)*distPrev');
+  });
+
+  it('does not take the length of any e for the memory of error feedback', () => {
+    const { claims } = theorem({
+      assumes: ['smooth(L)', 'minimizer'],
+      method: ['e+ = x - x0', 'x+ = x - ∇f(x)/L'],
+      claim: '|e| <= D',
+    });
+    expect(claimText(claims[0])).toBe('|e| <= D');
+  });
+
+  it.each([
+    ['E‖∇f(x)‖² <= L*Delta', 'in-expectation', 'gradSquared <= L*Delta'],
+    ['P[f(x) - f* <= L*D^2] >= 1 - delta', 'with-probability', 'gap <= L*D^2'],
+    ['|x - x*| → 0', 'limit', 'dist = 0'],
+  ])('%s holds %s', (written, kind, known) => {
+    const claim = claimOf(written);
+    expect(claim.quantifier.kind).toBe(kind);
+    expect(claimText(claim)).toBe(known);
+  });
+
+  it.each([
+    ['P[gap <= L*D^2] >= 1 - delta', 'delta'],
+    ['P[gap <= L*D^2] >= 0.9', '0.1'],
+    ['P[gap <= L*D^2] >= 1 - 0.05', '0.05'],
+    ['P[gap <= L*D^2] >= 1/2', '1 - (1/2)'],
+    ['P[f(x) - f* > L*D^2] <= delta/2', 'delta/2'],
+  ])('%s fails with probability %s', (written, delta) => {
+    const claim = claimOf(written);
+    expect(claim.quantifier).toMatchObject({ kind: 'with-probability', delta });
+    expect(claimText(claim)).toBe('gap <= L*D^2');
+  });
+
+  it.each([
+    ['P[gap <= D] >= 1.5', 'expected a probability between 0 and 1'],
+    ['P[gap <= D] >= 1', 'expected a probability between 0 and 1'],
+    ['P[gap <= D] <= 0.1', "expected 'P[gap <= ...] >= 1 - delta'"],
+  ])('%s is refused', (written, says) => {
+    expect(() => claimOf(written)).toThrow(says);
+  });
+
+  it('may have its letters as names, too', () => {
+    const { parameters } = theorem({ method: gradientDescent, parameters: { η: '(0, 1/L]' }, claim: 'gap <= η*G^2' });
+    expect(Object.keys(parameters)).toEqual(['eta']);
+  });
+
+  it('keeps a text that is in the words of the engine', () => {
+    expect(claimText(claimOf('gap <= L*D^2 / (4*eta*L*k + 2)'))).toBe('gap <= L*D^2 / (4*eta*L*k + 2)');
+  });
+
+  it.each([
+    ['f(x) <= x', /two numbers or two vectors, got "f\(x\) <= x"\. .*The gradient is ∇f\(x\)\./],
+    ['∇f(x)*(x - x*) >= 0', /Write the inner product of two vectors as <u, v>\./],
+    ['x - x* <= D', /"D" is a number, "x - x\*" a vector\. The length of a vector is \|x\|\./],
+    ['norm(x - x*) <= D', /Write a length as \|x\|\./],
+    ['gap <= L*D^2/(4kh + 2)', /got "kh"\. Write k\*h\./],
+    ['gap <= L D^2/2 k', /Write a\/\(b\*c\) where "k" is below the line/],
+    ['gap < D', /a claim such as/],
+  ])('%s is refused, with what to write', (written, complaint) => {
+    expect(() => claimOf(written)).toThrow(complaint);
+  });
+});

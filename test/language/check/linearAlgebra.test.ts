@@ -1,0 +1,354 @@
+import fc from 'fast-check';
+import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
+import { describe, expect, it } from 'vitest';
+import { run } from '../../../src/api/handbook.js';
+import { writtenClaim } from '../../../src/api/report/written.js';
+import { on } from '../../../src/language/check/testCase.js';
+import { theorem } from '../../../src/language/check/theorem.js';
+import type { Theorem } from '../../../src/simulation/theorem.js';
+import { check as judge } from '../../../src/testing/check.js';
+import { library } from '../../support/library.js';
+
+const parameters = {
+  ...{ n: '1..3', d: '1..3', k: '0..2000' },
+  ...{ A: '[-9, 9]^(n x n)', X: '[-9, 9]^(n x d)', y: '[-9, 9]^n', w: '[-9, 9]^d' },
+} as const;
+const A = [
+  [2, 1],
+  [1, 2],
+];
+const X = [
+  [1, 0, 2],
+  [0, 3, 0],
+];
+const own = { A, X, y: [1, -2], w: [1, 1, 0], k: 3 };
+
+const check = (said: Theorem) => judge('test/matrices', said, library);
+
+/** The value of a formula on these data. */
+function value(formula: string, where: Record<string, string> = {}, changed: object = {}): number {
+  const said = theorem({ parameters, where, claim: `${formula} <= 1` });
+  return run(said, { instance: { own: { ...own, ...changed } } }).rows[0].claims[0]!.left as number;
+}
+
+describe('a formula of vectors and matrices', () => {
+  it.each([
+    ["y'*A*y", 6],
+    ["<y, A*y> + y^\\top A y - y'y", 7],
+    ['|X*w - y|^2', 25],
+    ["|X'*y|_1", 9],
+    ["tr(X*X') + |X|_F^2", 28],
+    ["|y*y'|_F", 5],
+    ["|(X*X')'*y|_inf", 18],
+    ['det(A - I) + det(A^3) + det(I_n)', 28],
+    ['|A^-1*y|_1', 3],
+    ['rank(diag([1, 1e-11])) + |pinv(diag([1, 1e-9]))|_2/1e9', 3],
+    ["<abs(y), y> + |y*y'|_2 + |y|_2^2", 7],
+    ['lambdaMax(A) - lambdaMin(-A) + lambda_2(A)', 7],
+    ["|X|_2 + sigmaMin(X)^2 + sigma_3(X'*X) + rank(X)", 10],
+    ['|X|_*', 3 + Math.sqrt(5)],
+    ['tr(A^(1/2))', 1 + Math.sqrt(3)],
+    ["tr((X'*X)^(-1/2))", 1 / 3 + 1 / Math.sqrt(5)],
+    ['|X*pinv(X) - I|_F + tr(pinv(X)*X)', 2],
+    ['tr(expm(-A))', Math.exp(-1) + Math.exp(-3)],
+    ['rho([[0, -4], [1, 0]]) + rho([[1/2, 1], [0, 1/2]]) + rho([[0, 1], [0, 0]])', 2.5],
+    ["|diag(y)*diag(A)|_1 + <A, y*y'>", 12],
+    ['|max(X - 0, 1)|_F^2 + |y*y|_1 + |(y if y > 0 else 7)|_1', 17 + 5 + 8],
+    ['|sum_i y_i*X_i|_1 + sum_{i,j} X_ij + sum_{t=0}^{k} 2^t + sum_{0<=t<k} 1', 9 + 6 + 15 + 3],
+    ['y_{argmin_i y_i} + <sort([3, -2]), [1, 0]>', -4],
+    ["sigma_{k-1}(A) + lambda_k(X'*X + I)", 2],
+    ['sum_i (sum_i y_i)*(w_i + 1)', -5],
+    ['|y|^|y|_2', Math.sqrt(5) ** Math.sqrt(5)],
+  ])('%s', (formula, expected) => {
+    expect(value(formula)).toBeCloseTo(expected, 11);
+  });
+
+  it.each([
+    ['sum_i y_i*y_{i*}', { 'i*': 'argmin_j y_j' }, 2],
+    ['y_{k*}', { 'k*': '2' }, -2],
+    ["u*'*y + u^*_2", { 'u*': '2*y' }, 6],
+    ['sum_{i<=2} y_{i_1}', { i_t: 't' }, 2],
+    ['f(1)', { 'f(n)': 'y_n' }, 1],
+  ])('tells the index in %s from another of its letter', (formula, where, expected) => {
+    expect(value(formula, where)).toBe(expected);
+  });
+
+  it('agrees with ml-matrix on singular values and the pseudoinverse', () => {
+    const row = fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 3, maxLength: 3 });
+    fc.assert(
+      fc.property(row, row, (first, second) => {
+        const M = new Matrix([first, second]);
+        const { norm2, rank } = new SingularValueDecomposition(M, { autoTranspose: true });
+        const shortest = pseudoInverse(M, 1e-10).mmul(Matrix.columnVector(own.y)).norm();
+        expect(value('|X|_2 + 100*rank(X) + |pinv(X)*y|', {}, { X: [first, second] })).toBeCloseTo(
+          norm2 + 100 * rank + shortest,
+          8,
+        );
+      }),
+      { numRuns: 30, seed: 1 },
+    );
+  });
+
+  it('has the length 0 where it has no entries', () => {
+    expect(value('|1_k|_inf', {}, { k: 0 })).toBe(0);
+  });
+
+  it('has no root of a matrix with a negative eigenvalue', () => {
+    expect(value('tr((A - 2*I)^(1/2))')).not.toBeGreaterThan(Number.NEGATIVE_INFINITY);
+  });
+
+  it.each([
+    ['|A*w|', /factors that fit, not a matrix of n x n entries and a vector of d entries/],
+    ['|y + w|', /one form, not a vector of n entries and a vector of d entries/],
+    ['<y, 1>', /1_n/],
+    ['tr(A + 1)', /Write c\*I/],
+    ['|A|', /\|A\|_F, \|A\|_2 or \|A\|_\*/],
+    ['tr(exp(A))', /expm\(A\)/],
+    ['tr(X)', /something that has a tr, not a matrix of n x d/],
+    ['tr(X^-1)', /pinv\(A\)/],
+    ['|y/A|', /An inverse is A\^-1/],
+    ['A*y', /a number, not a vector of n entries/],
+    ['lambdaMax(A*diag(y))', /a symmetric matrix/],
+    ['y_3', /an index from 1 to 2, not 3/],
+    ['y_{1/2}', /a whole number/],
+    ['trace(A)', /functions among/],
+    ['tr(I_{1.5})', /I_n for a length n/],
+    ["|A^-1'*y|", /The transpose of a power/],
+    ['|y - max(y)|', /max_i v_i/],
+    ['exp_n(y_1)', /without a subscript/],
+    ['sum_i y_i*w_i', /all of one length/],
+    ['sum_{k<=2} |1_k|_1', /1_n for a length n/],
+  ])('is refused where it is %s', (formula, message) => {
+    expect(() => value(formula)).toThrow(message);
+  });
+});
+
+describe('a sequence of data', () => {
+  it('is told by its start and its next entry, whatever counts its steps', () => {
+    for (const t of ['t', 'k']) {
+      const where = { x_0: 'y', [`x_{${t}+1}`]: `x_${t} - A*x_${t}/4` };
+      expect(value('|x_k - (I - A/4)^k*y| + x_{1,2}', where)).toBeCloseTo(-1.25, 12);
+    }
+  });
+
+  it('takes the form of its later entries where it starts at 0 or I', () => {
+    const where = { h_0: '0', 'h_{t+1}': 'A*h_t + y', P_0: 'I', 'P_{t+1}': "P_t + h_t*h_t'" };
+    expect(value('tr(P_2) + |h_0| + h_{2,2}', where)).toBe(7 - 5);
+  });
+
+  it('needs no start where it is a sum over the steps before', () => {
+    expect(value('x_{3,1}', { x_t: 'sum_{1<=s<t} g_s/2', g_t: 'y + A*x_t' })).toBe(1);
+  });
+
+  it('may be long', () => {
+    expect(value('s_k', { s_0: '0', 's_{t+1}': 's_t + t' }, { k: 2000 })).toBe(1999 * 1000);
+  });
+
+  it('is a vector or a matrix where it is told entry by entry', () => {
+    const where = { 'e_{i<=n}': 'i', G_ij: 'y_i*w_j', 'H_{t,i,j}': 'H_{t-1,i,j} + G_ij if t > 0 else 0' };
+    expect(value("e'*G*w + |H_k - k*G|_F", where)).toBe(-6);
+  });
+
+  it.each([
+    ['x_1', { 'x_{t+1}': 'x_t + 1' }, /A start is told as x_0/],
+    ['a', { a: 'b + 1', b: '2*a' }, /not made of itself/],
+    ['x_{k-4}', { x_0: '1', 'x_{t+1}': '2*x_t' }, /a step from 0 on, not -1/],
+    ['|x_1|', { x_0: 'y', 'x_{t+1}': 'w' }, /one form/],
+    ['|x|', { x_t: 't' }, /all its indices/],
+    ['|e|', { m: '2*n', 'e_{i<=m}': 'i' }, /to a parameter such as n/],
+    ['1', { y_i: '1' }, /a new letter/],
+    ['sum_i g_i(w)', { 'g_i(y)': 'y_i' }, /an entry for each i/],
+    ['x_3', { x_t: 'x_{t-1} + 1' }, /go back to a start/],
+    ['D_{1,2}', { D_ii: 'y_i' }, /indices and parameters that differ/],
+    ['x_1', { x_0: '1', 'x_{t+1}': 'x_t', 'x_{0}': '2' }, /told once/],
+    ['|p|', { p_i: 'y_i*w_i' }, /all its indices/],
+  ])('is refused in %s of %j', (formula, where, message) => {
+    expect(() => value(formula, where)).toThrow(message);
+  });
+});
+
+describe('a function of data', () => {
+  const where = {
+    'L(v)': '|X*v - y|^2/2',
+    'l_i(v)': 'log(1 + exp(-y_i*<X_i, v>))',
+    'F(U, V)': '|tanh(U*V) - X|_F^2/2',
+    'p(a, b)': 'a^2*b^3',
+    'q(s)': 's^3*cos(s)',
+    'w*': 'pinv(X)*y',
+    'c(v)': '|v|^3 + |v|_3^4',
+    'D(U)': 'det(U)',
+    'r(v)': 'v_1^(v_2)',
+    'm(s)': 'tr(A^s)',
+  };
+
+  it.each([
+    "|∇L(w) - X'*(X*w - y)|",
+    "|∇²L(w) - X'*X|_F",
+    "|∇L(0_d) + X'*y| + |1_n*1_d' - 1_{n,d}|_F",
+    'L(w*) + |∇L(w*)| + |w* - w*|',
+    '|mean_i ∇l_i(w) + mean_i y_i*X_i/(1 + exp(y_i*<X_i, w>))|',
+    "|∇_U F(0*A, X) + X*X'|_F + |∇_V F(A, 0*X) + A'*X|_F",
+    '∇²_a p(2, 1) - ∇²_b p(2, 1) + 22',
+    '|∇c(0_d)| + |∇²c(0_d)|_F',
+    '|∇D(0*A)|_F + |∇D([[0, 1], [0, 2]]) - [[2, 0], [-1, 0]]|_F',
+    '|∇D([[0, 1, 2], [0, 3, 4], [0, 5, 7]]) - [[1, 0, 0], [3, 0, 0], [-2, 0, 0]]|_F',
+    '|∇²r([2, 0]) - [[0, 1/2], [1/2, log(2)^2]]|_F',
+    '∇²q(2) - (12*cos(2) - 24*sin(2) - 8*cos(2))',
+  ])('has its derivatives: %s is 0', (formula) => {
+    expect(value(formula, where)).toBeCloseTo(0, 12);
+  });
+
+  it('keeps the length of a vector that it multiplies by 0', () => {
+    expect(value('e(0)', { 'e(s)': '|exp(s*w)|_1' })).toBe(3);
+  });
+
+  it('may be differentiated along a sequence that its own values depend on', () => {
+    const anchored = { 'p_t(v)': '|v - x_t|^2/2 + <y, v>', x_0: 'y', 'x_{t+1}': 'x_t - ∇p_t(2*y)' };
+    expect(value('|x_2 + 5*y|', anchored)).toBe(0);
+  });
+
+  it.each([
+    ['|∇F(A, X)|_F', /∇_U F/],
+    ['|∇L(0)|', /Write 0_d/],
+    ['L(w, w)', /L\(v\)/],
+    ['L', /at a point/],
+    ['L(0)', /Write 0_d/],
+    ['∇^3 q(2)', /the Hessian ∇²/],
+    ['∇²_{a,b} p(2, 1)', /in one of a, b/],
+    ['|∇_{v_1} L(w)|', /in one of v/],
+    ['∇m(2)', /no spectrum inside a gradient/],
+    ['|∇s(A)|_F', /no spectrum inside a gradient/],
+  ])('is refused in %s', (formula, message) => {
+    expect(() => value(formula, { ...where, 's(U)': '|U|_2' })).toThrow(message);
+  });
+});
+
+describe('a theorem in matrices', () => {
+  const balanced = theorem({
+    parameters: { n: '1..2', k: '0..5', P: '[-1, 1]^(n x n)', M: '[-1, 1]^(n x n)', eta: '[0.01, 0.1]' },
+    where: {
+      'L(U, V)': "|U*V' - M - M'|_F^2/2",
+      U_0: 'P',
+      V_0: 'P',
+      'U_{t+1}': 'U_t - eta*∇_U L(U_t, V_t)',
+      'V_{t+1}': 'V_t - eta*∇_V L(U_t, V_t)',
+    },
+    claim: 'U_k = V_k',
+    tried: on({ P: [[1]], M: [[1]], k: 2, eta: 0.1 }),
+    wrong: { 'U_k = P': 'nothing moves', '2*V_k when k >= 1': 'twice the other' },
+    without: { 'one start': { where: { V_0: '2*P' }, why: 'factors that start apart' } },
+  });
+
+  it('may claim an equality of them, and show what happens where a letter is made otherwise', () => {
+    expect(check(balanced)).toMatchObject({
+      verdict: 'holds',
+      mutants: [{ verdict: 'violated' }, { verdict: 'violated' }],
+      counterexamples: [{ verdict: 'violated' }],
+    });
+  });
+
+  it('may do without a condition that is about its data and its numbers', () => {
+    const stable = theorem({
+      parameters: { n: '1..2', B: '[-1, 1]^(n x n)', eta: '[0.1, 3]' },
+      when: 'eta*|B|_2^2 <= 2',
+      claim: "|I - eta*B'*B|_2 <= 1",
+      without: { 'eta*|B|_2^2 <= 2': { fails: on({ B: [[1]], eta: 3 }), why: 'too long a step' } },
+    });
+    expect(check(stable)).toMatchObject({ verdict: 'holds', counterexamples: [{ verdict: 'violated' }] });
+  });
+
+  it('may be about a list of matrices', () => {
+    const of = { k: '1..3', m: '1..2', n: '1..2', G: '[-1, 1]^(k x m x n)' };
+    const triangle = theorem({
+      parameters: of,
+      claim: '|mean_t G_t|_2 <= max_t |G_t|_2',
+      attained: on({ G: [[[1, 0]], [[1, 0]]] }),
+    });
+    expect(check(triangle).verdict).toBe('holds');
+    expect(() => theorem({ parameters: of, claim: '|G|_F >= 0' })).toThrow(/more indices/);
+  });
+
+  it('measures each equality against a scale that stands beside the claims', () => {
+    const { claims } = theorem({ parameters, scale: 'n', claims: { a: { claim: 'y = 0' }, b: { claim: '|y| <= 1' } } });
+    expect(claims.map(({ scale }) => scale)).toEqual(['n', undefined]);
+  });
+
+  it('is printed with the lines of its letters', () => {
+    const { latex, names, meaningOf } = writtenClaim(balanced, balanced.claims[0]);
+    expect(latex).toBe('U_k = V_k');
+    expect(names).toEqual(expect.arrayContaining(['U', 'V', 'L', 'M']));
+    expect(meaningOf('U')).toBe('\\colon U_0 = P,\\; U_{t+1} = U_t - \\eta \\nabla_{U} L(U_t,\\, V_t)');
+    expect(meaningOf('L')).toBe('\\colon L(U,\\, V) = \\frac{\\|U V^{\\top} - M - M^{\\top}\\|_{F}^{2}}{2}');
+  });
+
+  it('says that a sum over a sequence begins at 1, and not at its start', () => {
+    const said = theorem({
+      parameters,
+      where: { s_0: '1', 's_{t+1}': 's_t' },
+      claim: 'sum_{1<=t<k} s_t <= sum_{i<n} y_i',
+    });
+    expect(writtenClaim(said, said.claims[0]).latex).toBe('\\sum_{1 \\le t < k} s_t \\le \\sum_{i < n} y_i');
+  });
+
+  it('tells a product entry by entry, and lengths from sizes', () => {
+    const said = theorem({ parameters, claim: '|A*(y*y)| <= |y_1|' });
+    expect(writtenClaim(said, said.claims[0]).latex).toBe('\\|A (y \\odot y)\\| \\le |y_1|');
+  });
+
+  it.each([
+    ['|A*(1/y)/2|', '\\frac{A \\frac{1}{y}}{2}'],
+    ['mean_{i<d} w_i', '1 \\le i < d'],
+    ['|[y, 2*y]|_F', 'y^{\\top} \\\\ (2 y)^{\\top}'],
+  ])('prints %s as it is judged', (formula, latex) => {
+    const said = theorem({ parameters, claim: `${formula} <= 1` });
+    expect(writtenClaim(said, said.claims[0]).latex).toContain(latex);
+  });
+});
+
+describe('a letter that is drawn', () => {
+  const judged = (where: Record<string, string>, claim: string, given?: string) =>
+    check(theorem({ parameters: { n: '1..3', y: '[0.1, 1]^n' }, where, claim, given })).claims[0];
+
+  it.each([
+    [{ s: '~ signs^n' }, '<s, y>^2', '|y|^2'],
+    [{ i_t: '~ 1..n' }, 'y_{i_1}*y_{i_2}', '(mean_j y_j)^2'],
+    [{ i_0: '~ 1..n', 'i_{t+1}': '~ 1..n' }, 'y_{i_0}*y_{i_1}', '(mean_j y_j)^2'],
+    [{ p: '~ permutation^n' }, '(sum_{j<=n} y_{p_j})^2 + p_1', '(sum_j y_j)^2 + (n + 1)/2'],
+  ])('has exact means where its outcomes are few: %j', (where, left, right) => {
+    expect(judged(where, `E[${left}] = ${right}`)).toMatchObject({
+      verdict: 'holds',
+      how: expect.stringContaining('enumeration'),
+    });
+    expect(judged(where, `E[${left}] = 1.001*(${right})`).verdict).toBe('violated');
+  });
+
+  it.each([
+    ['normal', 1],
+    ['uniform', 1 / 3],
+    ['exponential', 2],
+  ])('is sampled where it is %s', (law, square) => {
+    const where = { W: `~ ${law}^(n x n)` };
+    expect(judged(where, `E[|W|_F^2] <= ${square}*n^2`).verdict).toBe('holds');
+    expect(judged(where, `E[|W|_F^2] <= ${0.7 * square}*n^2`).verdict).toBe('violated');
+  });
+
+  it('may be given a variance in terms of the data', () => {
+    const given = 'Var[<z, y>] <= |y|^2';
+    expect(judged({ z: '~ normal^n' }, 'E[<z, y>] <= |y|/4', given).verdict).toBe('holds');
+    expect(judged({ z: '~ normal^n' }, 'E[<z, y>] >= |y|/4', given).verdict).toBe('violated');
+  });
+
+  it('may be the start of a sequence that a condition speaks of', () => {
+    const where = { x_0: '~ signs', 'x_{t+1}': '2*x_t' };
+    const said = theorem({ parameters: { n: '1..3' }, where, when: 'x_1 > 0', claim: 'x_2 >= 4' });
+    expect(check(said).claims[0].verdict).toBe('holds');
+  });
+
+  it('is refused where there is nothing to draw from', () => {
+    expect(() => value('i', { i: '~ 1..k' }, { k: 0 })).toThrow(/something to draw from/);
+  });
+
+  it('is refused of a law that nobody knows', () => {
+    expect(() => judged({ z: '~ gauss^n' }, '|z| >= 0')).toThrow(/one of normal, uniform/);
+  });
+});

@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { theorem } from '../../../src/api/publicExports.js';
+import { claimLatex, meaningsOf } from '../../../src/simulation/claimLatex.js';
+import { check } from '../../../src/testing/check.js';
+import { library } from '../../support/library.js';
+
+const saying = (claim: string) =>
+  theorem({
+    assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
+    method: ['i ~ 1..n', 'x+ = x - ∇f_i(x)/(2*L)'],
+    parameters: { T: '1..2' },
+    claim,
+  });
+const verdictOf = (claim: string): string => check('mine', saying(claim), library).claims[0].verdict;
+
+describe('a claim about a mean', () => {
+  it.each([
+    ['E[gap] <= L/2*E[distSquared]', 'holds'],
+    ['E[gap] <= L/4*E[distSquared]', 'violated'],
+    ['E[|x+ - x*|^2] <= |x - x*|^2 + sigma2/(2*L^2) when k >= 1', 'holds'],
+    ['E[|x+ - x*|^2] <= |x - x*|^2 when k >= 1', 'violated'],
+  ])('%s %s', (claim, verdict) => expect(verdictOf(claim)).toBe(verdict));
+
+  it('is printed with the means that are judged', () => {
+    const said = saying('E[|x+ - x*|^2] <= |x - x*|^2');
+    expect(claimLatex(said.claims[0], meaningsOf(said))).toMatch(/\\le \\mathbb\{E\}\[\\\|x_\{k-1\}/);
+  });
+
+  it.each([
+    ['E[gap] <= L/2*distSquared', /a right side that is the same in every run.*Write E/],
+    ['E[gap] <= L*D^2 + sigma2/L when dist <= D', /a condition that is the same in every run/],
+    ['E[dist] <= sqrt(E[distSquared])', /a sum of multiples of means/],
+  ])('is not read off one run: %s', (claim, why) => expect(() => verdictOf(claim)).toThrow(why));
+});

@@ -1,0 +1,353 @@
+/** Formulas that were once misread: each gives the value computed by hand, or is refused with a hint. */
+import { describe, expect, it } from 'vitest';
+import { check, run, worstCase } from '../../../src/api/handbook.js';
+import { on, quadratic } from '../../../src/api/publicExports.js';
+import { BoundlabError } from '../../../src/common/errors.js';
+import { theorem } from '../../../src/language/check/theorem.js';
+import { assumption } from '../../../src/problems/assumption.js';
+import type { TestText } from '../../support/stated.js';
+
+type Spec = Partial<TestText>;
+/** A label, and a function that evaluates one side of a claim. */
+type Input = readonly [label: string, evaluate: () => number | undefined];
+
+const tex = String.raw;
+const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
+const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
+const GD = 'x+ = x - 0.25*∇f(x)';
+const SPECTRUM = [2, 1, 0.5];
+const START = [1, -2, 3];
+
+const total = (terms: readonly number[]): number => terms.reduce((sum, term) => sum + term, 0);
+const iterate = (k: number): number[] => START.map((start, i) => start * (1 - SPECTRUM[i] / 4) ** k);
+const square = (k: number): number => total(iterate(k).map((entry) => entry ** 2));
+const gap = (k: number): number => total(iterate(k).map((entry, i) => (SPECTRUM[i] * entry ** 2) / 2));
+
+const define = (spec: Spec) => theorem(spec as never);
+
+function evaluate(spec: Spec, side: 'left' | 'right', k?: number): number | undefined {
+  const { rows } = run(define(spec));
+  return rows.find(({ at }) => at.k === k)!.claims[0]?.[side];
+}
+
+const label = (formula: string, spec?: object): string => (spec ? `${formula} with ${JSON.stringify(spec)}` : formula);
+
+/** The right side after 3 steps of gradient descent on x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 3), so that L = 2. */
+function onRun(claim: string, spec?: Spec): Input {
+  const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
+  return [
+    label(claim, spec),
+    () => evaluate({ assumes: STRONGLY_CONVEX, method: GD, claim, tried, ...spec }, 'right', 3),
+  ];
+}
+
+/** A quantity after k steps on a user-defined function, from (1, 2, 3). */
+function onFunction(f: string, quantity: string, k: number, spec?: Spec): Input {
+  const whole = { method: GD, claim: `${quantity} <= 1`, ...spec, where: { 'f(x)': f, ...spec?.where } };
+  return [
+    label(`${quantity} on f = ${f}`, spec),
+    () => evaluate({ tried: on({ x0: [1, 2, 3], T: 3 }), ...whole }, 'left', k),
+  ];
+}
+
+/** An expression in A = [[1, 2], [3, 4]], u = (1, -2), v = (3, 5) and T = 2. */
+function onData(formula: string, where?: Spec['where']): Input {
+  const parameters = { n: '2..2', A: '[-9, 9]^(n x n)', u: '[-9, 9]^n', v: '[-9, 9]^n', T: '0..5' };
+  // biome-ignore format: a matrix on one line
+  const tried = on({ A: [[1, 2], [3, 4]], u: [1, -2], v: [3, 5], T: 2 });
+  return [
+    label(`${formula} on data`, where),
+    () => evaluate({ parameters, where, claim: `-|u| <= ${formula}`, tried }, 'right'),
+  ];
+}
+
+function expectRefusal(attempt: () => unknown, message: string): void {
+  expect(attempt).toThrow(BoundlabError);
+  expect(attempt).toThrow(message);
+}
+
+function evaluates(...cases: (readonly [Input, number])[]): void {
+  for (const [[name, value], expected] of cases)
+    it(`evaluates ${name}`, () => expect(value()).toBeCloseTo(expected, 10));
+}
+
+function refuses(message: string, ...inputs: Input[]): void {
+  for (const [name, value] of inputs) it(`refuses ${name}`, () => expectRefusal(value, message));
+}
+
+const HALF_SQUARE = '|x|^2/2';
+const DOUBLING = { w_0: '1', 'w_{t+1}': '2*w_t' };
+
+describe('abs', () => {
+  evaluates(
+    [onFunction(HALF_SQUARE, 'x_1', 1, { method: 'x+ = x - 0.25*∇f(x)/(abs(∇f(x)) + 1)' }), 0.875],
+    [onRun('gap <= |abs(x)|_1'), 2.978515625],
+    [onRun('gap <= V', { where: { V: '<abs(x), x>' } }), total(iterate(3).map((entry) => entry * Math.abs(entry)))],
+    [onRun('gap <= abs(f(x) - 3)'), 3 - gap(3)],
+    [onFunction('<abs(x), x>', 'f(x)', 0), 14],
+    [onFunction('|x/(abs(x) + 1)|', 'f(x)', 0), Math.hypot(1 / 2, 2 / 3, 3 / 4)],
+    [onFunction(HALF_SQUARE, '|x/(abs(x) + 1)|', 0), Math.hypot(1 / 2, 2 / 3, 3 / 4)],
+    [onFunction('sum_i abs(x_i - 2)', 'x_1', 1), 1.25],
+    [onData('|abs(u)|_1'), 3],
+  );
+  refuses('The length of a vector is |x|', onRun('abs(x - x*) <= D'), onRun('gap <= abs(∇f(x))^2'));
+});
+
+describe('logarithms and arguments', () => {
+  evaluates(
+    [onRun('gap <= log_L(8)'), 3],
+    [onRun('gap <= 1/log_L(8)'), 1 / 3],
+    [onRun('gap <= c', { where: { c: 'log_L(8)' } }), 3],
+    [onRun(tex`gap \le \log_{10} 1000`), 3],
+    [onRun('gap <= log₂(8)'), 3],
+    [onRun('gap <= |x|^2', { method: 'x+ = x - log_b(2)*∇f(x)', parameters: { b: '16' } }), square(3)],
+    [onFunction('|x|^2 + log_b(8)', 'f(x)', 0, { parameters: { b: '2' } }), 17],
+    [onFunction(HALF_SQUARE, 'log_b(8)*f(x)', 0, { parameters: { b: '2' } }), 21],
+    [onData('log_n(8)'), 3],
+  );
+  refuses('Write the logarithm to base b as log_b(x)', onFunction('|x|^2 + log(8, 2)', 'f(x)', 0));
+  refuses('1 argument of sqrt', onRun('gap <= |sqrt(x, x)|'), onData('|sqrt(u, v)|'));
+  refuses('1 argument of sign', onData('|sign(u, v)|'));
+  refuses('2 arguments of mod', onFunction('|x|^2 + mod(8)', 'f(x)', 0));
+  refuses('at least 2 arguments of max', onFunction('max(x)', 'f(x)', 0));
+  refuses('exp without a subscript', onRun('gap <= exp_L(1)'));
+  refuses('Write f(x) or ∇f(x)', onFunction(HALF_SQUARE, 'f(x, x)', 0), onFunction(HALF_SQUARE, 'f_i(x)', 0));
+
+  it('refutes a bound that is false because of the base', () => {
+    const spec = { assumes: CONVEX, method: 'x+ = x - ∇f(x)/L', parameters: { b: '16' } };
+    const { claims } = check(define({ ...spec, claim: 'gap <= log_b(2)*L*D^2' }), { isNew: false });
+    expect(claims[0].verdict).toBe('violated');
+  });
+
+  it('uses the base in a worst case', () => {
+    const spec = { assumes: CONVEX, method: 'x+ = x - log_b(2)*∇f(x)/L', parameters: { b: '4' } };
+    const { value } = worstCase(define({ ...spec, claim: 'gap <= L*D^2' }), { horizon: 3, valueOnly: true });
+    // L D^2/(4 k h + 2) with h = 1/2 (Drori and Teboulle 2014)
+    expect(value).toBeCloseTo(1 / 8, 5);
+  });
+});
+
+describe('norms and literals', () => {
+  evaluates(
+    [onData('10^-0.5'), 10 ** -0.5],
+    [onRun('gap <= 10^{-1.5}'), 10 ** -1.5],
+    [onFunction('|x|^2*10^-0.5', 'f(x)', 0), 14 * 10 ** -0.5],
+    [onData('|u|_10^2'), (1 + 2 ** 10) ** 0.2],
+    [onFunction('|x|_p', 'f(x)', 0, { parameters: { p: '3' } }), 36 ** (1 / 3)],
+  );
+  refuses('Write |a|', onRun('gap <= |L|_0'));
+  refuses('sqrt(<x, A*x>)', onData('|u|_A'));
+});
+
+describe('user-defined functions', () => {
+  const a = { parameters: { a: '2' } };
+  evaluates(
+    [onFunction('sum_i abs(x_i - a)', 'f(x)', 0, a), 2],
+    [onFunction('sum_i |x_i - a|', 'f(x)', 0, a), 2],
+    [onFunction('|x|^2*|a|', 'f(x)', 0, a), 28],
+    [onFunction('|x|^2 + |sum_i x_i - a|', 'f(x)', 0, a), 18],
+    [onFunction('|x|^2 + |c - b|', 'f(x)', 0, { parameters: { b: '3', c: '2' } }), 15],
+    [onFunction('|c - b|^2 + |x - c|^2', 'f(x)', 0, { parameters: { b: '3', c: '2' } }), 5],
+    [onFunction('|x|^2 + |c|^2', 'f(x)', 0, { parameters: { c: '{2}^d' } }), 26],
+    [onFunction('sum_i (x_i > 1)*x_i', 'f(x)', 1), 1.75 + 2.75],
+    [onFunction(HALF_SQUARE, '|x^k|', 2), Math.sqrt(14) * 0.75 ** 2],
+    [onFunction(HALF_SQUARE, 'abs(x_1)', 1), 0.75],
+  );
+  refuses(
+    'steps up to k, or coordinates up to d',
+    onFunction(HALF_SQUARE, 'min_{j<=T} |x_j|', 3),
+    onFunction(HALF_SQUARE, 'sum_{j<k-1} |x_j|', 3),
+    onFunction(HALF_SQUARE, 'sum_{j=1}^{2} |x_j|', 3),
+  );
+  refuses(
+    'x_1 is the first coordinate',
+    onFunction(HALF_SQUARE, '|x_1|^2', 3),
+    onFunction(HALF_SQUARE, '|x_1 - x_0|', 3),
+  );
+  refuses('Iterates are x, x- and x0', onFunction(HALF_SQUARE, '|x_T|', 3));
+  refuses('an index from 1 to d, not 3', onFunction('sum_i (x_{i+1} - x_i)^2', 'f(x)', 0));
+  refuses('at least 4 coordinates', onFunction('|x|^2 + x_4', 'f(x)', 0, { parameters: { d: '3..3' } }));
+  refuses('a function of a vector', onFunction('|x|^2 + 2*x', 'f(x)', 0, { parameters: { d: '3..3' } }));
+  refuses('a function of x and of parameters', onFunction('|x - x*|^2', 'f(x)', 0));
+  refuses('a formula of numbers', onFunction('argmax_i x_i', 'f(x)', 0));
+  refuses('a parameter that f(x) uses', onFunction(HALF_SQUARE, 'gap', 0, { where: { 'f*': 'q' } }));
+});
+
+describe('limits of sums', () => {
+  evaluates(
+    [onRun('gap <= sum_{1<=j<=k} |x_j|^2'), square(1) + square(2) + square(3)],
+    [onFunction('sum_{i=1}^n x_i^2', 'f(x)', 0), 14],
+    [onFunction(HALF_SQUARE, 'sum_{i=1}^{4} i^2', 0), 30],
+    [onData('sum_{t=0}^T w_t', DOUBLING), 7],
+    [onData('sum_{t=1}^T w_t', DOUBLING), 6],
+    [onData('sum_{t<=T} w_{t-1}', DOUBLING), 3],
+    [onData('sum_{i<=n} u_i'), -1],
+  );
+  refuses(
+    'one index with its limits',
+    onRun('gap <= sum_{j<k, j>0} |x_j|^2'),
+    onFunction('sum_{i<=d, i>1} x_i^2', 'f(x)', 0),
+  );
+  refuses('an index and its limits', onRun('gap <= sum_{0<j<k} |x_j|^2'), onRun('gap <= sum_{2*j<k} |x_j|^2'));
+  refuses('write sum_{i=1}^d', onFunction('sum_{i=1}^n x_i^2', 'f(x)', 0, { parameters: { n: '2', d: '3..3' } }));
+  refuses(
+    'expected a lower limit',
+    onData('sum_{t<=T} w_t', DOUBLING),
+    onData('sum_{t<T} w_t', DOUBLING),
+    onData('max_{t<=T} w_t', DOUBLING),
+    onData('mean_{t<T} w_t', DOUBLING),
+    onData('sum_{j<T} 1/(j + 1)'),
+    onFunction(HALF_SQUARE, 'sum_{j<3} 1/(j + 1)', 0),
+  );
+  refuses('steps up to k', onRun('gap <= max_{|u| <= D} f(x + u)'));
+  refuses('what it runs over', onData('max_{|w| <= 1} <w, u>'));
+  refuses('braces around the upper limit', onRun('gap <= sum_{j=0}^k-1 |x_j|^2'));
+  refuses('another index than k', onFunction('sum_k x_k^2', 'f(x)', 0));
+});
+
+describe('scope', () => {
+  evaluates(
+    [onData('exp(u_1)/(sum_j exp(u_j))*v_1'), (3 * Math.E) / (Math.E + Math.exp(-2))],
+    [onData('(prod_i v_i)*prod_j u_j'), -30],
+    [onData('prod_i (v_i*prod_j u_j)'), 60],
+    [onData('1/sum_j u_j*v_j'), -1 / 7],
+    [onData('sum_i v_i*sum_j u_j'), -8],
+    [onData('max_i sum_j A_ij*v_i'), 35],
+    [onRun('gap <= max_{j<=k} (gap_j*L)'), 2 * gap(0)],
+    [onRun('gap <= 1/2 |x|^2'), square(3) / 2],
+    [onRun('gap <= |1/L x|^2'), square(3) / 4],
+  );
+  refuses(
+    'brackets that show where the sum, product, minimum or maximum ends',
+    onData('exp(u_1)/sum_j exp(u_j)*v_1'),
+    onData('prod_i v_i * prod_j u_j'),
+    onData('prod_i v_i * prod_i u_i'),
+    onData('max_i u_i*u_2/2'),
+    onData('√sum_j v_j*v_1'),
+    onRun('gap <= 1/sum_{j<k} gap_j*L'),
+  );
+  refuses(
+    'Write a/(b*c)',
+    onRun('gap <= 1/L|x|'),
+    onRun('gap <= 1/2√L'),
+    onRun('gap <= 1/L f(x)'),
+    onFunction('1/2x^2', 'f(x)', 0),
+  );
+  refuses('Write √(a*b) or √(a)*b', onRun('gap <= √2L'));
+});
+
+describe('transposes and dots', () => {
+  evaluates(
+    [onData("tr(A'*A)"), 30],
+    [onData('tr(A^(T))'), 29],
+    [onData('v_1^T'), 9],
+    [onData('|A·u|'), Math.hypot(3, 5)],
+    [onRun('gap <= |L·x|²'), 4 * square(3)],
+  );
+  refuses("Write A' for the transpose", onData('tr(A^T*A)'), onData('tr(A^{-T})'), onData('u^T v'));
+  refuses(
+    ' as <u, v>',
+    onFunction(HALF_SQUARE, 'x_1', 1, { method: 'x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))' }),
+    onFunction(HALF_SQUARE, 'x_1', 1, { method: ['m = ∇f(x)', 'x+ = x - m/(m·m)'] }),
+    onFunction('c^T x', 'f(x)', 0, { parameters: { c: '2', T: '3' } }),
+    onFunction('|x·x|', 'f(x)', 0),
+    onFunction(HALF_SQUARE, '|x·x|', 0),
+    onRun('gap <= x^T x'),
+    onRun('gap <= xᵀx'),
+    onRun(tex`gap \le x^\top x`),
+    onRun('gap <= |m·m|', { method: [GD, 'm0 = 0', 'm+ = x'] }),
+    onData(tex`|u \cdot v|`),
+  );
+});
+
+describe('steps', () => {
+  evaluates(
+    [onRun('gap <= 0.5^{t+1}', { parameters: { t: '5' } }), 0.5 ** 6],
+    [onRun('gap <= c', { parameters: { t: '5', c: '0.5^{t+1}' } }), 0.5 ** 6],
+    [onRun('gap <= |x|^2', { method: 'x+ = x - 0.5^{t+1}*∇f(x)', parameters: { t: '1' } }), square(3)],
+    [onRun('gap <= |x|^2', { method: 'x^{t+1} = x^t - 0.25*∇f(x^t)' }), square(3)],
+  );
+  refuses(
+    'quantities of two consecutive steps',
+    onRun('gap+ <= gapPrev'),
+    onRun('gap+ <= gap-'),
+    onRun('gap+ <= gap when gapPrev > 0'),
+  );
+  refuses('one of the iterates x^0', onRun('gap <= |x^1|^2'), onRun('gap <= |x^{k-2}|^2'));
+});
+
+describe('expectations', () => {
+  refuses('The mean of a square is', onData('E(z)^2', { z: '~ 1..2' }), onRun('E(gap)^2 <= D'));
+  refuses('E[...] around the whole left side', onRun('|E[x] - x*|^2 <= D^2'), onFunction(HALF_SQUARE, '|E[x]|', 0));
+  refuses('E without a subscript', onRun('E_i[gap] <= D'));
+});
+
+describe('names', () => {
+  for (const name of ['s', 'q', 'v', 'lambda', 'S', 'step'])
+    evaluates([onFunction(`${name}*|x|^2`, `${name}*f(x)`, 0, { parameters: { [name]: '2' } }), 56]);
+  evaluates(
+    [onRun('gap <= c_1*eta_0*eta_max', { parameters: { c1: '2', eta0: '3' }, where: { etaMax: '5' } }), 30],
+    [onRun('gap+ <= 2*lambda', { where: { lambda: '3' } }), 6],
+    [onRun('gap <= 2kappa', { where: { kappa: '3' } }), 6],
+    [onRun('gap <= 1e3*e3', { where: { e3: '2' } }), 2000],
+    [onRun('gap <= floor*floor(2.5)', { where: { floor: '3' } }), 6],
+    [onFunction(HALF_SQUARE, '|∇f(x)| + gradNorm', 0, { parameters: { gradNorm: '3' } }), Math.sqrt(14) + 3],
+    [onRun('gap+ <= gap', { where: { gap: 'f(x) - f*' } }), gap(2)],
+    [onRun('gap <= e^2', { parameters: { e: '3' } }), 9],
+  );
+  refuses(
+    'exp(a) for e^a',
+    onRun('gap <= e^2'),
+    onRun('gap <= c', { where: { c: 'e^2' } }),
+    onFunction('e^x', 'f(x)', 0),
+  );
+  refuses(
+    'a name that is not built in',
+    onRun('gap <= pi', { parameters: { pi: '0.3' } }),
+    onData('log(4)', { 'log(w)': '7' }),
+  );
+  refuses('Declare it as c1', onRun('gap <= c_1', { parameters: { c_1: '2' } }));
+  refuses('Declare it as etaMax', onRun('gap <= eta_max', { where: { eta_max: '2' } }));
+  refuses('not also a parameter', onRun('gap <= c', { parameters: { c: '2' }, where: { c: '3' } }));
+  refuses('Rename the parameter', onRun('energy <= energy0', { parameters: { energy0: '3' } }));
+  refuses('n is the number of components', onRun('gap <= |n*x|', { parameters: { n: '5' } }));
+  refuses('another index than', onRun('gap <= sum_{j<k} c*gap_j', { parameters: { j: '7' }, where: { c: 'j' } }));
+  refuses('got "constructor"', onRun('gap <= constructor'));
+  refuses('records its step size', onRun('gap <= step'));
+
+  it('refuses a power of e in an assumption', () => {
+    const growth = assumption({ axis: 'objective', definition: 'growth', holds: '|∇f(x)| <= e^a*G' });
+    expectRefusal(() => growth.constants, 'Write exp(a) for e^a');
+  });
+});
+
+describe('composite objectives', () => {
+  const leftSide = (left: string): string =>
+    define({ assumes: [...CONVEX, 'composite'], method: 'x+ = prox(h/L, x - ∇f(x)/L)', claim: `${left} <= L*D^2` })
+      .claims[0].left;
+
+  it.each([
+    'f(x) + h(x) - f*',
+    'f(x) + h(x) - f(x*) - h(x*)',
+    'f(x) + h(x) - h(x*) - f(x*)',
+    'f(x) + h(x) - (f(x*) + h(x*))',
+  ])('reads %s as the gap', (left) => expect(leftSide(left)).toBe('gap'));
+
+  it.each(['f(x) - f(x*)', 'f(x) - f*', 'f(x) - f(x*) + h(x) - h(x*)', 'f(x0) - f*'])('refuses %s', (left) =>
+    expectRefusal(() => leftSide(left), 'Here f* is the minimum of f + h'),
+  );
+});
+
+describe('asymptotic notation', () => {
+  refuses(
+    'Write the constant, as in "gap <= L*D^2/(2*k)", or "?" in its place',
+    ...[
+      ...['gap = O(1/k)', 'gap <= O(1/k)', 'gap ∈ O(1/k)', 'E[gap] <= D + O(1/sqrt(k))', 'gap = O_{L,D}(1/k)'],
+      ...['gap = Θ(1/k)', 'gap = Ω(1/k)', 'gap = o(1)', 'gap = Õ(1/k)', 'gap = O\u0303(1/k)', 'gap = 𝒪(1/k)'],
+      ...[tex`gap \le \mathcal{O}\left(1/k\right)`, tex`gap = \tilde{\mathcal{O}}(1/k)`, tex`gap = \widetilde{O}(1/k)`],
+    ].map((claim) => onRun(claim)),
+    onRun('gap <= c', { where: { c: 'O(1/k)' } }),
+    onData('O(1/n)'),
+  );
+  evaluates([onData('Theta(2)', { 'Theta(w)': 'w^2' }), 4]);
+});

@@ -1,0 +1,327 @@
+/** Checks that an update rule either produces the iterates that are computed by hand here, or is rejected with a hint. */
+import { on, quadratic, theorem, tiltedQuadratics } from 'boundlab';
+import { describe, expect, it } from 'vitest';
+import { check, run, worstCase } from '../../../src/api/handbook.js';
+import { BoundlabError } from '../../../src/common/errors.js';
+import { completed } from '../../../src/language/check/inferAssumptions.js';
+import type { Theorem } from '../../../src/simulation/theorem.js';
+
+const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
+const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
+const GD = 'x+ = x - 0.25*∇f(x)';
+const SPECTRUM = [2, 1, 0.5];
+const START = [1, -2, 3];
+
+type Spec = Record<string, unknown>;
+const build = (spec: Spec): Theorem => theorem({ assumes: STRONGLY_CONVEX, claim: 'gap <= Delta', ...spec } as never);
+
+/** Both sides of the claim at step k. By default f = x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 3), so L = 2. */
+function sidesAt(k: number, spec: Spec): { left: number; right: number } {
+  const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
+  const { rows } = run(build({ tried, ...spec }), {});
+  return rows.find(({ at }) => at.k === k)!.claims[0] as never;
+}
+
+function errorOf(action: () => unknown): string {
+  try {
+    return `accepted: ${JSON.stringify(action())}`;
+  } catch (error) {
+    if (error instanceof BoundlabError) return error.message;
+    throw error;
+  }
+}
+
+/** One step in one coordinate with curvature a. The state holds the other variables. */
+type Step = (x: number, a: number, state: Record<string, number>, k: number) => number;
+
+/** The gap after three steps of a method that treats the coordinates separately. */
+function gapByHand(step: Step): number {
+  return SPECTRUM.reduce((sum, a, i) => {
+    const state = { zero: 0, second: 0, point: START[i] };
+    const end = [0, 1, 2].reduce((x, k) => step(x, a, state, k), START[i]);
+    return sum + (a * end ** 2) / 2;
+  }, 0);
+}
+
+const descent: Step = (x, a) => x - (a * x) / 4;
+const momentum: Step = (x, a, s) => x - (s.zero = s.zero / 2 + a * x) / 4;
+const nesterov: Step = (x, a, s) => {
+  const next = s.point - (a * s.point) / 4;
+  s.point = next + (next - x) / 2;
+  return next;
+};
+const proximal =
+  (size: number): Step =>
+  (x, a) =>
+    x / (1 + size * a);
+
+describe('an update rule', () => {
+  it.each<[string, Step]>([
+    ['x+ = prox(0.1*f/L, x)', proximal(0.05)],
+    ['x+ = prox(f/L*3, x)', proximal(1.5)],
+    ['x+ = prox(2*(f/4)/L, x)', proximal(0.25)],
+    ['x+ = prox(f*3*2, x)', proximal(6)],
+    ['x_{k+1} = \\mathrm{prox}_{\\frac{3 f}{L}}(x_k)', proximal(1.5)],
+    ['x+ = x - 0.5*∇f(x+)', proximal(0.5)],
+    ['x+ = argmin_u (3*f(u) + |u - x|^2/(2*0.5))', proximal(1.5)],
+    ['w+ = w - ∇f(w)/4', descent],
+    ['theta+ = theta - ∇f(theta)/4', descent],
+    ['θ_{t+1} = θ_t - 0.25∇f(θ_t)', descent],
+    ['w^{k+1} = w^k - 0.25*∇f(w^k)', descent],
+    ['\\theta_{t+1} = \\theta_t - \\frac{1}{2L} \\nabla f(\\theta_t)', descent],
+    ['\\mathbf{w}_{t+1} = \\mathbf{w}_t - \\frac{1}{4} \\nabla f(\\mathbf{w}_t)', descent],
+    ['beta+ = beta - ∇f(beta)/4', descent],
+    ['v+ = v/2 + ∇f(theta); theta+ = theta - v+/4', momentum],
+    ['v+ = v/2 + ∇f(x); x+ = x - v+/4', momentum],
+    ['buf = buf/2 + ∇f(x); x+ = x - buf/4', momentum],
+    ['u0 = 0; u+ = u/2 + ∇f(x); x+ = x - u+/4', momentum],
+    ['m0 = 0; m = m/2 + ∇f(x); x+ = x - m/4', momentum],
+    ['p_{k+1} = p_k/2 - ∇f(x_k)/4; x_{k+1} = x_k + p_{k+1}', momentum],
+    ['x_{k+1} = x_k - \\tfrac14 \\nabla f(x_k) + \\tfrac12 (x_k - x_{k-1})', momentum],
+    ['w+ = w - ∇f(w)/4 + (w - w-)/2', momentum],
+    ['x+ = y - ∇f(y)/4; y+ = x+ + (x+ - x)/2', nesterov],
+    ['p0 = x0; x+ = p - ∇f(p)/4; p+ = x+ + (x+ - x)/2', nesterov],
+    ['q = x + (x - x-)/2; x+ = q - ∇f(q)/4', nesterov],
+    ['v+ = v/2 - ∇f(x + v/2)/4; x+ = x + v+', nesterov],
+    ['m+ = m/2 + ∇f(x) + x/10; x+ = x - m+/4', (x, a, s) => momentum(x, a + 0.1, s, 0)],
+    ['z+ = z - ∇f(z)/4; x+ = (k*x + z+)/(k + 1)', (x, a, s, k) => (k * x + (s.point *= 1 - a / 4)) / (k + 1)],
+    ['s0 = 0.5; s = s/2; x+ = x - s*∇f(x)', (x, a, _, k) => x - (a * x) / 2 ** (k + 2)],
+    ['s0 = 1; s+ = s/2; s+ = s+/2; x+ = x - s-*∇f(x)/4', (x, a, _, k) => x - (a * x) / 4 ** Math.max(k, 1)],
+    ['x+ = x - ∇f(x)/2; x+ = (x + x+)/2', descent],
+    ['x+ = x - ∇f(x)/4; x+ = x+ + (x - x-)/2', momentum],
+    ['y = x; 2 times: y = y - ∇f(y)/4; x+ = y', (x, a) => x * (1 - a / 4) ** 2],
+    ['\\eta_k = \\frac{1}{L (k+1)}; x_{k+1} = x_k - \\eta_k \\nabla f(x_k)', (x, a, _, k) => x - (a * x) / (2 * k + 2)],
+    ['x+ = x - min(9, 9, 9, 9, 9, 9, 9, 9, 0.25)*∇f(x)', descent],
+    ['x+ = x - max(∇f(x), -1, x)/4', (x, a) => x - Math.max(a * x, -1, x) / 4],
+    ['x+ = x - min(max(∇f(x), -1), 1)/4', (x, a) => x - Math.min(Math.max(a * x, -1), 1) / 4],
+    ['x+ = x - tanh(∇f(x))/4', (x, a) => x - Math.tanh(a * x) / 4],
+    ['x+ = x - mod(∇f(x), 0.7)/4', (x, a) => x - (a * x - 0.7 * Math.floor((a * x) / 0.7)) / 4],
+    ['x+ = x - ∇f(x)^3/40', (x, a) => x - (a * x) ** 3 / 40],
+    ['x+ = x - 0.3*sign(∇f(x))', (x) => x - 0.3 * Math.sign(x)],
+    ['x^{k+1} = x^k - (0.5)^k*∇f(x^k)/4', (x, a, _, k) => x - (0.5 ** k * a * x) / 4],
+    ['x+ = x - ∇²f(x)*(∇²f(x)*∇f(x))/16', (x, a) => x - (a ** 3 * x) / 16],
+    [
+      'm+ = 0.9*m + 0.1*∇f(θ); v+ = 0.99*v + 0.01*∇f(θ)^2; θ+ = θ - 0.1*m+/(1 - 0.9^(k + 1))/(sqrt(v+/(1 - 0.99^(k + 1))) + 0.001)',
+      (x, a, s, k) => {
+        s.zero = 0.9 * s.zero + 0.1 * a * x;
+        s.second = 0.99 * s.second + 0.01 * (a * x) ** 2;
+        return x - (0.1 * s.zero) / (1 - 0.9 ** (k + 1)) / (Math.sqrt(s.second / (1 - 0.99 ** (k + 1))) + 0.001);
+      },
+    ],
+  ])('computes %s', (method, step) => {
+    const assumes = [...STRONGLY_CONVEX, 'proximable'];
+    expect(sidesAt(3, { assumes, method }).left).toBeCloseTo(gapByHand(step), 10);
+  });
+
+  it.each([
+    ['x+ = prox(3*f/L, x)', 1 / 4],
+    ['x+ = x - min(9, 9, 9, 9, 9, 9, 9, 9, 0.5)*∇f(x)', 0.5],
+    ['v+ = v/2 + ∇f(x); x+ = x - v+/4', 0.75],
+  ])('takes the step %s from 1 to %f on x^2/2', (method, expected) => {
+    const tried = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
+    const spec = { assumes: [...STRONGLY_CONVEX, 'proximable'], method, claim: 'dist <= D', tried };
+    expect(sidesAt(1, spec).left).toBeCloseTo(expected, 12);
+  });
+
+  it.each([
+    ['|∇f(x)|_1', 5.5],
+    ['|∇f(x)|_inf', 2],
+    ['|∇f(x)|', Math.hypot(2, 2, 1.5)],
+  ])('divides a Polyak step by the square of %s', (norm, length) => {
+    const size = 5.25 / length ** 2;
+    const expected = SPECTRUM.reduce((sum, a, i) => sum + (a * (START[i] * (1 - size * a)) ** 2) / 2, 0);
+    expect(sidesAt(1, { method: `x+ = x - (f(x) - f*)/${norm}^2*∇f(x)` }).left).toBeCloseTo(expected, 10);
+  });
+
+  it.each([
+    ['x+ = prox(3, x)', 'a step size times the name of one function'],
+    ['x+ = prox(0.5*g, x)', 'prox(eta*h, x) for the nonsmooth term'],
+    ['x+ = prox(0.5*(f + h), x)', 'the name of one function'],
+    ['x+ = prox(0.5*|x|_1, x)', 'the name of one function'],
+    ['x+ = prox(0.5*f(x), x)', 'the name of one function'],
+    ['x+ = prox(0.5*h_2*, x)', 'the name of one function'],
+    ['x+ = prox(L/f, x)', 'the name of one function'],
+    ['x+ = prox(f^2, x)', 'the name of one function'],
+    ['x+ = prox(f, x, 2)', '2 arguments of prox'],
+    ['x+ = prox(x)', '2 arguments of prox'],
+    ['x+ = argmin_u (f(u) + |u - x|_1^2/2)', 'the Euclidean norm in argmin'],
+    ['x+ = argmin_u (g(u) + |u - x|^2/2)', 'a function such as f or h'],
+    ['x+ = argmin_{u, v} (f(u) + |u - x|^2/2)', 'argmin over one unconstrained variable'],
+    ['x+ = x - ∇²f(x)^2*∇f(x)', 'the exponent -1 on a Hessian'],
+    ['x+ = x - ∇²f(x)^(-1/2)*∇f(x)', 'the exponent -1 on a Hessian'],
+    ['x+ = x - ∇²h(x)^-1*∇f(x)', 'the Hessian of f'],
+    ['x+ = x - 0.5*∇²f(x)^-1*∇f(x)', 'eta*(∇²f(x)^-1*∇f(x))'],
+    ['x+ = x - ∇f(x)/∇²f(x)', '∇²f(x)*v or ∇²f(x)^-1*v'],
+    ['x_{k+1} = x_k - \\frac{1}{L} \\nabla f_k(x_k)', 'i = mod(k, n) + 1'],
+    ['w_{t+1} = w_t - ∇f_t(w_t)/L', '∇l(x) for the loss of round k'],
+    ['x+ = x - ∇f^*(x)/L', 'a function that does not depend on the iteration'],
+    ['x+ = x - ∇g(x)/L', 'The objective is f'],
+    ['x+ = x - ∇loss(x)/L', 'The objective is f'],
+    ['i ~ 1..n; x+ = x - ∇h_i(x)/L', '∇h without a subscript'],
+    ['i ~ 1..n; x+ = x - ∇_i f_i(x)/L', 'at most one subscript on ∇f'],
+    ['x+ = x - ∇_x f(x)/L', 'Write ∇f(x)'],
+    ['\\theta_{t+1} = \\theta_t - \\nabla_\\theta f(\\theta_t)', 'Write ∇f(x)'],
+    ['x+ = x - g(x, x0)/L', '1 argument of g'],
+    ['x+ = x - f(x, x0)*∇f(x)', '1 argument of f'],
+    ['x+ = proj(x - ∇f(x), 1)', '1 argument of proj'],
+    ['x+ = proj_X(x - ∇f(x))', 'proj without a subscript'],
+    ['x+ = x - sign(∇f(x), x)', '1 argument of sign'],
+    ['x+ = x - sqrt(∇f(x), x)', '1 argument of sqrt'],
+    ['x+ = x - sqrt(4, 9)*∇f(x)', '1 argument of sqrt'],
+    ['x+ = x - mod(k)*∇f(x)', '2 arguments of mod'],
+    ['x+ = x - 0.25*∇f(x)/max(∇f(x))', '|v|_inf'],
+    ['x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))', 'inner product of two vectors as <u, v>'],
+    ['x+ = x - 0.25*∇f(x)/(∇f(x)·∇f(x))', 'inner product of two vectors as <u, v>'],
+    ['x_{k+1} = x_k - (x_k \\cdot \\nabla f(x_k)) x_k', 'inner product of two vectors as <u, v>'],
+    ['m+ = m/2 + ∇f(x); x+ = x - m^k/4', 'Write the iteration as a subscript'],
+    ['x+ = x^0 - ∇f(x)/4', 'Write the iteration as a subscript'],
+    ['u+ = u/2 + ∇f(x); x+ = x - u+/4', 'Add a line such as u0 = 0'],
+    ['z+ = z + ∇f(x); x+ = x0 - z+/4', 'Add a line such as z0 = 0'],
+    ['w+ = w + ∇f(x)^2; x+ = x - ∇f(x)/sqrt(w+)', 'Add a line such as w0 = 0'],
+    ['x+ = v - ∇f(v)/4; v+ = x+ + (x+ - x)/2', 'v0 = x0'],
+    ['p+ = (p + q)/2 - ∇f(x)/4; q+ = p; x+ = p+', 'p0 = x0'],
+    [`${GD}; z+ = z/2`, 'It would start at 0 and stay there'],
+    ['s+ = 0.9*s; x+ = x - s*∇f(x)', 'It would start at 0 and stay there'],
+    ['w+ = y - ∇f(y)/4; y+ = w+ + (w+ - w)/2', 'Give the name x to the sequence'],
+    ['w+ = w - ∇f(x)/4', 'Give the name x to the sequence'],
+    ['y = x - ∇f(x)/4', 'a line that updates the iterate x'],
+    ['x_{k+2} = x_k - ∇f(x_k)/4', 'a line that updates the iterate x'],
+    ['x_{k+1} = x_k - \\eta_k \\nabla f(x_k); \\eta_k = \\frac{1}{L (k+1)}', 'Move the line that defines eta before'],
+    ['x+ = y - ∇f(y)/4; y = x', 'Move the line that defines y before'],
+    [`x0 = 2*x0; ${GD}`, 'The problem provides the initial point'],
+    [`${GD}; k = k + 1`, 'k already has a value'],
+    ['2 times: x+ = x - ∇f(x)/4', 'a local variable on the left in a loop'],
+    ['u ~ normal(0, 4); x+ = x + u', 'a distribution without arguments'],
+    ['i = 0..2; x+ = x - mean_i ∇f_i(x)/L', 'a range that starts at 1'],
+    ['j = 1..1; x+ = x - mean_i ∇f_i(x)/L', 'i = 1..n for all components'],
+    ['j = 1..2; x+ = x - mean_i ∇f_i(x)/L', 'i = 1..n for all components'],
+    ['i = 1..2; j = 1..3; y_i = x; x+ = mean_j y_j', 'a subscript within the range of the table'],
+    ['y_i = x; y_i = sum_j W_ij*y_j; x+ = mean_i y_i', 'Assign the result to a new name'],
+    ['x+ = x - ∇L(x)/4', 'The objective is f'],
+    ['x+ = prox(0.5*r, x)', 'assume convex@r'],
+    ['x+ = x - clip(∇f(x))', 'an operation that is defined for vectors'],
+    ['x+ = x - E[∇f(x)]', 'an operation that is defined for vectors'],
+    ['x+ = x - (x > 0)', 'an operation that is defined for vectors'],
+    ['x^{k+1} = x^k - \\mu^k \\nabla f(x^k)', '(mu)^k for a power'],
+    ['x_k = x_{k-1} - ∇f(x_{k-1})/4', 'Shift the iteration by one'],
+    ['y0 = z0; z0 = 2*x0; y+ = y; z+ = z; x+ = y', 'the initial value of z before its use'],
+    ['i = k - 1; x+ = x - ∇l_i(x)', 'the loss of the current round'],
+    ['x+ = x - ∇_7 f(x)/L', 'the number of coordinates (here 7 of 3)'],
+  ])('rejects %s', (method, message) => {
+    expect(errorOf(() => sidesAt(1, { method }))).toContain(message);
+  });
+
+  it('rejects the same expressions in a claim', () => {
+    const claim = 'f(x, x0) - f* <= Delta';
+    expect(errorOf(() => sidesAt(1, { method: GD, claim }))).toContain('1 argument of f');
+  });
+
+  it('takes W without subscripts as a parameter', () => {
+    const spec = { method: 'x+ = x - W/L*∇f(x)', parameters: { W: '0.5' }, claim: 'gap <= W' };
+    expect(sidesAt(3, spec)).toMatchObject({ left: expect.closeTo(gapByHand(descent), 10), right: 0.5 });
+  });
+
+  it('rejects a parameter n, which it would take for the number of components', () => {
+    const spec = { method: 'x+ = x - ∇f(x)/(n*L)', parameters: { n: '2' } };
+    expect(errorOf(() => build(spec))).toContain('parameters: expected a name that is not built in, got "n"');
+  });
+});
+
+describe('an update rule on a finite sum', () => {
+  const sum = tiltedQuadratics({ curvatures: [[1], [3]], tilts: [[0], [0]], minimizer: [0], start: [1] });
+  const spec = {
+    assumes: ['finite-sum(n)', 'smooth(L)@each', 'minimizer'],
+    claim: 'dist <= D',
+    tried: on(sum, { T: 2 }),
+  };
+
+  it.each([
+    ['j = 1..1; i = 1..n; x+ = x - mean_i ∇f_i(x)/4', 0.5 * 0.5],
+    ['i = mod(k, n) + 1; x+ = x - ∇f_i(x)/4', 0.75 * 0.25],
+  ])('computes %s', (method, expected) => {
+    expect(sidesAt(2, { ...spec, method }).left).toBeCloseTo(expected, 12);
+  });
+
+  it.each([
+    ['j = 1..3; x+ = x - mean_j ∇f_j(x)/4', 'the number of components (here 3 of 2)'],
+    ['i = mod(k, n); x+ = x - ∇f_i(x)/4', 'the number of components (here 0 of 2)'],
+    ['y = x - ∇f_1(x)/4; x+ = y - ∇f_2(y)/4', 'i = 2'],
+  ])('rejects %s', (method, message) => {
+    expect(errorOf(() => sidesAt(2, { ...spec, method }))).toContain(message);
+  });
+});
+
+describe('an iterate that is not called x', () => {
+  it.each([
+    ['w_{t+1} = w_t - ∇f(w_t)/L', 'gap <= L*D^2/(4*k + 2)'],
+    ['w+ = w - ∇f(w)/L', 'f(w) - f(w*) <= L*|w0 - w*|^2/(4*k + 2)'],
+    ['theta+ = theta - ∇f(theta)/L', 'f(theta) - f* <= L*D^2/(4*k + 2)'],
+    ['θ_{t+1} = θ_t - ∇f(θ_t)/L', 'f(θ_k) - f* <= L‖θ_0 - θ*‖²/(4k + 2)'],
+    [
+      '\\theta_{k+1} = \\theta_k - \\frac{1}{L} \\nabla f(\\theta_k)',
+      'f(\\theta_k) - f^\\star \\le \\frac{L \\|\\theta_0 - \\theta^\\star\\|^2}{4k + 2}',
+    ],
+  ])('has the worst case of gradient descent: %s, %s', (method, claim) => {
+    const textbook = build({ assumes: CONVEX, method, claim });
+    expect(worstCase(textbook, { horizon: 3, valueOnly: true }).value).toBeCloseTo(1 / 14, 6);
+    expect(sidesAt(3, { method, claim }).right).toBeCloseTo(2, 12);
+  });
+
+  it('is renamed in definitions, named claims and mutants', () => {
+    const spec = (x: string): Spec => ({
+      title: 'descent',
+      method: `${x}+ = ${x} - ∇f(${x})/L`,
+      where: { V: `|${x} - ${x}*|^2` },
+      claim: undefined,
+      claims: { one: { claim: `V <= |${x}0 - ${x}*|^2`, wrong: { [`|${x}0 - ${x}*|^2/2`]: 'half' } } },
+    });
+    const { claims, mutants } = build(spec('x'));
+    expect(build(spec('w'))).toMatchObject({ claims, mutants });
+  });
+
+  it('moves, so that a step that is too long violates a claim', () => {
+    const diverging = build({ assumes: CONVEX, method: 'w+ = w - 100*∇f(w)/L' });
+    expect(check(diverging, { isNew: false }).claims[0].verdict).toBe('violated');
+  });
+});
+
+describe('a theorem in one line', () => {
+  it('renames the iterate before it looks for parameters', () => {
+    const { text, supposed } = completed({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
+    expect(text).toMatchObject({ method: 'x+ = x - eta*∇f(x)', claim: 'f(x) - f* <= Delta' });
+    expect(supposed).toEqual(['smooth(L)', 'minimizer', 'eta: (0, 1/L]']);
+  });
+
+  it.each(['D', 'L', 'G'])('does not take the constant %s for a step size', (name) => {
+    const { text } = completed({ method: `x+ = x - ${name}*∇f(x)/|∇f(x)|`, claim: 'gap <= Delta' });
+    expect(text.symbols).toEqual({});
+  });
+
+  it.each([
+    ['x+ = proj(x - eta*∇f(x))', 'constrained'],
+    ['x+ = prox(eta*h, x - eta*∇f(x))', 'composite'],
+    ['x+ = prox(eta*f, x)', 'proximable'],
+  ])('finds problems for %s by assuming %s', (method, assumption) => {
+    const { text, supposed } = completed({ assumes: ['convex'], method, claim: 'gap <= D^2/(2*eta*k) when k >= 1' });
+    expect(supposed).toContain(assumption);
+    expect(check(theorem(text), { isNew: false }).claims[0].verdict).toBe('holds');
+  });
+
+  it('says what to assume for an online method', () => {
+    const online = { method: 'x+ = proj(x - eta*∇l(x))', claim: 'regret <= diam^2/(2*eta) + eta*G^2*k/2' };
+    const verdict = (assumes: string[]): string =>
+      check(theorem(completed({ ...online, assumes, parameters: { eta: 'diam/G' } }).text), { isNew: false }).claims[0]
+        .verdict;
+    expect(errorOf(() => verdict(['convex', 'bounded-set(diam)']))).toContain('lipschitz-losses(G)');
+    expect(verdict(['bounded-set(diam)', 'lipschitz-losses(G)'])).toBe('holds');
+  });
+
+  it('tests SGD whose noise has no bound', () => {
+    const { text } = completed({
+      assumes: ['convex', 'unbiased'],
+      method: 'x+ = x - eta*g(x)',
+      claim: 'E[gap] <= L*D^2',
+    });
+    expect(check(theorem(text), { isNew: false }).claims[0].verdict).toBe('violated');
+  });
+});

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { theorem } from '../../../src/api/publicExports.js';
+import { claimLatex, meaningsOf } from '../../../src/simulation/claimLatex.js';
+import { check } from '../../../src/testing/check.js';
+import { library } from '../../support/library.js';
+
+const HEAVY_BALL = [
+  'q = ∇f(x)',
+  's = |q|^2',
+  'm+ = m/2 + q',
+  'x+ = x - m+/L',
+  'z0 = x0',
+  'z+ = z - q/L',
+  't0 = 1',
+  't+ = 2*t',
+];
+const saying = (claim: string, where = {}) =>
+  theorem({ assumes: ['isotropic(L)', 'minimizer'], method: HEAVY_BALL, parameters: { T: '4' }, where, claim });
+const verdictOf = (claim: string, where = {}): string => check('mine', saying(claim, where), library).claims[0].verdict;
+
+describe('what a claim says of the names in a method', () => {
+  it.each([
+    '|q-|^2 = |∇f(x-)|^2 when k >= 1',
+    's- = |∇f(x-)|^2 when k >= 1',
+    '|m|^2 = L^2*|x - x-|^2',
+    '<m+ - m/2, x0> = <q, x0> when k >= 1',
+    'sum_{j<k} <q_j, x_j - x*> = sum_{j<k} <∇f(x_j), x_j - x*>',
+    'sum_{j<k} (j + 1)*s_j = sum_{j<k} (j + 1)*|∇f(x_j)|^2',
+    'sum_{j<k} |x_{j+1} - x_j|^2 = sum_{j<=k} |x_j - x_{j-1}|^2',
+    '|z - z0|^2 = |sum_{j<k} q_j|^2/L^2',
+    '|t-*x - t*x*|^2 = |t*(x/2 - x*)|^2 when k >= 1',
+    'max_{j<=k} dist_j = max_{j<=k} |x_j - x*|',
+  ])('%s', (claim) => expect(verdictOf(claim)).toBe('holds'));
+
+  it('is refuted where it is a step off', () => {
+    expect(verdictOf('sum_{j<k} |q_j|^2 = sum_{j<k} |∇f(x_{j+1})|^2')).toBe('violated');
+  });
+
+  it('takes short forms to their steps', () => {
+    const where = { V: 'gap + L*|z - x*|^2' };
+    expect(verdictOf('sum_{j<k} V_j = sum_{j<k} (f(x_j) - f* + L*|z_j - x*|^2)', where)).toBe('holds');
+  });
+
+  it.each([
+    ['|q - ∇f(x)|^2 <= L^2*D^2', /q is found within a step: write q- for that of the last one/],
+    ['s <= L^2*D^2', /s is found within a step/],
+    ['sum_{j<=k} |q_j|^2 <= k*L^2*D^2', /Let the steps end before k/],
+    ['sum_{j<k} |x_j - x|^2 <= k*D^2', /expected what is known at step j, got "x"/],
+  ])('refuses %s, which would be about another step', (claim, why) => expect(() => verdictOf(claim)).toThrow(why));
+});
+
+it('a wrong bound beside a claim about x+ is about the same step', () => {
+  const { claims, mutants } = theorem({
+    assumes: ['convex', 'smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: '|x+ - x*| <= |x - x*|',
+    wrong: { '0.9*dist': 'a tenth less', 'dist <= 0.9*D': 'a claim of its own' },
+  });
+  expect([claims[0].right, ...mutants.map(({ right }) => right)]).toEqual(['distPrev', '0.9*distPrev', '0.9*D']);
+});
+
+it('words about a vector of the method make no number of it', () => {
+  const text = { assumes: ['smooth(L)', 'minimizer'], method: HEAVY_BALL, claim: '|z - x|^2 <= k^2*D^2' } as const;
+  expect(theorem({ ...text, symbols: { z: 'where plain steps lead' } }).claims[0].left).toBe('‹|z - x|^2›');
+});
+
+it('an index that is no whole number is refused', () => {
+  const method = ['i = 1..3', 'm = 1 + floor(3*p)', 'z_m+ = z_m - ∇f(z_m)/L', 'x+ = z_m+'];
+  const said = theorem({
+    assumes: ['smooth(L)', 'minimizer'],
+    method,
+    parameters: { p: '0.5' },
+    claim: 'gap <= Delta',
+  });
+  expect(() => check('mine', said, library)).toThrow(/expected a whole number.*m counts/);
+});
+
+describe('a sequence', () => {
+  it.each([
+    ['S0 = 1, S+ = S + k', '1 + k*(k - 1)/2'],
+    ['S_0 = 1; S_{k+1} = 2*S_k', '2^k'],
+    ['S_T = 0, S = S+ + 2', '2*(T - k)'],
+  ])('%s', (S, is) => expect(verdictOf(`S*dist = (${is})*dist`, { S })).toBe('holds'));
+
+  it('goes one way', () => {
+    expect(() => saying('S <= 1', { S: 'S0 = 0, S = S + 1' })).toThrow(/expected a sequence, 'S0 = ..., S\+ = ...'/);
+    expect(() => saying('S <= 1', { S: 'S_T = 0, S = S + 1' })).toThrow(/expected S\+, the value next to it/);
+  });
+});
+
+it('the gap is printed with h where there is one', () => {
+  const printed = (...assumes: ('composite' | 'minimizer')[]): string => {
+    const said = theorem({ assumes: ['smooth(L)', ...assumes], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2' });
+    return claimLatex(said.claims[0], meaningsOf(said));
+  };
+  expect(printed('minimizer')).toBe('f(x_k) - f^\\star \\le L D^{2}');
+  expect(printed('composite')).toBe('f(x_k) + h(x_k) - f^\\star \\le L D^{2}');
+});

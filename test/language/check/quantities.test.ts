@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { check } from '../../../src/api/handbook.js';
+import { theorem } from '../../../src/api/publicExports.js';
+
+describe('a number that the lines of a method set', () => {
+  it('has the unit that the theorem tells of it', () => {
+    const { measures } = theorem({
+      method: ['x+ = x - eta*∇f(x)', 'r+ = c*(r + |∇f(x)|^2)'],
+      parameters: { eta: '1/L', c: '[0, 1]' },
+      assumes: ['smooth(L)'],
+      symbols: { r: 'old gradients [F^2/X^2]' },
+      claim: 'gradSquared >= r - k*L^2*gap0',
+    });
+    expect(measures.find(({ symbol }) => symbol === 'r')?.dimension).toBe('F^2/X^2');
+  });
+});
+
+describe('a quantity', () => {
+  const verdictOf = (method: string | string[], claim: string) => {
+    const text = { method, assumes: ['convex', 'smooth(L)', 'minimizer'], parameters: { T: '2' }, claim } as const;
+    return check(theorem(text), { runs: 1, isNew: false }).claims[0].verdict;
+  };
+
+  it('may have a part that has a short name', () => {
+    expect(verdictOf('x+ = x - ∇f(x)/L', '|∇f(x) - <∇f(x), x>/|x|^2*x| <= 1.1*|∇f(x)|')).toBe('holds');
+  });
+
+  it('knows pi, a pure number', () => {
+    const lines = ['u ~ normal', 'v ~ normal', 'x+ = x - D*sign(∇f(x) + L*D*u/v)'];
+    expect(verdictOf(lines, '|pi*(x - x0)| <= 3.2*k*D*sqrt(d)')).toBe('holds');
+    expect(verdictOf(lines, '|pi*(x - x0)| <= 3.1*k*D*sqrt(d)')).toBe('violated');
+  });
+});
+
+describe('a short form that speaks of x-', () => {
+  const claiming = (claim: string) => () =>
+    theorem({
+      method: 'x+ = x - ∇f(x)/L',
+      assumes: ['convex', 'smooth(L)', 'minimizer'],
+      where: { V: 'f(x) - f* + f(x-) - f*' },
+      claim,
+    });
+
+  it('has no step before: that would be another claim', () => {
+    expect(claiming('V+ <= V')).toThrow(
+      /a step and the one before, got "V\+ <= V", two steps before where V has an x-/,
+    );
+    expect(claiming('V <= V0')).toThrow(/got "V <= V0"/);
+    expect(claiming('V <= 2*Delta')).not.toThrow();
+  });
+});

@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { run } from '../../../src/api/handbook.js';
+import { latexOfTree } from '../../../src/language/print/latex.js';
+import { meaningOf } from '../../../src/language/print/meanings.js';
+import { expectClose } from '../../support/expectClose.js';
+import { stated, type TestText } from '../../support/stated.js';
+
+const descent = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' };
+
+/** The claim as the engine has it, and then the right sides of its wrong variants. */
+function readAs(text: TestText): string[] {
+  const { claims, mutants } = stated({ ...descent, ...text }).theorem;
+  const { left, is, right, when } = claims[0];
+  return [`${left} ${is} ${right}${when ? ` when ${when}` : ''}`, ...mutants.map((one) => one.right!)];
+}
+
+describe('what speaks of the next step', () => {
+  it.each<[TestText, ...string[]]>([
+    [{ where: { V: 'k*gap' }, claim: 'V+ <= V' }, '(k*gap) <= ((k - 1)*gapPrev)'],
+    [{ where: { V: '(k + 1)*gap' }, claim: 'V <= V0' }, '((k + 1)*gap) <= ((0 + 1)*gap0)'],
+    [{ where: { A: 'A0 = 0, A+ = A + 1', V: 'A*gap' }, claim: 'V+ <= V' }, '(A*gap) <= (APrev*gapPrev)'],
+    [
+      { where: { c: '1/k' }, claim: 'gap+ <= c*gap', wrong: { 'c^2*gap': 'less' } },
+      'gap <= (1/(k - 1))*gapPrev',
+      '(1/(k - 1))^2*gapPrev',
+    ],
+    [{ where: { s: '|x+ - x|' }, claim: 's <= dist', wrong: { 'dist/2': 'half' } }, 'moved <= distPrev', 'distPrev/2'],
+    [{ claim: 'E[gap+] <= E[gap]', wrong: { 'E[gap]/2': 'half' } }, 'gap <= gapPrev', 'gapPrev/2'],
+    [{ where: { W: 'gap+ - gap' }, claim: 'W <= 0' }, 'gap - gapPrev <= 0'],
+    [{ parameters: { w: '[1, 2]' }, claim: 'gap+ <= w*gap' }, 'gap <= w*gapPrev'],
+    [{ claim: 'dist+^2 <= dist^2' }, 'dist^2 <= distPrev^2'],
+    [{ claim: 'dist+ <= D/2' }, 'dist <= D/2 when k >= 1'],
+    [{ claim: '|x^{k+1} - x*| <= |x^k - x*| + |x^0 - x*|' }, 'dist <= distPrev + D'],
+  ])('is told of the step before, with all that it is made of: %j', (text, ...read) =>
+    expect(readAs(text)).toEqual(read),
+  );
+
+  it('is told so of an x that has words', () =>
+    expect(
+      readAs({ assumes: [], parameters: { x0: '1' }, symbols: { x: 'weight' }, method: 'x+ = x/2', claim: 'x+ <= x' }),
+    ).toEqual(['‹x› <= ‹x›Prev']));
+
+  it('is measured against a scale of the same step', () => {
+    const { claims } = stated({ ...descent, claim: '|x+ - x| = |∇f(x)|/L', scale: 'dist' }).theorem;
+    expect(claims[0].scale).toBe('distPrev');
+  });
+
+  it('is no part of a claim that does not', () =>
+    expect(() => readAs({ claim: 'gap <= gapPrev', wrong: { 'gap+': 'later' } })).toThrow('Write the whole claim'));
+});
+
+describe('a claim as papers write it', () => {
+  it.each([
+    ['\\sum_{j=0}^{k-1} \\|x_j - x^*\\|_2', 'sum_{j<k} |x_j - x*|'],
+    ['sum_{j=1}^k |x_j - x_{j-1}|', 'sum_{j<k} |x_{j+1} - x_j|'],
+    ['t*|x_t - x*|', 'k*dist'],
+    ['E[f(x)] - f*', 'E[gap]'],
+    ['max_{0<=j<=k} |x_j - x*|', 'max_{j<=k} |x_j - x*|'],
+  ])('reads %s as %s', (written, plain) =>
+    expect(readAs({ claim: `${written} <= D` })).toEqual(readAs({ claim: `${plain} <= D` })),
+  );
+
+  it.each([
+    ['gap <= L*D^2*1/2k', 'below the line'],
+    ['sum_{j=2}^k gap_j <= Delta', 'steps from 0 to k'],
+  ])('refuses %s', (claim, why) => expect(() => readAs({ claim })).toThrow(why));
+
+  it.each(['x(\\eta)', 'p_{T,2}', 'A_{1,2}', 'R(2 \\eta)'])('keeps the symbol %s', (latex) =>
+    expect(latexOfTree(meaningOf(latex))).toBe(latex),
+  );
+});
+
+describe('a theorem about data', () => {
+  const own = {
+    x: [3, -4],
+    z: [
+      [1, 2],
+      [6, 8],
+    ],
+    m: 3,
+  };
+  const parameters = { n: '1..3', d: '1..3', m: '-1..4', x: '[-2*pi, 2*pi]^d', z: '[0,9]^(n x d)', s: '2^m/d' };
+  const where = { p_ti: '10*t + i', q_0: '1', q_i: 'q_{i-1}/2' };
+
+  it.each([
+    ['p_{m,2}', 32],
+    ['p_{2,m}', 23],
+    ['z_{2,1}', 6],
+    ['|z_2|', 10],
+    ['|z2|', 10],
+    ['q_m', 1 / 8],
+    ['|x|_2', 5],
+    ['|x|_m', Math.cbrt(91)],
+    ['sum_{k=1}^d sum_{j=1}^k x_j', 2],
+    ['s', 4],
+  ])('reads %s as %d', (left, value) => {
+    const { rows } = run(stated({ parameters, where, claim: `${left} <= 100` }).theorem, { instance: { own } });
+    expectClose(rows[0].claims[0]!.left, value, { scale: value });
+  });
+
+  it('refuses vectors of two lengths', () =>
+    expect(() => stated({ parameters: { ...parameters, y: '[0, 1]^n' }, claim: '<x, y> <= 1' })).toThrow('one form'));
+});
+
+describe('a claim about a function of its own', () => {
+  it.each([
+    ['|x_1/x0_1|', 1 / 4],
+    ['sum_{j<k} x_{j,2}/x0_2', 3 / 2],
+    ['prod_{j<=k} x_{j,1}', 27 / 8],
+    ['|x|_2', 5 / 4],
+    ['|∇_2 f(x)|', 1],
+    ['|x0|_3', Math.cbrt(91)],
+  ])('reads %s as %d', (left, value) => {
+    const { theorem } = stated({
+      where: { 'f(x)': '|x|_2^2/2' },
+      method: 'x+ = x - ∇f(x)/2',
+      claim: `${left} <= 100`,
+    });
+    const objective = { scenario: theorem.problem!.title, instance: { x0: [3, 4] } };
+    const { rows } = run(theorem, { instance: { objective }, params: { T: 2 } });
+    expectClose(rows[2].claims[0]!.left, value, { scale: value });
+  });
+
+  it.each(['sum_{j<k} k*x_j', 'sum_{j<k} (x_j - x)', 'sum_{j<k} y*x_j'])('refuses %s, in which k would be j', (left) =>
+    expect(() => stated({ parameters: { x0: '1' }, method: ['y+ = x', 'x+ = x/2'], claim: `${left} <= 9` })).toThrow(
+      'at step j',
+    ),
+  );
+});
+
+describe('values of a letter', () => {
+  it('may be fractions, and no formulas in other letters', () => {
+    const rule = (c: string) => stated({ ...descent, parameters: { c }, claim: 'gap <= c*Delta' }).theorem.parameters.c;
+    expect(rule('{1/2, max(1, 2)}')).toEqual({ kind: 'choice', values: [0.5, 2] });
+    expect(() => rule('{1/L, 2/L}')).toThrow('expected a number');
+  });
+
+  it('are refused of a constant that problems bring', () => {
+    const method = ['any d: |d - ∇f(x)| <= eps*|∇f(x)|', 'x+ = x - d/L'];
+    expect(() => readAs({ method, parameters: { eps: '0.3' }, claim: 'gap <= Delta' })).toThrow("when: 'eps <=");
+  });
+});

@@ -1,0 +1,31 @@
+import { describe, expect, it } from 'vitest';
+import { dimensionOf } from '../../../src/language/check/units.js';
+
+describe('dimensionOf', () => {
+  const symbols = { L: 'F/X^2', D: 'X', eta: 'X^2/F', k: '1', mu: 'F/X^2', G: 'F/X' };
+
+  it.each([
+    ['L*D^2/(4*eta*L*k + 2)', { F: 1, X: 0 }],
+    ['G*D/sqrt(k)', { F: 1, X: 0 }],
+    ['(1 - mu/L)^k * D', { F: 0, X: 1 }],
+    ['sqrt(L*mu)', { F: 1, X: -2 }],
+    ['max(D, D*k)', { F: 0, X: 1 }],
+  ])('knows that of %s', (text, expected) => {
+    expect(dimensionOf(text, symbols)).toEqual(expected);
+  });
+
+  it.each([
+    ['L + D', 'terms of one dimension, got F/X^2 for "L" and X for "D"'],
+    ['G*D + L*D', 'A factor D at "L*D" would mend that'],
+    ['exp(-eta)', 'a pure number as argument of exp'],
+    ['L^k', 'a pure number under a varying exponent'],
+    ['2^D', 'a pure number as exponent'],
+    ['L*toString', 'got "toString"'],
+  ])('refuses %s', (text, complaint) => {
+    expect(() => dimensionOf(text, symbols)).toThrow(complaint);
+  });
+
+  it('lets zero stand for any dimension', () => {
+    expect(dimensionOf('max(0, D)', symbols)).toEqual({ F: 0, X: 1 });
+  });
+});

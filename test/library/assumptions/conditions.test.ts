@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { namedAssumption } from '../../../src/language/check/conditions.js';
+import { directionsIn } from '../../../src/language/check/directions.js';
+import { stream } from '../../../src/numerics/random.js';
+import { sample } from '../../../src/problems/generators.js';
+import type { Problem } from '../../../src/problems/problem.js';
+import type { World } from '../../../src/problems/problemSetup.js';
+import { allFacts } from '../../../src/simulation/registry.js';
+import { refuted } from '../../../src/simulation/validateScenario.js';
+import { library } from '../../support/library.js';
+
+const written = Object.entries(library.assumptions).flatMap(([name, { holds, constants = [] }]) =>
+  holds ? [{ name, holds, constants }] : [],
+);
+
+/** How many of the same 661 wrong constants audits found that were programs, one for each assumption (at commit 9488884). */
+const FOUND = 466;
+
+describe('conditions of the handbook', () => {
+  it('tell what each constant bounds', () => {
+    for (const { name, holds, constants } of written) {
+      const found = directionsIn(holds.map(({ tree }) => tree));
+      for (const { symbol, is } of constants) expect([name, symbol, found[symbol]]).toEqual([name, symbol, is]);
+    }
+  });
+
+  it('are refuted with wrong constants, where problems show it, as often as by audits that were written for each', () => {
+    let found = 0;
+    for (const [scenario, { axis, instance, build }] of Object.entries(library.scenarios)) {
+      if (axis !== 'objective') continue;
+      const problem = build(sample(instance, 1)) as Problem;
+      const world: World = { objective: problem };
+      for (const [fact, constants] of Object.entries(allFacts(library, problem.facts))) {
+        const [property, subject = ''] = fact.split('@');
+        const assumption = library.assumptions[property];
+        if (!assumption.holds) continue;
+        for (const [i, { is }] of assumption.constants!.entries())
+          for (const factor of { upper: [0.5], lower: [2], exact: [0.5, 2] }[is]) {
+            if (!(constants[i] > 0)) continue;
+            const wrong = constants.map((value, j) => (i === j ? factor * value : value));
+            if (refuted(assumption, world, wrong, stream('wrong', scenario), subject) !== undefined) found++;
+          }
+      }
+    }
+    expect(found).toBeGreaterThanOrEqual(FOUND);
+  });
+});
+
+describe('an assumption that is written out', () => {
+  it.each([
+    ['f(x) >= f(y) + ⟨∇f(y), x − y⟩', 'convex'],
+    ['M*|x - y| >= |∇f(y) - ∇f(x)|', 'smooth(M)'],
+    ['\\|\\nabla f(x) - \\nabla f(y)\\| \\le L \\|x - y\\|', 'smooth(L)'],
+    ['|∇f(x) - ∇f(y)|^2 <= L^2*|x - y|^2', 'smooth(L)'],
+    ['|∇f_i(x) - ∇f_i(y)| <= Li*|x - y|', 'smooth(Li)@each'],
+    ['f(x) - f* <= |∇f(x)|^2/(2*mu)', 'pl(mu)'],
+    ['E[|g(x) - ∇f(x)|^2] <= s2', 'bounded-variance(s2)'],
+    ['<B(x) - B(y), x - y> >= mu*|x - y|^2', 'strongly-monotone(mu)@B'],
+  ])('is known as the handbook has it: %s', (text, name) => {
+    expect(namedAssumption(text)).toBe(name);
+  });
+
+  it('stays as it is where it says something else', () => {
+    for (const text of [
+      'f(y) <= f(x) + <∇f(x), y - x> + L/2*|y - x|^2',
+      '|∇f(x) - ∇f(y)| <= L*|x - y|^2',
+      'f(x) >= f(y) - <∇f(y), x - y>',
+    ])
+      expect(namedAssumption(text)).toBe(text);
+  });
+});

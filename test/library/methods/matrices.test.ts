@@ -1,0 +1,209 @@
+import { describe, expect, it } from 'vitest';
+import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.js';
+import { linearNetwork } from '../../../scenarios/matrices/linear-network.js';
+import { matrixRegression } from '../../../scenarios/matrices/matrix-regression.js';
+import { adam } from '../../../src/library/methods/adaptive.js';
+import { signDescent, steepestDirection } from '../../../src/library/methods/directions.js';
+import { kfac } from '../../../src/library/methods/kfac.js';
+import { muon, newtonSchulzMuon } from '../../../src/library/methods/muon.js';
+import { shampoo } from '../../../src/library/methods/shampoo.js';
+import { soap } from '../../../src/library/methods/soap.js';
+import { precise } from '../../../src/numerics/arithmetic.js';
+import { seededStreams } from '../../../src/numerics/random.js';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { linearNetworkStep, linearNetwork as networkPiece } from '../../../src/problems/functions/linearNetwork.js';
+import { sample } from '../../../src/problems/generators.js';
+import type { Problem } from '../../../src/problems/problem.js';
+import { interpretField } from '../../../src/simulation/interpret.js';
+import type { Method } from '../../../src/simulation/method.js';
+import { methodParameters } from '../../../src/simulation/trajectory.js';
+
+const A = precise as unknown as Field;
+
+/** The points a method visits, in 60 digits; parameters by the letters of the method. */
+function visited(
+  problem: Problem,
+  method: Method,
+  letters: Record<string, number>,
+  steps = 1,
+  formulas = {},
+): number[][] {
+  const { space, oracle, place } = interpretField({ objective: problem }, A);
+  const scope = Object.fromEntries(Object.entries(letters).map(([letter, value]) => [letter, A.of(value)]));
+  const x = place(problem.start);
+  const context = { space, oracle, start: place(problem.start), streams: seededStreams('matrices') };
+  const started = method.init(context, methodParameters(method, formulas, scope, A) as never);
+  const step = typeof started === 'function' ? started : started.step;
+  return Array.from({ length: steps }, (_, k) => {
+    step(x, k);
+    return space.coordinates.read(x).map(A.toNumber);
+  });
+}
+
+function expectSame(a: number[][], b: number[][], digits = 14): void {
+  expect(a).toHaveLength(b.length);
+  a.forEach((x, k) => x.forEach((xi, i) => expect(xi, `coordinate ${i} after step ${k}`).toBeCloseTo(b[k][i], digits)));
+}
+
+const target = [
+  [3, 1, -2],
+  [0.5, -1, 1],
+];
+const distance = (norm: 'spectral' | 'entries' | 'euclidean', to = target): Problem =>
+  distanceToMatrix.build({ norm, target: to });
+const diagonal = [
+  [3, 0],
+  [0, -0.5],
+];
+
+describe('steepestDirection', () => {
+  it('is Muon in the spectral norm, and sign descent in the largest entry', () => {
+    expectSame(
+      visited(distance('spectral'), steepestDirection, { eta: 0.3 }, 9),
+      visited(distance('spectral'), muon, { eta: 0.3 }, 9),
+    );
+    expectSame(
+      visited(distance('entries'), steepestDirection, { eta: 0.3 }, 9),
+      visited(distance('entries'), signDescent, { eta: 0.3 }, 9),
+    );
+  });
+
+  it('keeps to the ball of radius 1/lambda with weight decay', () => {
+    const runs = visited(distance('entries'), steepestDirection, { eta: 0.3, lam: 2 }, 30, { lambda: 'lam' });
+    expect(Math.max(...runs.flat().map(Math.abs))).toBeLessThanOrEqual(0.5);
+    expect(runs[29][0]).toBeCloseTo(0.5, 9);
+  });
+});
+
+describe('muon', () => {
+  it('moves all singular values alike: those of a diagonal matrix by signs, here with momentum', () => {
+    const signs = visited(distance('entries', [[3, -0.5]]), signDescent, { eta: 0.2, beta: 0.9 }, 20, {
+      beta: 'beta',
+    });
+    const points = visited(distance('spectral', diagonal), muon, { eta: 0.2, beta: 0.9 }, 20, { beta: 'beta' });
+    expectSame(
+      points,
+      signs.map(([a, b]) => [a, 0, 0, b]),
+    );
+  });
+
+  it('is what Newton-Schulz steps with the classical coefficients converge to', () => {
+    const classical = { iterations: '60', first: '3/2', third: '-1/2', fifth: '0' };
+    expectSame(
+      visited(distance('spectral'), newtonSchulzMuon, { eta: 0.1 }, 3, classical),
+      visited(distance('spectral'), muon, { eta: 0.1 }, 3),
+    );
+  });
+
+  it('is run with steps that act on each singular value by a polynomial, and do not reach 1', () => {
+    const [point] = visited(distance('spectral', diagonal), newtonSchulzMuon, { eta: 1 });
+    const expected = [3, -0.5].map((value) => {
+      let y = value / Math.hypot(3, 0.5);
+      for (let i = 0; i < 5; i++) y = 3.4445 * y - 4.775 * y ** 3 + 2.0315 * y ** 5;
+      return y;
+    });
+    expectSame([point], [[expected[0], 0, 0, expected[1]]], 12);
+    expect(Math.abs(expected[0])).not.toBeCloseTo(1, 2);
+  });
+});
+
+describe('shampoo', () => {
+  it('takes the first step of Muon where it starts from nothing', () => {
+    expectSame(
+      visited(distance('spectral'), shampoo, { eta: 0.3, beta: 1, eps: 0 }),
+      visited(distance('spectral'), muon, { eta: 0.3 }),
+    );
+  });
+
+  it('is AdaGrad on diagonal matrices: g / sqrt(eps + sum of g^2)', () => {
+    const points = visited(distance('spectral', diagonal), shampoo, { eta: 0.4, beta: 1, eps: 0.1 }, 8);
+    const run = (to: number): number[] => {
+      let [x, sum] = [0, 0.1];
+      return points.map(() => {
+        const g = x - to;
+        sum += g * g;
+        x -= (0.4 * g) / Math.sqrt(sum);
+        return x;
+      });
+    };
+    const [a, b] = [run(3), run(-0.5)];
+    expectSame(
+      points,
+      a.map((ak, k) => [ak, 0, 0, b[k]]),
+      13,
+    );
+  });
+});
+
+describe('soap', () => {
+  it('is Adam on a single number', () => {
+    const parameters = { alpha: 0.1, beta1: 0.9, beta2: 0.99, eps: 1e-3 };
+    const problem = distance('spectral', [[2]]);
+    expectSame(visited(problem, soap, parameters, 10), visited(problem, adam, parameters, 10));
+  });
+
+  it('takes the step of Muon where it remembers nothing', () => {
+    const forgetful = { alpha: 0.3, beta1: 0, beta2: 0, eps: 1e-25 };
+    expectSame(visited(distance('spectral'), soap, forgetful), visited(distance('spectral'), muon, { eta: 0.3 }));
+  });
+});
+
+describe('kfac', () => {
+  it('solves a regression in one step', () => {
+    const inputs = [
+      [1, 2],
+      [0, 1],
+      [-1, 1],
+    ];
+    const solution = [
+      [1, -2],
+      [3, 0.5],
+    ];
+    const problem = matrixRegression.build({ norm: 'spectral', inputs, solution });
+    expectSame(visited(problem, kfac, { eta: 1, lam: 0 }), [solution.flat()]);
+  });
+
+  it('solves with the Gauss-Newton matrix of each layer where nothing is damped', () => {
+    const inputs = [
+      [1, 0.5],
+      [-1, 2],
+      [0.3, 1],
+    ];
+    const targets = inputs.map(([a, b]) => [a * b, a + b]);
+    const shapes = [
+      [2, 2],
+      [2, 2],
+    ] as const;
+    const network = { inputs, targets, shapes, ridge: 0 };
+    const x = [1, 2, -1, 1, 0.5, 1, 2, -1];
+    const f = networkPiece(network).over!(A);
+    const gradient = (at: number[]): number[] => {
+      const out: Scalar[] = at.map(A.of);
+      f.gradient(at.map(A.of), out);
+      return out.map(A.toNumber);
+    };
+    const out: Scalar[] = x.map(A.of);
+    linearNetworkStep(network)(A, x.map(A.of), gradient(x).map(A.of), A.of(0), out);
+    // f is a quadratic in each layer alone, and its gradient there changes by the Gauss-Newton matrix times the step.
+    for (const layer of [0, 4]) {
+      const moved = x.map((xi, i) => (i >= layer && i < layer + 4 ? xi - A.toNumber(out[i]) : xi));
+      for (const g of gradient(moved).slice(layer, layer + 4)) expect(Math.abs(g)).toBeLessThan(1e-13);
+    }
+  });
+
+  it('lowers the loss of a network of two layers, as the others do', () => {
+    for (let seed = 1; seed <= 5; seed++) {
+      const problem = linearNetwork.build(sample(linearNetwork.instance, seed));
+      const value = (x: readonly number[]): number => A.toNumber(problem.objective!.over!(A).value(x.map(A.of)));
+      const before = value(problem.start);
+      const runs: [Method, Record<string, number>][] = [
+        [kfac, { eta: 0.1, lam: 0.1 }],
+        [muon, { eta: 1e-3 }],
+        [shampoo, { eta: 1e-3, beta: 1, eps: 1e-6 }],
+        [soap, { alpha: 1e-3, beta1: 0.9, beta2: 0.99, eps: 1e-8 }],
+      ];
+      for (const [method, letters] of runs)
+        expect(value(visited(problem, method, letters, 5)[4]), method.title).toBeLessThan(before);
+    }
+  });
+});

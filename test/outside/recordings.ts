@@ -1,8 +1,0 @@
-import { readFileSync } from 'node:fs';
-import type { OptimizerRecording } from '../../src/outside/examine.js';
-
-/** What optimizers of real libraries answered. */
-export const recordings = readFileSync(new URL('recordings.jsonl', import.meta.url), 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line) as OptimizerRecording);

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { centralMultipliers } from '../../../src/numerics/sdp/solve.js';
+import { readCertificate } from '../../../src/pep/certificate/certificate.js';
+import { certify } from '../../../src/pep/certificate/certify.js';
+import { verify } from '../../../src/pep/certificate/verify.js';
+import { answer } from '../../../src/pep/worstCase.js';
+import { CASES } from '../cases.js';
+
+/** How close a proved bound is to come to the worst case: the accuracy with which it is to prove claims. */
+const CLOSE = 1e-6;
+/** Relative: of the bracket, and the error against the closed form. */
+const GAP = 1e-8;
+const ACCURACY = 1e-7;
+
+describe.each(CASES)('$name', ({ about, claim, horizons, symbols, exact }) => {
+  it.each(horizons)('has a closed bracket around the published worst case at N = %i', (horizon) => {
+    const { worst, posed, solution } = answer(about, { horizon, symbols, claim });
+    const expected = exact?.(horizon) ?? worst.bound;
+    expect(solution.status, solution.reason).toBe('solved');
+    expect(solution.upper - solution.lower).toBeLessThanOrEqual(GAP * Math.abs(solution.value));
+    expect(Math.abs(worst.value / expected - 1)).toBeLessThan(ACCURACY);
+    expect(worst.upper).toBeGreaterThan(expected * (1 - CLOSE));
+    if (!worst.relaxed) expect(worst.lower).toBeLessThan(expected * (1 + CLOSE));
+    // The interior point is dual feasible up to residuals, with a bound near the value.
+    const { constraints, objective } = posed.sdp;
+    const bound = centralMultipliers(posed.sdp)!.reduce(
+      (sum, y, k) => sum - y * constraints[k].form.constant,
+      objective.constant,
+    );
+    expect(Math.abs(bound / solution.value - 1)).toBeLessThan(1e-5);
+  });
+
+  // The programs are those of just before, which are not solved again.
+  it.each(horizons)('has a certificate of it at N = %i', (horizon) => {
+    const found = answer(about, { horizon, symbols, claim });
+    const result = certify(about, found);
+    expect(result).toMatchObject({ status: 'verified', tolerance: expect.stringMatching(/^1\/2\^4|^0$/) });
+    if (result.status !== 'verified') return;
+    const value = exact
+      ? exact(horizon)
+      : result.bounds === 'left squared'
+        ? found.worst.bound ** 2
+        : found.worst.bound;
+    expect(Math.abs(result.decimal / value - 1)).toBeLessThan(CLOSE);
+    expect(result.decimal).toBeGreaterThan(value * (1 - 1e-12));
+    if (!exact) expect(result.claim.proved).toBe(true);
+    const { program, proof } = readCertificate(JSON.stringify(result.certificate));
+    expect(verify(program, proof)).toEqual({ verified: true });
+  });
+});

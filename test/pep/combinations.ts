@@ -1,0 +1,56 @@
+import {
+  gradientDescent,
+  proximalGradient,
+  stochasticGradientDescent,
+} from '../../src/library/methods/gradientSteps.js';
+import { inexactGradientDescent } from '../../src/library/methods/inexact.js';
+import { heavyBall, nesterov } from '../../src/library/methods/momentum.js';
+import type { Stream } from '../../src/numerics/random.js';
+import type { Subject } from '../../src/simulation/experiment.js';
+import { stated } from '../support/stated.js';
+
+const pick = <T>(from: readonly T[], random: Stream): T => from[random.index(from.length)];
+
+const CLASSES = [
+  ['convex', 'smooth(L)', 'minimizer'],
+  ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+] as const;
+const COMPOSITE = [
+  ['convex', 'smooth(L)', 'composite'],
+  ['convex', 'smooth(L)', 'constrained', 'bounded-set(diam)'],
+] as const;
+
+/** Methods, with the classes they are for and what they assume beside those. */
+const METHODS = [
+  { method: gradientDescent, on: CLASSES },
+  { method: nesterov, on: CLASSES },
+  { method: heavyBall, on: CLASSES, parameters: { beta: '0.3' } },
+  { method: proximalGradient, on: COMPOSITE },
+  { method: inexactGradientDescent, on: CLASSES, noise: [['absolute-error(delta)'], ['relative-error(eps)']] },
+  { method: stochasticGradientDescent, on: CLASSES, noise: [['unbiased', 'bounded-variance(sigma2)']] },
+] as const;
+
+/** Left sides, and right sides of their dimension: fixed ones, and such that are measured. */
+const CLAIMS = [
+  { measure: 'gap', right: ['Delta', 'L*D^2', 'gap0', '0.9*gapPrev'] },
+  { measure: 'dist', right: ['D', 'dist0', 'distPrev'] },
+  { measure: 'distSquared', right: ['D^2', 'distSquared0', '2*distSquaredPrev'] },
+  { measure: 'gradNorm', right: ['L*D', 'gradNorm0'] },
+  { measure: 'gradSquared', right: ['L*Delta', 'gradSquared0'] },
+] as const;
+
+/** A claim, true or not, put together at random: its program must know every run all the same. */
+export function combination(random: Stream): Subject {
+  const { method, on, ...more } = pick<(typeof METHODS)[number]>(METHODS, random);
+  const noise = 'noise' in more ? pick<readonly string[]>(more.noise, random) : [];
+  const { measure, right } = pick<(typeof CLAIMS)[number]>(CLAIMS, random);
+  const assumes = [...pick<readonly string[]>(on, random), ...noise];
+  const parameters = {
+    eta: `${pick(['0.3', '1', '1.7'], random)}/L`,
+    ...('parameters' in more ? more.parameters : {}),
+  };
+  const left = noise.includes('unbiased') ? `E[${measure}]` : measure;
+  const claim = `${left} <= ${pick<string>(right, random)} when k >= 1`;
+  return stated({ title: JSON.stringify([assumes, method.title, claim]), assumes, method, parameters, claim });
+}

@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { familyOf } from '../../src/api/report/areas.js';
+import { stream } from '../../src/numerics/random.js';
+import { analysable } from '../../src/pep/evidence.js';
+import { attempts } from '../../src/pep/feasibility/attempts.js';
+import { type Subject, subject } from '../../src/simulation/experiment.js';
+import { library } from '../support/library.js';
+import { combination } from './combinations.js';
+
+/** How many times as many runs as in the default one, and the seed of what is drawn. */
+const TIMES = Number(process.env.BOUNDLAB_RUNS ?? 1);
+const SEED = Number(process.env.SEED ?? 1);
+
+/** Runs of a claim that are no points of its program, among the first ones at a horizon. */
+function outside(about: Subject, claim: number, horizon: number, count: number): { seen: number; faults: string[] } {
+  const faults: string[] = [];
+  let seen = 0;
+  for (const { place, fault } of attempts(about, claim, horizon, SEED)) {
+    if (fault) faults.push(`${about.id}, claim ${claim}, ${horizon} steps on ${place}: ${fault.what} (${fault.by})`);
+    if (++seen >= count) break;
+  }
+  return { seen, faults };
+}
+
+/** Claims that have a program. */
+const posable = Object.entries(library.theorems).flatMap(([id, theorem]) => {
+  const about = subject(id, theorem, library);
+  return theorem.method ? analysable(about).flatMap((yes, claim) => (yes ? [{ about, claim }] : [])) : [];
+});
+/** Runs that were put into a program, by family. */
+const reached = new Map<string, number>();
+const families = [...new Set(posable.map(({ about }) => familyOf(about.id)))];
+
+describe('every real run is a point of the program', () => {
+  it.each(families)('of the theorems in %s/, in any units', { timeout: 3e6 }, (family) => {
+    const claims = posable.filter(({ about }) => familyOf(about.id) === family);
+    const all = claims.flatMap(({ about, claim }) =>
+      [1, 2].map((horizon) => outside(about, claim, horizon, 2 * TIMES)),
+    );
+    expect(all.flatMap(({ faults }) => faults)).toEqual([]);
+    reached.set(
+      family,
+      all.reduce((sum, { seen }) => sum + seen, 0),
+    );
+  });
+
+  it('of nearly all families there are such runs', () => {
+    const counts = [...reached.values()];
+    expect(counts.filter((runs) => runs > 0).length).toBeGreaterThanOrEqual(0.8 * counts.length);
+  });
+
+  it('of claims that are put together at random', { timeout: 3e6 }, () => {
+    let runs = 0;
+    const faults: string[] = [];
+    for (let draw = 0; draw < 60 * TIMES; draw++) {
+      const random = stream(SEED, 'combination', draw);
+      const found = outside(combination(random), 0, 1 + random.index(3), 3);
+      runs += found.seen;
+      faults.push(...found.faults);
+    }
+    expect(faults).toEqual([]);
+    expect(runs).toBeGreaterThan(60 * TIMES);
+  });
+});

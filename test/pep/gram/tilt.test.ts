@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import { theorem } from '../../../src/language/check/theorem.js';
+import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
+import { pose } from '../../../src/pep/formulate.js';
+import { worstCase } from '../../../src/pep/worstCase.js';
+import { subject } from '../../../src/simulation/experiment.js';
+import { library } from '../../support/library.js';
+import { CASES } from '../cases.js';
+
+const composite = (claim: string) =>
+  subject(
+    'test',
+    theorem({
+      title: 'proximal gradient',
+      method: proximalGradient,
+      parameters: { eta: '1/L' },
+      assumes: ['convex', 'smooth(L)', 'composite'],
+      claim,
+      wrong: { '0': 'nothing' },
+    }),
+    library,
+  );
+
+describe('tiltable', () => {
+  it('leaves out the gradient at x* of a composite problem whose method and gap do not notice a tilt', () => {
+    // x_0 - x*, and a gradient of f and a subgradient of h for each of two steps, and that of f at the end.
+    const about = composite('gap <= L*D^2/(4*k)');
+    expect(pose(about, { horizon: 2 }).sdp.order).toBe(6);
+    expect(Math.abs(worstCase(about, { horizon: 2 }).value / (1 / 8) - 1)).toBeLessThan(1e-6);
+  });
+
+  it('keeps it where the gradient of f alone is measured', () => {
+    const about = composite('gradSquared <= L^2*D^2');
+    const { functions, position } = pose(about, { horizon: 1 });
+    const [{ g }] = functions.f!.points;
+    expect(position.has(g.findIndex((coefficient) => coefficient !== 0))).toBe(true);
+  });
+
+  it('keeps those of components of which one is drawn: a step along its gradient alone notices', () => {
+    const { about, symbols } = CASES.find(({ name }) => name.startsWith('one step of SGD on 2 functions, variance'))!;
+    const { functions, position } = pose(about, { horizon: 1, symbols });
+    const [{ g }] = functions.components[0].points;
+    expect(position.has(g.findIndex((coefficient) => coefficient !== 0))).toBe(true);
+  });
+});

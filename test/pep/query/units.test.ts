@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import { dimension, scaleOf } from '../../../src/language/check/dimension.js';
+import { certify } from '../../../src/pep/certificate/certify.js';
+import type { Symbols } from '../../../src/pep/query/symbols.js';
+import { answer, type WorstCase } from '../../../src/pep/worstCase.js';
+import type { Subject } from '../../../src/simulation/experiment.js';
+import { symbolDimensions } from '../../../src/testing/units.js';
+import { handbook } from '../cases.js';
+
+interface Kind {
+  readonly kind: string;
+  readonly id: string;
+  readonly claim?: number;
+  readonly horizon?: number;
+}
+
+const KINDS: readonly Kind[] = [
+  { kind: 'smooth', id: 'gd/convex-last-iterate-exact' },
+  { kind: 'strongly convex', id: 'gd/strongly-convex-distance' },
+  { kind: 'nonsmooth', id: 'subgradient/fixed-step' },
+  { kind: 'proximal', id: 'composite/proximal-gradient-strongly-convex' },
+  { kind: 'about operators', id: 'operators/douglas-rachford', horizon: 3 },
+  { kind: 'about Frank-Wolfe', id: 'fw/frank-wolfe' },
+  { kind: 'about the gap that Frank-Wolfe knows', id: 'fw/frank-wolfe', claim: 2 },
+  { kind: 'stochastic', id: 'sgd/needell-ward-srebro', horizon: 1 },
+  { kind: 'variance-reduced', id: 'vr/saga-strongly-convex', horizon: 1 },
+];
+const SIZES = [1e-12, 1e-6, 1e6, 1e12];
+/** All sizes of L, and of lengths, twice. */
+const UNITS = SIZES.flatMap((L, i) => [2, 3].map((turn) => [L, SIZES[(i * turn + 1) % 4]] as const));
+
+/** The symbols of a worst case where L is so many times as large, and all lengths are. */
+function inUnits(about: Subject, { T: _, kappa: __, ...symbols }: Symbols, L: number, length: number): Symbols {
+  const dimensions = symbolDimensions(about);
+  return Object.fromEntries(
+    Object.entries(symbols).map(([name, value]) => [
+      name,
+      value * scaleOf(dimension(dimensions[name] ?? '1'), L * length ** 2, length),
+    ]),
+  );
+}
+
+const ratio = ({ value, bound }: WorstCase): number => value / bound;
+
+describe.each(KINDS)('the worst case of a theorem that is $kind', ({ id, claim = 0, horizon = 2 }) => {
+  const about = handbook(id);
+
+  it('is the same in all units, and has a certificate', () => {
+    const usual = answer(about, { horizon, claim });
+    for (const [L, length] of UNITS) {
+      const found = answer(about, { horizon, claim, symbols: inUnits(about, usual.worst.symbols, L, length) });
+      const where = `L = ${L}, D = ${length}`;
+      expect(Math.abs(ratio(found.worst) / ratio(usual.worst) - 1), where).toBeLessThan(1e-9);
+      expect(certify(about, found), where).toMatchObject({ status: 'verified', claim: { proved: true } });
+    }
+  });
+});
+
+describe('a worst case', () => {
+  const about = handbook('gd/strongly-convex-distance');
+
+  it.each([1e-9, 1e-6, 0.1, 0.9, 1 - 1e-6, 1 - 1e-9])('is known to nine digits where mu/L = %f', (mu) => {
+    for (const [claim, eta] of [0, 2].flatMap((one) => [0.1, 1].map((step) => [one, step] as const))) {
+      const found = answer(about, { horizon: 3, claim, symbols: { L: 1, mu, eta } });
+      // The bounds are attained. Steps of 1/L leave 1 - mu/L of the distance, which has the digits that the constants have.
+      const digits = eta === 1 ? (6 * Number.EPSILON) / (1 - mu) : 0;
+      expect(found.worst.status).toBe('solved');
+      expect(Math.abs(ratio(found.worst) - 1)).toBeLessThan(1e-9 + digits);
+      expect(certify(about, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
+    }
+  });
+
+  // Both constants have 16 digits, and their difference 10 at 1 - 1e-6: what depends on it is the same to 9 there.
+  it.each([
+    { id: 'composite/proximal-gradient-strongly-convex', is: 1 },
+    { id: 'momentum/chebyshev-iteration', is: 1 },
+    { id: 'minimax/gda-strongly-monotone', is: 1 },
+    { id: 'sgd/needell-ward-srebro', is: 0.939891 },
+    { id: 'vr/saga-strongly-convex', is: 0.1547997 },
+  ])('is known and certified where mu/L is next to 1: $id', ({ id, is }) => {
+    for (const mu of [1 - 1e-3, 1 - 1e-6]) {
+      const found = answer(handbook(id), { horizon: 2, symbols: { L: 1, mu } });
+      expect(found.worst.status).toBe('solved');
+      expect(Math.abs(ratio(found.worst) / is - 1)).toBeLessThan(is === 1 ? 2e-9 : 3 * (1 - mu) + 1e-6);
+      expect(certify(handbook(id), found)).toMatchObject({ status: 'verified', claim: { proved: true } });
+    }
+  });
+});

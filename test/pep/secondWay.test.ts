@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest';
+import { BoundlabError, Refusal } from '../../src/common/errors.js';
+import { type Posed, pose } from '../../src/pep/formulate.js';
+import type { Symbols } from '../../src/pep/query/symbols.js';
+import { type Subject, subject } from '../../src/simulation/experiment.js';
+import { library } from '../support/library.js';
+import { comparedWith } from './secondWay.js';
+
+/** Rounding of forms whose terms have this size, after a run of a few steps. */
+const ROUNDING = 1e-10;
+const HORIZON = 2;
+
+/** Numbers in [-1, 1), the same in each run. */
+function numbers(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (state * 48271) % 2147483647;
+    return (2 * state) / 2147483647 - 1;
+  };
+}
+
+function posed(about: Subject, claim: number, symbols?: Symbols): Posed | undefined {
+  try {
+    return pose(about, { horizon: HORIZON, claim, symbols });
+  } catch (error) {
+    if (error instanceof Refusal || error instanceof BoundlabError) return undefined;
+    throw error;
+  }
+}
+
+const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
+  const about = subject(id, theorem, library);
+  return theorem.claims.flatMap((_, claim) => {
+    const name = `${id}, claim ${claim}`;
+    // From mu = L/2 on a program is written in what its functions have beyond that curvature.
+    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => posed(about, claim, symbols));
+    return [
+      ...(found ? [{ name, about, found }] : []),
+      ...(curved ? [{ name: `${name}, mu = 0.9 L`, about, found: curved }] : []),
+    ];
+  });
+});
+
+describe('the program of a worst case, written down a second time', () => {
+  it.each(programs)('is the same: $name', ({ about, found }) => {
+    const [one, two] = [1, 2].map((seed) => {
+      const { conditions, objective } = comparedWith(about, found, numbers(seed));
+      return [...conditions, ...(objective ? [objective] : [])];
+    });
+    // Programs are posed in units of their own: a form may be a positive multiple, the same at any numbers.
+    one.forEach(({ name, value, found: form }, i) => {
+      const { value: other, found: otherForm } = two[i];
+      const [a, b] = [value * otherForm!.value, other * form!.value];
+      const size = Math.max(Math.abs(value), form!.size) * Math.max(Math.abs(other), otherForm!.size);
+      expect(Math.abs(a - b), name).toBeLessThanOrEqual(ROUNDING * size);
+      expect(value * form!.value, name).toBeGreaterThanOrEqual(-ROUNDING * size);
+    });
+  });
+
+  it('has conditions to compare, or a run, for nearly every theorem, and both for most', () => {
+    const all = programs.map(({ about, found }) => comparedWith(about, found, numbers(1)));
+    const both = all.filter(({ objective, conditions }) => objective || conditions.length > 0);
+    expect(both.length).toBeGreaterThan(0.8 * all.length);
+  });
+});

@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { worstCase } from '../../src/pep/worstCase.js';
+import { stated, type TestText } from '../support/stated.js';
+
+const worst = (text: TestText, steps = 1, symbols?: Readonly<Record<string, number>>) =>
+  worstCase(stated(text), { horizon: steps, symbols }, { construct: true });
+const close = (value: number, expected: number): boolean => Math.abs(value - expected) < 1e-6;
+
+describe('a linear map', () => {
+  const through = (claim: string, ...map: string[]): TestText => ({
+    where: { 'f(x)': 'p(M*x)' },
+    assumes: ['strongly-convex(mu)@p', 'smooth(L)@p', ...map, 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim,
+  });
+  const [bounded, skew, symmetric] = ['|M*x| <= |x|', '<M*x, x> = 0', '<M*x, y> = <x, M*y>'];
+  const distance = '|x - x*|^2 <= |x0 - x*|^2';
+
+  it('has the norm that is written, also as a number', () => {
+    expect(close(worst(through(distance, '|M*x| <= 2*|x|')).value, (1 - 4) ** 2)).toBe(true);
+  });
+
+  it.each([skew, symmetric])('is as bad as any where %s', (kind) => {
+    // Bousselmi, Hendrickx & Glineur 2024, as PEPit's example gradient_descent_lc has it.
+    const { value } = worst(through('f(x) - f* <= L*|x0 - x*|^2', bounded, kind), 3, { L: 3, mu: 0.3 });
+    expect(close(value, 0.16379)).toBe(true);
+  });
+
+  it('keeps a part of the curvature where its eigenvalues are not small', () => {
+    const { value } = worst(through(distance, bounded, symmetric, '<M*x, x> >= m*|x|^2'), 2, { mu: 0.1, m: 0.7 });
+    expect(close(value, (1 - 0.1 * 0.7 ** 2) ** 4)).toBe(true);
+  });
+
+  it('is refused where no conditions are known', () => {
+    expect(() => worst(through(distance, skew))).toThrow(/nothing bounds the linear map M/);
+    expect(() => worst(through(distance, bounded, '<M*x, x> >= m*|x|^2'))).toThrow(/known for a symmetric map/);
+  });
+});
+
+describe('functions with letters of their own', () => {
+  const mirror = {
+    assumes: ['convex', 'convex@r', 'minimizer'],
+    method: 'x+ = argmin_u (eta*f(u) + r(u) - <∇r(x), u>)',
+    parameters: { eta: '1' },
+    claim: 'f(x) - f* <= r(x*) - r(x0) - <∇r(x0), x* - x0>',
+  };
+
+  it('are what is assumed of them, by name or written out', () => {
+    const writtenOut = { ...mirror, assumes: ['convex', 'r(y) >= r(x) + <∇r(x), y - x>', 'minimizer'] };
+    for (const text of [mirror, writtenOut]) {
+      const { value, relaxed, whyNoFunction } = worst(text, 2);
+      expect(close(value, 1 / 2)).toBe(true);
+      expect(relaxed).toBeUndefined();
+      expect(whyNoFunction).toMatch(/beside f and h/);
+    }
+  });
+
+  it('may be shifted: a step of their sum is one of f', () => {
+    const whole = {
+      assumes: ['convex', 'minimizer', 'proximable'],
+      method: 'x+ = prox(f, x)',
+      claim: 'f(x) - f* <= |x0 - x*|^2',
+    };
+    const halves = {
+      ...whole,
+      where: { 'f(x)': '(p(x) + q(x))/2' },
+      assumes: ['convex@p', 'convex@q', 'minimizer'],
+      method: 'x+ = argmin_u (f(u) + |u - x|^2/2)',
+    };
+    expect(close(worst(whole).value, 1 / 4)).toBe(true);
+    expect(close(worst(halves).value, 1 / 4)).toBe(true);
+  });
+
+  it('are as high as one likes, if nothing says how high', () => {
+    const text = (claim: string): TestText => ({
+      assumes: ['convex@p', 'smooth(L)@p'],
+      method: ['any z0', 'x+ = x - ∇p(x)/L', 'z+ = z - ∇p(z)/L'],
+      claim,
+    });
+    expect(worst(text('p(x) <= L*|x0 - z0|^2')).status).not.toBe('solved');
+    expect(worst(text('|x - z|^2 <= |x0 - z0|^2')).status).toBe('solved');
+  });
+
+  it('have no least value of their own', () => {
+    const text = { ...mirror, assumes: [...mirror.assumes, 'pl(mu)@r'] };
+    expect(() => worst(text)).toThrow(/about f alone/);
+  });
+
+  it('are not known of themselves', () => {
+    const { assumes: _, ...rest } = mirror;
+    expect(() => worst({ ...rest, assumes: ['convex', 'minimizer'] })).toThrow(
+      /a function that has an assumption, got "r"/,
+    );
+  });
+
+  it('have another letter than the proximal part', () => {
+    const text = JSON.parse(JSON.stringify(mirror).replaceAll('@r', '@h').replaceAll('r(', 'h('));
+    expect(() => worst(text)).toThrow(/h is the proximal part/);
+  });
+
+  it('are made of others by sums alone', () => {
+    const text = { ...mirror, where: { 'r(x)': 'p(x)*p(x)' }, assumes: ['convex', 'convex@p', 'minimizer'] };
+    expect(() => worst(text)).toThrow(/no sum of functions/);
+  });
+});
+
+describe('vectors that may be any', () => {
+  const assumes = ['strongly-convex(mu)', 'smooth(L)'];
+
+  it('are a second start, and there need be no minimizer', () => {
+    const text = {
+      assumes,
+      method: ['any z0', 'x+ = x - ∇f(x)/L', 'z+ = z - ∇f(z)/L'],
+      claim: '|x - z| <= (1 - mu/L)^k*|x0 - z0|',
+    };
+    const { value, bound } = worst(text, 2, { L: 1, mu: 0.2 });
+    expect(close(value, bound)).toBe(true);
+  });
+
+  it('satisfy the lines that speak of them', () => {
+    const text = (most: string): TestText => ({
+      assumes: ['convex', 'smooth(L)', 'minimizer'],
+      method: ['any e', `|e| <= ${most}`, 'x+ = x - ∇f(x)/L + e'],
+      claim: 'f(x) - f* <= L*|x0 - x*|^2',
+    });
+    expect(close(worst(text('0*|∇f(x)|')).value, 1 / 6)).toBe(true);
+    expect(worst(text('0.1*|∇f(x)|/L')).value).toBeGreaterThan(1 / 6 + 1e-3);
+  });
+});
+
+describe('a bound that says two things of the start', () => {
+  it('is compared over all starts', () => {
+    const text = {
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+      method: 'x+ = x - ∇f(x)/L',
+      claim: 'f(x) - f* <= f(x0) - f* + mu/2*|x0 - x*|^2',
+    };
+    const at = { L: 1, mu: 0.1 };
+    const { value, worstFunction } = worst(text, 2, at);
+    const ofStarts = [0.5, 1, 2, 5, 10, 20].map((Delta) => {
+      const one = worst(text, 2, { ...at, D: Math.sqrt(20), Delta });
+      return one.value / one.bound;
+    });
+    expect(Math.max(...ofStarts)).toBeLessThanOrEqual(value + 1e-6);
+    expect(close(worstFunction!.simulated, value)).toBe(true);
+  });
+});

@@ -1,0 +1,225 @@
+import { describe, expect, it } from 'vitest';
+import { gradientDescent, proximalPoint, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { inexactGradientDescent } from '../../src/library/methods/inexact.js';
+import { certify } from '../../src/pep/certificate/certify.js';
+import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
+import { knownSides } from '../../src/pep/exactness.js';
+import { answer, worstCase } from '../../src/pep/worstCase.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { method } from '../../src/simulation/method.js';
+import { library } from '../support/library.js';
+import { stated, type TestText } from '../support/stated.js';
+
+const descent = (text: TestText) =>
+  stated({
+    assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+    method: gradientDescent,
+    parameters: { eta: '1/L' },
+    claim: 'gap <= Delta',
+    ...text,
+  });
+const handbook = (id: string) => subject(id, library.theorems[id], library);
+
+const closer = 'distSquared <= distSquaredPrev when k >= 1';
+/** x_{k+1} = T x_k */
+const iteration = method({
+  title: 'fixed-point iteration',
+  latex: '',
+  parameters: {},
+  init({ space, oracle }) {
+    const image = space.zeros();
+    return (x) => {
+      oracle.operator('T').apply(x, image);
+      space.copy(x, image);
+    };
+  },
+});
+const projection = method({
+  title: 'projection',
+  latex: '',
+  parameters: {},
+  init({ space, oracle }) {
+    const inside = space.zeros();
+    return (x) => {
+      oracle.project(x, inside);
+      space.copy(x, inside);
+    };
+  },
+});
+const decayed = (lambda: number) =>
+  method({
+    title: 'weight decay',
+    latex: '',
+    parameters: { stepSize: ['scalar', 'eta'] },
+    init({ space, oracle }, { stepSize }) {
+      const grad = space.zeros();
+      return (x) => {
+        oracle.gradient(x, grad);
+        space.addScaled(grad, space.scalar.of(lambda), x);
+        space.subtractScaled(x, stepSize, grad);
+      };
+    },
+  });
+
+describe('a measured right side', () => {
+  it('is not reached for ever by a constant step with noise, or with an absolute error', () => {
+    const noisy = {
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+      method: stochasticGradientDescent,
+      claim: 'E[distSquared] <= distSquaredPrev when k >= 1',
+    };
+    const wrong = {
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'absolute-error(delta)'],
+      method: inexactGradientDescent,
+      claim: closer,
+    };
+    for (const about of [noisy, wrong]) expect(verdictOf(worstCase(descent(about), { horizon: 1 }))).not.toBe('holds');
+  });
+
+  it('still holds without them', () => {
+    const { value } = worstCase(descent({ claim: closer }), { horizon: 1 });
+    expect(Math.abs(value - 0.81)).toBeLessThan(1e-7);
+  });
+
+  it('is compared by the difference where both sides may be negative', () => {
+    const verdict = (claim: string) => verdictOf(worstCase(descent({ claim }), { horizon: 1 }));
+    expect(verdict('-gapPrev <= -gap when k >= 1')).toBe('holds');
+    expect(verdict('-gap <= -gapPrev when k >= 1')).toBe('violated');
+  });
+
+  it('is compared by the difference where it is on the left, and 0 on the right', () => {
+    const verdict = (claim: string) => verdictOf(worstCase(descent({ claim }), { horizon: 1 }));
+    expect(verdict('gap - gapPrev <= 0 when k >= 1')).toBe('holds');
+    expect(verdict('gapPrev - gap <= 0 when k >= 1')).toBe('violated');
+  });
+
+  it('of the Frank-Wolfe gap is attained on small and on large sets', () => {
+    for (const diam of [Math.SQRT2, 1e-6]) {
+      const worst = worstCase(handbook('fw/frank-wolfe'), { horizon: 3, claim: 2, symbols: { L: 0.1, diam } });
+      expect(Math.abs(worst.value - 1)).toBeLessThan(1e-6);
+    }
+  });
+});
+
+describe('what a program takes from its theorem', () => {
+  it('is not the subgradient of a proximal step where the oracle may give another', () => {
+    const assumes = ['convex', 'lipschitz(G)', 'minimizer', 'proximable'];
+    const about = descent({
+      assumes,
+      method: proximalPoint,
+      parameters: { eta: '10*D/G' },
+      claim: 'gradNorm <= G*D/D',
+    });
+    expect(Math.abs(worstCase(about, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
+  });
+
+  it('names the number of components where the theorem has no letter for it', () => {
+    const assumes = ['finite-sum', 'convex@each', 'smooth(L)@each', 'minimizer'];
+    const about = descent({ assumes });
+    expect(worstCase(about, { horizon: 1 }).symbols.n).toBe(2);
+    expect(worstCase(about, { horizon: 1, symbols: { n: 4 } }).symbols.n).toBe(4);
+  });
+
+  it('is refused where an iterate is decayed, by however little', () => {
+    for (const lambda of [1e-2, 5e-10, 1e-15, 1e-30])
+      expect(() => worstCase(descent({ method: decayed(lambda) }), { horizon: 2 }), String(lambda)).toThrow(
+        /origin|x\* may be anywhere/,
+      );
+  });
+
+  it('is about the values of a map, not about how far it moves points', () => {
+    const about = descent({
+      assumes: ['lipschitz-operator(L)@T', 'fixed-point'],
+      method: iteration,
+      parameters: {},
+      claim: 'dist <= L^k*D',
+    });
+    for (const L of [0.5, 2]) {
+      const { value } = worstCase(about, { horizon: 2, symbols: { L } });
+      expect(Math.abs(value / L ** 2 - 1)).toBeLessThan(1e-6);
+    }
+  });
+});
+
+describe('a set', () => {
+  it('holds the zero of an operator: projecting never leads away from it', () => {
+    const about = descent({
+      assumes: ['monotone@A', 'zero', 'constrained'],
+      method: projection,
+      parameters: {},
+      claim: 'dist <= D',
+    });
+    expect(Math.abs(worstCase(about, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
+  });
+});
+
+describe('symbols', () => {
+  it.each([
+    ['fw/frank-wolfe', { diam: -1 }, 'diam >= 0'],
+    ['gd/convex-last-iterate-exact', { D: -1 }, 'D >= 0'],
+    ['gd/convex-last-iterate-exact', { D: 1e-320 }, 'D of a size between'],
+    ['vr/saga-potential', { n: 2.5 }, 'a whole number n >= 1'],
+  ])('of %s are refused where they mean nothing: %j', (id, symbols, expected) => {
+    expect(() => worstCase(handbook(id), { horizon: 1, symbols })).toThrow(expected);
+  });
+});
+
+describe('units', () => {
+  it('change neither a worst case nor its certificate', () => {
+    const about = handbook('gd/strongly-convex-distance');
+    for (const share of [1e-9, 0.1, 1 - 1e-5, 1 - 1e-9]) {
+      const at = (L: number) => answer(about, { horizon: 5, symbols: { L, mu: share * L, eta: 0.1 / L } });
+      const usual = at(1);
+      for (const L of [1e-12, 3e-5, 7e8, 1e12]) {
+        const found = at(L);
+        expect(Math.abs(found.worst.value / usual.worst.value - 1), `L = ${L}, mu = ${share} L`).toBeLessThan(1e-9);
+        expect(certify(about, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
+      }
+    }
+  });
+});
+
+describe('a worst case', () => {
+  const about = handbook('gd/convex-last-iterate-exact');
+  const worst = worstCase(about, { horizon: 2 }, { construct: true });
+
+  it('is exact where a run attains what bounds it, at most or at least where one side is known', () => {
+    expect(worst).toMatchObject({ says: 'exact', boundedBy: 'bracket' });
+    expect(worstCase(about, { horizon: 2 })).toMatchObject({ says: 'at most' });
+    expect(knownSides({ ...worst, upper: Number.POSITIVE_INFINITY, status: 'inconclusive' })).toEqual({
+      says: 'at least',
+    });
+    expect(knownSides(worst, worst.value)).toMatchObject({ says: 'exact', boundedBy: 'certificate' });
+  });
+
+  it('is a contradiction where a run exceeds a proved bound', () => {
+    expect(knownSides(worst, 0.99 * worst.value)).toMatchObject({ says: 'contradiction', boundedBy: 'certificate' });
+  });
+
+  it('that is only bounded, and from above the bound, excludes nothing and is no silence', () => {
+    const { theorem, ...others } = handbook('gd/pl-linear');
+    const [claim] = theorem.claims;
+    const lower = { ...theorem, claims: [{ ...claim, right: `0.8*(${claim.right})` }] };
+    const [finding] = exactEvidence({ ...others, theorem: lower }, 'quick');
+    expect(finding).toMatchObject({
+      verdict: 'inconclusive',
+      reason: expect.stringMatching(/^a relaxation allows up to 1\.\d+ times the bound/),
+    });
+  });
+
+  it('is not deceived by steps next to zero', () => {
+    const claimed = stated({
+      assumes: ['convex', 'lipschitz(G)', 'minimizer'],
+      method: ['x+ = x - step*∇f(x)'],
+      parameters: { a: '[0, 1]', T: '2' },
+      where: { step: 'a if k = 0 else 1/10' },
+      claim: 'gap <= G*D',
+    } as never);
+    for (const a of [1e-4, 1e-8, 1e-9, 1e-10, 5.3e-11, 1e-11, 1e-13, 0]) {
+      const { status, value } = worstCase(claimed, { horizon: 2, symbols: { a } });
+      // Along |x| it comes nearer by both steps.
+      expect(status).toBe('solved');
+      expect(value).toBeCloseTo(0.9 - a, 7);
+    }
+  });
+});

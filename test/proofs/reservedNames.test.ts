@@ -1,0 +1,86 @@
+/** Checks that the prover never takes a user-defined quantity or step for the built-in one with the same spelling. */
+import { theorem } from 'boundlab';
+import { describe, expect, it } from 'vitest';
+import { check, worstCase } from '../../src/api/handbook.js';
+import { isReserved } from '../../src/language/check/reservedNames.js';
+import { gap } from '../../src/library/measures/gaps.js';
+import { assumption } from '../../src/problems/assumption.js';
+import { vocabularyOf } from '../../src/proofs/lines/claim.js';
+import { MEANS } from '../../src/proofs/provableClaim.js';
+import { USUAL_NAMES } from '../../src/proofs/terms.js';
+import { verify } from '../../src/proofs/verify.js';
+import { WEIGHT } from '../../src/proofs/weights.js';
+import { measure } from '../../src/simulation/measure.js';
+import type { Theorem } from '../../src/simulation/theorem.js';
+
+const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
+const build = (spec: object): Theorem =>
+  theorem({ assumes: CONVEX, method: 'x+ = x - ∇f(x)/L', claim: 'gap <= Delta', ...spec } as never);
+
+/** The gap never increases. */
+const DESCENT = { potential: { gap: '1' }, step: { 'x, x+': '1' } };
+const resultOf = (leaf: Theorem) => verify(leaf, leaf.claims[0], DESCENT);
+
+/** Equals the gap on every quadratic, and exceeds it on a Huber function. */
+const LOOKALIKE = '2*(f(x) - f*) - <∇f(x), x - x*>/2';
+const named = (symbol: string, is = LOOKALIKE) => measure({ title: symbol, symbol, is });
+
+describe('a reserved name', () => {
+  it('is accepted for the built-in measure and for the same formula', () => {
+    expect(resultOf(build({ measures: [gap] })).status).toBe('proved');
+    expect(resultOf(build({ measures: [named('gap', 'f(x)+h(x) - f*')] })).status).toBe('proved');
+    expect(resultOf(build({ where: { Delta: 'f(x0) - f*' } })).status).toBe('proved');
+  });
+
+  it.each([
+    ['measures', 'gap', { measures: [named('gap')], claim: 'gap <= L*D^2/(4*k + 2)' }],
+    ['measures', 'gap0', { measures: [gap, named('gap0')] }],
+    ['measures', 'Delta', { measures: [gap, named('Delta')] }],
+    ['measures', 'stepSquared', { measures: [named('stepSquared')] }],
+    ['parameters', 'Delta', { parameters: { Delta: 'L*D^2/1000' } }],
+    ['parameters', 'D', { parameters: { D: '0.001' }, claim: 'gap <= L*D^2/(4*k + 2)' }],
+    ['parameters', 'gap0', { parameters: { gap0: '0.001' }, claim: 'gap <= gap0' }],
+    ['where', 'gap', { where: { gap: '0' }, claim: 'f(x) - f* <= Delta/2' }],
+    ['assumes', 'Delta', { assumes: ['convex', 'smooth(Delta)', 'minimizer'], method: 'x+ = x - ∇f(x)/Delta' }],
+  ])('is rejected in %s: %s', (field, name, spec) => {
+    expect(() => build(spec)).toThrow(`${field}: expected a name that is not built in, got "${name}"`);
+  });
+
+  it.each<[string, Partial<Theorem>]>([
+    ['gap', { measures: [named('gap')] }],
+    ['L', { measures: [gap, named('L')] }],
+    ['Delta', { parameters: { Delta: build({ parameters: { c: '0.001' } }).parameters.c } }],
+  ])('is refused by both provers in a theorem object that was changed: %s', (name, changes) => {
+    const changed = { ...build({}), ...changes };
+    const why = `${name} is not what proofs know by that name`;
+    expect(resultOf(changed)).toMatchObject({ status: 'refused', why });
+    expect(() => vocabularyOf(changed)).toThrow(why);
+  });
+
+  it('is every name that the prover knows', () => {
+    const { quantities, aliases, roots } = USUAL_NAMES;
+    const names = [...quantities, ...Object.keys({ ...aliases, ...roots, ...MEANS }), WEIGHT];
+    expect(names.filter((name) => !isReserved(name))).toEqual([]);
+  });
+
+  it('is rejected for an assumption', () => {
+    const convex = assumption({ axis: 'objective', definition: 'Bounded below.', holds: 'f(x) >= f*' });
+    expect(() => check(build({}), { assumptions: { convex } })).toThrow('a name that is not built in, got "convex"');
+  });
+});
+
+describe('a proximal step with a factor', () => {
+  const falseBound = build({
+    assumes: [...CONVEX, 'proximable'],
+    method: 'x+ = prox(0.1*f/L, x)',
+    claim: 'gap <= L*D^2/(4*k) when k >= 1',
+  });
+
+  it('violates the bound of the step without the factor', () => {
+    expect(check(falseBound, { isNew: false }).claims[0].verdict).toBe('violated');
+  });
+
+  it('has a worst case of at least the gap on L x^2/2', () => {
+    expect(worstCase(falseBound, { horizon: 1, valueOnly: true }).value).toBeGreaterThan(1 / (2 * 1.1 ** 2) - 1e-6);
+  });
+});

@@ -1,0 +1,10 @@
+import type { Method } from '../../src/simulation/method.js';
+
+/** Parameters of a method in float64, numbers where a schedule may stand too. */
+export function given(method: Method, values: Readonly<Record<string, unknown>>): never {
+  const all = Object.entries(method.parameters).map(([name, [kind]]) => {
+    const value = name === 'k' ? (k: number) => k : values[name];
+    return [name, kind === 'schedule' && typeof value !== 'function' ? () => value : value];
+  });
+  return Object.fromEntries(all) as never;
+}

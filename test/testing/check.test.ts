@@ -1,0 +1,303 @@
+import { describe, expect, it } from 'vitest';
+import { ScenarioFault } from '../../src/common/errors.js';
+import { theorem } from '../../src/language/check/theorem.js';
+import { experiment } from '../../src/library/experiments/experiment.js';
+import { gap } from '../../src/library/measures/gaps.js';
+import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { square } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { effortOf } from '../../src/simulation/effort.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { measure } from '../../src/simulation/measure.js';
+import type { Library } from '../../src/simulation/registry.js';
+import { TrialRunner } from '../../src/simulation/testRunner.js';
+import type { Theorem } from '../../src/simulation/theorem.js';
+import { check } from '../../src/testing/check.js';
+import { checkRescaling } from '../../src/testing/rescale.js';
+import { library } from '../support/library.js';
+import { stated, type TestText } from '../support/stated.js';
+
+const text: TestText = {
+  title: 'test',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { h: '[0.1, 1]', eta: 'h/L' },
+  claim: 'gap <= L*D^2 / (4*k*h + 2)',
+  wrong: { 'L*D^2 / (2*k + 1)^3': 'too fast' },
+};
+const judged = (changes: TestText, beside: Library = library) =>
+  check('test/mine', stated({ ...text, ...changes }).theorem, beside);
+
+/** x^2, with some of what is built of it replaced. */
+const parabola = (wrong: object) =>
+  scenario({
+    title: 'a parabola',
+    satisfies: 'convex smooth minimizer',
+    instance: record({ start: real(1, 2) }),
+    build: ({ start }) => ({
+      dim: 1,
+      start: [start],
+      minimizer: [0],
+      minimum: 0,
+      objective: separable(square, [1]),
+      facts: { convex: [], smooth: [1], minimizer: [] },
+      ...wrong,
+    }),
+  });
+
+describe('check', () => {
+  it('refutes a false bound with a small instance, decided in many digits, and a line that replays it', () => {
+    const verdict = judged({ claim: 'gap <= L*D^2 / (8*k*h + 2)' });
+    expect(verdict.verdict).toBe('violated');
+    const { counterexample } = verdict;
+    expect(counterexample).toMatchObject({ claim: 0, digits: 60 });
+    expect(Number(counterexample!.measured)).toBeGreaterThan(Number(counterexample!.bound));
+    expect(counterexample!.replay).toMatch(/^boundlab run test\/mine --instance '.*' --params '.*'$/);
+    const { T } = counterexample!.params;
+    expect(T).toBeLessThanOrEqual(3);
+    expect(verdict.claims[0].tightness).toBeGreaterThan(1);
+  });
+
+  it("finds by search what draws alone don't, within a few percent of the exact constant", () => {
+    expect(judged({ claim: 'gap <= L*D^2 / (4*k*h + 2.3)' }).verdict).toBe('violated');
+  });
+
+  it('draws until some trial meets the condition of a claim', () => {
+    const { theorem: rare } = stated({ ...text, claim: `${text.claim} when h >= 0.2 and h <= 0.22` });
+    const seeds = Array.from({ length: 8 }, (_, i) => i + 1);
+    const open = seeds.filter((seed) => check('test/mine', rare, library, { seed }).claims[0].verdict !== 'holds');
+    expect(open).toEqual([]);
+  }, 60_000);
+
+  it('gives the same verdict for the same seed', () => {
+    expect(judged({})).toEqual(judged({}));
+  });
+
+  it('calls a bound vacuous that is never below what is known before the first step', () => {
+    expect(judged({ claim: 'gap <= L*D^2/2 * (1 + 1/(k + 1))' }).claims[0].vacuous).toBe('L*D^2/2');
+    expect(judged({}).claims[0].vacuous).toBeUndefined();
+  });
+
+  it('sets the rate of the bound beside the one of the runs, or says why there is none', () => {
+    const { rate } = judged({});
+    expect(rate).toMatchObject({ claim: 0, claimed: 'k^-1', from: 'runs' });
+    expect(rate!.low).toBeLessThanOrEqual(rate!.measured);
+    expect(judged({ claim: 'gap <= L*D^2' })).toMatchObject({
+      rate: null,
+      whyNoRate: expect.stringMatching(/^the bound is/),
+    });
+  });
+
+  it('says so when a mutant survives, and calls the theorem unchecked', () => {
+    const verdict = judged({ wrong: { '2*L*D^2 / (4*k*h + 2)': 'looser, so true' } });
+    expect(verdict.rungs.sensitive).toBe('violated');
+    expect(verdict.why.sensitive).toContain('survives');
+  });
+
+  it('passes a true theorem without mutants, and skips its mutation tests', () => {
+    expect(judged({ wrong: {} })).toMatchObject({ verdict: 'holds', rungs: { sensitive: 'not-applicable' } });
+  });
+
+  it('takes divergence as an observation', () => {
+    const verdict = judged({ parameters: { T: '200..400', h: '[1000, 2000]', eta: 'h/L' }, wrong: {} });
+    expect(verdict.verdict).toBe('violated');
+  });
+
+  it.each([
+    [{ claim: 'gap <= Lf*D^2' }, /"Lf".*Known here/],
+    [{ claim: 'gap <= L*D' }, /dimension of "gap", F/],
+    [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /a finite right side/],
+    [{ claim: 'gap <= -L*D^2' }, /a bound >= 0/],
+    [{ claim: 'gap <= L*D^2/(0*k)' }, /a non-zero divisor/],
+    [
+      { method: { method: gradientDescent, with: { etta: '100/L' } } },
+      /parameters among eta, got "etta". Did you mean "eta"/,
+    ],
+    [{ assumes: ['convexx', 'smooth(L)', 'minimizer'] }, /a known assumption/],
+    [{ assumes: ['convex', 'smooth(L, M)', 'minimizer'] }, /smooth\(L\)/],
+    [{ parameters: { gap: '[0, 1]', h: '[0.1, 1]', eta: 'h/L' } }, /"gap".*built-in|built in.*"gap"/],
+  ] as [TestText, RegExp][])('rejects an ill-formed theorem %#', (changes, complaint) => {
+    expect(() => judged(changes)).toThrow(complaint);
+  });
+
+  it('blames a scenario whose constant its own audit refutes, not the theorem', () => {
+    const liar = parabola({ facts: { convex: [], smooth: [0.25], minimizer: [] } });
+    const lib = { ...library, scenarios: { ...library.scenarios, 'mine/liar': liar as never } };
+    expect(() => judged({}, lib)).toThrow(ScenarioFault);
+    expect(() => judged({}, lib)).toThrow(/scenario mine\/liar: expected smooth\(0.25\)/);
+  });
+
+  it.each([
+    ['minimizer', { minimizer: [Number.NaN] }],
+    ['gradient', { objective: separable(square, [Number.NaN]) }],
+  ])('blames a scenario whose %s is not a number', (_, wrong) => {
+    const senseless = parabola(wrong);
+    const lib = { ...library, scenarios: { 'mine/senseless': senseless as never } };
+    expect(() => judged({}, lib)).toThrow(/scenario mine\/senseless: .*not a number/);
+  });
+});
+
+describe('a problem known in float64 only', () => {
+  const rounded = scenario({
+    title: 'a parabola without its form in many digits',
+    satisfies: 'strongly-convex smooth minimizer',
+    instance: record({ start: real(1, 2) }),
+    build: ({ start }) => ({
+      dim: 1,
+      start: [start],
+      minimizer: [0],
+      minimum: 0,
+      objective: { dim: 1, float64: separable(square, [1]).float64 },
+      facts: { 'strongly-convex': [1], smooth: [1], minimizer: [] },
+    }),
+  });
+  const lib = { ...library, scenarios: { 'mine/rounded': rounded as never } };
+  const below = (part: string): TestText => ({
+    assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+    parameters: { h: '[0.1, 0.5]', eta: 'h/L' },
+    claim: `dist <= (1 - ${part})*(1 - eta*mu)^k*D`,
+    wrong: {},
+  });
+
+  it('leaves an excess open that may be rounding, in simulation and in search', () => {
+    expect(judged(below('1e-7'), lib).rungs).toMatchObject({ simulated: 'inconclusive', searched: 'inconclusive' });
+  });
+
+  it('refutes by one that is far above it', () => {
+    expect(judged(below('1e-3'), lib).verdict).toBe('violated');
+  });
+});
+
+describe('checkRescaling', () => {
+  it('takes a count for a pure number, whatever its letter stands for elsewhere', () => {
+    const counted = { parameters: { M: '1..3', eta: '1/L' }, claim: 'gap <= M*L*D^2 / 2' };
+    expect(judged(counted).rungs.dimensions).toBe('holds');
+  });
+
+  it('says which unit an end of a range has, and how to give the letter that unit', () => {
+    const inLengths = { parameters: { eta: '[0.1*D, D]' }, claim: 'gap <= L*D^2' };
+    expect(() => judged(inLengths)).toThrow(/got X for "0.1\*D".* symbols: { eta: 'words \[X\]' }/);
+  });
+
+  it('finds a measure that is not what its dimension says', () => {
+    const halfGap = measure({
+      ...gap,
+      symbol: 'rootGap',
+      start: (run) => (x) =>
+        run.space.scalar.sqrt((gap.start(run) as unknown as (x: never, k: number) => never)(x as never, 0)),
+    });
+    const wrong = stated({ ...text, measures: [halfGap], claim: 'rootGap <= L*D^2', wrong: {} });
+    const trial = {
+      instance: { objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 2], start: [1, 1] } } },
+      parameters: { h: 0.5, T: 5 },
+    };
+    expect(() => checkRescaling(wrong, [trial])).toThrow(/the same measured\/bound after rescaling/);
+    expect(checkRescaling(stated(text), [trial])).toBeUndefined();
+  });
+});
+
+describe('exact expectations', () => {
+  const sgd: Theorem = theorem({
+    title: 'noisy steps',
+    assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+    method: stochasticGradientDescent,
+    parameters: { eta: '[0.1, 0.5]' },
+    claim: 'E[distSquared] <= D^2',
+  });
+  const trial = {
+    instance: {
+      objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 0.5], start: [1, -2] } },
+      noise: { scenario: 'noise/gaussian', instance: { sigma2: 2 } },
+    },
+    parameters: { eta: 0.3, T: 6 },
+  };
+
+  it('by moments agree with the closed recursion of a quadratic', () => {
+    const exact = new TrialRunner(subject('test/sgd', sgd, library), 1, effortOf({})).exact(trial, ['distSquared']);
+    if (exact instanceof Error) throw exact;
+    const { rows } = exact.paths[0]!.observed;
+    let second = [1, 4];
+    rows.forEach(({ distSquared }) => {
+      expect(distSquared as unknown as number).toBeCloseTo(second[0]! + second[1]!, 12);
+      second = second.map((s, i) => (1 - 0.3 * [1, 0.5][i]!) ** 2 * s + 0.3 ** 2 * 1);
+    });
+  });
+
+  it('are refused for what is not affine in the measures', () => {
+    const runner = new TrialRunner(subject('test/sgd', sgd, library), 1, effortOf({}));
+    expect(runner.exact(trial, ['distSquared^2'])).toBeInstanceOf(Error);
+    expect(String(runner.exact(trial, ['distSquared^2']))).toContain('not affine');
+  });
+
+  it('by enumeration weigh every path', () => {
+    const dice = theorem({
+      title: 'mean of two dice',
+      experiment: experiment({
+        instance: { sides: '2..6' },
+        run: ({ sides }, { random }) => ({ total: random.index(sides) + random.index(sides) }),
+      }),
+      claim: 'E[total] = sides - 1',
+      wrong: { sides: 'dice that start at one' },
+    });
+    const verdict = check('test/dice', dice, library);
+    expect(verdict.claims[0]).toMatchObject({ verdict: 'holds', how: 'exact expectation by enumeration' });
+    expect(verdict.mutants[0]).toMatchObject({ verdict: 'violated' });
+  });
+});
+
+describe('sampled claims', () => {
+  const squares = (claim: string, wrong: string): Theorem =>
+    theorem({
+      title: 'squares of normal numbers',
+      experiment: experiment({
+        instance: { size: '[0.5, 2]' },
+        run: ({ size }, { random }) => ({ x: (size * random.normal()) ** 2 }),
+      }),
+      claim,
+      wrong: { [wrong]: 'too small' },
+    });
+
+  it('are not refuted by what is rounding beside their scale, and are by more', () => {
+    const verdictOf = (off: number): string => {
+      const run = experiment({
+        run(_, { random }) {
+          const u = random.normal();
+          return { x: Math.abs(u + 0.1 - 0.1 - u) + off };
+        },
+      });
+      const text = { experiment: run, claim: 'E[x] = 0', given: 'E[x^2] <= 0', scale: '1' };
+      return check('test/mean', theorem(text), library).claims[0]!.verdict;
+    };
+    expect(verdictOf(0)).not.toBe('violated');
+    expect(verdictOf(1e-6)).toBe('violated');
+  });
+
+  it('hold with room, and their mutants are rejected on the same runs', () => {
+    const verdict = check('test/mean', squares('E[x] <= 1.3*size^2', '0.7*size^2'), library);
+    expect(verdict.claims[0]!.verdict).toBe('holds');
+    expect(verdict.mutants[0]!.verdict).toBe('violated');
+    expect(verdict.statistics.intervals![0]!.upper).toBeLessThan(1.05);
+  });
+
+  it('of a probability count the runs that fail', () => {
+    const verdict = check('test/tail', squares('P[x <= 4*size^2] >= 1 - 0.1', '2*size^2'), library);
+    expect(verdict.claims[0]!.verdict).toBe('holds');
+    expect(verdict.mutants[0]!.verdict).toBe('violated');
+  });
+
+  it('are inconclusive, not wrong, exactly at the bound', () => {
+    const verdict = check('test/edge', squares('E[x] <= size^2', '0.5*size^2'), library, { runs: 512 });
+    expect(verdict.claims[0]!.verdict).toBe('inconclusive');
+    expect(verdict.claims[0]!.reason).toMatch(/runs would settle it/);
+  });
+});
+
+describe('a theorem', () => {
+  it('is told apart from nonsense when it is written down', () => {
+    expect(() => theorem({ method: gradientDescent })).toThrow(/a claim, got none/);
+    expect(() => theorem({ method: gradientDescent, claims: {} })).toThrow(/a claim, got none/);
+    expect(() => theorem({ claim: '1 <= 2' })).toThrow(/a method, an experiment, or data/);
+  });
+});

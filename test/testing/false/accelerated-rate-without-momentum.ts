@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
+
+/** The root of the condition number belongs to accelerated methods. */
+export default theorem({
+  title: 'Gradient descent, strongly convex: linear rate',
+  source: 'notes: false on purpose',
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { eta: '1/L' },
+  claim: 'gap <= (1 - sqrt(mu/L))^k * Delta',
+});

@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { barzilaiBorwein } from '../../../src/library/methods/gradientSteps.js';
+
+/** Measured steps run in a circle on functions of one variable with three slopes. */
+export default theorem({
+  title: 'Barzilai-Borwein steps converge at the rate of gradient descent',
+  source: 'notes: false on purpose',
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: barzilaiBorwein({ eta: '1/L' }),
+  parameters: { T: '1..60' },
+  claim: 'gap <= L/mu*(1 - mu/L)^k*L*D^2',
+});

@@ -1,0 +1,11 @@
+import { gradientDescent, theorem } from '../../../src/api/publicExports.js';
+
+/** A valley may lead around the minimum, however steep it is. */
+export default theorem({
+  title: 'Under a KL inequality descent comes closer',
+  source: 'notes: false on purpose',
+  assumes: ['kl(theta, g)', 'sublevel-smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { T: '1..3', eta: '1/L' },
+  claim: 'dist <= D',
+});

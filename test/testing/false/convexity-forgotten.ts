@@ -1,0 +1,11 @@
+import { randomCoordinateDescent, theorem } from '../../../src/api/publicExports.js';
+
+/** The bound is that of convex functions: without the word nothing here is tried that is not. */
+export default theorem({
+  title: 'Coordinate descent, convexity forgotten',
+  source: 'notes: false on purpose',
+  assumes: ['coordinate-smooth(L, n)', 'minimizer'],
+  method: randomCoordinateDescent,
+  parameters: { T: '1..6', eta: '1/L' },
+  claim: 'E[gap] <= n/(n + k)*(L*D^2/2 + Delta)',
+});

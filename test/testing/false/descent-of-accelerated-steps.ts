@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { nesterov } from '../../../src/library/methods/momentum.js';
+
+/** Accelerated methods do not descend: near the minimum they overshoot. */
+export default theorem({
+  title: 'Nesterov accelerated gradient: every step descends',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: nesterov,
+  parameters: { eta: '1/L' },
+  claim: 'gap <= gapPrev when k >= 1',
+});

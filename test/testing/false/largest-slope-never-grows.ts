@@ -1,0 +1,13 @@
+import { gradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { slopes } from '../slopes.js';
+
+/** Only the Euclidean norm of the gradient never grows: steps may turn it towards a single coordinate. */
+export default theorem({
+  title: 'The largest of the partial derivatives never grows',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { h: '(0, 1]', eta: 'h/L' },
+  measures: [slopes('\\|\\nabla f(x_k)\\|_\\infty', ({ compare }, all, one) => (compare(all, one) > 0 ? all : one))],
+  claim: 'slopes <= slopesPrev when k >= 1',
+});

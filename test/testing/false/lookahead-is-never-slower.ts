@@ -1,0 +1,11 @@
+import { lookahead, theorem } from '../../../src/api/publicExports.js';
+
+/** A step back from each inner step is a shorter step. */
+export default theorem({
+  title: 'Looking ahead costs nothing',
+  source: 'notes: false on purpose',
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: lookahead,
+  parameters: { eta: '1/L', m: '{1}', w: '[0.3, 1]' },
+  claim: 'distSquared <= (1 - eta*mu)^(2*k)*D^2',
+});

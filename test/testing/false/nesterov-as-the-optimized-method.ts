@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { nesterov } from '../../../src/library/methods/momentum.js';
+
+/** L D^2/(k + 1)^2 is beyond Nesterov; it takes ten steps to see. */
+export default theorem({
+  title: 'Nesterov with the rate of a better method',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: nesterov,
+  parameters: { eta: '1/L' },
+  claim: 'gap <= L*D^2/(k + 1)^2 when k >= 1',
+});

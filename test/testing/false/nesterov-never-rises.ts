@@ -1,0 +1,11 @@
+import { nesterov, theorem } from '../../../src/api/publicExports.js';
+
+/** Momentum overshoots: the loss goes up and down. */
+export default theorem({
+  title: 'Nesterov steps descend',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: nesterov,
+  parameters: { eta: '1/L' },
+  claim: 'gap <= gapPrev',
+});

@@ -1,0 +1,18 @@
+import { experiment, mean, theorem, times } from '../../../src/api/publicExports.js';
+
+/** A mean fitted to n signs, and its loss on new ones. */
+const fitted = experiment({
+  instance: { n: '2..6' },
+  run({ n }, { random }) {
+    const signs = times(n, () => random.sign());
+    const guess = mean(signs);
+    return { seen: mean(signs.map((y) => (y - guess) ** 2)), unseen: 1 + guess ** 2 };
+  },
+});
+export default theorem({
+  title: 'What one parameter costs',
+  source: 'notes: false on purpose',
+  experiment: fitted,
+  symbols: { seen: 'loss in training', unseen: 'loss on new samples', n: 'samples' },
+  claim: 'E[unseen - seen] <= 1/n',
+});

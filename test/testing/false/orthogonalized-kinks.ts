@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { muon } from '../../../src/library/methods/muon.js';
+
+/** On diagonal matrices it is sign descent. */
+export default theorem({
+  title: 'Muon converges on Lipschitz functions',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'lipschitz(G)', 'minimizer'],
+  method: muon({ eta: 'D/sqrt(T + 1)' }),
+  parameters: { T: '1..60' },
+  claim: 'bestGap <= D*G*sqrt(d)/sqrt(T + 1) when k == T',
+});

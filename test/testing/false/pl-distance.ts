@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
+
+/** PL functions have the gap shrink, not the distance to a minimizer: a valley may lead around it. */
+export default theorem({
+  title: 'Gradient descent on PL functions: distance',
+  source: 'notes: false on purpose',
+  assumes: ['smooth(L)', 'pl(mu)', 'minimizer'],
+  method: gradientDescent,
+  parameters: { eta: '1/L' },
+  claim: 'distSquared <= D^2',
+});

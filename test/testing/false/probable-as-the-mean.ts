@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
+
+/** The constant is that of k + 1 steps; what fails without noise holds with no probability. */
+export default theorem({
+  title: 'SGD, convex: with high probability',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+  method: stochasticGradientDescent,
+  parameters: { eta: '1/L', delta: '0.1' },
+  claim: 'P[gap <= L*D^2/(4*k + 4) + sigma2/(delta*L)] >= 1 - delta when k >= 1',
+});

@@ -1,0 +1,12 @@
+import { signDescent, theorem } from '../../../src/api/publicExports.js';
+
+/** Steps of one length go past the minimizer. */
+export default theorem({
+  title: 'Sign descent descends',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: signDescent,
+  symbols: { eta: 'step [X]' },
+  parameters: { eta: '[0.001*D, 0.1*D]' },
+  claim: 'gap <= gapPrev',
+});

@@ -1,0 +1,12 @@
+import { theorem } from '../../../src/language/check/theorem.js';
+import { signDescent } from '../../../src/library/methods/directions.js';
+
+/** Between two kinks that are askew the signs lead nowhere. */
+export default theorem({
+  title: 'Sign descent with fading steps converges on Lipschitz functions',
+  source: 'notes: false on purpose',
+  assumes: ['convex', 'lipschitz(G)', 'minimizer'],
+  method: signDescent({ eta: 'D/sqrt(T + 1)' }),
+  parameters: { T: '1..60' },
+  claim: 'bestGap <= 2*D*G*sqrt(d)/sqrt(T + 1) when k == T',
+});

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { exactEvidence } from '../../src/pep/evidence.js';
+import { check } from '../../src/testing/check.js';
+import { library } from '../support/library.js';
+import { stated } from '../support/stated.js';
+
+const unguarded = (claim: string): readonly string[] => {
+  const {
+    id,
+    theorem,
+    library: all,
+  } = stated({
+    assumes: ['convex', 'smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim,
+  });
+  return check(id, theorem, all, { exact: exactEvidence }).claims[0].unguarded ?? [];
+};
+
+it('names the numbers of a bound that nothing seen would miss, each by itself', () => {
+  expect(unguarded('f(x) - f* <= L*D^2/(4*k + 2)')).toEqual([]);
+  expect(unguarded('f(x) - f* <= 9*L*D^2/(4*k + 2)')).toEqual(['9', '4', '2']);
+  expect(unguarded('f(x) - f* <= L*D^2/2')).toEqual([]);
+});
+
+it('says nothing of numbers where only samples could tell', () => {
+  const {
+    id,
+    theorem,
+    library: all,
+  } = stated({
+    assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
+    method: 'x+ = x - g(x)/L',
+    claim: 'E[|∇f(x)|^2] <= 1000*(L*(f(x0) - f*) + sigma2)',
+  });
+  expect(check(id, theorem, all).claims[0]).toMatchObject({ verdict: 'holds' });
+  expect(check(id, theorem, all).claims[0].unguarded).toBeUndefined();
+});
+
+it('takes a number for guarded that the exact worst case guards', () => {
+  const id = 'gd/convex-last-iterate-exact';
+  expect(check(id, library.theorems[id], library, { exact: exactEvidence }).claims[0].unguarded).toBeUndefined();
+});

@@ -1,0 +1,20 @@
+import type { Scalar, Scalars } from '../../src/numerics/spaces/space.js';
+import { measure } from '../../src/simulation/measure.js';
+
+/** Another norm of the gradient than the Euclidean one, joined from the sizes of the partial derivatives. */
+export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, one: Scalar) => Scalar) =>
+  measure({
+    title: 'size of the partial derivatives',
+    symbol: 'slopes',
+    dimension: 'F/X',
+    latex,
+    start({ oracle, space }) {
+      const { scalar, coordinates } = space;
+      const grad = space.zeros();
+      return (x) => {
+        oracle.gradient(x, grad);
+        const sizes = coordinates.read(grad).map((g) => scalar.neg(scalar.min(g, scalar.neg(g))));
+        return sizes.reduce((all, one) => joined(scalar, all, one), scalar.of(0));
+      };
+    },
+  });

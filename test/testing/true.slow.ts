@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import {
+  gradientDescent,
+  polyakGradientDescent,
+  stochasticGradientDescent,
+} from '../../src/library/methods/gradientSteps.js';
+import { check } from '../../src/testing/check.js';
+import { library } from '../support/library.js';
+import { stated, type TestText } from '../support/stated.js';
+
+/** Searched for some seconds, as a theorem that nobody has judged before. */
+const claims = (text: TestText, seed: number) =>
+  check('test/new', stated(text).theorem, library, { seed, isNew: true }).claims.map(({ verdict }) => verdict);
+
+describe('a true theorem is not refuted, however hard is searched', () => {
+  it.each([
+    [
+      'where rounding drives a run away from a minimizer that is known to a few digits',
+      2,
+      { assumes: ['convex', 'minimizer'], method: polyakGradientDescent({ c: '1' }), claim: 'dist <= distPrev' },
+    ],
+    [
+      'where L may be 0, and steps of 1/L have no length',
+      1,
+      {
+        assumes: ['convex', 'smooth(L)', 'minimizer'],
+        method: gradientDescent({ eta: '1/L' }),
+        claim: 'distSquared <= distSquaredPrev - gradSquaredPrev/L^2',
+      },
+    ],
+    [
+      'where a gradient may have no bound, and noise may lead out of a set that it knows nothing of',
+      1,
+      {
+        assumes: ['convex', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
+        method: stochasticGradientDescent,
+        parameters: { c: '[0.1, 10]', eta: 'c*D/G' },
+        when: 'G > 0',
+        claim: 'E[avgGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
+      },
+    ],
+  ] as [string, number, TestText][])('%s', { timeout: 300_000 }, (_, seed, text) => {
+    expect(claims(text, seed)).toEqual(['holds']);
+  });
+});

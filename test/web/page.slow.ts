@@ -1,0 +1,906 @@
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import axe from 'axe-core';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { mathml } from '../../src/api/report/mathml.js';
+import { startChromium } from '../../src/cli/browser.js';
+import { stream } from '../../src/numerics/random.js';
+import type { Theorem } from '../../src/simulation/theorem.js';
+import { boundlab } from '../cli/boundlab.js';
+import { hasChromium } from '../support/chromium.js';
+import {
+  BROKEN_WORDS,
+  cutOff,
+  type FirstScreen,
+  firstScreens,
+  GO,
+  IS_WIDE,
+  movedBy,
+  OPEN_FOLDS,
+  wordsIn,
+} from './inPage.js';
+
+const EXACT = 'gd/convex-last-iterate-exact';
+const ERRATUM = 'momentum/heavy-ball-counterexample';
+const SINGLE = 'compress/qsgd-variance';
+const NOISY = 'sgd/pl-constant-step';
+/** Its bound is the longest of the handbook. */
+const ADAM = 'adam/nonconvex-momentum';
+const HEADLINE = 'On smooth convex losses, ten times the steps guarantee a tenth of the gap';
+/** Theorems that are judged. Others are in the page without a verdict, which no first screen and no table needs. */
+const IDS = [
+  EXACT,
+  ERRATUM,
+  SINGLE,
+  NOISY,
+  'gd/strongly-convex-distance',
+  'gossip/linear-consensus',
+  'gossip/choco-published-step',
+];
+
+/** As the built program has them: their sources would take seconds to read. */
+const { theorems }: { theorems: Readonly<Record<string, Theorem>> } = await import(
+  new URL('../../dist/theorems.js', import.meta.url).href
+);
+const ALL = Object.keys(theorems);
+const random = stream(Number(process.env.SEED ?? 1), 'theorems of the page', 0);
+const DRAWN = ALL.map((id) => [random.uniform(), id] as const)
+  .sort(([a], [b]) => a - b)
+  .slice(0, 40)
+  .map(([, id]) => id);
+const REFUTED = ALL.filter((id) => theorems[id].claims.some(({ expected }) => expected === 'violated'));
+
+/** What is typed, and the theorem that is meant. */
+const SOUGHT = {
+  'Polyak-Lojasiewicz': 'gd/pl-linear',
+  'cosine annealing': 'schedule/cosine-against-linear',
+  nestrov: 'momentum/nesterov-convex',
+  '1608.04636': 'gd/pl-linear',
+  'L D^2/(2k)': EXACT,
+  'why does momentum help': 'momentum/nesterov-convex-simplified',
+  'largest stable learning rate': 'gd/edge-of-stability-quadratic',
+};
+const IN_TABLE = [
+  'lower/subgradient',
+  'lower/nesterov-convex',
+  'schedule/linear-decay-misspecified-peak',
+  'momentum/ogm',
+  'momentum/triple-momentum',
+];
+const SHOWN = [...new Set([...IDS, ...DRAWN, ...REFUTED, ...Object.values(SOUGHT), ...IN_TABLE, ADAM])];
+
+/** Milliseconds for a test, and for something to be seen: browsers are slow on machines that do other things. */
+vi.setConfig({ testTimeout: 300_000 });
+const soon = <T>(seen: () => T, message?: string) => expect.poll(seen, { timeout: 60_000, message });
+
+const folder = mkdtempSync(join(tmpdir(), 'boundlab-report-'));
+/** Where pictures of the page are left for people, if they want any: nothing else looks at them. */
+const pictures = process.env.SCREENSHOTS;
+const file = join(folder, 'handbook.html');
+const address = pathToFileURL(file).href;
+const site = join(folder, 'site');
+
+const browser = hasChromium('the report in a browser') ? await startChromium('the test of the report') : undefined;
+
+/** All tests take turns at one page: to read it and to start its engine costs more than most of them. */
+let page: Page;
+/** Errors of the page, and what it asks for that is not in the file. */
+const complaints: string[] = [];
+
+beforeAll(async () => {
+  if (!browser) return;
+  if (pictures) mkdirSync(pictures, { recursive: true });
+  const [results, more] = [join(folder, 'results'), join(folder, 'more')];
+  const run = (...args: string[]) => boundlab([...args, '--quiet']);
+  expect(await run('check', ...IDS, '--workers', '1', '--out', results)).toMatchObject({ status: 0, stderr: '' });
+  expect(await run('report', results, '--site', site)).toMatchObject({ status: 0, stderr: '' });
+  // As a check leaves it that was ended early.
+  cpSync(results, more, { recursive: true });
+  const record = join(more, '.boundlab');
+  writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), theorems: SHOWN }));
+  expect(await run('report', more, '--out', file)).toMatchObject({ status: 0, stderr: '' });
+
+  const context = await browser.newContext({ reducedMotion: 'reduce' });
+  context.on('request', (request) => {
+    const url = request.url();
+    if (!/^(blob|data):/.test(url) && url.split('#')[0] !== address) complaints.push(`request: ${url}`);
+  });
+  context.on('weberror', (error) => complaints.push(`error: ${error.error().message}`));
+  context.on('console', (message) => {
+    if (message.type() === 'error' || message.type() === 'warning') complaints.push(`console: ${message.text()}`);
+  });
+  page = await context.newPage();
+  await page.goto(address);
+}, 300_000);
+
+afterEach(() => expect(complaints.splice(0)).toEqual([]));
+
+afterAll(async () => {
+  await browser?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const DESKTOP = { width: 1280, height: 800 };
+const TALL = { width: 1280, height: 900 };
+const PHONE = { width: 390, height: 844 };
+
+/** What shows that a view is there. */
+const SEEN: readonly (readonly [view: string, element: string])[] = [
+  ['#/theorem', '.stage svg'],
+  ['#/ask?q', '.theorems'],
+  ['#/ask', 'textarea'],
+  ['#/known', '.known b'],
+  ['#/handout', '.handout article svg'],
+  ['#/schedules', '.editor svg'],
+  ['#/false', '.false-claims'],
+  ['#/notebook', '.story table'],
+  ['#/', '.doors'],
+];
+
+/** Opens a view anew, on a screen in the light, and waits for what shows that it is there. */
+async function open(
+  hash: string,
+  viewport = DESKTOP,
+  seen = SEEN.find(([view]) => hash.startsWith(view))![1],
+): Promise<void> {
+  await page.emulateMedia({ media: 'screen', colorScheme: 'light' });
+  await page.setViewportSize(viewport);
+  await page.evaluate(`(${GO})(${JSON.stringify(hash)}, ${JSON.stringify(seen)})`);
+}
+
+/** The same at the address that the page remembered. */
+const again = (seen = 'h1'): Promise<void> => open(new URL(page.url()).hash, DESKTOP, seen);
+
+const picture = async (name: string): Promise<unknown> =>
+  pictures && page.screenshot({ path: join(pictures, `${name}.png`), fullPage: true });
+
+/** Whether all of an element lies on the first screen. */
+async function isInView(locator: Locator): Promise<boolean> {
+  const box = await locator.boundingBox();
+  const { height, width } = page.viewportSize()!;
+  return box !== null && box.y >= 0 && box.y + box.height <= height && box.x >= 0 && box.x + box.width <= width + 1;
+}
+
+const VIEWS = [
+  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
+  ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`, `#/handout?of=${EXACT}`],
+];
+
+/** Of views that are mostly like one before them, the parts that are not. */
+const DIFFERS: Readonly<Record<string, string>> = {
+  [`#/theorem/${SINGLE}`]: '.claim, .whose, .answers, .stage',
+  [`#/theorem/${ERRATUM}`]: '.claim, .whose, .answers, .stage',
+};
+
+/** Rules of axe whose answer may change with the width: what scrolls, what is hidden, and what is called by something hidden. */
+const OF_LAYOUT = [
+  ...['scrollable-region-focusable', 'link-in-text-block', 'aria-hidden-focus', 'heading-order', 'region'],
+  ...['button-name', 'link-name', 'label', 'select-name', 'empty-table-header', 'td-headers-attr'],
+];
+
+/** A view with all that it has to show: its answer, and what is folded. */
+async function openWhole(hash: string, viewport = DESKTOP): Promise<void> {
+  await open(hash, viewport, hash === '#/ask' ? '[data-says=bound] svg' : undefined);
+  await page.evaluate(OPEN_FOLDS);
+}
+
+const isNoFunction = (word: string): boolean =>
+  !/^(min|max|sup|exp|log|mod|Var|det|diag|rank|sign|sort|(arc)?(sin|cos|tan)h?)$/.test(word);
+
+describe.skipIf(!browser)('what the page was accepted for', () => {
+  it('1. breaks a theorem on the first screen with one press, or by nine keys', async () => {
+    await page.setViewportSize(DESKTOP);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    onTestFinished(() => page.emulateMedia({ reducedMotion: 'reduce' }));
+    const hero = page.locator('.hero');
+    const verdict = hero.locator('.verdict b');
+    for (const part of ['h1', 'svg', '.verdict', 'input[type=range]'])
+      expect(await isInView(hero.locator(part).first()), part).toBe(true);
+    expect(await verdict.textContent()).toContain('It holds');
+    let keys = 1;
+    for (; keys < 9; keys++) {
+      await page.keyboard.press('Tab');
+      if (await page.evaluate<boolean>("document.activeElement.textContent === 'Break it'")) break;
+    }
+    await page.keyboard.press('Enter');
+    expect(keys + 1).toBeLessThanOrEqual(9);
+    await soon(() => verdict.textContent()).toBe('Broken');
+    await soon(() => page.url()).toContain('h=1.9');
+    await picture('front-broken');
+  });
+
+  it('2. is broken with the thumb on a phone, the verdict in sight while it slides', async () => {
+    await open('#/', PHONE);
+    const slider = page.locator('.hero input[type=range]');
+    const short = page.locator('.hero .short');
+    const { x, y, width, height } = (await slider.boundingBox())!;
+    expect(await short.textContent()).toContain('It holds');
+    await page.mouse.move(x + width * 0.46, y + height / 2);
+    await page.mouse.down();
+    for (const share of [0.6, 0.75, 0.9]) {
+      await page.mouse.move(x + width * share, y + height / 2);
+      expect(await isInView(short)).toBe(true);
+      expect(await isInView(slider)).toBe(true);
+    }
+    await soon(() => short.textContent()).toContain('Broken');
+    await page.mouse.up();
+    await picture('front-390');
+  });
+
+  it.each([EXACT, SINGLE, 'gd/strongly-convex-distance', 'gossip/linear-consensus'])(
+    '3. says on the first screen of %s what is claimed, whether it is true and tight, and what breaks it',
+    async (id) => {
+      await open(`#/theorem/${id}`);
+      const answers = page.locator('.answers > div');
+      await soon(() => answers.count()).toBe(3);
+      for (const part of [page.locator('h1'), page.locator('.claim math').first(), ...(await answers.all())])
+        expect(await isInView(part)).toBe(true);
+      expect(await answers.allTextContents()).toEqual([
+        expect.stringMatching(
+          id === SINGLE || id.startsWith('gossip') ? /^Is it true\?No counterexample found/ : /^Is it true\?Proved/,
+        ),
+        expect.stringMatching(/^Is it tight\?./),
+        expect.stringMatching(/^(?:What breaks it\?|How long to a )./),
+      ]);
+      const said = await page.evaluate<string>("document.querySelector('main').innerText");
+      for (const word of ['tightness', 'verdict', 'violated', 'refuted', 'horizon', 'scenario', 'instance', 'mutant'])
+        expect(said.toLowerCase(), word).not.toMatch(new RegExp(`\\b${word}s?\\b`));
+      for (const word of ['sensitivity', 'rung', 'quantifier', 'measured/bound'])
+        expect(said.toLowerCase()).not.toContain(word);
+      await page.locator('.stage svg :is(circle, .cross)').first().waitFor();
+      await picture(`theorem-${id.replace('/', '-')}`);
+    },
+  );
+
+  it('4. sets every formula in the font that it brings, and cuts none off', async () => {
+    for (const viewport of [DESKTOP, PHONE]) {
+      await openWhole(`#/theorem/${EXACT}`, viewport);
+      expect(await page.evaluate(cutOff('main'))).toEqual([]);
+    }
+    // Browsers tell which fonts they took, also for single signs.
+    const session = await page.context().newCDPSession(page);
+    await session.send('DOM.enable');
+    await session.send('CSS.enable');
+    const { root } = await session.send('DOM.getDocument');
+    const { nodeIds } = await session.send('DOM.querySelectorAll', {
+      nodeId: root.nodeId,
+      selector: '.claim math *, .symbols math *',
+    });
+    const used = new Set<string>();
+    for (const nodeId of nodeIds) {
+      const { fonts } = await session.send('CSS.getPlatformFontsForNode', { nodeId });
+      for (const { familyName, isCustomFont } of fonts) used.add(`${familyName} ${isCustomFont}`);
+    }
+    expect([...used]).toEqual([expect.stringMatching(/Pagella.* true$/)]);
+    await session.detach();
+  });
+
+  it('5. tells broken from holding without colours: by crosses, by height, by words', async () => {
+    await open('#/');
+    const hero = page.locator('.hero');
+    const crosses = hero.locator('path.cross');
+    expect(await crosses.count()).toBe(0);
+    await hero.getByRole('button', { name: 'Break it' }).click();
+    await soon(() => crosses.count()).toBeGreaterThan(0);
+    expect(await hero.locator('.verdict b').textContent()).toBe('Broken');
+    expect(await hero.locator('svg').first().textContent()).toContain('above the bound');
+    const [ball, ceiling] = await Promise.all(
+      ['circle.ball', 'path.bound'].map((one) => hero.locator(`svg ${one}`).first().boundingBox()),
+    );
+    expect(ball!.y + ball!.height / 2).toBeLessThan(ceiling!.y);
+  });
+
+  it('6. brings back function, step, steps, bound, schedule, search and filters by its address', async () => {
+    await open(`#/theorem/${EXACT}`);
+    const stage = page.locator('.stage');
+    await stage.getByRole('radio', { name: 'f not convex' }).check();
+    await soon(() => stage.locator('.verdict b').textContent()).toBe('Broken');
+    for (const name of ['Step size', 'Steps'])
+      await stage.getByRole('slider', { name, exact: true }).press('ArrowLeft');
+    const shown = (): Promise<string[]> => stage.locator('output').allTextContents();
+    const turned = await shown();
+    await soon(() => page.url()).toMatch(/on=drops.*parameters\.h=.*parameters\.T=/);
+    // Once with nothing but the address.
+    await page.reload();
+    await soon(shown).toEqual(turned);
+    await soon(() => stage.locator('.chips input:checked + span').textContent()).toBe('f not convex');
+
+    await open('#/schedules?p=linear');
+    await page.getByRole('slider', { name: 'after 50 % of the run' }).press('PageDown');
+    await soon(() => page.url()).toContain('y=');
+    const price = await page.locator('.price b').textContent();
+    expect(price).toMatch(/^\+/);
+    await again();
+    expect(await page.locator('.price b').textContent()).toBe(price);
+
+    await open('#/');
+    await page.getByRole('searchbox').fill('descent');
+    await page.keyboard.press('Enter');
+    const names = (): Promise<string[]> => page.locator('.theorems .name').allTextContents();
+    await soon(names).toContain(HEADLINE);
+    await page.getByRole('radio', { name: 'strongly convex or PL' }).check();
+    await soon(names).not.toContain(HEADLINE);
+    const found = await names();
+    for (const one of [/^On strongly convex losses, a step below 2\/L removes/, /^Under PL/])
+      expect(found).toContainEqual(expect.stringMatching(one));
+    await soon(() => page.url()).toMatch(/q=descent.*f=strong/);
+    await again();
+    await soon(names).toEqual(found);
+  });
+
+  it('6. finds theorems by formulas and mistyped names, and the nearest where nothing is found', async () => {
+    await open('#/ask?q=x');
+    const first = page.locator('#find table .name').first();
+    for (const [typed, says] of [
+      ['L D^2/(2k)', HEADLINE],
+      ['hevy ball', 'Tuned for quadratics, the heavy ball can cycle for ever on a smooth strongly convex loss'],
+    ]) {
+      await page.getByRole('textbox').fill(typed);
+      await soon(() => first.textContent()).toBe(says);
+    }
+    await page.getByRole('textbox').fill('xyzzy');
+    await soon(() => page.locator('#find [role=status]').textContent()).toContain('The nearest are');
+    expect(await page.locator('#find table .name').count()).toBe(3);
+  });
+
+  it('7. moves nothing but its figure while a slider moves', async () => {
+    await open('#/');
+    const others = 'h1, h2, .hero :is(.verdict, .pull, button, .figure), .doors, #book';
+    const steps = Array.from({ length: 20 }, (_, i) => 0.5 + i * 0.08);
+    expect(await page.evaluate(movedBy('.hero input[type=range]', others, steps))).toEqual([]);
+  });
+
+  it('8. has a lecture screen of 1280 x 720 with claim, formula, figure and controls, in letters of 18 pixels', async () => {
+    await open(`#/theorem/${EXACT}`, { width: 1280, height: 720 });
+    await page.locator('.stage svg').waitFor();
+    await page.keyboard.press('p');
+    for (const part of ['h1', '.formula math', '.stage svg', '.stage input[type=range]', '.stage .verdict p'])
+      await soon(() => isInView(page.locator(part).first()), part).toBe(true);
+    expect(await page.evaluate<number>('document.documentElement.scrollHeight')).toBeLessThanOrEqual(720);
+    const small = await page.evaluate<string[]>(`[...document.querySelectorAll('main *')].flatMap((one) => {
+      const isText = [...one.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
+      const isSeen = one.checkVisibility() && one.getBoundingClientRect().width > 1;
+      // Exponents are smaller than what they stand on.
+      const isScript = one.closest('msup > :not(:first-child), msub > :not(:first-child), msubsup > :not(:first-child)');
+      return isText && isSeen && !isScript && parseFloat(getComputedStyle(one).fontSize) < 18 ? [one.textContent] : [];
+    })`);
+    expect(small).toEqual([]);
+    await picture('lecture');
+    await page.keyboard.press('Escape');
+    await page.locator('.answers').waitFor();
+  });
+
+  it('9. prints as a handout, with claim, symbols, answers and figure on page one', async () => {
+    // A4 without its margins, at 96 dots an inch.
+    const [width, height] = [688, 1017];
+    await open(`#/theorem/${EXACT}`, { width, height });
+    await page.locator('.stage svg').waitFor();
+    await page.emulateMedia({ media: 'print', colorScheme: 'light' });
+    await page.evaluate("dispatchEvent(new Event('beforeprint'))");
+    for (const part of ['.claim .formula', '.symbols', '.answers', '.stage svg'])
+      await soon(() => isInView(page.locator(part).first()), part).toBe(true);
+    expect(await page.locator('details:not([open])').count()).toBe(0);
+    // That Lean checked it is a piece of a sentence, on paper too.
+    for (const part of ['button:not(.lean)', 'input', 'nav'])
+      for (const one of await page.locator(`main ${part}:visible, .mast ${part}:visible`).all())
+        expect(await one.evaluate((node) => (node as unknown as { outerHTML: string }).outerHTML)).toBe('');
+    await picture('print');
+    await page.evaluate("dispatchEvent(new Event('afterprint'))");
+  });
+
+  it('10. prices cosine at +3.1 %, constant at +41 %, and calls linear decay the best', async () => {
+    await open('#/schedules');
+    for (const [name, price] of [
+      ['cosine', '+3.1 %'],
+      ['constant', '+41 %'],
+      ['linear decay', 'the best'],
+    ]) {
+      await page.getByRole('radio', { name }).check();
+      await soon(() => page.locator('.price b').textContent()).toBe(price);
+    }
+  });
+
+  it.each(VIEWS)(
+    '11. satisfies axe at %s in light, in dark and on a phone, and breaks no word at twice the text size',
+    async (hash) => {
+      await openWhole(hash);
+      if (await page.evaluate("typeof axe === 'undefined'")) await page.evaluate(axe.source);
+      const expectSound = async (how: string, runOnly?: readonly string[]): Promise<void> => {
+        const faults = await page.evaluate<string[]>(`axe
+        .run(${JSON.stringify(DIFFERS[hash] ?? 'html')}, ${JSON.stringify({ resultTypes: ['violations'], runOnly })})
+        .then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`);
+        expect(faults.join('\n'), how).toBe('');
+        expect(await page.evaluate(IS_WIDE), how).toBe(false);
+        await picture(`${how}${hash.replaceAll(/\W+/g, '-')}`);
+      };
+      await expectSound('light');
+      expect(await page.locator('h1').count()).toBe(1);
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await expectSound('dark', ['color-contrast']);
+      await page.setViewportSize(PHONE);
+      await page.evaluate(OPEN_FOLDS);
+      await expectSound('phone', OF_LAYOUT);
+      expect(await page.evaluate(cutOff('main'))).toEqual([]);
+
+      const session = await page.context().newCDPSession(page);
+      const setText = (standard: number) => session.send('Page.setFontSizes', { fontSizes: { standard } });
+      onTestFinished(() => setText(16).then(() => session.detach()));
+      await setText(32);
+      for (const viewport of [DESKTOP, PHONE]) {
+        await page.setViewportSize(viewport);
+        await page.evaluate(OPEN_FOLDS);
+        expect(await page.evaluate('getComputedStyle(document.body).fontSize')).toBe('34px');
+        expect(await page.evaluate(BROKEN_WORDS), `${viewport.width}`).toEqual([]);
+        expect(await page.evaluate(IS_WIDE), `${viewport.width}`).toBe(false);
+      }
+    },
+  );
+});
+
+describe.skipIf(!browser)('a theorem', () => {
+  it('is broken by what its sentence does without, and the engine answers', async () => {
+    await open(`#/theorem/${EXACT}`);
+    await page.getByRole('button', { name: 'convex', exact: true }).click();
+    await soon(() => page.locator('.stage .verdict b').textContent()).toBe('Broken');
+    await soon(() => page.url()).toContain('on=drops');
+  });
+
+  it('opens on its true claim, and shows its known false claim in a labeled box', async () => {
+    await open(`#/theorem/${ERRATUM}`);
+    const answers = page.locator('.answers > div');
+    await soon(() => answers.count()).toBe(3);
+    expect(await answers.first().textContent()).toMatch(/^Is it true\?No counterexample found/);
+    expect(await page.locator('.claim s').count()).toBe(0);
+    await page.getByRole('region', { name: 'Known false claim' }).getByRole('button').click();
+    await soon(() => page.locator('.claim s').count()).toBe(1);
+    expect(await answers.allTextContents()).toEqual([
+      expect.stringMatching(/^Is the crossed-out claim true\?No/),
+      expect.stringMatching(/^What is true\?./),
+      expect.stringMatching(/^Who refuted it\?Lessard, Recht, Packard 2016/),
+    ]);
+    expect(await page.locator('.claim').textContent()).toMatch(
+      /^Known false claim: “The heavy ball has its accelerated rate.*” \(folklore\)/,
+    );
+    await soon(() => page.locator('.stage .verdict b').textContent()).toBe('Broken');
+    await picture('theorem-false');
+  });
+});
+
+describe.skipIf(!browser)('a page as its theorem', () => {
+  it.each([EXACT, NOISY, 'gd/strongly-convex-distance', ERRATUM])(
+    'has on the first screen of %s the method, every assumption, the bound and a source',
+    async (id) => {
+      await open(`#/theorem/${id}`, TALL);
+      await page.locator('.sentence').waitFor();
+      const sentence = page.locator('.sentence');
+      expect(await sentence.textContent()).toMatch(/^Let .*smooth.*Then.*satisfies$/s);
+      expect(await sentence.locator('math', { hasText: 'k+1' }).count()).toBeGreaterThan(0);
+      for (const part of ['.sentence', '.claim .formula', '.credit'])
+        expect(await isInView(page.locator(part)), part).toBe(true);
+      expect(await page.locator('.credit').textContent()).toMatch(/\d{4}.*Cite it/);
+    },
+  );
+
+  it('has that of 40 theorems drawn at random, with no word for a symbol, and a figure that is called by its values', async () => {
+    await open('#/false', TALL);
+    const screens = await page.evaluate<FirstScreen[]>(firstScreens(DRAWN));
+    expect(screens).toHaveLength(40);
+    for (const { id, sentence, source, statementEnds, words, figureName } of screens) {
+      const { method, assumptions, claims } = theorems[id];
+      expect(sentence, id).toMatch(assumptions.length > 0 ? /Let / : /^\w+ .*\. Then|^Then /);
+      if (method) expect(sentence, id).toMatch(/Then .*[=∈].* satisfies$/s);
+      expect(source, id).toMatch(/\w.*\. Cite it/);
+      expect(statementEnds, id).toBeLessThanOrEqual(TALL.height);
+      expect(words.filter(isNoFunction), id).toEqual([]);
+      if (claims.every(({ is }) => is !== '<=>')) expect(figureName, id).toMatch(/The value is .*\d.*, the bound .*\d/);
+    }
+  });
+
+  it('begins its figure within the first 900 pixels of a phone, and cuts no formula off', async () => {
+    await open('#/false', PHONE);
+    const screens = await page.evaluate<FirstScreen[]>(
+      firstScreens([...new Set([...DRAWN.slice(0, 12), ...IDS, ADAM])]),
+    );
+    expect(
+      screens.filter(({ figureBegins, cutOff, isWide }) => figureBegins >= 900 || cutOff.length > 0 || isWide),
+    ).toEqual([]);
+  });
+
+  it('breaks the longest formulas into lines on a phone, loses none of their letters, and joins them where there is room', async () => {
+    const letters = async (): Promise<string> =>
+      (await page.locator('main math').allTextContents()).join('').replaceAll(/[^\p{L}\d]/gu, '');
+    await openWhole(`#/theorem/${ADAM}`, PHONE);
+    expect(await page.evaluate(cutOff('main'))).toEqual([]);
+    const [pieces, narrow] = [await page.locator('main math').count(), await letters()];
+    await page.setViewportSize(DESKTOP);
+    await soon(() => page.locator('main math').count()).toBeLessThan(pieces);
+    expect(await letters()).toBe(narrow);
+  });
+
+  it('opens every refuted claim with a cross beyond its bound', async () => {
+    await open('#/false');
+    expect(REFUTED).toContain('adam/reddi-online-counterexample');
+    for (const id of REFUTED) {
+      const claim = theorems[id].claims.findIndex(({ expected }) => expected === 'violated');
+      await open(`#/theorem/${id}?claim=${claim}`);
+      await page.locator('.stage svg .cross').first().waitFor();
+    }
+  });
+
+  it('has words as one name each for a screen reader', async () => {
+    await openWhole(`#/theorem/${NOISY}`);
+    const spoken = await page.locator('main').ariaSnapshot();
+    expect(spoken).toContain('the noise, which stays');
+    expect(await page.locator('main mi').allTextContents()).toContain('max');
+    expect(await page.locator('main').innerHTML()).not.toMatch(/(<mi mathvariant="normal">[a-z]<\/mi>){2}/i);
+  });
+
+  it('does without an assumption at a click, turns formula and reason orange, and takes it back, by keyboard as well', async () => {
+    await open(`#/theorem/${NOISY}`);
+    const piece = page.getByRole('button', { name: /the PL inequality/ });
+    const colours = (): Promise<string[]> =>
+      page.evaluate(
+        `[...document.querySelectorAll('.claim .term:first-child math, .argument .line math')].map((one) => getComputedStyle(one).color)`,
+      );
+    const before = await colours();
+    expect(before).toEqual(Array(5).fill(before[0]));
+    const expectStruck = async (isStruck: boolean): Promise<void> => {
+      expect(await piece.getAttribute('aria-pressed')).toBe(String(!isStruck));
+      const orange = (await colours()).map((colour) => colour !== before[0]);
+      expect(orange).toEqual([isStruck, false, false, isStruck, false]);
+      expect(await page.locator('.argument .fails .by').allTextContents()).toEqual(
+        isStruck ? [expect.stringMatching(/^fails: PL/)] : [],
+      );
+      expect((await page.locator('.answers').textContent())!.includes('Not without it')).toBe(isStruck);
+    };
+    await piece.click();
+    await expectStruck(true);
+    await soon(() => page.locator('.stage .verdict').textContent()).toMatch(/^BrokenThe mean reaches/);
+    await picture('theorem-without');
+    await piece.click();
+    await expectStruck(false);
+    await page.keyboard.press('Space');
+    await expectStruck(true);
+    await page.keyboard.press('Enter');
+    await expectStruck(false);
+  });
+
+  it.each([
+    [EXACT, '0.001'],
+    [NOISY, '0.1'],
+  ])(
+    'says of %s how long it takes to a gap of %s and with which step, and shows a run that is there',
+    async (id, gap) => {
+      await open(`#/theorem/${id}`);
+      const answer = page.locator('.answers > div').last();
+      await answer.getByRole('combobox').selectOption(gap);
+      const [, steps] = /(\d+) steps?With . = [\d.]+,/.exec((await answer.locator('b, p').allTextContents()).join(''))!;
+      const before = await page.locator('.stage').getAttribute('data-answer');
+      await answer.getByRole('button', { name: 'Show' }).click();
+      await soon(() => page.locator('.stage output').allTextContents()).toContain(`T = ${steps}`);
+      await soon(() => page.locator('.stage').getAttribute('data-answer')).not.toBe(before);
+      const last = async (): Promise<number> =>
+        Number(/It ends at ([\d.]+)\./.exec((await page.locator('.stage svg').getAttribute('aria-label'))!)?.[1]);
+      await soon(last).toBeLessThanOrEqual(Number(gap));
+    },
+  );
+
+  it('says why from its proof, and that Lean checked it only where Lean did, with the file', async () => {
+    await open(`#/theorem/${EXACT}`);
+    expect(await page.locator('.argument .by').allTextContents()).toEqual([
+      'a potential',
+      'one step, by convexity and smoothness',
+      'how it begins',
+      'what it bounds, by convexity and smoothness',
+    ]);
+    const mark = page.getByRole('button', { name: 'checked by Lean' });
+    const [saved] = await Promise.all([page.waitForEvent('download'), mark.click()]);
+    const written = join(folder, 'written.lean');
+    vi.stubEnv('BOUNDLAB_LEAN', 'none');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await boundlab(['prove', EXACT, '--claim', '0', '--lean', written, '--quiet']);
+    expect(readFileSync(await saved.path(), 'utf8')).toBe(readFileSync(written, 'utf8'));
+    await open(`#/theorem/${SINGLE}`);
+    expect(await page.locator('main').textContent()).not.toContain('Lean');
+  });
+
+  it('has its setting and the idea in words where it has neither method nor proof, and says that nothing checked them', async () => {
+    await open(`#/theorem/${SINGLE}`);
+    expect(await page.locator('.sentence').textContent()).toMatch(/^Let each entry .* Then$/);
+    expect(await page.locator('.idea li').count()).toBe(3);
+    expect(await page.getByRole('region', { name: 'Why' }).textContent()).toContain('No machine has checked it');
+  });
+
+  it('copies the LaTeX of what it shows', async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await open(`#/theorem/${NOISY}`);
+    await page.getByRole('button', { name: 'Cite it' }).click();
+    await page.getByRole('button', { name: 'Copy LaTeX' }).click();
+    const shown = (await page.locator('.claim .formula math').allTextContents()).join('');
+    await soon(async () =>
+      mathml(await page.evaluate('navigator.clipboard.readText()')).replaceAll(/<[^>]*>/g, ''),
+    ).toBe(shown);
+  });
+
+  it('gives the theorem to take along as LaTeX', async () => {
+    await open(`#/theorem/${EXACT}`);
+    await page.getByRole('button', { name: 'Cite it' }).click();
+    expect(await page.locator('.credit pre').textContent()).toMatch(
+      /^% Theorem: .*\\begin\{theorem\}\[Drori .*\\\[ f\(x_k\) - f\^\\star \\le \\frac\{L D\^\{2\}\}\{4 k h \+ 2\}\. \\\]/s,
+    );
+  });
+});
+
+describe.skipIf(!browser)('the field for every question', () => {
+  it('is reached by / from every page, and Enter finds theorems', async () => {
+    const views = ['#/', `#/theorem/${EXACT}`, '#/schedules', '#/known', '#/false'];
+    for (const [i, [typed, id]] of Object.entries(SOUGHT).entries()) {
+      await open(views[i % views.length]);
+      await page.keyboard.press('/');
+      await page.keyboard.insertText(typed);
+      await page.keyboard.press('Enter');
+      await page.locator('.read h2').waitFor();
+      const found = await page.evaluate<string[]>(
+        "[...document.querySelectorAll('.theorems .name')].map(({ hash }) => hash)",
+      );
+      expect(found.slice(0, 3), typed).toContain(`#/theorem/${id}`);
+    }
+  });
+
+  it('has no word for a symbol in its list, which stands where it was left when one comes back', async () => {
+    await open('#/ask?q=gradient');
+    expect((await page.evaluate<string[]>(wordsIn('.theorems'))).filter(isNoFunction)).toEqual([]);
+    const link = page.locator('.theorems .name').last();
+    await link.scrollIntoViewIfNeeded();
+    const top = (await link.boundingBox())!.y;
+    expect(await page.evaluate('scrollY')).toBeGreaterThan(DESKTOP.height);
+    await link.click();
+    await page.locator('.claim').waitFor();
+    await soon(() => page.evaluate('scrollY')).toBe(0);
+    await page.goBack();
+    await soon(async () => Math.abs((await link.boundingBox())!.y - top)).toBeLessThan(5);
+  });
+
+  const says = (text: string) => soon(() => page.locator('.result-of h2').textContent()).toBe(text);
+  const formula = async (): Promise<string> => (await page.locator('.read .formula').textContent())!;
+
+  it('puts the sharp bound where the ? stands, tells loose from false, and mends it', async () => {
+    await open('#/ask');
+    await says('Tight bound');
+    expect(await formula()).toContain('LD24k+2');
+    const field = page.getByRole('textbox');
+    const ask = (claim: string): Promise<void> => field.fill(`f convex, L-smooth\nx+ = x - 1/L*∇f(x)\n${claim}`);
+    await ask('f(x) - f* <= L*D^2/(2*k)');
+    await says('No counterexample found, but not tight');
+    await ask('f(x) - f* <= L*D^2/(k + 1)^2');
+    await says('It is false');
+    expect(await page.locator('.result-of').textContent()).toContain('After 3 steps');
+    await picture('ask-false');
+    await page.getByRole('button', { name: 'Use this' }).click();
+    await says('Matches the worst case');
+    await soon(() => page.url()).toContain('4*k');
+    const typed = await field.inputValue();
+    await again();
+    expect(await field.inputValue()).toBe(typed);
+    await says('Matches the worst case');
+  });
+
+  it('is a door of the first page, and gives the function that attains its answer and the proof for Lean', async () => {
+    await open('#/');
+    expect(await page.locator('.doors h2').allTextContents()).toEqual(['Ask', 'What is known', 'Schedules']);
+    await page.getByRole('button', { name: 'Work it out' }).click();
+    await says('Tight bound');
+    expect(await page.locator('.result-of svg .curve').count()).toBe(1);
+    const save = page.getByRole('button', { name: 'save the proof' });
+    await soon(() => save.count()).toBe(1);
+    // No Lean has run: the point is open.
+    expect(await page.locator('.evidence .is-inconclusive').textContent()).toContain('Lean');
+    const [saved] = await Promise.all([page.waitForEvent('download'), save.click()]);
+    expect(readFileSync(await saved.path(), 'utf8')).toMatch(/namespace Boundlab.*theorem «asked»/s);
+  });
+
+  it('puts the best step where its ? stands', async () => {
+    await open('#/ask');
+    await page.getByRole('button', { name: 'Which step is best?' }).click();
+    await soon(() => page.locator('.read .sentence').textContent()).toMatch(/η=2(μ\+L|L\+μ)/);
+    expect(await formula()).toContain('L−μ');
+  });
+
+  it('answers the same text in LaTeX alike, and knows what momentum gains', async () => {
+    const latex = String.raw`Let $f$ be convex and $L$-smooth, and $x_{k+1} = x_k - \frac{1}{L}\nabla f(x_k)$. Then $f(x_k) - f^\star \le ?$`;
+    await open(`#/ask?q=${encodeURIComponent(latex)}`, DESKTOP, 'textarea');
+    await says('Tight bound');
+    expect(await formula()).toContain('LD24k+2');
+    await page.getByRole('button', { name: 'With momentum?' }).click();
+    await soon(formula).toContain('2LD2k2+5k+6');
+  });
+});
+
+describe.skipIf(!browser)('what is known', () => {
+  const exact = (row: string): Locator => page.locator('.known tr', { hasText: row }).locator('td').first();
+
+  it('is a table for the reader’s numbers, which leads to the theorems', async () => {
+    await open('#/known?k=1000&c=100&s=0.1');
+    expect(await exact('PL and smooth').locator('b').textContent()).toBe('2.9 × 10⁻⁷');
+    expect(await exact('PL and smooth').locator('.promise').getAttribute('href')).toBe(
+      '#/theorem/gd/pl-linear?claim=1',
+    );
+    expect(await exact('Strongly convex').textContent()).toContain('< 10⁻¹²');
+    await page.getByRole('slider', { name: 'Steps' }).press('Home');
+    expect(await exact('Strongly convex').textContent()).toMatch(/0\.0\d/);
+    await exact('Strongly convex').locator('.promise').click();
+    await page.locator('.claim').waitFor();
+    // "Back" leads to where one was.
+    await page.goBack();
+    await page.locator('.known').waitFor();
+  });
+
+  it('marks what no method beats, and leads to the lower bound that shows it', async () => {
+    await open('#/known');
+    const marks = ['slopes up to', 'Convex and L-smooth', 'PL and smooth'].map((row) =>
+      exact(row).locator('.mark').textContent(),
+    );
+    expect(await Promise.all(marks)).toEqual([
+      'no method does better',
+      'best up to a constant',
+      'no lower bound matches',
+    ]);
+    await exact('slopes up to').locator('.mark').click();
+    await soon(() => page.locator('h1').textContent()).toMatch(/^With kinks in high dimension/);
+  });
+});
+
+describe.skipIf(!browser)('false claims', () => {
+  it('are called published only where they stand in a work', async () => {
+    await open('#/false');
+    const list = (name: string) => page.getByRole('region', { name }).textContent();
+    expect(await list('Published claims')).toContain('A claim of Koloskova, Stich, Jaggi 2019, Theorem 2');
+    expect(await list('Common beliefs')).toContain(theorems[ERRATUM].says);
+  });
+});
+
+describe.skipIf(!browser)('links from other versions', () => {
+  it.each([
+    ['#/theorem/gd/convex-last-iterate', 'This theorem is not here'],
+    [`#/try/${EXACT}?parameters.h=0.5&place=attains`, HEADLINE],
+    [`#/theorem/${EXACT}?on=gone&claim=77&seed=x&parameters.gone=1`, HEADLINE],
+    ['#/notebook/gone', 'Notebooks'],
+    ['#/schedules?p=gone&y=1.2&lr=x', 'Draw a schedule'],
+    ['#/map?f=gone&k=x', 'What is the best one can promise?'],
+    ['#/test?functions=gone&method=gone&bound=', 'Write what you know, and ? where you don’t'],
+    ['#/gone/for/ever?h=x&f=gone', 'Break a theorem'],
+  ])('%s leads to "%s"', async (hash, title) => {
+    await open(hash, DESKTOP, 'h1');
+    await soon(() => page.locator('h1').textContent()).toBe(title);
+    if (hash.startsWith('#/theorem/gd/convex-last-iterate') && !hash.includes('?'))
+      expect(await page.locator(`a[href="#/theorem/${EXACT}"]`).count()).toBeGreaterThan(0);
+    if (title === HEADLINE) await soon(() => page.locator('.stage .verdict b').textContent()).not.toBe('');
+  });
+});
+
+describe.skipIf(!browser)('schedules', () => {
+  it('take steps, warmup and cooldown as a training script has them, and keep them in the address', async () => {
+    await open('#/schedules?p=constant');
+    const type = async (name: string, value: string): Promise<void> => {
+      await page.getByRole('spinbutton', { name }).fill(value);
+      await page.keyboard.press('Enter');
+    };
+    const price = (): Promise<string | null> => page.locator('.price b').textContent();
+    await type('Steps', '1000');
+    // As schedule/constant-step-last-iterate says.
+    await soon(price).toBe('+61 %');
+    await page.getByRole('radio', { name: 'warmup, stable, decay' }).check();
+    await type('Warmup', '0');
+    await type('Cooldown', '1000');
+    await soon(price).toBe('the best');
+    await soon(() => page.url()).toContain('warmup=0&cooldown=1&steps=1000');
+    await again();
+    expect(await page.getByRole('spinbutton', { name: 'Cooldown' }).inputValue()).toBe('1000');
+  });
+
+  it('are saved as one figure, and begun again', async () => {
+    await open('#/schedules?p=cosine');
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save as SVG' }).click(),
+    ]);
+    expect(file.suggestedFilename()).toBe('schedule.svg');
+    const svg = readFileSync(await file.path(), 'utf8');
+    expect(svg.match(/<svg/g)).toHaveLength(3);
+    await page.getByRole('button', { name: 'Start again' }).click();
+    await soon(() => page.url()).toContain('p=wsd');
+  });
+});
+
+describe.skipIf(!browser)('the book', () => {
+  it('goes from question to question, in our order or a survey’s, and prints what is ticked', async () => {
+    await open('#/known');
+    const book = page.locator('#book');
+    const chapter = book.locator('.contents button').last();
+    await chapter.click();
+    expect(await chapter.textContent()).toContain(await book.locator('h3').textContent());
+    expect(await book.locator('.leads').count()).toBeGreaterThan(0);
+    await book.getByRole('radio', { name: 'Wang and Choromanska 2025' }).check();
+    expect(await book.locator('.leads a').count()).toBeGreaterThan(0);
+    await book.getByRole('radio', { name: 'Our order' }).check();
+    await book.locator('.contents button').first().click();
+    for (const i of [0, 1]) await book.getByRole('checkbox').nth(i).check();
+    await book.getByRole('link', { name: 'Handout of 2' }).click();
+    await page.locator('.handout article svg').first().waitFor();
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('article:has(.claim):has(svg):visible').count()).toBe(2);
+    expect(await page.locator(':is(.mast, .skip, main > :not(article)):visible').count()).toBe(0);
+    await picture('handout');
+  });
+
+  it('leads from a theorem to the next', async () => {
+    await open(`#/theorem/${EXACT}`);
+    await page.locator('.neighbours a[rel=next]').click();
+    await soon(() => page.url()).not.toContain(EXACT);
+  });
+});
+
+describe.skipIf(!browser)('a notebook', () => {
+  it('is a story with folded code, and leads to the theorems it speaks of and back', async () => {
+    await open('#/notebook/01-gradient-descent', DESKTOP, '.story img');
+    const story = page.locator('.story');
+    await story.locator('img').first().waitFor();
+    expect(await story.locator('details pre').first().isVisible()).toBe(false);
+    await story.locator(`a[href="#/theorem/${EXACT}"]`).first().click();
+    await page.locator('.answers').waitFor();
+    expect(await page.getByRole('link', { name: 'Gradient descent: three classes' }).count()).toBe(1);
+  });
+});
+
+describe.skipIf(!browser)('without scripts', () => {
+  let plain: Page;
+  beforeAll(async () => {
+    plain = await browser!.newPage({ javaScriptEnabled: false });
+  });
+
+  it('the page lists every theorem with its bound', async () => {
+    await plain.goto(address);
+    expect(await plain.locator('h1').textContent()).toBe('Theorems of optimization, tested');
+    expect(await plain.locator('li').count()).toBe(SHOWN.length);
+    expect(await plain.locator('li math').first().isVisible()).toBe(true);
+  });
+
+  it('a site is read, and loads the engine once where there are some', async () => {
+    const asked: string[] = [];
+    const server = createServer((request, response) => {
+      const path = new URL(request.url!, 'http://localhost').pathname.replace(/\/$/, '/index.html');
+      asked.push(path);
+      const type = { html: 'text/html', css: 'text/css', js: 'text/javascript', json: 'application/json' }[
+        path.split('.').at(-1)!
+      ];
+      if (!type || !existsSync(join(site, path))) response.writeHead(404).end();
+      else response.writeHead(200, { 'content-type': type }).end(readFileSync(join(site, path)));
+    });
+    await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
+    const root = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+    const live = await browser!.newContext({ reducedMotion: 'reduce' });
+    onTestFinished(async () => {
+      await live.close();
+      server.close();
+    });
+    await plain.goto(root);
+    await plain.locator(`a[href$="${EXACT}.html"]`).click();
+    expect(await plain.locator('h1').textContent()).toBe(HEADLINE);
+    expect(await plain.locator('main').textContent()).toContain('f not convex');
+    expect(await plain.locator('meta[name=description]').getAttribute('content')).toContain('Proved.');
+
+    const page = await live.newPage();
+    await page.goto(`${root}theorem/${EXACT}.html`);
+    const verdict = page.locator('.stage .verdict b');
+    await page.locator('.switch').first().click();
+    await soon(() => verdict.textContent()).toBe('Broken');
+    await page.evaluate(`location.hash = '#/theorem/gd/strongly-convex-distance?parameters.T=7'`);
+    await soon(() => page.locator('.stage output').allTextContents()).toContain('T = 7');
+    expect(asked.filter((path) => path === '/engine.js')).toHaveLength(1);
+  });
+});

@@ -1,0 +1,265 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
+import { areasOf } from '../../src/api/report/areas.js';
+import { reportData, theoremEntries } from '../../src/api/report/assemble.js';
+import { firstClaim } from '../../src/api/report/data.js';
+import { thinned } from '../../src/api/report/downsample.js';
+import { markdown } from '../../src/api/report/markdown.js';
+import { storyOf } from '../../src/api/report/notebook.js';
+import { prose } from '../../src/api/report/prose.js';
+import { reasonsIn } from '../../src/api/report/reasons.js';
+import { conditions } from '../../src/api/report/typeset.js';
+import { seriesOf } from '../../src/api/series.js';
+import { packed as packedPart } from '../../src/cli/compress.js';
+import { check } from '../../src/testing/check.js';
+import type { Verdict } from '../../src/testing/verdict.js';
+import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
+import { onePage } from '../../src/web/onePage.js';
+import { BUNDLE, byFields, textOfBytes } from '../../src/web/packing.js';
+import { expectWithin } from '../api/interactive/opened.js';
+import { library } from '../support/library.js';
+
+const judged = [
+  'gd/convex-last-iterate-exact',
+  'momentum/heavy-ball-counterexample',
+  'sgd/strongly-convex-additive-noise',
+  'compress/qsgd-variance',
+];
+const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, library.theorems[id], library)]));
+const ids = Object.keys(library.theorems);
+const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
+const input = { version: '0', seed: 1, level: 'quick', library, verdicts, reasons };
+const whole = reportData({ ...input, ids });
+const entries = theoremEntries({ ...input, ids });
+const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;
+const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
+
+describe('reportData', () => {
+  it('lists every theorem: what it says, its bound as MathML, its area', () => {
+    expect(whole.theorems.map(({ id }) => id).toSorted()).toEqual(ids.toSorted());
+    for (const { math, area, title } of whole.theorems) {
+      expect(math, title).toMatch(/^<math.*<\/math>$/s);
+      expect(whole.areas.map(({ key }) => key)).toContain(area);
+    }
+  });
+
+  it('survives JSON', () => {
+    const there = JSON.parse(JSON.stringify(whole));
+    expect(JSON.stringify(there)).toBe(JSON.stringify(whole));
+  });
+
+  it('stays within 2 kB for a theorem of the list on average, so that the first page is there at once', () => {
+    expect(bytes(whole.theorems) / ids.length).toBeLessThan(2000);
+    expect(bytes(whole.front)).toBeLessThan(80_000);
+  });
+
+  it('has a step size for each zone of the first page, and breaks the bound in the last one only', () => {
+    const { frames } = whole.front!;
+    expect([...new Set(frames.map(({ zone }) => zone))]).toEqual(['proved', 'still true', 'broken']);
+    for (const { gaps, bounds, zone, h } of frames)
+      expect(
+        gaps.some((gap, k) => gap > bounds[k] * (1 + 1e-5)),
+        String(h),
+      ).toBe(zone === 'broken');
+  });
+});
+
+describe('theoremEntries', () => {
+  it('says of every theorem what is claimed, what its letters mean, and what its figure shows', () => {
+    for (const { id, claims, opening } of entries) {
+      expect(claims.length, id).toBe(library.theorems[id].claims.length);
+      for (const { symbols, terms } of claims) {
+        for (const { math } of terms) expect(math).toMatch(/^<math.*<\/math>$/s);
+        expect(
+          symbols.filter(({ words, meaning }) => !words && !meaning).map(({ symbol }) => symbol),
+          id,
+        ).toEqual([]);
+      }
+      expect('none' in opening ? opening.none : '', id).toBe('');
+    }
+  });
+
+  it('opens every theorem with a sentence, and says why in four lines at most', () => {
+    for (const { id, claims } of entries) {
+      const { sentence, why, idea } = claims[firstClaim(claims)];
+      const hint = `${id}: write it in docs/reasons.md`;
+      expect(sentence[0]?.html ?? 'Given', hint).not.toMatch(/^Given/);
+      expect([1, 2, 3, 4], hint).toContain((why?.lines ?? idea)?.length);
+    }
+  });
+
+  it('has words of no theorem that is not there', () => {
+    expect([...reasons.keys()].filter((id) => !ids.includes(id))).toEqual([]);
+  });
+
+  it('names every axis in words', () => {
+    for (const { id, opening } of entries) if (!('none' in opening)) expect(opening.axis, id).toMatch(/\w{4,}.* /);
+  });
+
+  it('opens every theorem within what it assumes, with at most 8 controls', () => {
+    for (const { opening } of entries) if (!('none' in opening)) expectWithin(opening);
+  });
+
+  it('stays within 80 kB for any theorem, and packed within the 1.4 MB that a page of 3.9 has for them', () => {
+    expect(Math.max(...entries.map(bytes))).toBeLessThan(80_000);
+    let packed = 0;
+    for (let i = 0; i < entries.length; i += BUNDLE)
+      packed += textOfBytes(gzipSync(byFields(entries.slice(i, i + BUNDLE)))).length;
+    expect(packed).toBeLessThan(1_400_000);
+  });
+
+  it('shows a theorem without a verdict as not judged, and a known false claim with its counterexample', () => {
+    expect(entryOf('gd/pl-linear')).toMatchObject({ state: 'not judged', verdict: undefined });
+    const { state, refutation, opening } = entryOf('momentum/heavy-ball-counterexample');
+    expect(state).toBe('refuted');
+    expect(refutation!.ratio).toBeGreaterThan(1);
+    expect(refutation!.command).toMatch(/^boundlab run momentum\/heavy-ball-counterexample /);
+    // The page opens on the true claim.
+    expect(opening).toMatchObject({ claim: 0, reading: { worst: expect.anything() } });
+    expect(opening).not.toHaveProperty('reading.broken');
+  });
+
+  it('opens a claim where its bound is attained', () => {
+    const { opening } = entryOf('gd/convex-last-iterate-exact');
+    if ('none' in opening) throw new Error(opening.none);
+    // Numbers are kept to six digits.
+    expect(Math.abs(opening.reading.worst!.ratio - 1)).toBeLessThan(2e-6);
+  });
+
+  it('shows a single comparison among those along a slider', () => {
+    const { opening } = entryOf('compress/qsgd-variance');
+    expect('none' in opening ? 0 : opening.sweep!.at.length).toBeGreaterThan(1);
+  });
+
+  it('writes a proof as sentences and as LaTeX', () => {
+    const { proof } = entryOf('gd/convex-last-iterate-exact').claims[0];
+    expect(proof!.lines.length).toBeGreaterThan(1);
+    for (const line of proof!.lines) expect(line).not.toMatch(/\\/);
+    expect(proof!.latex).toMatch(/^\\begin\{proposition\}/);
+  });
+
+  it('relates theorems on the same quantity of the same method, both ways', () => {
+    for (const { id, related } of entries)
+      for (const other of related)
+        expect(entryOf(other).related.length === 8 || entryOf(other).related.includes(id)).toBe(true);
+  });
+
+  it('is the same for the same input', () => {
+    const some = { ...input, ids: judged };
+    expect(JSON.stringify(reportData(some))).toBe(JSON.stringify(reportData(some)));
+  });
+});
+
+describe('reportHtml', () => {
+  const html = reportHtml(whole, { script: 'render("</script>")', styles: 'body{}', packed: { engine: 'H4sI' } });
+
+  it('asks nothing of the network, and forbids it', () => {
+    expect(html).not.toMatch(/\b(?:src|href)\s*=\s*["']?(?:https?:)?\/\//i);
+    expect(html).not.toMatch(/@import|url\(\s*["']?https?:/i);
+    expect(html).toContain("default-src 'none'");
+  });
+
+  it('holds what the first screen shows, which reads back as it was', () => {
+    const [, first] = /<script type="application\/json" id="first">(.*?)<\/script>/s.exec(html)!;
+    const { version, seed, level, front } = whole;
+    expect(JSON.parse(first)).toEqual(JSON.parse(JSON.stringify({ version, seed, level, front })));
+  });
+
+  it('has what the first screen needs before all else', () => {
+    const places = ['id="first"', 'render("', '<noscript>', 'id="engine"'].map((part) => html.indexOf(part));
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    expect(places[0]).toBeGreaterThan(0);
+  });
+
+  it('has as many ends of scripts as scripts', () => {
+    expect(html.match(/<script/g)!.length).toBe(html.match(/<\/script/g)!.length);
+  });
+});
+
+describe('the whole handbook', () => {
+  it('fits into one file of 3.9 MB, with its engine and its notebooks', () => {
+    const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
+    const notebooks = readdirSync(new URL('../../notebooks', import.meta.url)).filter((name) => /ipynb$/.test(name));
+    const stories = notebooks.map((name) => storyOf(name, JSON.parse(part(`notebooks/${name}`)), ids));
+    const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
+    const html = onePage({ ...input, ids, stories }, entries, parts, packedPart);
+    // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
+    expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
+  });
+});
+
+describe('markdown', () => {
+  it.each([
+    ['# A *title*', '<h1>A <em>title</em></h1>'],
+    ['- one\n- `two`', '<ul><li>one</li><li><code>two</code></li></ul>'],
+    ['a < b, [there](#/known)', '<p>a &lt; b, <a href="#/known">there</a></p>'],
+    ['```sh\na\n\nb\n```', '<pre class="wrap">a\n\nb</pre>'],
+    ['| a |\n| --- |\n| b |', '<table><thead><tr><th>a</th></tr></thead><tbody><tr><td>b</td></tr></tbody></table>'],
+  ])('writes %j as HTML', (text, html) => expect(markdown(text)).toBe(html));
+});
+
+describe('jsonText', () => {
+  it.each(['</script>', '</SCRIPT >', '<!-- <script>', 'a < b </p>'])('keeps %s from ending the element', (text) => {
+    const written = jsonText({ text });
+    expect(written).not.toMatch(/<(?:\/script|script|!--)/i);
+    expect(JSON.parse(written)).toEqual({ text });
+  });
+});
+
+describe('scriptText', () => {
+  it('changes no string of a program', () => {
+    const text = scriptText('return "</script><!--" + `</Script>` + /<\\/script/.source');
+    expect(text).not.toMatch(/<(?:\/script|!--)/i);
+    expect(new Function(text)()).toBe('</script><!--</Script><\\/script');
+  });
+});
+
+describe('thinned', () => {
+  it('keeps the first and the last row, and at most so many', () => {
+    const id = 'gd/convex-last-iterate-exact';
+    const series = seriesOf(id, library.theorems[id], library, { horizon: 1000, params: { h: 1 } });
+    const thin = thinned(series, 40);
+    const { at } = thin;
+    expect(at[0]).toBe(series.at[0]);
+    expect(at.at(-1)).toBe(1000);
+    expect(at.length).toBeLessThanOrEqual(40);
+    const rows = [thin, thin.measured].flatMap((part) => Object.values(part).filter((value) => Array.isArray(value)));
+    for (const column of rows) expect([0, at.length]).toContain(column.length);
+    expect([...at]).toEqual(at.toSorted((a, b) => a - b));
+  });
+});
+
+describe('areasOf', () => {
+  it('has a place in the field for every family of the handbook', () => {
+    expect(areasOf(ids).filter(({ part }) => part === 'Other')).toEqual([]);
+  });
+
+  it('puts families it does not know last, and names them after themselves', () => {
+    expect(areasOf(['my-own/bound', 'gd/x', 'alone'])).toEqual([
+      { key: 'gd', title: 'Gradient descent', part: 'Gradient methods' },
+      { key: '', title: 'Your own', part: 'Other' },
+      { key: 'my-own', title: 'My own', part: 'Other' },
+    ]);
+  });
+});
+
+describe('prose', () => {
+  it.each([
+    ['f(y) >= f(x) + <g, y - x> for eta <= 2/L', 'f(y) ≥ f(x) + ⟨g, y − x⟩ for η ≤ 2/L'],
+    ['E||g_k||^2 <= sigma2', 'E‖gₖ‖² ≤ σ²'],
+    ['||grad f(x)||, x_k -> x*', '‖∇f(x)‖, xₖ → x*'],
+    ['sqrt(1 - beta2), sqrt(d)', '√(1 − β₂), √d'],
+    ['a beta version, convex-last-iterate', 'a β version, convex-last-iterate'],
+    ['bound 0.123456789012', 'bound 0.123457'],
+  ])('writes %s as %s', (text, printed) => expect(prose(text)).toBe(printed));
+});
+
+describe('conditions', () => {
+  it.each([
+    ['k >= 1 and h < 1', ['k >= 1', 'h < 1']],
+    ['max(a, b) > 0 and (a and b)', ['max(a, b) > 0', 'a', 'b']],
+    ['a or b and c', ['a or b and c']],
+    ['brand > 1', ['brand > 1']],
+  ])('takes %s apart', (formula, parts) => expect(conditions(formula)).toEqual(parts));
+});
