@@ -9,7 +9,7 @@ import { seededStreams } from '../src/numerics/random.js';
 import { at } from '../src/problems/scenario.js';
 import { composed, prepare, subject } from '../src/simulation/experiment.js';
 import type { Method } from '../src/simulation/method.js';
-import type { Case } from '../src/simulation/theorem.js';
+import type { TestCase } from '../src/simulation/theorem.js';
 import { simulation } from './leastSquares.js';
 
 /**
@@ -31,7 +31,7 @@ function live(): void {
   const library = { theorems: {}, works: {}, assumptions: {}, scenarios: { huber, quadratic, gaussian } };
   const spectrum = [1, 2, 3];
   const start = [1, -1, 2];
-  const trials: [Method, Case][] = [
+  const trials: [Method, TestCase][] = [
     [gradientDescent, { objective: at(huber, { L: 1, kink: 0.1, start: 1 }) }],
     [gradientDescent, { objective: at(quadratic, { spectrum, start }) }],
     [stochasticGradientDescent, { objective: at(quadratic, { spectrum, start }), noise: at(gaussian, { sigma2: 1 }) }],

@@ -30,9 +30,9 @@ function measure({ copies }: Job): Measured {
     for (const [id, theorem] of Object.entries(library.theorems)) {
       const name = copy === 1 ? id : `${id}-${copy}`;
       const from = clock();
-      const { verdict, expected, rungs } = check(name, theorem, library, engines);
+      const { verdict, expected, stages } = check(name, theorem, library, engines);
       seconds[id] = (seconds[id] ?? 0) + (clock() - from) / copies;
-      const sound = Object.values(rungs).every((rung) => rung === 'holds' || rung === 'not-applicable');
+      const sound = Object.values(stages).every((stage) => stage === 'holds' || stage === 'not-applicable');
       if (verdict !== expected || !sound) unexpected.push(name);
     }
   return { seconds, total: clock(), unexpected, megabytes: process.resourceUsage().maxRSS / 1024 };

@@ -1,6 +1,6 @@
 /** Asks questions one after the other, keeps what came of each in a file, and prints all of it as JSON. */
 import { appendFileSync } from 'node:fs';
-import { BoundlabError, Refusal } from '../src/common/errors.js';
+import { BoundlabError, UnsupportedError } from '../src/common/errors.js';
 import type { Answer } from '../src/inference/answer.js';
 import { answering } from '../src/inference/answering.js';
 import { keptOr } from '../src/inference/cache.js';
@@ -89,7 +89,7 @@ const isOpen = (one: AskedTheorem): one is AskedTheorem & Answer =>
 function withProof(question: Question, found: Answer): Answer {
   const end = clock() + series.proofSeconds;
   const report = (): void => {
-    if (clock() > end) throw new Refusal(`none was found in ${series.proofSeconds} s`);
+    if (clock() > end) throw new UnsupportedError(`none was found in ${series.proofSeconds} s`);
   };
   return { ...proved(question, found, report), proof: undefined };
 }
@@ -150,7 +150,7 @@ function outcomeOf([id, stated]: readonly [string, () => Subject], index: number
     const outcome = isDone ? before : keep(asked(id, question(), index));
     return series.proofSeconds > 0 && isOpen(outcome) ? keep(withProof(question(), outcome)) : outcome;
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+    if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     return keep({ id, status: 'no worst case', why: error.message });
   }
 }

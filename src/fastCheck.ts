@@ -8,7 +8,7 @@ import type { Scenario } from './problems/scenario.js';
 import { allFacts, nameOf, scenarioNamed } from './simulation/registry.js';
 
 /** A function of which everything is known that bounds speak of. */
-export interface DrawnProblem {
+export interface GeneratedProblem {
   /** Name of its scenario, and the data that it is made of: `boundlab run --scenario NAME --instance JSON` takes them. */
   readonly scenario: string;
   readonly instance: unknown;
@@ -30,7 +30,7 @@ export interface DrawnProblem {
  * @param scenario  its name, or one of your own
  * @throws DefinitionError if there is no such scenario, or it is no function: a noise, a network, a compressor
  */
-export function arbitrary(scenario: string | Scenario): fc.Arbitrary<DrawnProblem> {
+export function arbitrary(scenario: string | Scenario): fc.Arbitrary<GeneratedProblem> {
   const found = typeof scenario === 'string' ? scenarioNamed(library, scenario, 'arbitrary') : scenario;
   const name = typeof scenario === 'string' ? scenario : nameOf(library, scenario);
   if (found.axis !== 'objective')
@@ -42,7 +42,7 @@ export function arbitrary(scenario: string | Scenario): fc.Arbitrary<DrawnProble
   return found.instance.draw({}).map((instance) => drawn(name, instance, found.build(instance as never) as Problem));
 }
 
-function drawn(scenario: string, instance: unknown, problem: Problem): DrawnProblem {
+function drawn(scenario: string, instance: unknown, problem: Problem): GeneratedProblem {
   const { dim, start, minimizer, minimum, objective } = problem;
   const f = objective!.float64(plainKernels);
   return {
@@ -55,7 +55,7 @@ function drawn(scenario: string, instance: unknown, problem: Problem): DrawnProb
     },
     // What fast-check prints of a counterexample.
     [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}`,
-  } as DrawnProblem;
+  } as GeneratedProblem;
 }
 
 /** Letters of what is certified of the function itself; what it certifies by itself goes before what follows from that. */

@@ -1,14 +1,14 @@
 import { expect, vi } from 'vitest';
-import { explanation, standing } from './api/format/explain.js';
+import { explainVerdict, verdictStatus } from './api/format/explain.js';
 import { formatRatio } from './api/format/layout.js';
-import { check, type Own } from './api/handbook.js';
+import { check, type UserDefinitions } from './api/handbook.js';
 import type { OptimizerSource } from './diagnostics/optimizers/program.js';
 import type { Theorem } from './simulation/theorem.js';
 import type { CheckOptions } from './testing/check.js';
 import type { Verdict } from './testing/verdict.js';
 
 /** Options of a check, and scenarios or assumptions of one's own. */
-export type TheoremOptions = CheckOptions & Own;
+export type TheoremOptions = CheckOptions & UserDefinitions;
 
 /** What the check of a theorem can be expected to show. Theorems are given as such, or by their ids in the handbook. */
 export interface TheoremMatchers {
@@ -71,7 +71,7 @@ function result(pass: boolean, verdict: Verdict, wanted: string, told: string): 
 /** Largest ratio of the inequalities; an equality that holds is attained. */
 function largest({ claims, tightness, worstCases }: Verdict): number {
   const exact = worstCases
-    .filter(({ relaxed }) => relaxed === undefined)
+    .filter(({ relaxationReason }) => relaxationReason === undefined)
     .map(({ boundOverWorst }) => 1 / boundOverWorst);
   return Math.max(tightness?.ratio ?? 0, ...claims.map((claim) => claim.tightness ?? 0), ...exact);
 }
@@ -82,18 +82,18 @@ function tight(verdict: Verdict, ratio: number, wanted: string): Result {
     ? `largest measured/bound ${formatRatio(found)}, on ${verdict.tightness.scenario}`
     : 'no ratio was measured';
   const sound = verdict.verdict !== 'violated';
-  return result(sound && found >= ratio, verdict, wanted, sound ? told : explanation(verdict));
+  return result(sound && found >= ratio, verdict, wanted, sound ? told : explainVerdict(verdict));
 }
 
 expect.extend({
   async toHold(theorem: string | Theorem, options?: TheoremOptions): Promise<Result> {
     const verdict = judged(theorem, options);
-    const holds = verdict.verdict === 'holds' && standing(verdict) === 'as expected';
-    return result(holds, verdict, 'to hold', explanation(verdict));
+    const holds = verdict.verdict === 'holds' && verdictStatus(verdict) === 'as expected';
+    return result(holds, verdict, 'to hold', explainVerdict(verdict));
   },
   async toBeViolated(theorem: string | Theorem, options?: TheoremOptions): Promise<Result> {
     const verdict = judged(theorem, options);
-    return result(verdict.verdict === 'violated', verdict, 'to be violated', explanation(verdict));
+    return result(verdict.verdict === 'violated', verdict, 'to be violated', explainVerdict(verdict));
   },
   async toBeTight(theorem: string | Theorem, ratio: number, options?: TheoremOptions): Promise<Result> {
     return tight(judged(theorem, options), ratio, `to be tight to ${ratio}`);

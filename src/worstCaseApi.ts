@@ -1,33 +1,33 @@
 /** Exact worst cases as a library: `boundlab/worst-case`. Theorems are given as such, or by their ids in the handbook. */
 
-import { library, type Own, subjectOf } from './api/handbook.js';
+import { library, subjectOf, type UserDefinitions } from './api/handbook.js';
 import { extensionOf } from './common/lazy.js';
 import type { Answer } from './inference/answer.js';
 import { type AnswerOptions, answersTo } from './inference/answers.js';
 import type { Certificate } from './pep/certificate/certificate.js';
 import { type Certified, certify as certifyIn } from './pep/certificate/certify.js';
-import { type Rechecked, recheck } from './pep/certificate/recheck.js';
+import { recheck, type VerificationResult } from './pep/certificate/recheck.js';
 import { pose } from './pep/formulate.js';
 import { toSdpa as writeSdpa } from './pep/gram/sdpa.js';
 import { type Minimized, minimize as minimizeIn } from './pep/minimize.js';
-import type { WorstCaseQuestion } from './pep/query/query.js';
+import type { WorstCaseQuery } from './pep/query/query.js';
 import { answer } from './pep/worstCase.js';
 import { subject } from './simulation/experiment.js';
 import type { Theorem } from './simulation/theorem.js';
 
-export { type Own, worstCase } from './api/handbook.js';
-export { InstanceError, Refusal } from './common/errors.js';
+export { type UserDefinitions, worstCase } from './api/handbook.js';
+export { InstanceError, UnsupportedError } from './common/errors.js';
 export type { Answer } from './inference/answer.js';
 export type { AnswerOptions } from './inference/answers.js';
 export type { BoundComparison } from './pep/certificate/bound.js';
 export { type Certificate, MalformedCertificate } from './pep/certificate/certificate.js';
 export type { Certified } from './pep/certificate/certify.js';
-export type { Rechecked } from './pep/certificate/recheck.js';
+export type { VerificationResult } from './pep/certificate/recheck.js';
 export type { Minimized } from './pep/minimize.js';
-export type { WorstCaseQuestion } from './pep/query/query.js';
+export type { WorstCaseQuery } from './pep/query/query.js';
 export type { Draw, Symbols } from './pep/query/symbols.js';
-export type { WorstCase, WorstCaseWishes } from './pep/worstCase.js';
-export type { AskedPoint, WorstPoints } from './pep/worstCaseFunction/coordinates.js';
+export type { WorstCase, WorstCaseOptions } from './pep/worstCase.js';
+export type { OracleQuery, WorstPoints } from './pep/worstCaseFunction/coordinates.js';
 export type { WorstFunction } from './pep/worstCaseFunction/worstFunction.js';
 
 /**
@@ -36,7 +36,7 @@ export type { WorstFunction } from './pep/worstCaseFunction/worstFunction.js';
  * @throws Refusal        where the worst case can't be expressed, with the reason
  * @throws InstanceError  for a horizon or symbols that are out of range
  */
-export function certify(theorem: string | Theorem, question: WorstCaseQuestion & Own): Certified {
+export function certify(theorem: string | Theorem, question: WorstCaseQuery & UserDefinitions): Certified {
   const about = aboutOf(theorem, question);
   return certifyIn(about, answer(about, question));
 }
@@ -48,7 +48,11 @@ export function certify(theorem: string | Theorem, question: WorstCaseQuestion &
  * @param certificate            as `certify` made it, or the text of a file
  * @throws MalformedCertificate  naming the field that can't be read
  */
-export function verify(certificate: Certificate | string, theorem?: Theorem, own: Own = {}): Rechecked {
+export function verify(
+  certificate: Certificate | string,
+  theorem?: Theorem,
+  own: UserDefinitions = {},
+): VerificationResult {
   const text = typeof certificate === 'string' ? certificate : JSON.stringify(certificate);
   return recheck(text, libraryWith(theorem, own));
 }
@@ -60,7 +64,11 @@ export function verify(certificate: Certificate | string, theorem?: Theorem, own
  * @throws Refusal        where the worst case can't be expressed, with the reason
  * @throws InstanceError  for a name that is no parameter to be chosen, with those that are
  */
-export function minimize(theorem: string | Theorem, question: WorstCaseQuestion & Own, parameter: string): Minimized {
+export function minimize(
+  theorem: string | Theorem,
+  question: WorstCaseQuery & UserDefinitions,
+  parameter: string,
+): Minimized {
   return minimizeIn(aboutOf(theorem, question), question, parameter);
 }
 
@@ -70,7 +78,7 @@ export function minimize(theorem: string | Theorem, question: WorstCaseQuestion 
  *
  * @throws Refusal  where worst cases can't be expressed, with the reason
  */
-export function ask(theorem: string | Theorem, options: AnswerOptions & Own = {}): Answer[] {
+export function ask(theorem: string | Theorem, options: AnswerOptions & UserDefinitions = {}): Answer[] {
   return answersTo(aboutOf(theorem, options), options);
 }
 
@@ -81,18 +89,18 @@ export function ask(theorem: string | Theorem, options: AnswerOptions & Own = {}
  * @throws Refusal        where the worst case can't be expressed, with the reason
  * @throws InstanceError  for a horizon or symbols that are out of range
  */
-export function toSdpa(theorem: string | Theorem, question: WorstCaseQuestion & Own): string {
+export function toSdpa(theorem: string | Theorem, question: WorstCaseQuery & UserDefinitions): string {
   const about = aboutOf(theorem, question);
   const posed = pose(about, question);
   return writeSdpa(posed.sdp, `${about.id}, claim ${posed.claim}, ${question.horizon} steps`);
 }
 
-function aboutOf(theorem: string | Theorem, own: Own): ReturnType<typeof subject> {
+function aboutOf(theorem: string | Theorem, own: UserDefinitions): ReturnType<typeof subject> {
   const { id, leaf, joined } = subjectOf(theorem, own);
   return subject(id, leaf, joined);
 }
 
-function libraryWith(theorem: Theorem | undefined, own: Own): ReturnType<typeof subjectOf>['joined'] {
+function libraryWith(theorem: Theorem | undefined, own: UserDefinitions): ReturnType<typeof subjectOf>['joined'] {
   if (!theorem) return library;
   const { id, leaf, joined } = subjectOf(theorem, own);
   const theorems = extensionOf(joined.theorems);

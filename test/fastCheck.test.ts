@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitrary, type DrawnProblem } from '../src/fastCheck.js';
+import { arbitrary, type GeneratedProblem } from '../src/fastCheck.js';
 
 const length = (x: readonly number[]): number => Math.hypot(...x);
 const minus = (x: readonly number[], y: readonly number[], c = 1): number[] => x.map((entry, i) => entry - c * y[i]);
 
 /** The gap after k steps of gradient descent with steps 1/L. */
-function gapAfter(steps: number, { start, constants: { L }, value, gradient, minimum }: DrawnProblem): number {
+function gapAfter(steps: number, { start, constants: { L }, value, gradient, minimum }: GeneratedProblem): number {
   let x = start;
   for (let k = 0; k < steps; k++) x = minus(x, gradient(x), 1 / L);
   return value(x) - minimum!;

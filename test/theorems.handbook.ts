@@ -1,6 +1,6 @@
 /** Checks every theorem of the handbook, and compares the results with the recording. */
 import { describe, expect, it } from 'vitest';
-import { RUNGS } from '../src/simulation/theorem.js';
+import { STAGES } from '../src/simulation/theorem.js';
 import { unreadable } from '../theorems/index.generated.js';
 import { differences, readRecording } from './recording/store.js';
 import { recordVerdict } from './recording/verdicts.js';
@@ -25,23 +25,23 @@ describe.each(ids)('%s', { timeout: PATIENCE }, (id) => {
       expect(claim, JSON.stringify(verdict.counterexample)).toMatchObject({ verdict: claim.expected });
   });
 
-  it('passes every rung that applies, and says why where one does not', async () => {
-    const { rungs, why } = await judged(id);
-    for (const rung of RUNGS) {
-      expect(['holds', 'not-applicable'], `${rung}: ${why[rung]}`).toContain(rungs[rung]);
-      if (rungs[rung] === 'not-applicable') expect(why[rung], rung).toBeTruthy();
+  it('passes every stage that applies, and says why where one does not', async () => {
+    const { stages, stageReasons } = await judged(id);
+    for (const stage of STAGES) {
+      expect(['holds', 'not-applicable'], `${stage}: ${stageReasons[stage]}`).toContain(stages[stage]);
+      if (stages[stage] === 'not-applicable') expect(stageReasons[stage], stage).toBeTruthy();
     }
   });
 
   it('has a mutant, and rejects each', async () => {
     const { mutants } = await judged(id);
     expect(mutants.length).toBeGreaterThan(0);
-    for (const mutant of mutants) expect(mutant).toMatchObject({ verdict: 'violated' });
+    for (const mutant of mutants) expect(mutant).toMatchObject({ status: 'killed' });
   });
 
   it('fails where an assumption is dropped', async () => {
-    const { counterexamples } = await judged(id);
-    for (const example of counterexamples) expect(example).toMatchObject({ verdict: 'violated' });
+    const { ablations } = await judged(id);
+    for (const example of ablations) expect(example).toMatchObject({ verdict: 'violated' });
   });
 
   it('has the recorded verdicts, worst cases and proofs (see `npm run recording`)', async () => {

@@ -4,7 +4,7 @@ import { boxCorner, boxSet } from '../../src/problems/functions/sets.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { sumOfSquares } from '../../src/problems/functions/sumOfSquares.js';
-import { choice, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { choice, filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
@@ -16,7 +16,7 @@ import { isSloped } from './closed.js';
 export const boxLeastSquares = scenario({
   title: 'Least squares on a box',
   satisfies: 'convex smooth constrained box bounded-set linearly-minimizable',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-3, 3)),

@@ -2,7 +2,7 @@ import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import { powerFlow, separableFlow } from '../../src/problems/functions/flows.js';
 import { absolutePower } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -13,7 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const flatBottom = scenario({
   title: 'A valley with a flat bottom',
   satisfies: 'convex sublevel-smooth minimizer kl flowing',
-  instance: where(
+  instance: filter(
     record({ power: real(2.5, 6), weight: positive(0.1, 10), start: list('d', real(-3, 3)) }, { d: [1, 4] }),
     'a start that is not the minimizer',
     ({ start }) => Math.max(...start.map(Math.abs)) > 1e-2,

@@ -5,7 +5,7 @@ import { square } from '../../src/problems/functions/links.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
-import { choice, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { choice, filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
@@ -18,7 +18,7 @@ import { isSloped } from './closed.js';
 export const lasso = scenario({
   title: 'Lasso',
   satisfies: 'convex smooth composite',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-3, 3)),

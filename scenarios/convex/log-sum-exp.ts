@@ -1,7 +1,7 @@
 import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
 import { logSumExp as piece } from '../../src/problems/functions/logSumExp.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
-import { integer, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { closed, isSloped } from './closed.js';
 
@@ -13,7 +13,7 @@ import { closed, isSloped } from './closed.js';
 export const logSumExp = scenario({
   title: 'Log-sum-exp',
   satisfies: 'convex smooth lipschitz minimizer',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', integer(-5, 5)),

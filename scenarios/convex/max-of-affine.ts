@@ -1,7 +1,7 @@
 import { lengthOf } from '../../src/numerics/gram.js';
 import { maxOfAffine as piece } from '../../src/problems/functions/maxOfAffine.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
-import { integer, list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { closed, isSloped } from './closed.js';
 
@@ -12,7 +12,7 @@ import { closed, isSloped } from './closed.js';
 export const maxOfAffine = scenario({
   title: 'Maximum of affine functions',
   satisfies: 'convex lipschitz minimizer',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', integer(-5, 5)),

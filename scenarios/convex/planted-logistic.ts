@@ -1,7 +1,7 @@
 import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
 import { logisticDivergence } from '../../src/problems/functions/logisticDivergence.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { isSloped } from './closed.js';
 
@@ -13,7 +13,7 @@ import { isSloped } from './closed.js';
 export const plantedLogistic = scenario({
   title: 'Logistic regression',
   satisfies: 'convex smooth lipschitz minimizer',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-3, 3)),

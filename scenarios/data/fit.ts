@@ -10,7 +10,7 @@ import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import type { Objective, Problem } from '../../src/problems/problem.js';
-import { type DatasetName, type Design, design } from './tables.js';
+import { type DatasetName, type Design, loadDataset } from './tables.js';
 
 /** f(x) = (1/n) sum_i loss(a_i.x - b_i) + ridge/2 ||x||^2, with what the loss does. */
 interface Model {
@@ -49,7 +49,7 @@ function remembered(key: string, make: () => Fitted): Fitted {
 /** Least squares on a data set, f = (1/2n) sum_i (a_i.x - b_i)^2 + ridge/2 ||x||^2. */
 export function fittedLeastSquares(name: DatasetName, samples: number, columns: number, ridge: number): Fitted {
   return remembered(`least squares ${[name, samples, columns, ridge]}`, () => {
-    const { rows, targets } = design(name, 'regression', samples, columns);
+    const { rows, targets } = loadDataset(name, 'regression', samples, columns);
     const model: Model = { link: square, curvature: () => 1, rows, offsets: targets, ridge };
     const second = secondMoments(rows);
     const hessian = second.map((row, i) => row.map((h, j) => (i === j ? h + ridge : h)));
@@ -72,7 +72,7 @@ export function fittedLeastSquares(name: DatasetName, samples: number, columns: 
 /** Logistic regression on a data set, f = (1/n) sum_i log(1 + exp(-y_i a_i.x)) + ridge/2 ||x||^2. */
 export function fittedLogistic(name: DatasetName, samples: number, columns: number, ridge: number): Fitted {
   return remembered(`logistic ${[name, samples, columns, ridge]}`, () => {
-    const { rows, offsets } = margins(design(name, 'classification', samples, columns));
+    const { rows, offsets } = margins(loadDataset(name, 'classification', samples, columns));
     const model: Model = { link: logistic, curvature: logisticCurvature, rows, offsets, ridge };
     const second = largestEigenvalue(secondMoments(rows));
     const lengths = rows.map(norm);

@@ -1,4 +1,4 @@
-import { choice, integer, list, positive, real, record, where } from '../../src/problems/generators.js';
+import { choice, filter, integer, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { fittedLeastSquares } from './fit.js';
 import { columnsOf, DATASETS, type DatasetName } from './tables.js';
@@ -14,7 +14,7 @@ const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): bo
 export const leastSquares = scenario({
   title: 'Least squares on real data',
   satisfies: 'finite-sum quadratic strongly-convex smooth convex@each smooth@each minimizer variance-at-minimizer',
-  instance: where(
+  instance: filter(
     record({ dataset: choice(...DATASETS), samples: integer(40, 150), start: list('d', real(-2, 2)) }, { d: [2, 6] }),
     'no more coordinates than the data set has columns',
     fits,
@@ -27,7 +27,7 @@ export const ridgeRegression = scenario({
   title: 'Ridge regression on real data',
   satisfies:
     'finite-sum quadratic strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer',
-  instance: where(
+  instance: filter(
     record(
       {
         dataset: choice(...DATASETS),

@@ -1,4 +1,4 @@
-import { choice, integer, list, positive, real, record, where } from '../../src/problems/generators.js';
+import { choice, filter, integer, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { type Fitted, fittedLogistic } from './fit.js';
 import { columnsOf, DATASETS } from './tables.js';
@@ -35,7 +35,7 @@ export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
   satisfies:
     'finite-sum strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz',
-  instance: where(
+  instance: filter(
     record(
       {
         dataset: choice(...DATASETS),

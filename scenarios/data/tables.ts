@@ -102,7 +102,7 @@ function wholeDesign(name: DatasetName, task: Task): Design {
 }
 
 /** The first samples and columns of a data set. */
-export function design(name: DatasetName, task: Task, samples: number, columns: number): Design {
+export function loadDataset(name: DatasetName, task: Task, samples: number, columns: number): Design {
   const { rows, targets } = wholeDesign(name, task);
   return { rows: rows.slice(0, samples).map((row) => row.slice(0, columns)), targets: targets.slice(0, samples) };
 }

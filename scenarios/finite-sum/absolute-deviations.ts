@@ -3,7 +3,7 @@ import { absolute } from '../../src/problems/functions/links.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
 import { boxSet } from '../../src/problems/functions/sets.js';
-import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 const ROWS = table('n', 'd', real(-2, 2));
@@ -23,7 +23,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const absoluteDeviations = scenario({
   title: 'Least absolute deviations',
   satisfies: 'finite-sum interpolation convex@each lipschitz@each convex minimizer',
-  instance: where(
+  instance: filter(
     record({ rows: ROWS, minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) }, SIZES),
     'a row that is not 0',
     proper,
@@ -50,7 +50,7 @@ export const absoluteDeviations = scenario({
 export const absoluteDeviationsOnBox = scenario({
   title: 'Least absolute deviations on a box',
   satisfies: 'finite-sum convex@each lipschitz@each convex constrained box bounded-set feasible-radius',
-  instance: where(
+  instance: filter(
     record({ rows: ROWS, below: positive(0.1, 10), above: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),
     'a row that is not 0',
     proper,

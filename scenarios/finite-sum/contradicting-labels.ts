@@ -2,7 +2,7 @@ import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
 import { logCosh } from '../../src/problems/functions/logCosh.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -12,7 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const contradictingLabels = scenario({
   title: 'Logistic regression on contradicting labels',
   satisfies: 'finite-sum convex@each smooth@each lipschitz@each convex minimizer variance-at-minimizer',
-  instance: where(
+  instance: filter(
     record(
       { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) },
       { m: [1, 3], d: [1, 3] },

@@ -2,10 +2,10 @@ import { planted } from '../../src/problems/functions/finiteSum.js';
 import { cosine } from '../../src/problems/functions/links.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
-const instance = where(
+const instance = filter(
   record(
     { rows: table('n', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) },
     { n: [1, 4], d: [1, 3] },

@@ -1,7 +1,7 @@
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { planted } from '../../src/problems/functions/finiteSum.js';
 import { roundedDown, roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import type { Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
 
@@ -42,7 +42,7 @@ export const interpolatingQuadratics = scenario({
   title: 'Quadratics with a common minimizer',
   satisfies:
     'finite-sum interpolation quadratic@each convex@each smooth@each convex minimizer component-minima mean-strongly-convex',
-  instance: where(instance, 'some curvature above 0', ({ curvatures }) => Math.max(...curvatures.flat()) > 1e-3),
+  instance: filter(instance, 'some curvature above 0', ({ curvatures }) => Math.max(...curvatures.flat()) > 1e-3),
   build,
 });
 
@@ -54,7 +54,7 @@ export const coveringQuadratics = scenario({
   title: 'Quadratics with a common minimizer that cover all directions',
   satisfies:
     'finite-sum interpolation quadratic@each convex@each smooth@each convex strongly-convex smooth minimizer component-minima mean-strongly-convex',
-  instance: where(
+  instance: filter(
     instance,
     'some curvature above 0 in every direction',
     (shared) => Math.min(...meanCurvatures(shared)) > 1e-2,

@@ -4,7 +4,7 @@ import { square } from '../../src/problems/functions/links.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
 import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 const DATA = { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) };
@@ -17,7 +17,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const interpolatingLeastSquares = scenario({
   title: 'Least squares with an exact solution',
   satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer',
-  instance: where(record(DATA, { m: [1, 5], d: [1, 3] }), 'a row that is not 0', ({ rows }) => longest(rows) > 1e-6),
+  instance: filter(record(DATA, { m: [1, 5], d: [1, 3] }), 'a row that is not 0', ({ rows }) => longest(rows) > 1e-6),
 
   build({ rows, minimizer, start }) {
     return planted(

@@ -1,7 +1,7 @@
 import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { integer, list, record, table, where } from '../../src/problems/generators.js';
+import { filter, integer, list, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** Data in quarters, so that the start lies in the row space of the minimizer without rounding. */
@@ -18,7 +18,7 @@ const strength = (rows: readonly number[][]): number => roundedDown(smallestCurv
 export const interpolatingRegression = scenario({
   title: 'Underdetermined least squares, distances measured to the nearest interpolant',
   satisfies: 'convex smooth pl minimizer nearest-minimizer quadratic',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', integer(-8, 8)),

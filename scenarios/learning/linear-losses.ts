@@ -1,7 +1,7 @@
 import { lengthOf } from '../../src/numerics/gram.js';
 import { linear } from '../../src/problems/functions/linear.js';
 import { mean } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -11,7 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const linearLosses = scenario({
   title: 'Linear losses',
   satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
-  instance: where(
+  instance: filter(
     record(
       { examples: table('n', 'd', real(-2, 2)), L: positive(0.1, 10), start: list('d', real(-4, 4)) },
       { n: [2, 3], d: [1, 2] },

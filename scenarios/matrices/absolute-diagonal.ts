@@ -1,7 +1,7 @@
 import { absolute } from '../../src/problems/functions/links.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -11,7 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const absoluteDiagonal = scenario({
   title: 'Absolute deviations of a diagonal',
   satisfies: 'convex lipschitz minimizer',
-  instance: where(
+  instance: filter(
     record({ rows: table('n', 'm', real(-2, 2)), start: list('m', real(-4, 4)) }, { n: [1, 4], m: [1, 3] }),
     'a row that is not 0',
     ({ rows }) => Math.max(...rows.flat().map(Math.abs)) > 1e-3,

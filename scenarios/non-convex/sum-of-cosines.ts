@@ -2,7 +2,7 @@ import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.j
 import { cosine } from '../../src/problems/functions/links.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
-import { list, positive, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -12,7 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const sumOfCosines = scenario({
   title: 'Sum of cosines',
   satisfies: 'smooth lipschitz minimizer coordinates',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-3, 3)),

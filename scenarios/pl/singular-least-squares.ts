@@ -1,7 +1,7 @@
 import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** Certified smallest eigenvalue of A A^T / n. */
@@ -14,7 +14,7 @@ const strength = (rows: readonly number[][]): number => roundedDown(smallestCurv
 export const singularLeastSquares = scenario({
   title: 'Underdetermined least squares',
   satisfies: 'convex smooth pl minimizer quadratic',
-  instance: where(
+  instance: filter(
     record(
       { rows: table('n', 'd', real(-3, 3)), center: list('d', real(-3, 3)), start: list('d', real(-10, 10)) },
       { n: [1, 3], d: [2, 6] },

@@ -2,7 +2,7 @@ import { roundedDown } from '../../src/numerics/gram.js';
 import { wavySquare as link } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { rotated } from '../../src/problems/functions/rotated.js';
-import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { WAVY_MU } from './wavy-square.js';
 
@@ -13,7 +13,7 @@ import { WAVY_MU } from './wavy-square.js';
 export const wavyValley = scenario({
   title: 'Rotated sum of x^2 + 3 sin^2 x',
   satisfies: 'smooth pl minimizer nearest-minimizer',
-  instance: where(
+  instance: filter(
     record(
       { weights: list('d', positive(0.2, 5)), normal: list('d', real(-1, 1)), start: list('d', real(-10, 10)) },
       { d: [2, 6] },

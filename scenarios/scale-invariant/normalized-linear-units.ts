@@ -1,6 +1,6 @@
 import { normalizedLinear } from '../../src/problems/functions/normalizedLinear.js';
 import { mean } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record, type Shape, table, where } from '../../src/problems/generators.js';
+import { filter, type InstanceGenerator, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 interface Data {
@@ -9,7 +9,7 @@ interface Data {
   readonly start: number[];
 }
 
-const data: Shape<Data> = where(
+const data: InstanceGenerator<Data> = filter(
   record(
     {
       slopes: table('n', 'd', real(-2, 2)),

@@ -1,14 +1,14 @@
 import { generic } from '../../src/problems/functions/buildingBlock.js';
 import { dot } from '../../src/problems/functions/fieldVectors.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { list, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** f(w) = sum_i spectrum_i w_i^2 / ||w||^2: one scale-invariant function, no mean of them. */
 export const rayleighQuotient = scenario({
   title: 'Rayleigh quotient',
   satisfies: 'scale-invariant sphere-smooth',
-  instance: where(
+  instance: filter(
     record({ spectrum: list('d', real(-3, 3)), start: list('d', real(-3, 3)) }, { d: [2, 6] }),
     'a start that is not 0',
     ({ start }) => Math.hypot(...start) > 1e-2,

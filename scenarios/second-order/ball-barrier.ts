@@ -1,6 +1,6 @@
 import { generic } from '../../src/problems/functions/buildingBlock.js';
 import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -11,7 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const ballBarrier = scenario({
   title: 'Barrier of a ball',
   satisfies: 'minimizer twice-differentiable self-concordant',
-  instance: where(
+  instance: filter(
     record({ scale: positive(0.1, 10), start: list('d', real(-1, 1)) }, { d: [1, 4] }),
     'a start inside the ball',
     ({ start }) => Math.hypot(...start) < 0.999,

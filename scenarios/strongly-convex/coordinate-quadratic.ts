@@ -1,7 +1,7 @@
 import { dot } from '../../src/numerics/dot.js';
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { rotated } from '../../src/problems/functions/rotated.js';
-import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** The diagonal of Q diag(spectrum) Q with Q the reflection along `normal`, rounded up. */
@@ -31,7 +31,7 @@ function radius(spectrum: readonly number[], normal: readonly number[], start: r
 export const coordinateQuadratic = scenario({
   title: 'Reflected quadratic with known curvatures along its coordinates',
   satisfies: 'strongly-convex smooth minimizer quadratic coordinates coordinate-smooth sublevel-radius',
-  instance: where(
+  instance: filter(
     record(
       {
         spectrum: list('d', positive(0.05, 20)),

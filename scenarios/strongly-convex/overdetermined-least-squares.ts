@@ -3,7 +3,7 @@ import { constant } from '../../src/problems/functions/constant.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** Certified smallest eigenvalue of A^T A / n. */
@@ -17,7 +17,7 @@ const strength = (rows: readonly number[][]): number => roundedDown(smallestCurv
 export const overdeterminedLeastSquares = scenario({
   title: 'Overdetermined least squares',
   satisfies: 'strongly-convex smooth minimizer quadratic',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-3, 3)),

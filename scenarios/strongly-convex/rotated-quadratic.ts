@@ -2,7 +2,7 @@ import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { reflect, rotated } from '../../src/problems/functions/rotated.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
-import { list, positive, real, record, where } from '../../src/problems/generators.js';
+import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -12,7 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
 export const rotatedQuadratic = scenario({
   title: 'Rotated quadratic',
   satisfies: 'strongly-convex smooth minimizer quadratic',
-  instance: where(
+  instance: filter(
     record(
       {
         spectrum: list('d', positive(0.05, 20)),

@@ -1,7 +1,7 @@
 import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
 import { phaseRetrieval } from '../../src/problems/functions/phaseRetrieval.js';
 import { boxSet } from '../../src/problems/functions/sets.js';
-import { list, real, record, table, where } from '../../src/problems/generators.js';
+import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** Half the side of the box that signal and start lie in. */
@@ -14,7 +14,7 @@ const SIDE = 3;
 export const robustPhaseRetrieval = scenario({
   title: 'Robust phase retrieval',
   satisfies: 'weakly-convex lipschitz@set constrained',
-  instance: where(
+  instance: filter(
     record(
       {
         rows: table('n', 'd', real(-2, 2)),

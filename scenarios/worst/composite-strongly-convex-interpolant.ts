@@ -1,11 +1,11 @@
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
-import { record, where } from '../../src/problems/generators.js';
+import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { withKink } from './composite.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, sizes: Lengths) =>
-  where(
+  filter(
     record(
       { mu: constant, L: constant, anchors: points, heights, tilt: vector, slopes, offsets, start: vector },
       sizes,

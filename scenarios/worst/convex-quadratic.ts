@@ -1,10 +1,10 @@
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { drawnAs, list, real, record, where } from '../../src/problems/generators.js';
+import { drawnAs, filter, list, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { accepted, drawn, FEW, type Fields, type Lengths, MANY, MOST } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, most: number, { d }: Lengths) =>
-  where(
+  filter(
     record({ L: constant, spectrum: list('d', real(0, most)), start: vector }, { d }),
     'curvatures of at most L',
     ({ L, spectrum }) => spectrum.every((lambda) => lambda <= L),

@@ -1,11 +1,11 @@
 import { planted } from '../../src/problems/functions/finiteSum.js';
-import { record, where } from '../../src/problems/generators.js';
+import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { hulls, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = (fields: Fields, sizes: Lengths) =>
-  where(
+  filter(
     record(
       { mu: fields.constant, L: fields.constant, components: parts(fields, sizes), start: fields.vector },
       { d: sizes.d, c: [1, sizes.n[1]] },

@@ -1,10 +1,10 @@
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
-import { record, where } from '../../src/problems/generators.js';
+import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
-  where(
+  filter(
     record({ mu: constant, L: constant, anchors: points, heights, start: vector }, { d: sizes.d, n: sizes.n }),
     'mu below L',
     ({ mu, L }) => mu < L,

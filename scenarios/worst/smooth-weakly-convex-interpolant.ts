@@ -1,11 +1,11 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
-import { record, where } from '../../src/problems/generators.js';
+import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
-  where(
+  filter(
     record({ rho: constant, L: constant, anchors: points, heights, start: vector }, { d: sizes.d, n: sizes.n }),
     'rho of at most L',
     ({ rho, L }) => rho <= L,

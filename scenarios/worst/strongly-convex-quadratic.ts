@@ -1,10 +1,10 @@
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { drawnAs, list, positive, record, where } from '../../src/problems/generators.js';
+import { drawnAs, filter, list, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { accepted, drawn, FEW, type Fields, type Lengths, MANY } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Lengths) =>
-  where(
+  filter(
     record({ mu: constant, L: constant, spectrum, start: vector }, { d }),
     'curvatures between mu and L',
     ({ mu, L, spectrum: all }) => all.every((lambda) => mu <= lambda && lambda <= L),

@@ -1,12 +1,12 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
-import { list, record, where } from '../../src/problems/generators.js';
+import { filter, list, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = (fields: Fields, sizes: Lengths) =>
-  where(
+  filter(
     record(
       {
         mu: fields.constant,

@@ -8,8 +8,8 @@ import { didYouMean, under } from '../common/suggestions.js';
 import { checkFields } from '../common/validateFields.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import { idOf } from '../library/loadTheorem.js';
-import type { WorstCaseQuestion } from '../pep/query/query.js';
-import { type WorstCase, type WorstCaseWishes, worstCase as worstCaseIn } from '../pep/worstCase.js';
+import type { WorstCaseQuery } from '../pep/query/query.js';
+import { type WorstCase, type WorstCaseOptions, worstCase as worstCaseIn } from '../pep/worstCase.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import { subject } from '../simulation/experiment.js';
@@ -18,7 +18,7 @@ import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { type CheckOptions, check as checkIn } from '../testing/check.js';
 import { type Replay, type ReplayOptions, replay as replayIn, replayInputs } from '../testing/replay.js';
-import type { Refutation, Verdict } from '../testing/verdict.js';
+import type { Counterexample, Verdict } from '../testing/verdict.js';
 import { leaves } from './builtinRegistry.js';
 import { engines } from './engines.js';
 import { OPTION_FIELDS } from './optionFields.js';
@@ -36,7 +36,7 @@ export const readingOrders: Readonly<Record<string, ReadingOrder>> = { book, ...
 export { unreadable };
 
 /** What a theorem of one's own brings along. */
-export interface Own {
+export interface UserDefinitions {
   /** Its file, such as './my-bound.ts': then suggested commands name it, and runs are those of `boundlab check` on it. */
   readonly file?: string;
   readonly scenarios?: Readonly<Record<string, Scenario>>;
@@ -44,7 +44,7 @@ export interface Own {
 }
 
 /** Judges a theorem of the handbook by its id, or one's own, on all scenarios that fit it. */
-export function check(theorem: string | Theorem, options: CheckOptions & Own = {}): Verdict {
+export function check(theorem: string | Theorem, options: CheckOptions & UserDefinitions = {}): Verdict {
   const { id, leaf, joined, called } = subjectOf(theorem, options);
   return checkIn(id, leaf, joined, {
     called,
@@ -60,30 +60,33 @@ export function check(theorem: string | Theorem, options: CheckOptions & Own = {
  * @param testCase - The `counterexample` of a verdict, or an instance with its parameters.
  * @example replay(myTheorem, check(myTheorem).counterexample!)
  */
-export function replay(theorem: string | Theorem, testCase: (ReplayOptions | Refutation) & Own): Replay {
+export function replay(
+  theorem: string | Theorem,
+  testCase: (ReplayOptions | Counterexample) & UserDefinitions,
+): Replay {
   const { file, scenarios, assumptions } = testCase ?? {};
-  const isCounterexample = (testCase as Partial<Refutation> | undefined)?.measured !== undefined;
+  const isCounterexample = (testCase as Partial<Counterexample> | undefined)?.measured !== undefined;
   const options = isCounterexample
-    ? { ...replayInputs(testCase as Refutation), file, scenarios, assumptions }
-    : (testCase as ReplayOptions & Own);
+    ? { ...replayInputs(testCase as Counterexample), file, scenarios, assumptions }
+    : (testCase as ReplayOptions & UserDefinitions);
   const { id, leaf, joined } = subjectOf(theorem, options);
   return replayIn(id, leaf, joined, options);
 }
 
 /** Simulates a theorem at one point, row by row. */
-export function run(theorem: string | Theorem, options: RunOptions & Own = {}): RunTable {
+export function run(theorem: string | Theorem, options: RunOptions & UserDefinitions = {}): RunTable {
   const { id, leaf, joined } = subjectOf(theorem, options);
   return tableOf(simulate(id, leaf, joined, options));
 }
 
 /** Both sides of one claim along a run, for a plot: single runs, mean or worst of them, and the bound. */
-export function series(theorem: string | Theorem, options: SeriesOptions & Own = {}): Series {
+export function series(theorem: string | Theorem, options: SeriesOptions & UserDefinitions = {}): Series {
   const { id, leaf, joined } = subjectOf(theorem, options);
   return seriesOf(id, leaf, joined, options);
 }
 
 /** The largest measured/bound over a grid of two symbols, such as the step size and the condition number. */
-export function scan(theorem: string | Theorem, options: ScanOptions & Own): Scan {
+export function scan(theorem: string | Theorem, options: ScanOptions & UserDefinitions): Scan {
   const { id, leaf, joined } = subjectOf(theorem, options);
   return scanOf(id, leaf, joined, options);
 }
@@ -91,7 +94,7 @@ export function scan(theorem: string | Theorem, options: ScanOptions & Own): Sca
 /** The exact worst case of a claim over its whole class of functions, with a function that attains it unless `valueOnly`. */
 export function worstCase(
   theorem: string | Theorem,
-  question: WorstCaseQuestion & WorstCaseWishes & Own & { readonly valueOnly?: boolean },
+  question: WorstCaseQuery & WorstCaseOptions & UserDefinitions & { readonly valueOnly?: boolean },
 ): WorstCase {
   const { id, leaf, joined, called } = subjectOf(theorem, question);
   const { valueOnly, accuracy, lowDimension } = question;
@@ -101,7 +104,7 @@ export function worstCase(
 /** A theorem as the engine wants it, with the leaves it may use. */
 export function subjectOf(
   theorem: string | Theorem,
-  own: Own,
+  own: UserDefinitions,
 ): { id: string; leaf: Theorem; joined: Library; called?: string } {
   checkFields(own, OPTION_FIELDS, 'options', 'an object of options');
   // The prover knows the built-in assumptions by their names.
@@ -135,7 +138,7 @@ export function subjectOf(
 }
 
 /** The id and the name in suggested commands: of the handbook, of the file, or made of the title. */
-function named(theorem: Theorem, { file }: Own): { id: string; called?: string } {
+function named(theorem: Theorem, { file }: UserDefinitions): { id: string; called?: string } {
   const known = idOf(theorem);
   if (known !== undefined) return { id: known };
   if (file !== undefined) return { id: fileId(file), called: file };

@@ -1,7 +1,7 @@
 /** The words of the language: what a theorem imports, in the handbook and outside, from 'boundlab'. */
-export { type DATASETS, design } from '../../scenarios/data/tables.js';
+export { type DATASETS, loadDataset } from '../../scenarios/data/tables.js';
 export * from '../../scenarios/index.generated.js';
-export { own } from '../language/check/customAssumption.js';
+export { custom } from '../language/check/customAssumption.js';
 export { on } from '../language/check/testCase.js';
 export { theorem } from '../language/check/theorem.js';
 export * from '../library/experiments/coupled.js';
@@ -14,7 +14,7 @@ export { normalMean } from '../library/experiments/normalMean.js';
 export * from '../library/experiments/outcomes.js';
 export * from '../library/experiments/training.js';
 export * from '../library/experiments/vectors.js';
-export { hardestFor } from '../library/experiments/worstCaseInstance.js';
+export { worstCaseInstanceFor } from '../library/experiments/worstCaseInstance.js';
 export * from '../library/measures/index.generated.js';
 export * from '../library/methods/index.generated.js';
 export * from '../library/schedules.js';
@@ -23,4 +23,4 @@ export { chiSquare } from '../numerics/chiSquare.js';
 export { kolmogorov } from '../numerics/kolmogorov.js';
 export { normalCdf } from '../numerics/normal.js';
 export { matrices } from '../numerics/spaces/matrices.js';
-export { realEigenvalues, settlingRate, spectralRadius } from '../numerics/spectrum.js';
+export { realEigenvalues, spectralRadius, subdominantRadius } from '../numerics/spectrum.js';

@@ -1,5 +1,5 @@
 import { InstanceError } from '../common/errors.js';
-import { latexOf } from '../language/print/latex.js';
+import { toLatex } from '../language/print/latex.js';
 import { changedSubject, singled } from '../simulation/applyMutant.js';
 import { meaningsOf } from '../simulation/claimLatex.js';
 import type { ComparedRow } from '../simulation/comparedRows.js';
@@ -14,7 +14,7 @@ import {
   type SimulationOptions,
   sampledMean,
 } from '../simulation/simulation.js';
-import type { Case, Claim, Theorem } from '../simulation/theorem.js';
+import type { Claim, TestCase, Theorem } from '../simulation/theorem.js';
 import { claimNumber, completedTrial, type UserPoint } from '../simulation/userTestCase.js';
 import { hallLower, hallUpper } from '../testing/statistics/limits.js';
 
@@ -110,7 +110,7 @@ function seriesFrom({ simulation, how, rows }: Simulated, number: number, most: 
     text: claimText(claim),
     is: claim.is,
     quantifier: claim.quantifier.kind,
-    latex: { left: latexOf(claim.left, letters), right: latexOf(claim.right, letters) },
+    latex: { left: toLatex(claim.left, letters), right: toLatex(claim.right, letters) },
     scenario: simulation.scenario,
     instance: trial.instance,
     params: trial.parameters,
@@ -155,14 +155,14 @@ function asked(about: Subject, options: SeriesOptions): Asked {
   const { counterexample, claim = 0 } = options;
   if (counterexample === undefined)
     return { about, number: claim, stated: claim, trials: trialsFor(about, claim, options) };
-  const example = theorem.counterexamples[counterexample];
+  const example = theorem.ablations[counterexample];
   if (!example)
     throw new InstanceError({
       where: 'counterexample',
-      expected: `an index below ${theorem.counterexamples.length}, the counterexamples of ${id}`,
+      expected: `an index below ${theorem.ablations.length}, the counterexamples of ${id}`,
       received: String(counterexample),
     });
-  const places: readonly Case[] = [example.on].flat();
+  const places: readonly TestCase[] = [example.on].flat();
   const trials = places.map((place) => trialOf(library, place));
   const each = singled(theorem, example).map((one) => ({ about: changedSubject(about, one), stated: one.claim ?? 0 }));
   const speaks = (other: Subject): boolean =>

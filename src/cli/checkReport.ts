@@ -1,8 +1,8 @@
 /** Prints the results of `check` and `merge`, and computes their exit status. */
 
-import { type ExplanationOptions, explanation, standing } from '../api/format/explain.js';
+import { type ExplanationOptions, explainVerdict, verdictStatus } from '../api/format/explain.js';
 import { formatCount, joinSections, plural } from '../api/format/layout.js';
-import type { Refutation, Verdict } from '../testing/verdict.js';
+import type { Counterexample, Verdict } from '../testing/verdict.js';
 import {
   COLORS,
   controlLines,
@@ -52,7 +52,7 @@ function jsonOf(report: Report, timeless = false): Verdict | CheckError {
 /** The exit status that reports amount to. */
 export function statusOf(reports: readonly Report[]): number {
   if (reports.some((report) => 'fault' in report)) return EXIT.usage;
-  const states = reports.map((report) => ('verdict' in report ? standing(report.verdict) : 'wrong'));
+  const states = reports.map((report) => ('verdict' in report ? verdictStatus(report.verdict) : 'wrong'));
   if (states.includes('wrong')) return EXIT.wrong;
   return states.includes('inconclusive') ? EXIT.inconclusive : EXIT.asExpected;
 }
@@ -72,7 +72,7 @@ export function checkReport(reports: readonly Report[], options: ReportOptions):
   const { opened, seed, level, seconds, total, verbose = false } = options;
   const verdicts = verdictsOf(reports);
   const explain = (verdict: Verdict): string[] => [
-    explanation(verdict, { ...presentation(opened, verdict.id), highlight: COLORS[standing(verdict)] }),
+    explainVerdict(verdict, { ...presentation(opened, verdict.id), highlight: COLORS[verdictStatus(verdict)] }),
   ];
   const time = `${seconds.toFixed(1)} s`;
   const counts: ResultCount[] = [...countResults(reports), [total - reports.length, 'not finished']];
@@ -110,7 +110,7 @@ export function presentation({ files, from, calls }: OpenedLibrary, id: string):
 type ResultCount = readonly [count: number, result: string];
 
 function countResults(reports: readonly Report[]): ResultCount[] {
-  const states = verdictsOf(reports).map(standing);
+  const states = verdictsOf(reports).map(verdictStatus);
   const count = (state: string): number => states.filter((other) => other === state).length;
   return [
     [count('as expected'), 'passed'],
@@ -126,7 +126,7 @@ const countsText = (counts: readonly ResultCount[]): string =>
 /** Replaces the counterexample of a report, if it violates a claim that was expected to hold. */
 export function mapViolation(
   report: Report,
-  change: (counterexample: Refutation, verdict: Verdict) => Refutation,
+  change: (counterexample: Counterexample, verdict: Verdict) => Counterexample,
 ): Report {
   if (!('verdict' in report)) return report;
   const { id, verdict } = report;

@@ -1,7 +1,7 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
 
 import { assertedClaims, countKilled, maxRatio, warnings, worstOverBound } from '../api/format/evidence.js';
-import { headline, standing } from '../api/format/explain.js';
+import { headline, verdictStatus } from '../api/format/explain.js';
 import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../api/format/layout.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Report } from './junit.js';
@@ -15,7 +15,7 @@ const MAX_FAMILIES = 5;
 export const verdictsOf = (reports: readonly Report[]): Verdict[] =>
   reports.flatMap((report) => ('verdict' in report ? [report.verdict] : []));
 
-export const hasPassed = (verdict: Verdict): boolean => standing(verdict) === 'as expected';
+export const hasPassed = (verdict: Verdict): boolean => verdictStatus(verdict) === 'as expected';
 const isProved = (verdict: Verdict): boolean => headline(verdict).label === 'PROVED';
 const worstCasesOf = ({ worstCases, claims }: Verdict): Verdict['worstCases'] =>
   worstCases.filter(({ claim }) => claims[claim].expected === 'holds');
@@ -71,15 +71,13 @@ function theoremRow(report: Report): TableCell[] {
     'as expected': label === 'REFUTED AS EXPECTED' ? 'PASSED' : label,
     wrong: 'FAILED',
     inconclusive: 'OPEN',
-  }[standing(verdict)];
+  }[verdictStatus(verdict)];
   return [
     report.id,
-    { text, paint: COLORS[standing(verdict)] },
+    { text, paint: COLORS[verdictStatus(verdict)] },
     largest(assertedClaims(verdict).flatMap((claim) => maxRatio(claim) ?? [])),
     largest(worstCasesOf(verdict).map(({ boundOverWorst }) => worstOverBound(boundOverWorst))),
-    ...[verdict.mutants, verdict.counterexamples].map((all) =>
-      all.length > 0 ? `${countKilled(all)}/${all.length}` : '-',
-    ),
+    ...[verdict.mutants, verdict.ablations].map((all) => (all.length > 0 ? `${countKilled(all)}/${all.length}` : '-')),
   ];
 }
 
@@ -104,7 +102,7 @@ export function evidenceLines(verdicts: readonly Verdict[]): string[] {
 export function controlLines(verdicts: readonly Verdict[]): string[] {
   const controls = Object.entries({
     mutant: verdicts.flatMap(({ mutants }) => mutants),
-    ablation: verdicts.flatMap(({ counterexamples }) => counterexamples),
+    ablation: verdicts.flatMap(({ ablations }) => ablations),
     'known false claim': verdicts.flatMap(({ claims }) => claims.filter(({ expected }) => expected === 'violated')),
   }).filter(([, all]) => all.length > 0);
   if (controls.length === 0) return [];

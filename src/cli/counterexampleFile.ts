@@ -6,7 +6,7 @@ import { BoundlabError } from '../common/errors.js';
 import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import { LEVELS } from '../simulation/effort.js';
 import { type ReplayInputs, replayInputs } from '../testing/replay.js';
-import type { Refutation } from '../testing/verdict.js';
+import type { Counterexample } from '../testing/verdict.js';
 import { writeWhole } from './files.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
@@ -40,7 +40,7 @@ export const counterexamplePath = (folder: string, id: string): string =>
   join(folder, `${fileOf({ id })}.counterexample.json`);
 
 /** Points a counterexample to the file that it is saved in. */
-export const withFile = (counterexample: Refutation, file: string): Refutation => ({
+export const withFile = (counterexample: Counterexample, file: string): Counterexample => ({
   ...counterexample,
   file,
   replay: replayCommand({ file })!,
@@ -52,11 +52,11 @@ export const withFile = (counterexample: Refutation, file: string): Refutation =
  * @param statement - The violated claim.
  */
 export function saveCounterexample(
-  counterexample: Refutation,
+  counterexample: Counterexample,
   { id, statement }: { readonly id: string; readonly statement: string },
   opened: OpenedLibrary,
   folder = '.',
-): Refutation {
+): Counterexample {
   const path = counterexamplePath(folder, id);
   const source = opened.files.find((file) => opened.from.get(file.path)?.includes(id));
   const sources = new Set([...(source && !source.inline ? [source.path] : []), ...opened.bringing]);

@@ -1,4 +1,4 @@
-import { explanation, standing } from '../api/format/explain.js';
+import { explainVerdict, verdictStatus } from '../api/format/explain.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { WorkerFault } from './serializeError.js';
 
@@ -51,10 +51,10 @@ function caseOf(report: Report): JUnitCase {
   const [family, name] = report.id.includes('/') ? report.id.split('/') : ['own', report.id];
   if ('fault' in report) return { family, name, seconds: 0, reason: { is: 'error', message: report.fault.message } };
   const { verdict } = report;
-  const state = standing(verdict);
+  const state = verdictStatus(verdict);
   const named = { family, name, seconds: verdict.seconds };
   if (state === 'as expected') return named;
-  const text = explanation(verdict);
+  const text = explainVerdict(verdict);
   const [message] = text.split('\n');
   return { ...named, reason: { is: state === 'inconclusive' ? 'skipped' : 'failure', message, text } };
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { AXIOMS, LEAN, leanFile } from '../proofs/lean/file.js';
 import { leanDigest } from '../proofs/lean/table.js';
 import type { Proof, Theorem } from '../simulation/theorem.js';
@@ -21,7 +21,7 @@ export function writeLean(path: string, id: string, theorem: Theorem, index: num
   try {
     writeWhole(path, leanFile({ id, theorem, index, proofs }, prelude));
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     throw new UsageError({
       where: '--lean',
       expected: 'a proof that can be written for Lean',

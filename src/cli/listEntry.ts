@@ -3,7 +3,7 @@ import { analysable } from '../pep/evidence.js';
 import { claimText, isErratum } from '../simulation/describe.js';
 import { subject } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
-import { RUNGS, type Rung, type Theorem } from '../simulation/theorem.js';
+import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { targets } from '../testing/search.js';
 
 /** A theorem in the list. */
@@ -11,7 +11,7 @@ export interface ListEntry {
   readonly id: string;
   readonly title: string;
   /** One sentence for readers in a hurry. */
-  readonly says?: string;
+  readonly summary?: string;
   /** The method by its name, if it has one. */
   readonly method?: string;
   /** Formulas for letters of the method. */
@@ -21,7 +21,7 @@ export interface ListEntry {
   readonly quantifiers: readonly string[];
   readonly expected: 'holds' | 'violated';
   /** Those that are meant to apply. */
-  readonly rungs: readonly Rung[];
+  readonly stages: readonly Stage[];
 }
 
 interface ListedClaim {
@@ -34,9 +34,9 @@ interface ListedClaim {
 
 export function listEntry(id: string, library: Library): ListEntry {
   const theorem = library.theorems[id];
-  const { title, says, assumptions, claims } = theorem;
+  const { title, summary, assumptions, claims } = theorem;
   return {
-    ...{ id, title, says, method: nameOfMethod(theorem), with: theorem.with },
+    ...{ id, title, summary, method: nameOfMethod(theorem), with: theorem.with },
     claims: claims.map((claim) => ({
       text: claimText(claim),
       expected: claim.expected,
@@ -45,23 +45,23 @@ export function listEntry(id: string, library: Library): ListEntry {
     assumptions,
     quantifiers: [...new Set(claims.map(({ quantifier }) => quantifier.kind))],
     expected: isErratum(theorem) ? 'violated' : 'holds',
-    rungs: rungsOf(id, theorem, library),
+    stages: stagesOf(id, theorem, library),
   };
 }
 
-/** The rungs that are meant to apply; a check says whether they did. */
-function rungsOf(id: string, theorem: Theorem, library: Library): Rung[] {
-  const { claims, mutants, counterexamples } = theorem;
+/** The stages that are meant to apply; a check says whether they did. */
+function stagesOf(id: string, theorem: Theorem, library: Library): Stage[] {
+  const { claims, mutants, ablations } = theorem;
   const exact = analysable(subject(id, theorem, library));
-  const applies: Partial<Record<Rung, boolean>> = {
-    'well-formed': true,
-    dimensions: true,
-    simulated: true,
-    searched: targets(claims).length > 0,
-    sensitive: mutants.length + counterexamples.length > 0,
-    exact: exact.includes(true),
-    certified: claims.some(({ expected }, claim) => exact[claim] && expected === 'holds'),
-    proved: claims.every(({ expected, proof }) => proof || expected === 'violated'),
+  const applies: Partial<Record<Stage, boolean>> = {
+    validation: true,
+    units: true,
+    randomTests: true,
+    search: targets(claims).length > 0,
+    mutation: mutants.length + ablations.length > 0,
+    worstCase: exact.includes(true),
+    certificate: claims.some(({ expected }, claim) => exact[claim] && expected === 'holds'),
+    proof: claims.every(({ expected, proof }) => proof || expected === 'violated'),
   };
-  return RUNGS.filter((rung) => applies[rung]);
+  return STAGES.filter((stage) => applies[stage]);
 }

@@ -6,7 +6,7 @@
 import type { RunRow, RunTable } from '../api/run.js';
 import type { Answer } from '../inference/answer.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
-import type { Rechecked } from '../pep/certificate/recheck.js';
+import type { VerificationResult } from '../pep/certificate/recheck.js';
 import type { ProofFile } from '../proofs/checker/read.js';
 import type { ScenarioAudit } from '../simulation/validateScenario.js';
 import type { Coverage } from '../testing/coverage.js';
@@ -55,7 +55,7 @@ export type OptimizerJson = OptimizerOutput;
 /** A line of `words --json`. */
 export type WordsJson = LanguageWord;
 /** `verify-certificate --json` */
-export type VerifyCertificateJson = Rechecked | VerifiedProof;
+export type VerifyCertificateJson = VerificationResult | VerifiedProof;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { type Covering, coverPart, joined } from '../proofs/search/cover.js';
 import { type ProofOutcome, prove } from '../proofs/search/prove.js';
 import { provedClaim } from '../proofs/verify.js';
@@ -66,7 +66,7 @@ function refusable<T>(work: () => T): T | { readonly why: string } {
   try {
     return work();
   } catch (error) {
-    if (error instanceof Refusal) return { why: error.reason };
+    if (error instanceof UnsupportedError) return { why: error.reason };
     throw error;
   }
 }

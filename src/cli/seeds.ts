@@ -1,4 +1,4 @@
-import { standing } from '../api/format/explain.js';
+import { verdictStatus } from '../api/format/explain.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Judging } from './checkRunner.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
@@ -11,7 +11,7 @@ import type { Piece } from './tasks.js';
 import { EXIT } from './usage.js';
 import type { TaskOutcome } from './worker.js';
 
-const KINDS = ['not as expected', 'inconclusive', 'wrong variant survives', 'not judged'] as const;
+const KINDS = ['not as expected', 'inconclusive', 'mutant survived', 'not judged'] as const;
 
 /** One thing that a seed showed and no seed should. */
 export interface SeedFinding {
@@ -115,7 +115,7 @@ export class Findings {
 export function findingsOf(id: string, seed: number, outcome: TaskOutcome<Verdict>): SeedFinding[] {
   const finding = (kind: SeedFinding['kind'], what: string): SeedFinding => ({ kind, id, seed, what });
   if ('fault' in outcome) return [finding('not judged', faultLine(outcome.fault))];
-  const { claims, mutants, counterexamples, rungs, why } = outcome.value;
+  const { claims, mutants, ablations, stages, stageReasons } = outcome.value;
   const found = [
     ...claims
       .filter(({ verdict, expected }) => verdict !== expected)
@@ -126,16 +126,16 @@ export function findingsOf(id: string, seed: number, outcome: TaskOutcome<Verdic
         ),
       ),
     ...mutants
+      .filter(({ status }) => status === 'survived')
+      .map(({ claim, detail }) => finding('mutant survived', `${claim}: ${detail}`)),
+    ...ablations
       .filter(({ verdict }) => verdict !== 'violated')
-      .map(({ claim, reason }) => finding('wrong variant survives', `${claim}: ${reason}`)),
-    ...counterexamples
-      .filter(({ verdict }) => verdict !== 'violated')
-      .map(({ drops, reason }) => finding('wrong variant survives', `without ${drops}: ${reason}`)),
+      .map(({ removedAssumption, detail }) => finding('mutant survived', `without ${removedAssumption}: ${detail}`)),
   ];
-  if (found.length > 0 || standing(outcome.value) === 'as expected') return found;
-  const rung = Object.entries(rungs).find(([, state]) => state === 'violated' || state === 'inconclusive')!;
-  const reason = why[rung[0] as keyof typeof why] ?? rung[1];
-  return [finding(rung[1] === 'violated' ? 'not as expected' : 'inconclusive', `${rung[0]}: ${reason}`)];
+  if (found.length > 0 || verdictStatus(outcome.value) === 'as expected') return found;
+  const stage = Object.entries(stages).find(([, state]) => state === 'violated' || state === 'inconclusive')!;
+  const reason = stageReasons[stage[0] as keyof typeof stageReasons] ?? stage[1];
+  return [finding(stage[1] === 'violated' ? 'not as expected' : 'inconclusive', `${stage[0]}: ${reason}`)];
 }
 
 function faultLine({ message }: WorkerFault): string {

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, URL } from 'node:url';
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 
 /** What went wrong with one theorem, or with the program; `stack` only where the fault is the program's own. */
 export interface WorkerFault {
@@ -11,7 +11,7 @@ export interface WorkerFault {
 
 /** Errors lose their class on the way between threads; the sentence stays. */
 export function faultOf(error: unknown): WorkerFault {
-  if (error instanceof BoundlabError || error instanceof Refusal) return { message: error.message };
+  if (error instanceof BoundlabError || error instanceof UnsupportedError) return { message: error.message };
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
   const own = ownPlace(stack);
   if (own) return { message: `${own}: expected code that runs, got ${name}: ${message}.` };

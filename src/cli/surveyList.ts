@@ -43,8 +43,8 @@ function resultLines(says: string, result: Answering, entries: ReadonlyMap<strin
 }
 
 /** The strongest evidence that there is for a theorem. */
-function judgedBy({ claims, rungs, expected }: ListEntry): string {
+function judgedBy({ claims, stages, expected }: ListEntry): string {
   if (expected === 'violated') return 'also refutes a known false claim';
   if (claims.some(({ proved }) => proved)) return 'proved for every k';
-  return rungs.includes('exact') ? 'checked against the exact worst case' : 'tested numerically';
+  return stages.includes('worstCase') ? 'checked against the exact worst case' : 'tested numerically';
 }

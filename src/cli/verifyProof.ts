@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { ruleOf } from '../language/check/parameters.js';
 import { spannedBy } from '../proofs/cell.js';
 import { type Checked, checkProofFile } from '../proofs/checker/checkProofFile.js';
@@ -68,7 +68,7 @@ function compared(file: ProofFile, checked: Extract<Checked, { status: 'proved' 
     if (claim.proof && isGivenBy([claim.proof].flat())) return { ...checked, sameTheorem: true };
     if (isGivenBy(proofsIn(file, (range) => ruleOf(range, 'piece')))) return { ...checked, sameTheorem: true };
   } catch (error) {
-    if (!(error instanceof BoundlabError || error instanceof Refusal)) throw error;
+    if (!(error instanceof BoundlabError || error instanceof UnsupportedError)) throw error;
   }
   return { status: 'not proved', why: `it proves something, but not claim ${index} of ${id} as it is known here` };
 }

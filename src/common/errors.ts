@@ -41,10 +41,10 @@ export class DefinitionError extends BoundlabError {}
 export class InstanceError extends BoundlabError {}
 
 /** A scenario whose certified constant its own audit refutes: the scenario is wrong, not the theorem tried on it. */
-export class ScenarioFault extends BoundlabError {}
+export class ScenarioError extends BoundlabError {}
 
-/** An interpretation can't express what a method asks of it; the sentence becomes the `why` of a rung. */
-export class Refusal extends Error {
+/** An interpretation can't express what a method asks of it; the sentence becomes the `why` of a stage. */
+export class UnsupportedError extends Error {
   /** @param advice  what there is instead, which a `why` leaves out */
   constructor(
     readonly reason: string,
@@ -84,11 +84,11 @@ function written(value: unknown): string {
 }
 
 /** A problem does not bring what a method or measure asks of it: nothing is said of the method there. */
-export class Lacking extends Refusal {}
+export class Lacking extends UnsupportedError {}
 
 /** A function that only refuses: what an interpretation has in the place of something it can't do. */
 export function refusing(reason: string): () => never {
   return () => {
-    throw new Refusal(reason);
+    throw new UnsupportedError(reason);
   };
 }

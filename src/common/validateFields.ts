@@ -1,5 +1,5 @@
 import { DefinitionError, shown } from './errors.js';
-import { didYouMean } from './suggestions.js';
+import { didYouMean, under } from './suggestions.js';
 
 /** What a field may hold: nothing to say, or what was expected. */
 export type Check = ((value: unknown) => string | undefined) & {
@@ -38,6 +38,32 @@ export function recordOf(one: Check, what: string): Check {
   return Object.assign(all, { entry: { one, what } });
 }
 
+/** Names that an author may try for a field, with the fields that they could mean. They are suggested, never accepted. */
+const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  about: ['notes'],
+  attained: ['attainedAt'],
+  because: ['proofSketch'],
+  but: ['variant'],
+  by: ['reason'],
+  errata: ['falseClaims'],
+  fails: ['counterexample'],
+  given: ['samplingBound'],
+  instead: ['claim'],
+  near: ['tightness'],
+  needs: ['uses'],
+  says: ['summary'],
+  surrogate: ['finiteHorizonClaim'],
+  that: ['statement'],
+  tried: ['examples'],
+  why: ['reason', 'skipReasons'],
+  wrong: ['mutants'],
+};
+
+function suggestField(name: string, fields: readonly string[]): string {
+  const synonym = under(SYNONYMS, name)?.find((field) => fields.includes(field));
+  return synonym ? `Did you mean "${synonym}"?` : didYouMean(name, fields).trim();
+}
+
 /**
  * Looks at what an author wrote, field by field.
  *
@@ -56,7 +82,7 @@ export function checkFields(
         where,
         expected: `fields among ${Object.keys(fields).join(', ')}`,
         received: `"${name}"`,
-        advice: didYouMean(name, Object.keys(fields)).trim(),
+        advice: suggestField(name, Object.keys(fields)),
       });
     const expected = held === undefined ? undefined : fields[name](held);
     if (expected === undefined) continue;

@@ -1,5 +1,5 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
-import { type Formula, symbolsOf } from '../language/check/formula.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { type Formula, freeSymbols } from '../language/check/formula.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
 import { letter, number } from '../language/syntax/astBuilders.js';
@@ -76,7 +76,7 @@ export function atFreshPlace(question: Question, found: Answer, k: number, i = 0
     // A worst case of 0, or nearly, has no digits to compare.
     return worst.status === 'solved' && agree(solution.lower, solution.upper) ? worst.boundOverWorst : undefined;
   } catch (error) {
-    if (error instanceof Refusal || error instanceof BoundlabError) return undefined;
+    if (error instanceof UnsupportedError || error instanceof BoundlabError) return undefined;
     throw error;
   }
 }
@@ -116,7 +116,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
       ? { ...found, status: 'proved', proof: outcome.proof, region: outcome.region }
       : { ...found, unproved: outcome.why ?? 'only a part of its region is covered' };
   } catch (error) {
-    if (error instanceof Refusal) return { ...found, unproved: error.reason };
+    if (error instanceof UnsupportedError) return { ...found, unproved: error.reason };
     // What a run computes, such as the sum of its steps, is no letter of a proof.
     const [, unknown] = (error instanceof BoundlabError && /^"(\w+|‹[^›]*›)" in /.exec(error.received)) || [];
     if (unknown !== undefined) return withoutProof(found, unknown);
@@ -160,7 +160,7 @@ function stated({ about, claim }: Question, bound: Formula, where: Answer['where
 function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Formula {
   const { bound, letters = {}, sums = {} } = found;
   // A start is given where it was asked, also if only these letters speak of it, or nothing does.
-  const silent = STARTS.filter((name) => name in at && !symbolsOf(bound!).includes(name));
+  const silent = STARTS.filter((name) => name in at && !freeSymbols(bound!).includes(name));
   if (Object.keys(letters).length + silent.length === 0) return bound!;
   const places = placesOf(question, found);
   const inK = (term: Formula): Tree => replaced(treeOf(term), ({ name }) => (name === 'j' ? letter('k') : undefined));

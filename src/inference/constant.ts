@@ -1,4 +1,4 @@
-import { symbolsOf } from '../language/check/formula.js';
+import { freeSymbols } from '../language/check/formula.js';
 import type { Tree } from '../language/syntax/tree.js';
 import type { Question } from './query.js';
 import { FormulaFinder } from './regression/symbolicRegression.js';
@@ -13,7 +13,7 @@ const PLACES = 18;
 
 /** Whether ? stands for a constant: k is spoken of beside it. */
 export const isConstant = ({ right, published }: Question): boolean =>
-  published === undefined && symbolsOf(right).some((symbol) => symbol === 'k' || symbol === 'T');
+  published === undefined && freeSymbols(right).some((symbol) => symbol === 'k' || symbol === 'T');
 
 /**
  * The least constant that is at least a formula for every k, as a formula in the other letters.

@@ -1,6 +1,6 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { type Dimension, dimension, pure, sameDimension } from '../language/check/dimension.js';
-import { type Formula, symbolsOf } from '../language/check/formula.js';
+import { type Formula, freeSymbols } from '../language/check/formula.js';
 import type { Tree } from '../language/syntax/tree.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, type Symbols, valueIn } from '../pep/query/symbols.js';
@@ -157,7 +157,7 @@ export function namedIn(question: Question, places: AskedPlaces): ComputedLetter
   const dimensions = symbolDimensions(about);
   const where = `theorem ${id}`;
   const computed = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
-    rule.kind === 'formula' && symbolsOf(rule.formula).some((symbol) => letters.includes(symbol)) ? [name] : [],
+    rule.kind === 'formula' && freeSymbols(rule.formula).some((symbol) => letters.includes(symbol)) ? [name] : [],
   );
   const parameters = computed.map((name) => computedLetter(name, places));
   const short = Object.entries(theorem.short).flatMap(([name, formula]): ComputedLetter[] =>
@@ -171,7 +171,7 @@ export function namedIn(question: Question, places: AskedPlaces): ComputedLetter
           },
         ],
   );
-  const spoken = published === undefined ? [] : symbolsOf(published);
+  const spoken = published === undefined ? [] : freeSymbols(published);
   const sequences = theorem.measures
     .filter(({ symbol }) => spoken.includes(symbol))
     .map(
@@ -187,7 +187,7 @@ export function namedIn(question: Question, places: AskedPlaces): ComputedLetter
 /** Whether a short form is a number that is the same at each step: others are functions, or sums over steps. */
 function isSteady(formula: Formula): boolean {
   try {
-    return !symbolsOf(formula).includes('k');
+    return !freeSymbols(formula).includes('k');
   } catch (error) {
     if (error instanceof BoundlabError) return false;
     throw error;
@@ -202,7 +202,7 @@ export function meaningful(all: readonly ComputedLetter[], asked: readonly Asked
   try {
     return all.every(({ at }) => asked.every((one) => Number.isFinite(at(one.at, one.k))));
   } catch (error) {
-    if (error instanceof Refusal || error instanceof BoundlabError) return false;
+    if (error instanceof UnsupportedError || error instanceof BoundlabError) return false;
     throw error;
   }
 }

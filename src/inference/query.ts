@@ -1,7 +1,7 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { type Dimension, isPure, product } from '../language/check/dimension.js';
-import { type Formula, symbolsOf } from '../language/check/formula.js';
-import { dimensionOf } from '../language/check/units.js';
+import { type Formula, freeSymbols } from '../language/check/formula.js';
+import { unitsOf } from '../language/check/units.js';
 import { number } from '../language/syntax/astBuilders.js';
 import type { Tree } from '../language/syntax/tree.js';
 import { pose } from '../pep/formulate.js';
@@ -42,7 +42,9 @@ export function questionOf(asked: Subject, index: number): Question {
     return { about: asked, claim: index, right, published: claim.right };
   }
   const bound = filled(claim.right, number(1));
-  const isStarted = symbolsOf(bound).some((name) => (STARTS as readonly string[]).includes(name) || name.endsWith('0'));
+  const isStarted = freeSymbols(bound).some(
+    (name) => (STARTS as readonly string[]).includes(name) || name.endsWith('0'),
+  );
   if (isStarted) return { about: withRight(asked, index, bound), claim: index, right: claim.right };
   // Nobody says how far from the minimizer it starts, or how high: the first of these that a worst case needs.
   let why: unknown;
@@ -51,9 +53,9 @@ export function questionOf(asked: Subject, index: number): Question {
     try {
       const { value, status } = worstCase(about, { horizon: 2, claim: index });
       if (status === 'solved' && Number.isFinite(value)) return { about, claim: index, right: claim.right };
-      why ??= new Refusal('nothing bounds the worst case');
+      why ??= new UnsupportedError('nothing bounds the worst case');
     } catch (error) {
-      if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+      if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
       why ??= error;
     }
   }
@@ -70,7 +72,7 @@ function isMeasured(about: Subject, claim: number): boolean {
     try {
       return pose(about, { horizon, claim, symbols }).measuredRight === 'ratio';
     } catch (error) {
-      if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+      if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     }
   return false;
 }
@@ -87,7 +89,7 @@ export function dimensionOfUnknown({ about, claim, right, parameter }: Question)
   if (parameter !== undefined) return unitOf(symbols[parameter]);
   const where = `theorem ${about.id}`;
   const [left, rest] = [about.theorem.claims[claim].left, filled(right, number(1))].map((formula) => {
-    const unit = dimensionOf(formula, symbols, where);
+    const unit = unitsOf(formula, symbols, where);
     return unit === 'zero' ? unitOf(undefined) : unit;
   });
   return isPure(rest) ? left : product(left, rest, -1);

@@ -1,6 +1,6 @@
 import { InstanceError } from '../common/errors.js';
 import { type Dimension, isPure } from '../language/check/dimension.js';
-import { symbolsOf } from '../language/check/formula.js';
+import { freeSymbols } from '../language/check/formula.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
 import type { Subject } from '../simulation/experiment.js';
@@ -215,11 +215,11 @@ export class AskedPlaces {
   tunedTo(letter: string): string[] {
     const { method, parameters, with: own } = this.about.theorem;
     const taken = Object.entries(method?.parameters ?? {}).flatMap(([name, [, symbol]]) =>
-      symbolsOf(own[name] ?? symbol),
+      freeSymbols(own[name] ?? symbol),
     );
     const depends = (name: string): boolean => {
       const rule = parameters[name];
-      return name === letter || (rule?.kind === 'formula' && symbolsOf(rule.formula).some(depends));
+      return name === letter || (rule?.kind === 'formula' && freeSymbols(rule.formula).some(depends));
     };
     return taken.filter((name) => name !== letter && depends(name));
   }

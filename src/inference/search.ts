@@ -1,4 +1,4 @@
-import { symbolsOf } from '../language/check/formula.js';
+import { freeSymbols } from '../language/check/formula.js';
 import { textOf } from '../language/print/printer.js';
 import { letter, made } from '../language/syntax/astBuilders.js';
 import { replaced } from '../language/syntax/tree.js';
@@ -152,7 +152,7 @@ export class FormulaSearch {
   private saysLess({ found, meanings }: Explained): boolean {
     const { published, right } = this.question;
     const ofSteps = ['k', 'T', ...meanings.flatMap(({ name, says, term }) => (says || term ? [name] : []))];
-    const hasSteps = (formula: string): boolean => symbolsOf(formula).some((name) => ofSteps.includes(name));
+    const hasSteps = (formula: string): boolean => freeSymbols(formula).some((name) => ofSteps.includes(name));
     return published !== undefined && right === '?' && hasSteps(published) && !hasSteps(textOf(found.tree));
   }
 

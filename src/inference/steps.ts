@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
 import { made, letter as named, number } from '../language/syntax/astBuilders.js';
@@ -70,7 +70,7 @@ export class StepsOfChoice {
       });
       return { value: worst, slope };
     } catch (error) {
-      if (error instanceof Refusal || !(error instanceof BoundlabError)) throw error;
+      if (error instanceof UnsupportedError || !(error instanceof BoundlabError)) throw error;
       return { value: Number.POSITIVE_INFINITY, slope: [] };
     }
   }

@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile, type Formula, type Scope, symbolsOf } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols, type Scope } from '../language/check/formula.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
 import { parts, replaced, type Tree } from '../language/syntax/tree.js';
@@ -9,7 +9,7 @@ import type { Theorem } from '../simulation/theorem.js';
 /** What stands in a formula for what is not known. */
 const UNKNOWN = '?';
 
-export const isOpen = (formula: Formula): boolean => symbolsOf(formula).includes(UNKNOWN);
+export const isOpen = (formula: Formula): boolean => freeSymbols(formula).includes(UNKNOWN);
 
 /** A parameter that is asked for: '?' is one value for all steps, '?_k' one for each. */
 export interface OpenParameter {

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { parts } from '../language/syntax/tree.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import type { Answer } from './answer.js';
@@ -95,7 +95,7 @@ export function isOutrun(
       return value > ROUNDING && least > ABOVE * formula[i];
     });
   } catch (error) {
-    if (error instanceof Refusal || error instanceof BoundlabError) return false;
+    if (error instanceof UnsupportedError || error instanceof BoundlabError) return false;
     throw error;
   }
 }

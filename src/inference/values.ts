@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { answer, type SolvingWatch } from '../pep/worstCase.js';
 import { type KeptWork, keptOr } from './cache.js';
@@ -24,7 +24,7 @@ const MOST_IN_ALL = 600;
 /** Refuses a program of more conditions than some. */
 export const refusingBeyond = (most: number): SolvingWatch => ({
   posed({ constraints }) {
-    if (constraints.length > most) throw new Refusal(`at most ${most} conditions are solved for a question`);
+    if (constraints.length > most) throw new UnsupportedError(`at most ${most} conditions are solved for a question`);
   },
   iterated() {},
 });
@@ -80,7 +80,7 @@ export class AskedValues implements ValueSource {
     try {
       return this.solve(this.question, place, k);
     } catch (error) {
-      if (error instanceof Refusal || error instanceof BoundlabError) return error.message;
+      if (error instanceof UnsupportedError || error instanceof BoundlabError) return error.message;
       throw error;
     }
   }

@@ -86,7 +86,7 @@ export interface SlowestMode {
  * The largest modulus of an eigenvalue that is not 1: how fast x -> matrix x comes to rest at one of many points. Which are 1 is
  * told by the rank of matrix - I, so a slow mode counts unless rounding alone would stop it: 1 - 1e-12 is not 1.
  */
-export const settlingRate = (matrix: Rows): number => slowestMode(matrix).rate;
+export const subdominantRadius = (matrix: Rows): number => slowestMode(matrix).rate;
 
 /** The same with its accuracy. */
 export function slowestMode(matrix: Rows): SlowestMode {

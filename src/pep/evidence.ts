@@ -1,4 +1,4 @@
-import { InstanceError, Refusal } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
 import type { Level } from '../simulation/effort.js';
 import type { Subject, Trial } from '../simulation/experiment.js';
@@ -38,7 +38,7 @@ const NEAR_SHARE = 0.9;
 const ACCURACY = 1e-6;
 
 /**
- * The rungs of exact worst cases and of their certificates: each claim of a theorem at several horizons and parameters, and
+ * The stages of exact worst cases and of their certificates: each claim of a theorem at several horizons and parameters, and
  * beyond the level `quick` an upper bound of each that is verified in exact arithmetic.
  */
 export const exactEvidence: ExactEngine = (about, level) =>
@@ -85,8 +85,8 @@ function answersAt(
       try {
         answers.push(answer(about, { horizon, claim, draw, most, silent }, { construct }));
       } catch (error) {
-        if (!(error instanceof Refusal || error instanceof InstanceError)) throw error;
-        why ||= error instanceof Refusal ? error.reason : error.message;
+        if (!(error instanceof UnsupportedError || error instanceof InstanceError)) throw error;
+        why ||= error instanceof UnsupportedError ? error.reason : error.message;
       }
   return { answers, why };
 }
@@ -100,7 +100,7 @@ export function analysable(about: Subject): boolean[] {
         pose(about, { horizon, claim, draw, most: POINTS.full.most });
         return true;
       } catch (error) {
-        if (error instanceof Refusal || error instanceof InstanceError) return false;
+        if (error instanceof UnsupportedError || error instanceof InstanceError) return false;
         throw error;
       }
     }),
@@ -280,7 +280,7 @@ function witnessed(about: Subject, found: SolvedWorstCase): { verdict: ExactFind
     const sign = posed.least ? -1 : 1;
     if (sign * (simulated - worst.bound) > ACCURACY * Math.abs(worst.bound)) return { verdict, witness: trial };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
   }
   return { verdict: 'inconclusive' };
 }
@@ -298,7 +298,7 @@ function certificates(about: Subject, answers: readonly SolvedWorstCase[], level
     const { claim, horizon, symbols, bound } = found.worst;
     const made = certify(about, found);
     if (made.status === 'verified' && made.claim.proved)
-      return [{ claim, horizon, symbols, upper: made.upper, of: made.bounds, bound }];
+      return [{ claim, horizon, symbols, upper: made.upper, quantity: made.bounds, bound }];
     reason ??= made.status === 'verified' ? `the proved upper bound ${made.decimal} is above the bound` : made.why;
     return [];
   });
@@ -314,7 +314,16 @@ export function verdictOf({ status, lower, upper, bound, relaxed }: WorstCase): 
 }
 
 function recordOf({ claim, horizon, symbols, value, bound, boundOverWorst, says, relaxed }: WorstCase): ExactRecord {
-  return { claim, horizon, symbols, value, bound, boundOverWorst, says, ...(relaxed === undefined ? {} : { relaxed }) };
+  return {
+    claim,
+    horizon,
+    symbols,
+    value,
+    bound,
+    boundOverWorst,
+    exactness: says,
+    ...(relaxed === undefined ? {} : { relaxationReason: relaxed }),
+  };
 }
 
 function reasonOf(worst: WorstCase, verdict: 'violated' | 'inconclusive'): string {

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/check/formula.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Level } from '../simulation/effort.js';
@@ -20,12 +20,14 @@ export const extremePoints: ExtremeEngine = (about, extreme, level) => {
   const horizons = HORIZONS[level].map((steps) => Math.min(Math.max(steps, horizon[0]), horizon[1]));
   return [...new Set(horizons)].map((steps) => {
     const found = solved(about, extreme, steps);
-    if (found.worst.relaxed) throw new Refusal(`the worst case is only known from above: ${found.worst.relaxed}`);
-    if (found.worst.status !== 'solved') throw new Refusal(`the worst case after ${steps} steps was not found`);
+    if (found.worst.relaxed)
+      throw new UnsupportedError(`the worst case is only known from above: ${found.worst.relaxed}`);
+    if (found.worst.status !== 'solved')
+      throw new UnsupportedError(`the worst case after ${steps} steps was not found`);
     const scope = { ...found.worst.symbols, T: steps, k: steps };
     const side = (formula: string): number =>
       compile(formula, floatField, `theorem ${about.id}`)(scope as never) as unknown as number;
-    const sides = [extreme.right, ...Object.keys(extreme.wrong)].map((text) => [text, side(text)] as const);
+    const sides = [extreme.right, ...Object.keys(extreme.mutants)].map((text) => [text, side(text)] as const);
     return {
       horizon: steps,
       worst: found.worst.value,

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import type { Problem } from '../problems/problem.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { Oracle } from '../simulation/method.js';
@@ -21,7 +21,7 @@ import { expectFew, withinMemory } from './gram/memory.js';
 import { tiltable } from './gram/tilt.js';
 import type { Run } from './query/claimSides.js';
 import { type Goal, goalOf } from './query/goal.js';
-import { type ReadQuestion, readQuestion, type WorstCaseQuestion } from './query/query.js';
+import { type ReadQuestion, readQuestion, type WorstCaseQuery } from './query/query.js';
 import { startConditions, startOf } from './query/starts.js';
 import type { Symbols } from './query/symbols.js';
 
@@ -55,11 +55,7 @@ export interface Posed extends Omit<Goal, 'objective' | 'extra' | 'unit'>, GramP
  * @throws Refusal        where the worst case can't be expressed, with the reason
  * @throws InstanceError  for a horizon or symbols that are out of range
  */
-export function pose(
-  subject: Subject,
-  wanted: WorstCaseQuestion,
-  listen: Listener = (_space, oracle) => oracle,
-): Posed {
+export function pose(subject: Subject, wanted: WorstCaseQuery, listen: Listener = (_space, oracle) => oracle): Posed {
   const { id } = subject;
   const { horizon, most = Number.POSITIVE_INFINITY, silent } = wanted;
   const question = readQuestion(subject, wanted);
@@ -92,7 +88,9 @@ export function pose(
   if (variance !== undefined) started.push(varianceAtMinimizer(functions, variance));
   const bounded = ['lipschitz', 'bounded-set', 'feasible-radius'].some((fact) => premises.implies(fact));
   if (started.length === 0 && measuredRight === 'none' && goal.bound !== 0 && !bounded)
-    throw new Refusal('the bound has no initial condition, such as D, Delta or a value at the previous iteration');
+    throw new UnsupportedError(
+      'the bound has no initial condition, such as D, Delta or a value at the previous iteration',
+    );
 
   const asked = everyOne(functions);
   const ofMaps = functions.maps.flatMap((map) => [...map.conditions()]);

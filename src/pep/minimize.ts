@@ -1,10 +1,10 @@
-import { InstanceError, Refusal } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import { symbolsOf } from '../language/check/formula.js';
+import { freeSymbols } from '../language/check/formula.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 import { pose } from './formulate.js';
-import type { WorstCaseQuestion } from './query/query.js';
+import type { WorstCaseQuery } from './query/query.js';
 import { type Symbols, valueIn } from './query/symbols.js';
 import { type SolvingWatch, type WorstCase, worstCase } from './worstCase.js';
 
@@ -42,7 +42,7 @@ const GOLDEN = (Math.sqrt(5) - 1) / 2;
  */
 export function minimize(
   subject: Subject,
-  question: WorstCaseQuestion,
+  question: WorstCaseQuery,
   asked: string,
   resolution = RESOLUTION,
   watch?: SolvingWatch,
@@ -71,7 +71,9 @@ export function minimize(
   const costs = points.map(cost);
   const first = costs.indexOf(Math.min(...costs));
   if (!Number.isFinite(costs[first]))
-    throw failure ?? new Refusal(`the worst case is finite at none of ${points.length} values of ${parameter}`);
+    throw (
+      failure ?? new UnsupportedError(`the worst case is finite at none of ${points.length} values of ${parameter}`)
+    );
   const [left, right] = [points[Math.max(0, first - 1)], points[Math.min(points.length - 1, first + 1)]];
   const refined =
     rule.kind === 'choice'
@@ -97,7 +99,7 @@ function freeParameter({ theorem, id }: Subject, asked: string, given: Symbols):
   const all = Object.entries(theorem.parameters);
   const free = all.filter(([, { kind }]) => kind !== 'formula').map(([name]) => name);
   const rule = theorem.parameters[asked];
-  const from = rule?.kind === 'formula' ? symbolsOf(rule.formula).filter((symbol) => free.includes(symbol)) : [asked];
+  const from = rule?.kind === 'formula' ? freeSymbols(rule.formula).filter((symbol) => free.includes(symbol)) : [asked];
   const [parameter] = from;
   const fail = (expected: string, received: string, advice = ''): never => {
     throw new InstanceError({ where: `--minimize of ${id}`, expected, received, advice });

@@ -1,11 +1,11 @@
-import { InstanceError, Refusal } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { lowRank } from '../numerics/sdp/lowRank.js';
 import type { Sdp, Solution } from '../numerics/sdp/sdp.js';
 import type { Subject } from '../simulation/experiment.js';
 import { type KnownSides, knownSides } from './exactness.js';
 import { type Posed, pose } from './formulate.js';
 import { solved } from './gram/solved.js';
-import type { WorstCaseQuestion } from './query/query.js';
+import type { WorstCaseQuery } from './query/query.js';
 import type { Symbols } from './query/symbols.js';
 import { type WorstPoints, worstPoints } from './worstCaseFunction/coordinates.js';
 import { type WorstFunction, type WorstFunctionOptions, worstFunction } from './worstCaseFunction/worstFunction.js';
@@ -51,7 +51,7 @@ export interface WorstCase extends KnownSides {
 }
 
 /** What is wanted of a worst case beside its value. */
-export interface WorstCaseWishes {
+export interface WorstCaseOptions {
   /** Relative width at which its bracket counts as closed, from 1e-10 to 1e-4; 1e-8 where missing. */
   readonly accuracy?: number;
   /** Whether a few more programs look for one in few dimensions. */
@@ -66,7 +66,7 @@ export interface SolvingWatch {
   iterated(): void;
 }
 
-export interface WorstCaseOptions extends WorstCaseWishes {
+export interface SolveOptions extends WorstCaseOptions {
   /** Also construct the worst function and run the method on it; 'rough' leaves it as large as it was found. */
   readonly construct?: boolean | 'rough';
   /** What the command line calls the theorem; its id where missing. */
@@ -89,7 +89,7 @@ export interface SolvedWorstCase {
  * @throws Refusal        where it can't be expressed, with the reason
  * @throws InstanceError  for a horizon or symbols that are out of range
  */
-export function answer(subject: Subject, question: WorstCaseQuestion, options: WorstCaseOptions = {}): SolvedWorstCase {
+export function answer(subject: Subject, question: WorstCaseQuery, options: SolveOptions = {}): SolvedWorstCase {
   const { construct = false, called, now = () => 0, watch, accuracy, lowDimension } = options;
   if (accuracy !== undefined && !(accuracy >= ACCURACY.most && accuracy <= ACCURACY.least))
     throw new InstanceError({ where: 'accuracy', expected: 'a number from 1e-10 to 1e-4', received: String(accuracy) });
@@ -129,7 +129,7 @@ export function answer(subject: Subject, question: WorstCaseQuestion, options: W
   return { worst: Object.assign(worst, knownSides(worst)), posed, solution };
 }
 
-export function worstCase(subject: Subject, question: WorstCaseQuestion, options: WorstCaseOptions = {}): WorstCase {
+export function worstCase(subject: Subject, question: WorstCaseQuery, options: SolveOptions = {}): WorstCase {
   return answer(subject, question, options).worst;
 }
 
@@ -154,7 +154,7 @@ function madeOf<Made extends object>({ status }: Solution, make: () => Made): Ma
   try {
     return make();
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     return error.message;
   }
 }

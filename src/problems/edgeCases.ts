@@ -1,6 +1,6 @@
 import { InstanceError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
-import type { Shape, ShapeForm } from './generators.js';
+import type { InstanceGenerator, ShapeForm } from './generators.js';
 
 /** A value, and whether it lies beyond the sizes that are drawn. */
 export interface Coincident<T> {
@@ -12,7 +12,7 @@ export interface Coincident<T> {
  * A value near another in which things coincide that never do among drawn ones: entries alike but for one, numbers at an end of their
  * range, at 0 or 1, as few items as there may be, or twice as many as are drawn. The value itself where that does not fit.
  */
-export function coincident<T>(shape: Shape<T>, value: T, stream: Stream): Coincident<T> {
+export function coincident<T>(shape: InstanceGenerator<T>, value: T, stream: Stream): Coincident<T> {
   const next = coinciding(shape.form, value, stream) as T;
   for (const beyond of [undefined, true] as const)
     try {

@@ -11,7 +11,7 @@ export interface Rule {
   readonly constants: (...premises: (readonly number[])[]) => readonly number[];
 }
 
-export function rule(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule {
+export function implication(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule {
   return { premises, conclusion, constants };
 }
 

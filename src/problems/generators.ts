@@ -6,7 +6,7 @@ import type { Stream } from '../numerics/random.js';
  * The shape of instance data: plain JSON that can be drawn, checked, perturbed by the adversarial search, shrunk, stored
  * and replayed. `sizes` are lengths shared between lists ("d" coordinates in both spectrum and start).
  */
-export interface Shape<T> {
+export interface InstanceGenerator<T> {
   /** What the data are made of, for those who offer them to people. */
   readonly form: ShapeForm;
   /**
@@ -34,16 +34,16 @@ export type ShapeForm =
       readonly whole: boolean;
     }
   | { readonly kind: 'choice'; readonly options: readonly (string | number | boolean)[] }
-  | { readonly kind: 'list'; readonly size: string; readonly item: Shape<unknown> }
+  | { readonly kind: 'list'; readonly size: string; readonly item: InstanceGenerator<unknown> }
   | {
       readonly kind: 'record';
-      readonly fields: Readonly<Record<string, Shape<unknown>>>;
+      readonly fields: Readonly<Record<string, InstanceGenerator<unknown>>>;
       /** Fewest and most items of each length. */
       readonly sizes: Readonly<Record<string, readonly [number, number]>>;
     };
 
 export type Sizes = Readonly<Record<string, number>>;
-export type Data<S> = S extends Shape<infer T> ? T : never;
+export type Data<S> = S extends InstanceGenerator<infer T> ? T : never;
 
 function misfit(path: string, expected: string, received: string): never {
   throw new InstanceError({ where: path, expected, received });
@@ -58,7 +58,7 @@ function ranged(
   scale: 'linear' | 'log',
   to: (u: number) => number,
   from: (x: number) => number,
-): Shape<number> {
+): InstanceGenerator<number> {
   const clip = (x: number): number => Math.min(max, Math.max(min, x));
   const inner = fc.integer({ min: 0, max: STEPS }).map(
     (i) => clip(to(i / STEPS)),
@@ -96,7 +96,7 @@ function complexity(x: number): number {
 }
 
 /** A real number, uniform between two ends. */
-export function real(min: number, max: number): Shape<number> {
+export function real(min: number, max: number): InstanceGenerator<number> {
   return ranged(
     min,
     max,
@@ -107,7 +107,7 @@ export function real(min: number, max: number): Shape<number> {
 }
 
 /** A positive number, uniform on the logarithmic scale: constants such as L, mu, kappa, sigma. */
-export function positive(min = 0.01, max = 100): Shape<number> {
+export function positive(min = 0.01, max = 100): InstanceGenerator<number> {
   const span = Math.log(max / min);
   return ranged(
     min,
@@ -119,7 +119,7 @@ export function positive(min = 0.01, max = 100): Shape<number> {
 }
 
 /** A whole number; small ones and ends come up often. */
-export function integer(min: number, max: number): Shape<number> {
+export function integer(min: number, max: number): InstanceGenerator<number> {
   const clip = (x: number): number => Math.min(max, Math.max(min, Math.round(x)));
   return {
     form: { kind: 'number', min, max, scale: 'linear', whole: true },
@@ -136,7 +136,7 @@ export function integer(min: number, max: number): Shape<number> {
 }
 
 /** One of a few values. */
-export function choice<const T extends string | number | boolean>(...options: readonly T[]): Shape<T> {
+export function choice<const T extends string | number | boolean>(...options: readonly T[]): InstanceGenerator<T> {
   return {
     form: { kind: 'choice', options },
     draw: () => fc.constantFrom(...options),
@@ -149,7 +149,7 @@ export function choice<const T extends string | number | boolean>(...options: re
 }
 
 /** A list whose length is the named size of the record around it. */
-export function list<T>(size: string, item: Shape<T>): Shape<T[]> {
+export function list<T>(size: string, item: InstanceGenerator<T>): InstanceGenerator<T[]> {
   return {
     form: { kind: 'list', size, item },
     draw: (sizes) => {
@@ -173,10 +173,10 @@ export function list<T>(size: string, item: Shape<T>): Shape<T[]> {
 }
 
 /** A list whose entries have a shape each. */
-export function tuple<T>(items: readonly Shape<T>[]): Shape<T[]> {
+export function tuple<T>(items: readonly InstanceGenerator<T>[]): InstanceGenerator<T[]> {
   const expected = `a list of ${items.length} items`;
   return {
-    form: { kind: 'list', size: String(items.length), item: items[0] as Shape<unknown> },
+    form: { kind: 'list', size: String(items.length), item: items[0] as InstanceGenerator<unknown> },
     draw: (sizes) => fc.tuple(...items.map((item) => item.draw(sizes))) as fc.Arbitrary<T[]>,
     check(value, path, sizes, beyond) {
       if (!Array.isArray(value) || value.length !== items.length) return misfit(path, expected, shown(value));
@@ -188,11 +188,11 @@ export function tuple<T>(items: readonly Shape<T>[]): Shape<T[]> {
 }
 
 /** A table of numbers: `rows` lists of length `columns`. */
-export function table<T>(rows: string, columns: string, item: Shape<T>): Shape<T[][]> {
+export function table<T>(rows: string, columns: string, item: InstanceGenerator<T>): InstanceGenerator<T[][]> {
   return list(rows, list(columns, item));
 }
 
-type Fields = Readonly<Record<string, Shape<never> | Shape<unknown>>>;
+type Fields = Readonly<Record<string, InstanceGenerator<never> | InstanceGenerator<unknown>>>;
 type Values<F> = { [K in keyof F]: Data<F[K]> };
 
 /**
@@ -202,9 +202,9 @@ type Values<F> = { [K in keyof F]: Data<F[K]> };
 export function record<F extends Fields>(
   fields: F,
   sizes: Readonly<Record<string, readonly [number, number]>> = {},
-): Shape<Values<F>> {
+): InstanceGenerator<Values<F>> {
   type T = Values<F>;
-  const shapes = Object.entries(fields) as [keyof F & string, Shape<unknown>][];
+  const shapes = Object.entries(fields) as [keyof F & string, InstanceGenerator<unknown>][];
   const sized = (name: string): string[] =>
     shapes.filter(([, { form }]) => form.kind === 'list' && form.size === name).map(([key]) => key);
   return {
@@ -272,7 +272,11 @@ export function record<F extends Fields>(
 }
 
 /** A shape whose values must also pass a test; drawn again until they do. */
-export function where<T>(shape: Shape<T>, expected: string, test: (value: T) => boolean): Shape<T> {
+export function filter<T>(
+  shape: InstanceGenerator<T>,
+  expected: string,
+  test: (value: T) => boolean,
+): InstanceGenerator<T> {
   return {
     form: shape.form,
     draw: (sizes) => shape.draw(sizes).filter(test),
@@ -289,7 +293,7 @@ export function where<T>(shape: Shape<T>, expected: string, test: (value: T) => 
 }
 
 /** Drawn and perturbed as one shape, accepted and simplified as another that takes in more: data that were computed. */
-export function drawnAs<T>(drawn: Shape<T>, accepted: Shape<T>): Shape<T> {
+export function drawnAs<T>(drawn: InstanceGenerator<T>, accepted: InstanceGenerator<T>): InstanceGenerator<T> {
   return {
     form: drawn.form,
     draw: drawn.draw,
@@ -300,7 +304,7 @@ export function drawnAs<T>(drawn: Shape<T>, accepted: Shape<T>): Shape<T> {
 }
 
 /** One value for a seed, the same on every machine. */
-export function sample<T>(shape: Shape<T>, seed: number, sizes: Sizes = {}): T {
+export function sample<T>(shape: InstanceGenerator<T>, seed: number, sizes: Sizes = {}): T {
   const drawn: unknown = shape.draw(sizes);
   if (!(drawn instanceof fc.Arbitrary)) {
     const expected = 'instances that are described by shapes such as record({ L: positive(0.1, 10) })';

@@ -1,6 +1,6 @@
 import { type Check, calls, checkDefinition, flag, text, words } from '../common/validateFields.js';
 import type { Axis } from './assumption.js';
-import type { Shape } from './generators.js';
+import type { InstanceGenerator } from './generators.js';
 import type { Compressor, Network, Noise, Problem } from './problem.js';
 
 interface Parts {
@@ -27,7 +27,7 @@ export interface Scenario<I = unknown, X extends Axis = Axis> {
   readonly needs: readonly string[];
   /** Whether it is the case in which its axis does nothing, such as no noise: every scenario of other axes is tried with it. */
   readonly idle?: boolean;
-  readonly instance: Shape<I>;
+  readonly instance: InstanceGenerator<I>;
   build(instance: I, problem?: Problem): Parts[X];
 }
 
@@ -37,7 +37,7 @@ type Definition<I, X extends Axis> = Omit<Scenario<I, X>, 'satisfies' | 'needs' 
 };
 
 /** A scenario that is called with an instance: `huber({ L: 1, kink: 0.1, start: 1 })`. */
-export type Family<I, X extends Axis> = Scenario<I, X> & ((instance: I) => Placed);
+export type Family<I, X extends Axis> = Scenario<I, X> & ((instance: I) => ScenarioInstance);
 
 /** A family of problems. */
 export function scenario<I>(definition: Definition<I, 'objective'>): Family<I, 'objective'> {
@@ -60,7 +60,8 @@ export function compressor<I>(definition: Definition<I, 'compressor'>): Family<I
 }
 
 const isShape: Check = (value) =>
-  typeof (value as Shape<unknown> | null)?.check === 'function' && typeof (value as Shape<unknown>).draw === 'function'
+  typeof (value as InstanceGenerator<unknown> | null)?.check === 'function' &&
+  typeof (value as InstanceGenerator<unknown>).draw === 'function'
     ? undefined
     : 'a shape such as record({ L: positive(0.1, 10) })';
 
@@ -77,17 +78,17 @@ const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
 function onAxis<I, X extends Axis>(axis: X, definition: Definition<I, X>): Family<I, X> {
   checkDefinition(definition, FIELDS, ['title', 'satisfies', 'instance', 'build'], 'scenario');
   const listed = (text = ''): string[] => text.split(/\s+/).filter(Boolean);
-  const family = (instance: I): Placed => ({ scenario: family as unknown as Scenario, instance });
+  const family = (instance: I): ScenarioInstance => ({ scenario: family as unknown as Scenario, instance });
   const scenario = { ...definition, axis, satisfies: listed(definition.satisfies), needs: listed(definition.needs) };
   return Object.assign(family, scenario);
 }
 
 /** An instance of a scenario, as a leaf writes it down: `at(huber, { L: 1, kink: 0.1, start: 1 })`. */
-export interface Placed {
+export interface ScenarioInstance {
   readonly scenario: Scenario;
   readonly instance: unknown;
 }
 
-export function at<I>(scenario: Scenario<I>, instance: I): Placed {
+export function at<I>(scenario: Scenario<I>, instance: I): ScenarioInstance {
   return { scenario: scenario as Scenario, instance };
 }

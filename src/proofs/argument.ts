@@ -1,5 +1,5 @@
-import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
-import { latexOf } from '../language/print/latex.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
+import { toLatex } from '../language/print/latex.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 import { type Block, Blocks } from './blocks.js';
@@ -166,9 +166,9 @@ function factorIn(formula: Formula): string {
   if (formula === '-1') return '-';
   const inner = /^-?\((.*)\)$/.exec(formula)?.[1];
   if (inner && isSum(inner) && !/^[^(]*\)/.test(inner))
-    return `${formula.startsWith('-') ? '-' : ''}\\left(${latexOf(inner)}\\right)`;
-  if (isSum(formula)) return `\\left(${latexOf(formula)}\\right)`;
-  return formula.startsWith('-') ? `-${latexOf(formula.slice(1))}` : latexOf(formula);
+    return `${formula.startsWith('-') ? '-' : ''}\\left(${toLatex(inner)}\\right)`;
+  if (isSum(formula)) return `\\left(${toLatex(formula)}\\right)`;
+  return formula.startsWith('-') ? `-${toLatex(formula.slice(1))}` : toLatex(formula);
 }
 
 const isOfLastStep = ({ quantity }: { readonly quantity: Quantity }): boolean => quantity === 'movedSquared';
@@ -224,7 +224,7 @@ function named(
     ...factors(difference),
     ...squares.flatMap(({ weight, vector }) => [weight, ...factors(vector)]),
   ]);
-  const spokenOf = new Set(texts.flatMap((formula) => symbolsOf(formula)));
+  const spokenOf = new Set(texts.flatMap((formula) => freeSymbols(formula)));
   const definitions = [...meanings].filter(([name]) => spokenOf.has(name) && !taken.includes(name));
   const letterOf = new Map(definitions.map(([name], i) => [name, free[i] ?? name]));
   const inLetters = (formula: Formula): Formula =>

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { ClassFacts } from './classes.js';
 import type { RationalFunction, RationalFunctions } from './rationalFunctions.js';
@@ -33,8 +33,9 @@ export class ChosenStep {
     const [low, high] = curvature;
     this.name = NAMES[by];
     if ((by !== 'length' && !isConvex) || (by === 'search' && !high))
-      throw new Refusal('steps are chosen for functions that may have no best one');
-    if (!ring.isPositive(factor)) throw new Refusal('the length of a step that is chosen is not seen to be positive');
+      throw new UnsupportedError('steps are chosen for functions that may have no best one');
+    if (!ring.isPositive(factor))
+      throw new UnsupportedError('the length of a step that is chosen is not seen to be positive');
     const { add, sub, mul, div, constant, region } = ring;
     if (by !== 'polyak' || !high || !ring.isPositive(low)) {
       this.place = region.add({ name: this.name, kind: 'ray', open: [0] });
@@ -51,6 +52,6 @@ export class ChosenStep {
   /** @throws Refusal  for a method that has other steps chosen as well */
   expect(by: ChosenBy, factor = this.ring.constant(ONE)): void {
     if (by !== this.by || !this.ring.isZero(this.ring.sub(factor, this.factor)))
-      throw new Refusal('a method has steps chosen in two ways');
+      throw new UnsupportedError('a method has steps chosen in two ways');
   }
 }

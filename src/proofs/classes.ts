@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import { type Minus, minusOver, SymbolicForm, type SymbolicVector } from './form.js';
 import type { RationalFunction, RationalFunctions } from './rationalFunctions.js';
@@ -160,13 +160,14 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
         : smoothOrConvex(told, ring, minus);
   const isLocal = told.has('quadratic-growth') || told.has('quasar-convex');
   const [L] = told.get('smooth') ?? told.get('sublevel-smooth') ?? [];
-  if (isLocal && !L) throw new Refusal('nothing says that the method stays below the start');
+  if (isLocal && !L) throw new UnsupportedError('nothing says that the method stays below the start');
   const descent = (isLocal || isSublevel) && L ? shortStep(L, ring, minus) : undefined;
   const { noise, facts: noiseFacts } = noiseOf(constants, ring);
   const errors = errorOf(constants, ring);
   const [diameter] = (constants.has('linearly-minimizable') && constants.get('bounded-set')) || [];
   if (diameter) {
-    if (!isConvex || descent || f.slope) throw new Refusal('over a set with corners only convex functions are known');
+    if (!isConvex || descent || f.slope)
+      throw new UnsupportedError('over a set with corners only convex functions are known');
     const smooth = f.pairs[''];
     const above = tangent(ring, minus);
     return {
@@ -192,7 +193,7 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
   }
   // An indicator is such an h, and a projection its proximal step.
   if (constants.has('composite') || constants.has('constrained')) {
-    if (descent || f.slope) throw new Refusal('where the sum of two functions falls, neither of them need to');
+    if (descent || f.slope) throw new UnsupportedError('where the sum of two functions falls, neither of them need to');
     const h = {
       latex: `h(a) \\ge h(b) + \\langle s(b), a - b\\rangle`,
       pairs: { '': tangent(ring, minus) },
@@ -218,7 +219,7 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
   const spread = spreadOf(constants, ring);
   const [coordinates] = constants.get('coordinates') ?? [];
   if (coordinates && (component || spread || Object.keys(noise).length > 1))
-    throw new Refusal('coordinates are drawn, and other noise is assumed');
+    throw new UnsupportedError('coordinates are drawn, and other noise is assumed');
   return {
     parts: new Map([['f', f]]),
     isConvex,
@@ -405,7 +406,7 @@ function errorOf(constants: Constants, ring: RationalFunctions): Pick<ProofClass
 
 function refuseOthers(constants: Constants, known: readonly string[]): void {
   const other = [...constants.keys()].find((fact) => !known.includes(fact));
-  if (other) throw new Refusal(`the assumption ${other} has no conditions for proofs yet`);
+  if (other) throw new UnsupportedError(`the assumption ${other} has no conditions for proofs yet`);
 }
 
 /** |g|^2 - G^2 */
@@ -442,7 +443,7 @@ function smoothOrConvex(constants: Constants, ring: RationalFunctions, minus: Mi
   const [growth] = constants.get('quadratic-growth') ?? [];
   const [quasar] = constants.get('quasar-convex') ?? [];
   const isConvex = constants.has('convex') || mu !== undefined;
-  if (!isConvex && !L) throw new Refusal('the functions are neither convex nor smooth');
+  if (!isConvex && !L) throw new UnsupportedError('the functions are neither convex nor smooth');
 
   /** Curvatures between two ends: Taylor, Hendrickx & Glineur 2017, Theorem 4, which holds for negative low ones too. */
   const curved =
@@ -503,7 +504,7 @@ const shortStep =
     const isStep = minus(step, b.g, neg(length)).every((weight) => !weight || isZero(weight));
     const left = sub(one, mul(half, mul(L, length)));
     if (!isStep || !ring.isNonnegative(length) || !ring.isNonnegative(left))
-      throw new Refusal('only a gradient step of length 2/L at most is known to stay below the start');
+      throw new UnsupportedError('only a gradient step of length 2/L at most is known to stay below the start');
     return new SymbolicForm(ring)
       .addValue(a.value, one)
       .addValue(b.value, neg(one))
@@ -583,7 +584,7 @@ function operator(constants: Constants, letter: string, ring: RationalFunctions,
       between((step, turn) => new SymbolicForm(ring).addInner(one, turn, turn).addInner(neg(mul(b, b)), step, step)),
     ]);
   }
-  if (known.length === 0) throw new Refusal('nothing is known of the operator between two points');
+  if (known.length === 0) throw new UnsupportedError('nothing is known of the operator between two points');
   const latex = {
     nonexpansive: '\\|Ta - Tb\\| \\le \\|a - b\\|',
     monotone: `\\langle Aa - Ab, a - b\\rangle \\ge ${mu ? '\\mu\\|a - b\\|^2' : '0'}`,

@@ -1,5 +1,5 @@
-import { type Formula, symbolsOf } from '../language/check/formula.js';
-import { latexOf } from '../language/print/latex.js';
+import { type Formula, freeSymbols } from '../language/check/formula.js';
+import { toLatex } from '../language/print/latex.js';
 import { claimLatex, meaningsOf } from '../simulation/claimLatex.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 import { type Argument, type ArgumentStep, argumentOf, type Factored, factorLatex, type Square } from './argument.js';
@@ -148,7 +148,7 @@ export function proofLatex(
     const argument = argumentOf(theorem, claim, proof, given);
     const { steps, definitions, inequality, passedBy } = argument;
     const isMean = claim.quantifier.kind === 'in-expectation';
-    const defined = definitions.map(([letter, formula]) => `$${letter} = ${latexOf(formula)}$`);
+    const defined = definitions.map(([letter, formula]) => `$${letter} = ${toLatex(formula)}$`);
     const lineOf = (step: ArgumentStep): string => atItsStep(stepLatex(step, claim.is === '='), step, argument);
     const ofInvariant = steps.filter(({ isOfInvariant }) => isOfInvariant);
     const text = [
@@ -173,7 +173,7 @@ export function proofLatex(
     ].join('\n');
     return withAnchor(claim, text);
   });
-  const speaksOfD = symbolsOf(claim.right).includes('D');
+  const speaksOfD = freeSymbols(claim.right).includes('D');
   return [
     '\\begin{proposition}',
     `$${claimLatex(claim, letters)}$ for ${region.map((words) => `$${regionLatex(words)}$`).join(', ')}.`,
@@ -201,12 +201,12 @@ export function atItsStep(text: string, { name }: ArgumentStep, { first, last }:
 
 /** Where the claim speaks of the point z that a method keeps, that is its name; a point y is asked about. */
 export const withAnchor = ({ left }: Claim, text: string): string =>
-  symbolsOf(left).includes('anchorSquared') ? text.replaceAll('y_k - x^\\star', 'z_k - x^\\star') : text;
+  freeSymbols(left).includes('anchorSquared') ? text.replaceAll('y_k - x^\\star', 'z_k - x^\\star') : text;
 
 /** Of parameters with a few values one of each is put in. */
 function writtenFor(given: GivenParameters): string[] {
   const values = Object.entries(given).flatMap(([name, value]) =>
-    typeof value === 'number' ? [`$${latexOf(name)} = ${value}$`] : [],
+    typeof value === 'number' ? [`$${toLatex(name)} = ${value}$`] : [],
   );
   return values.length > 0
     ? [`What follows is written for ${values.join(', ')}; other values give other numbers, and nothing else changes.`]
@@ -224,7 +224,7 @@ function passedLatex(names: readonly string[]): string {
 /** 'Where $\eta = h/L$, $c = ...$:' */
 function caseLatex(given: GivenParameters): string {
   const formulas = Object.entries(given).flatMap(([name, rule]) =>
-    typeof rule === 'object' && rule.kind === 'formula' ? [`$${latexOf(name)} = ${latexOf(rule.formula)}$`] : [],
+    typeof rule === 'object' && rule.kind === 'formula' ? [`$${toLatex(name)} = ${toLatex(rule.formula)}$`] : [],
   );
   const isPart = Object.values(given).some((rule) => typeof rule === 'object' && rule.kind === 'range');
   return `Where ${formulas.join(' and ')}, with ${isPart ? '$0 < s \\le 1$' : '$r > 0$'}:`;
@@ -247,7 +247,7 @@ const ON_CELLS =
 /** 'strongly-convex(mu)' as 'strongly convex ($\\mu$)', 'smooth(L)@each' as 'smooth ($L$) for each' */
 function assumedLatex(text: string): string {
   const [, property, constants, subject] = /^([\w-]+)(?:\(([^)]*)\))?(?:@(\w+))?/.exec(text)!;
-  const letters = constants?.split(',').map((one) => latexOf(one.trim())) ?? [];
+  const letters = constants?.split(',').map((one) => toLatex(one.trim())) ?? [];
   return [
     property.replaceAll('-', ' '),
     ...(property === 'minimizer' ? ['$x^\\star$'] : []),
@@ -263,7 +263,7 @@ function methodLatex(theorem: Theorem): string {
   const letters = Object.entries(method?.parameters ?? {}).flatMap(([name, [, letter]]) => {
     const rule = Object.hasOwn(parameters, letter) ? parameters[letter] : undefined;
     const formula = bound[name] ?? (rule?.kind === 'formula' ? rule.formula : letter);
-    return formula === letter ? [] : [`${latexOf(letter)} = ${latexOf(formula)}`];
+    return formula === letter ? [] : [`${toLatex(letter)} = ${toLatex(formula)}`];
   });
   return [method?.latex, ...letters].join(',\\; ');
 }
@@ -271,28 +271,28 @@ function methodLatex(theorem: Theorem): string {
 /** What the bound speaks of by names that the method does not have. */
 function namedLatex({ method, parameters }: Theorem, { right }: Claim): string {
   const known = Object.values(method?.parameters ?? {}).map(([, letter]) => letter);
-  const named = symbolsOf(right).flatMap((name) => {
+  const named = freeSymbols(right).flatMap((name) => {
     const rule = !known.includes(name) && Object.hasOwn(parameters, name) ? parameters[name] : undefined;
-    return rule?.kind === 'formula' ? [`$${latexOf(name)} = ${latexOf(rule.formula)}$`] : [];
+    return rule?.kind === 'formula' ? [`$${toLatex(name)} = ${toLatex(rule.formula)}$`] : [];
   });
   return named.length > 0 ? ` Here ${named.join(', ')}.` : '';
 }
 
 function regionLatex(words: string): string {
   const [, name, values] = /^(\w+) in \{(.*)\}$/.exec(words) ?? [];
-  if (name) return `${latexOf(name)} \\in \\{${values}\\}`;
+  if (name) return `${toLatex(name)} \\in \\{${values}\\}`;
   const [, first] = /^every k >= (\d+)$/.exec(words) ?? [];
   if (first) return `k \\ge ${first}`;
   return words
     .split(/ (<=|>=|<|>|=) /)
-    .map((part) => ({ '<=': ' \\le ', '>=': ' \\ge ', '<': ' < ', '>': ' > ', '=': ' = ' })[part] ?? latexOf(part))
+    .map((part) => ({ '<=': ' \\le ', '>=': ' \\ge ', '<': ' < ', '>': ' > ', '=': ' = ' })[part] ?? toLatex(part))
     .join('');
 }
 
 function stepLatex({ inequalities, difference, squares, rest }: ArgumentStep, isEqual: boolean): string {
-  const weighted = inequalities.map(({ of, weight }) => `${inequalityLatex(of)}, times $${latexOf(weight)}$`);
+  const weighted = inequalities.map(({ of, weight }) => `${inequalityLatex(of)}, times $${toLatex(weight)}$`);
   const by = weighted.length > 0 ? `By ${weighted.join('; ')}:\n` : '';
-  const least = [...squares.map(squareLatex), ...(rest === '0' ? [] : [latexOf(rest)])].join(' + ');
+  const least = [...squares.map(squareLatex), ...(rest === '0' ? [] : [toLatex(rest)])].join(' + ');
   const more = partsLatex(difference);
   if (isEqual) return `${by}\\[ ${more} = 0. \\]`;
   return `${by}\\[ ${more} \\ge ${least ? `${least} \\ge ` : ''}0. \\]`;
@@ -301,7 +301,7 @@ function stepLatex({ inequalities, difference, squares, rest }: ArgumentStep, is
 /** A sum of what a step shows. */
 export const partsLatex = (parts: readonly Factored[]): string =>
   parts
-    .map(([factor, name]) => (name === '1' ? latexOf(factor) : `${factorLatex(factor)}${partLatex(name)}`))
+    .map(([factor, name]) => (name === '1' ? toLatex(factor) : `${factorLatex(factor)}${partLatex(name)}`))
     .join(' + ')
     .replaceAll('+ -', '- ');
 

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/check/formula.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import { keptNumber } from '../numerics/spaces/float64.js';
@@ -40,7 +40,7 @@ const cells = (vector: Vector): Cells => contents.get(vector)!;
 /** What a method is handed in the place of a thing that it may pass on, but not look into: a branch would hide other steps. */
 function sealed<T>(what: string): T {
   const refuse = (): never => {
-    throw new Refusal(`the method looks into ${what}`);
+    throw new UnsupportedError(`the method looks into ${what}`);
   };
   return new Proxy(Object.freeze({}), { get: refuse, has: refuse, ownKeys: refuse }) as T;
 }
@@ -50,7 +50,7 @@ const known = <T extends object>(what: string, all: T): T =>
   new Proxy(all, {
     get(own, name) {
       if (name in own) return Reflect.get(own, name);
-      throw new Refusal(`the method asks ${what} for ${String(name)}, which proofs do not know`);
+      throw new UnsupportedError(`the method asks ${what} for ${String(name)}, which proofs do not know`);
     },
   });
 
@@ -128,12 +128,13 @@ export class SymbolicLoop {
         const text = formulas[name] ?? letter;
         if (kind === 'integer') {
           const number = ring.valueOf(value(text));
-          if (number?.denominator !== 1n) throw new Refusal(`${name} is any whole number, which proofs do not take`);
+          if (number?.denominator !== 1n)
+            throw new UnsupportedError(`${name} is any whole number, which proofs do not take`);
           return [name, Number(number.numerator)];
         }
         if (kind === 'scalar') return [name, value(text)];
         const schedule = (k: unknown): RationalFunction => {
-          if (k !== token) throw new Refusal('a schedule is asked for another step than the present one');
+          if (k !== token) throw new UnsupportedError('a schedule is asked for another step than the present one');
           return value(text, index);
         };
         return [name, schedule as unknown as Schedule];
@@ -172,7 +173,7 @@ export class SymbolicLoop {
   /** The point z that the method keeps, relative to x*. */
   get anchor(): SymbolicVector {
     const z = this.views.z as Vector | undefined;
-    if (!z || !contents.has(z)) throw new Refusal('the method keeps no point z');
+    if (!z || !contents.has(z)) throw new UnsupportedError('the method keeps no point z');
     return this.place(z);
   }
 
@@ -193,7 +194,7 @@ export class SymbolicLoop {
     this.step(k);
     vectors.forEach((vector, i) => void vector.splice(0, vector.length, ...before[i]));
     if (this.samples.length + this.errors.length > 0 || this.points.some(({ of }) => of !== this.main))
-      throw new Refusal('what lies ahead is known of gradient methods only');
+      throw new UnsupportedError('what lies ahead is known of gradient methods only');
     return this.asks;
   }
 
@@ -272,7 +273,7 @@ export class SymbolicLoop {
     this.ways[way].add(of);
     const { facts } = this.functions.parts.get(of)!;
     if (!isSingleValued(facts) && this.ways.implicit.has(of) && this.ways.explicit.has(of))
-      throw new Refusal('the method takes both subgradients and proximal steps of a function with kinks');
+      throw new UnsupportedError('the method takes both subgradients and proximal steps of a function with kinks');
   }
 
   /** How many coordinates there are, for a method that may do nothing with it but draw one of them. */
@@ -284,7 +285,7 @@ export class SymbolicLoop {
    */
   private stream = (...name: readonly unknown[]): unknown => {
     const { made, names } = this.streams;
-    if (names.has(name.join())) throw new Refusal('the method begins the same random numbers again');
+    if (names.has(name.join())) throw new UnsupportedError('the method begins the same random numbers again');
     names.add(name.join());
     const stream = known('random numbers', { index: this.draw });
     made.add(stream);
@@ -292,8 +293,8 @@ export class SymbolicLoop {
   };
 
   private draw = (count: unknown): unknown => {
-    if (count !== this.count) throw new Refusal('the method draws something else than a coordinate');
-    if (!this.stepping) throw new Refusal('the method draws a coordinate before its first step');
+    if (count !== this.count) throw new UnsupportedError('the method draws something else than a coordinate');
+    if (!this.stepping) throw new UnsupportedError('the method draws a coordinate before its first step');
     const coordinate = sealed('a coordinate that is drawn');
     this.drawn.add(coordinate);
     return coordinate;
@@ -327,7 +328,7 @@ export class SymbolicLoop {
     const { sub, constant, isZero } = this.ring;
     const [star = constant(ratio(0n, 1n)), ...relative] = cells(x);
     if (!isZero(sub(star, constant(ONE))))
-      throw new Refusal('where the method asks for a gradient depends on the origin');
+      throw new UnsupportedError('where the method asks for a gradient depends on the origin');
     return relative;
   }
 
@@ -353,7 +354,7 @@ export class SymbolicLoop {
     const zero = constant(ratio(0n, 1n));
     const one = constant(ONE);
     const refuse = (what: string) => (): never => {
-      throw new Refusal(`the method ${what}`);
+      throw new UnsupportedError(`the method ${what}`);
     };
     const put = (x: Vector, content: Cells): void => void cells(x).splice(0, cells(x).length, ...content);
     const combined = (a: RationalFunction, x: Vector, b: RationalFunction, y: Vector): Cells => {
@@ -365,7 +366,7 @@ export class SymbolicLoop {
     const fraction = (a: Scalar): RationalFunction => a as unknown as RationalFunction;
     return {
       get name(): never {
-        throw new Refusal('the method asks what it is run on');
+        throw new UnsupportedError('the method asks what it is run on');
       },
       scalar: known('scalars', {
         of: arithmetic.of,
@@ -379,14 +380,14 @@ export class SymbolicLoop {
         min: refuse('takes the smaller of two numbers'),
         formula: (text: string) => compile(text, arithmetic, 'method'),
         kept: (first: Scalar) => {
-          if (this.stepping) throw new Refusal('the method makes new numbers to keep in a step');
+          if (this.stepping) throw new UnsupportedError('the method makes new numbers to keep in a step');
           const number = keptNumber(first);
           this.numbers.push(number);
           return number;
         },
       }),
       zeros: () => {
-        if (this.stepping) throw new Refusal('the method makes new vectors in a step');
+        if (this.stepping) throw new UnsupportedError('the method makes new vectors in a step');
         const vector = vectorOf([]);
         this.made.push(vector);
         return vector;
@@ -398,7 +399,7 @@ export class SymbolicLoop {
       mix: (x: Vector, a: Scalar, y: Vector, b: Scalar) => put(x, combined(fraction(a), x, fraction(b), y)),
       dot: (x: Vector, y: Vector) => this.squared(x, y),
       get coordinates(): never {
-        throw new Refusal('the method works on coordinates');
+        throw new UnsupportedError('the method works on coordinates');
       },
       sub,
     } as unknown as Space;
@@ -409,10 +410,11 @@ export class SymbolicLoop {
     const row = this.relative(x);
     const at = this.points.find(({ of, g }) => of === this.main && g && this.same(g, row));
     if (!at || !this.same(row, this.relative(y)) || this.lead(x)?.top.isZero === false)
-      throw new Refusal('the method takes an inner product');
-    if (!this.same(at.x, this.decision)) throw new Refusal('the length of a gradient elsewhere than at the iterate');
+      throw new UnsupportedError('the method takes an inner product');
+    if (!this.same(at.x, this.decision))
+      throw new UnsupportedError('the length of a gradient elsewhere than at the iterate');
     if (this.chosen && (this.chosen.by !== 'length' || this.chosen.at !== at))
-      throw new Refusal('the method goes by more than one length');
+      throw new UnsupportedError('the method goes by more than one length');
     const taken = this.choose('length');
     this.chosen = { by: 'length', at: at as Required<Asked>, along: row, taken };
     return this.ring.mul(taken, taken);
@@ -421,7 +423,8 @@ export class SymbolicLoop {
   private oracle(): Oracle {
     const put = (out: Vector, content: Cells): void => void cells(out).splice(0, cells(out).length, ...content);
     const value = (of: string, x: Vector): SymbolicVector => {
-      if (!this.functions.parts.has(of)) throw new Refusal(`the method asks for ${of}, of which nothing is assumed`);
+      if (!this.functions.parts.has(of))
+        throw new UnsupportedError(`the method asks for ${of}, of which nothing is assumed`);
       const point = this.at(x, of);
       this.asks.push(point);
       this.expectOneWay('explicit', of);
@@ -429,9 +432,10 @@ export class SymbolicLoop {
     };
     /** out = x - step g with g the (sub)gradient at out. */
     const implicit = (of: string, x: Vector, step: Scalar, out: Vector): void => {
-      if (!this.functions.parts.has(of)) throw new Refusal(`the method asks for ${of}, of which nothing is assumed`);
+      if (!this.functions.parts.has(of))
+        throw new UnsupportedError(`the method asks for ${of}, of which nothing is assumed`);
       if (!this.ring.isPositive(step as unknown as RationalFunction))
-        throw new Refusal('the length of a proximal step is not seen to be positive');
+        throw new UnsupportedError('the length of a proximal step is not seen to be positive');
       this.expectOneWay('implicit', of);
       const from = this.place(x);
       const g = this.unknown().slice(1);
@@ -454,7 +458,7 @@ export class SymbolicLoop {
       const along = this.relative(direction);
       const isElsewhere = this.functions.parts.size > 1 || !this.same(at.x, this.decision);
       if (isElsewhere || (by === 'polyak' && !this.same(along, at.g)))
-        throw new Refusal('a step is chosen along what is no gradient');
+        throw new UnsupportedError('a step is chosen along what is no gradient');
       this.chosen = { by, at, along, taken: this.choose(by, factor) };
       return this.chosen.taken;
     };
@@ -462,8 +466,10 @@ export class SymbolicLoop {
     if (this.functions.isOnline)
       return known('the oracle', {
         loss: (k: unknown, x: Vector, out: Vector) => {
-          if (k !== this.token) throw new Refusal('the method asks for the loss of another round than the present one');
-          if (!this.isDecision(this.place(x))) throw new Refusal('a loss is asked for outside of the set of decisions');
+          if (k !== this.token)
+            throw new UnsupportedError('the method asks for the loss of another round than the present one');
+          if (!this.isDecision(this.place(x)))
+            throw new UnsupportedError('a loss is asked for outside of the set of decisions');
           put(out, [undefined, ...value(this.main, x)]);
         },
         project: (x: Vector, out: Vector) => implicit('h', x, this.ring.constant(ONE) as unknown as Scalar, out),
@@ -475,14 +481,16 @@ export class SymbolicLoop {
             coordinates: this.count,
             partialGradient: (i: unknown, x: Vector, out: Vector) => {
               // What is known after a coordinate was moved along depends on which one it was.
-              if (!this.drawn.delete(i)) throw new Refusal('the method does not draw each coordinate that it moves');
+              if (!this.drawn.delete(i))
+                throw new UnsupportedError('the method does not draw each coordinate that it moves');
               const share = this.ring.div(this.ring.constant(ONE), coordinates);
               noisy(x, out, (g) => g.map((weight) => weight && this.ring.mul(share, weight)));
             },
           }
         : {
             sample: (x: Vector, out: Vector, stream: unknown) => {
-              if (!this.streams.made.has(stream)) throw new Refusal('the method samples without random numbers');
+              if (!this.streams.made.has(stream))
+                throw new UnsupportedError('the method samples without random numbers');
               noisy(x, out, (g) => g);
             },
           }),
@@ -495,7 +503,7 @@ export class SymbolicLoop {
       },
       linearMinimizer: (direction: Vector, out: Vector) => {
         if (!this.functions.diameter || this.corner)
-          throw new Refusal('the method asks for more than one corner of a set');
+          throw new UnsupportedError('the method asks for more than one corner of a set');
         const content = this.point();
         this.meanings.push({ corner: true });
         this.corner = { at: content.slice(1), along: this.relative(direction) };
@@ -513,7 +521,7 @@ export class SymbolicLoop {
           put(out, letter === 'T' ? [cells(x)[0], ...this.minus(this.place(x), g)] : [undefined, ...g]);
         },
         resolvent: (x: Vector, step: Scalar, out: Vector) => {
-          if (letter === 'T') throw new Refusal('the method asks for the resolvent of a map');
+          if (letter === 'T') throw new UnsupportedError('the method asks for the resolvent of a map');
           implicit(partCalled(letter, this.functions.parts), x, step, out);
         },
       }),
@@ -531,8 +539,8 @@ export function followed<T>(text: () => T): T {
   try {
     return text();
   } catch (error) {
-    if (error instanceof Refusal || error instanceof BoundlabError) throw error;
-    throw new Refusal(
+    if (error instanceof UnsupportedError || error instanceof BoundlabError) throw error;
+    throw new UnsupportedError(
       `the method can not be followed with symbols in the place of numbers (${(error as Error).message})`,
     );
   }

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { compile, type Formula } from '../language/check/formula.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
@@ -100,15 +100,16 @@ export function saidBy(claim: Claim, scope: SymbolicScope, ring: RationalFunctio
   const { largest, first } = options;
   const isRegret = isSum(claim) && MEANS[claim.left].isOnline === true;
   if (options.isOnline && !isRegret)
-    throw new Refusal('of losses that change from round to round only regret is known');
-  if (isRegret && !options.isOnline) throw new Refusal('regret is about losses that change from round to round');
+    throw new UnsupportedError('of losses that change from round to round only regret is known');
+  if (isRegret && !options.isOnline)
+    throw new UnsupportedError('regret is about losses that change from round to round');
   const terms = new ClaimTerms(ring, scope, USUAL_NAMES);
   // The ring takes denominators apart into those it knows.
   const count = isSum(claim) ? counted(claim, scope, ring) : undefined;
   if (count && !ring.isZero(count)) ring.div(ring.constant(ONE), count);
   const right = terms.value(largest === undefined ? claim.right : argumentOfMax(claim.right, largest));
   if (count) {
-    if (options.isEqual) throw new Refusal('only upper bounds on means have proofs');
+    if (options.isEqual) throw new UnsupportedError('only upper bounds on means have proofs');
     const total = terms.of(MEANS[claim.left].isTotal ? right : ring.mul(count, right));
     const isEven = !total?.some(({ of, weight }) => of && ring.moves(weight));
     return isEven || !MEANS[claim.left].upTo
@@ -121,16 +122,16 @@ export function saidBy(claim: Claim, scope: SymbolicScope, ring: RationalFunctio
   if (!more) {
     // The square of a mean is at most the mean of squares, and no more than that.
     if (options.isEqual && options.inMean)
-      throw new Refusal('the mean of a length is not known from that of its square');
+      throw new UnsupportedError('the mean of a length is not known from that of its square');
     // Of lengths the squares are compared: for that the bound must not be negative.
     if (!ring.isNonnegative(right) || (terms.rate && !ring.isNonnegative(terms.rate)))
-      throw new Refusal('a bound on a length that is not seen to be >= 0');
+      throw new UnsupportedError('a bound on a length that is not seen to be >= 0');
     more = terms.of(ring.sub(ring.mul(right, right), ring.mul(left, left)));
   }
-  if (!more) throw new Refusal('the claim is not linear in gap, squared distance and squared gradient norm');
+  if (!more) throw new UnsupportedError('the claim is not linear in gap, squared distance and squared gradient norm');
   const said = compared(more, terms.rate ?? ring.constant(ONE), first, ring, options.isEqual);
   if (!options.isEqual) return said;
-  if (said.kind !== 'from start') throw new Refusal('only equalities with what was at the start have proofs');
+  if (said.kind !== 'from start') throw new UnsupportedError('only equalities with what was at the start have proofs');
   return { ...said, isEqual: true };
 }
 
@@ -142,7 +143,7 @@ function aboutLeast(
 ): ProvableClaim {
   const said = more && compared(more, rate ?? ring.constant(ONE), 0, ring);
   if (said?.kind !== 'from start' || !ring.isNonnegative(said.rate))
-    throw new Refusal('the bound is no part of the start');
+    throw new UnsupportedError('the bound is no part of the start');
   return { ...said, least: ring.symbol(ring.region.add({ name: LEAST, kind: 'ray' })) };
 }
 
@@ -155,8 +156,8 @@ export function saidOfAll(
 ): ProvableClaim {
   const { of: quantity, upTo, convex, isTotal } = MEANS[left];
   if (first === 0 || upTo || isTotal)
-    throw new Refusal('the mean must be over the points of as many steps, and at least one');
-  if (convex && !isConvex) throw new Refusal(NOT_CONVEX);
+    throw new UnsupportedError('the mean must be over the points of as many steps, and at least one');
+  if (convex && !isConvex) throw new UnsupportedError(NOT_CONVEX);
   const each = compile(right, ring.arithmetic, 'proof')({ ...scope, k: scope.T });
   const start = { quantities: new Map(), constant: ring.constant(ratio(0n, 1n)) };
   return { kind: 'sum', quantity, each, steps: scope.T, start };
@@ -180,16 +181,16 @@ function summed(
 ): ProvableClaim {
   const { of: quantity, upTo, convex, isTotal } = MEANS[left];
   if (first === 0 && !upTo && !isTotal)
-    throw new Refusal('the mean over no steps is the start, where the claim must hold too');
-  if (convex && !isConvex) throw new Refusal(NOT_CONVEX);
+    throw new UnsupportedError('the mean over no steps is the start, where the claim must hold too');
+  if (convex && !isConvex) throw new UnsupportedError(NOT_CONVEX);
   if (!total?.every(({ at, fading }) => (at ?? 'start') === 'start' && fading === 0))
-    throw new Refusal('the bound is no sum of parts of the start');
+    throw new UnsupportedError('the bound is no sum of parts of the start');
   const quantities = measured(total, 'start');
   const rest = total.find(({ of }) => !of)?.weight ?? constant(ratio(0n, 1n));
   const each = slopeOf(rest);
   const once = sub(rest, mul(count, each));
   if ([each, once, ...quantities.values()].some(moves))
-    throw new Refusal('the bound is no part of the start over the number of steps, and a constant');
+    throw new UnsupportedError('the bound is no part of the start over the number of steps, and a constant');
   return { kind: 'sum', quantity, each, start: { quantities, constant: once } };
 }
 
@@ -216,7 +217,7 @@ function compared(
   const start = measured(more, 'start');
   const steady = more.find(({ of, fading }) => !of && fading === 0)?.weight ?? zero;
   if (start.size === 0 && before.size > 0) {
-    if (more.some(({ fading }) => fading > 0)) throw new Refusal('the claim compares nothing with the start');
+    if (more.some(({ fading }) => fading > 0)) throw new UnsupportedError('the claim compares nothing with the start');
     return { kind: 'one step', now, before, rest: steady };
   }
 
@@ -229,26 +230,29 @@ function compared(
     before.size > 0 ||
     more.some(({ at, fading }) => at === 'now' && fading > 0)
   )
-    throw new Refusal('the claim must bound one quantity by those of the start');
-  if (!ring.isPositive(weight)) throw new Refusal(`the factor of ${quantity} is not seen to be positive`);
+    throw new UnsupportedError('the claim must bound one quantity by those of the start');
+  if (!ring.isPositive(weight)) throw new UnsupportedError(`the factor of ${quantity} is not seen to be positive`);
   // Of a bound that is a number nothing is left to compare with the start.
   const { fading } = more.find(({ at }) => at === 'start') ?? { fading: 0 };
   const fades = ({ of, at, fading: own }: ClaimTerm): boolean => own === fading || at === 'now' || (!of && own === 0);
   const offset = div(steady, weight);
-  if (!more.every(fades) || (start.size > 0 && moves(offset))) throw new Refusal('the bound fades in several ways');
+  if (!more.every(fades) || (start.size > 0 && moves(offset)))
+    throw new UnsupportedError('the bound fades in several ways');
   const [[, factor] = [quantity, constant(ONE)]] = start;
   const quantities = new Map([...start].map(([name, value]) => [name, div(value, factor)] as const));
   const anchor = beside && div(beside, weight);
-  if (anchor && (isEqual || moves(anchor))) throw new Refusal('an anchor that counts for more from step to step');
+  if (anchor && (isEqual || moves(anchor)))
+    throw new UnsupportedError('an anchor that counts for more from step to step');
   // Without powers a constant beside the start is an offset.
   const constantPart = fading === 0 ? undefined : more.find((term) => !term.of && term.fading === fading)?.weight;
   const share = constantPart ? div(constantPart, factor) : zero;
   if ([share, ...quantities.values()].some(moves))
-    throw new Refusal('quantities of the start fade at different speeds');
+    throw new UnsupportedError('quantities of the start fade at different speeds');
   const rate = ring.power(base, fading);
   // A potential that bounds the quantity is nowhere negative: with a negative rate both would be 0, and so would this start.
   const isOwnStart = first === 0 && isZero(steady) && !constantPart && !anchor && [...start.keys()].join() === quantity;
-  if (!isEqual && !isOwnStart && !ring.isNonnegative(rate)) throw new Refusal('the rate is not seen to be >= 0');
+  if (!isEqual && !isOwnStart && !ring.isNonnegative(rate))
+    throw new UnsupportedError('the rate is not seen to be >= 0');
   return {
     kind: 'from start',
     quantity,
@@ -280,9 +284,11 @@ function argumentOfMax(formula: Formula, index: number): Formula {
   while (before === '(' && after.startsWith(')')) [before, after] = ['', after.slice(1).trim()];
   const chosen = formula.slice(cuts[index - 1] + 1, cuts[index]).trim();
   if (at < 0 || before !== '' || !/^(\^\(?[\d*k ]+\)?)?\s*\*\s*(D|Delta|gradNorm0)(\^2)?$/.test(after))
-    throw new Refusal('a part of a proof chooses among max(...) where the bound is not max(...)^k times the start');
+    throw new UnsupportedError(
+      'a part of a proof chooses among max(...) where the bound is not max(...)^k times the start',
+    );
   const { is, name } = treeOf(chosen);
   if (is !== 'length' && !(is === 'call' && name === 'abs'))
-    throw new Refusal('the chosen argument of max(...) may be negative');
+    throw new UnsupportedError('the chosen argument of max(...) may be negative');
   return `(${chosen})${after}`;
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import type { Arithmetic } from '../numerics/arithmetic.js';
 import { exactly, ONE, over, type Rational, ratio, root, toNumber } from '../numerics/exact/rational.js';
 import { Polynomial } from './polynomial.js';
@@ -18,7 +18,7 @@ class Symbolic implements RationalFunction {
   ) {}
 
   [Symbol.toPrimitive](): never {
-    throw new Refusal('the method takes a symbol for a number');
+    throw new UnsupportedError('the method takes a symbol for a number');
   }
 }
 
@@ -52,7 +52,7 @@ export class RationalFunctions {
 
   /** From now on the square of a symbol is written as a polynomial in which it has degree 1 at most. */
   relate(symbol: number, square: Polynomial): void {
-    if (square.degree(symbol) > 1) throw new Refusal('a relation must give the square of its symbol');
+    if (square.degree(symbol) > 1) throw new UnsupportedError('a relation must give the square of its symbol');
     this.relations.set(symbol, square);
     if (this.movesIn(square)) this.moving.add(symbol);
   }
@@ -99,8 +99,8 @@ export class RationalFunctions {
 
   power(a: RationalFunction, exponent: number): RationalFunction {
     if (Number.isInteger(2 * exponent) && !Number.isInteger(exponent)) return this.power(this.root(a), 2 * exponent);
-    if (!Number.isInteger(exponent)) throw new Refusal('an exponent that is no whole number');
-    if (Math.abs(exponent) > 64) throw new Refusal('an exponent above 64');
+    if (!Number.isInteger(exponent)) throw new UnsupportedError('an exponent that is no whole number');
+    if (Math.abs(exponent) > 64) throw new UnsupportedError('an exponent above 64');
     const base = exponent < 0 ? this.inverse(a) : a;
     let result = this.constant(ONE);
     for (let i = 0; i < Math.abs(exponent); i++) result = this.mul(result, base);
@@ -131,7 +131,7 @@ export class RationalFunctions {
       for (let n = 0; n < power; n++) all = all.times(this.denominators[i]);
       return all;
     }, Polynomial.constant(ONE));
-    if (!this.isNonnegative(a)) throw new Refusal('the root of what may be negative');
+    if (!this.isNonnegative(a)) throw new UnsupportedError('the root of what may be negative');
     if (this.isZero(a)) return a;
     const number = this.valueOf(a);
     if (number && this.rounding === 'rounded') return this.constant(exactly(Math.sqrt(toNumber(number))));
@@ -193,7 +193,7 @@ export class RationalFunctions {
 
   private asArithmetic(): Arithmetic<RationalFunction> {
     const refuse = (what: string) => (): never => {
-      throw new Refusal(`${what} of a symbol`);
+      throw new UnsupportedError(`${what} of a symbol`);
     };
     const number = (a: RationalFunction, what: string): number => {
       const value = this.valueOf(a);
@@ -203,7 +203,7 @@ export class RationalFunctions {
       const [, whole, part = '', exponent = '0'] =
         /^(\d+)(?:\.(\d+))?(?:e([-+]?\d+))?$/.exec(text) ?? refuse('the value')();
       if ((whole + part).replace(/^0+/, '').length > DIGITS)
-        throw new Refusal(`a number of more than ${DIGITS} digits, which may have been rounded`);
+        throw new UnsupportedError(`a number of more than ${DIGITS} digits, which may have been rounded`);
       const shift = Number(exponent) - part.length;
       const power = 10n ** BigInt(Math.abs(shift));
       return this.constant(shift < 0 ? ratio(BigInt(whole + part), power) : ratio(BigInt(whole + part) * power, 1n));
@@ -241,13 +241,13 @@ export class RationalFunctions {
       acos: refuse('acos'),
       floor: refuse('floor'),
       get pi(): never {
-        throw new Refusal('pi, which is no rational number');
+        throw new UnsupportedError('pi, which is no rational number');
       },
     };
   }
 
   private inverse(b: RationalFunction): RationalFunction {
-    if (b.top.isZero) throw new Refusal('a division by zero');
+    if (b.top.isZero) throw new UnsupportedError('a division by zero');
     // 1/sqrt(k + 1) is sqrt(k + 1)/(k + 1), whose square has no root.
     const moving = this.roots.find(({ of, symbol }) => of.degree(0) > 0 && b.top.degree(symbol) === 1);
     const others = moving && b.top.dividedBy(Polynomial.symbol(moving.symbol));

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import * as ours from '../library/methods/index.generated.js';
 import { isOfLines } from '../simulation/compile/method.js';
 import type { Method } from '../simulation/method.js';
@@ -28,12 +28,14 @@ export function ownText({ init }: Method): Method['init'] {
     BY_WAYS.exec(code)?.[0].trim() ??
     [...code.matchAll(/\.\s*([A-Za-z_$][\w$]*)/g)].find(([, name]) => !ASKED.test(name))?.[0] ??
     assignmentIn(code);
-  if (found) throw new Refusal(`the steps of the method may not all be alike: its text has "${found}" in it`);
+  if (found) throw new UnsupportedError(`the steps of the method may not all be alike: its text has "${found}" in it`);
   const outside = new Proxy(Object.freeze({}), {
     has: () => true,
     get(_, name) {
       if (name === Symbol.unscopables || name === 'undefined') return undefined;
-      throw new Refusal(`the method speaks of ${String(name)}, which stands outside of its own text and may change`);
+      throw new UnsupportedError(
+        `the method speaks of ${String(name)}, which stands outside of its own text and may change`,
+      );
     },
   });
   const value = /^init\s*\(/.test(text) ? `({ ${text} }).init` : `(${text})`;
@@ -41,8 +43,8 @@ export function ownText({ init }: Method): Method['init'] {
     const made = new Function('outside', `with (outside) return (() => { 'use strict'; return ${value}; })()`);
     return made(outside) as Method['init'];
   } catch (error) {
-    if (error instanceof Refusal) throw error;
-    throw new Refusal(`the text of the method can not be read by itself (${(error as Error).message})`);
+    if (error instanceof UnsupportedError) throw error;
+    throw new UnsupportedError(`the text of the method can not be read by itself (${(error as Error).message})`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { compile, type Formula } from '../language/check/formula.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { Invariant, Proof } from '../simulation/theorem.js';
@@ -19,7 +19,7 @@ export function slacksOf(posed: Block, proof: Proof, statement: ProofStatement):
   const block = withLeast(posed, statement);
   if (!invariant) return [slackOf(block, proof, statement)];
   const [now] = block.potentials.slice(-1);
-  if (!now) throw new Refusal('a claim about one step has no start at which an invariant could be shown');
+  if (!now) throw new UnsupportedError('a claim about one step has no start at which an invariant could be shown');
   const held = (): SymbolicForm => potentialAt(now, invariant, statement);
   const informed = { ...block, conditions: new Map([...block.conditions, ['invariant', held]]) };
   const own = slackOf(informed, proof, statement);
@@ -52,7 +52,8 @@ function potentialAt(
   const sum = new SymbolicForm(ring);
   for (const [key, formula] of Object.entries(potential)) {
     const term = terms.get(key) ?? terms.get(turned(key));
-    if (!term) throw new Refusal(`the potential speaks of "${key}"; known are ${[...terms.keys()].join('; ')}`);
+    if (!term)
+      throw new UnsupportedError(`the potential speaks of "${key}"; known are ${[...terms.keys()].join('; ')}`);
     sum.add(compile(formula, ring.arithmetic, 'proof')(scopeAt(k)), term);
   }
   return sum;
@@ -73,12 +74,15 @@ export function slackOf(block: Block, proof: Proof, statement: ProofStatement): 
   for (const one of potentials) slack.add(ring.mul(minus, one.factor), potentialAt(one, proof, statement));
   for (const [key, formula] of Object.entries(multipliersOf(proof[name], block))) {
     const weight = compile(formula, ring.arithmetic, 'proof')((name === 'step' ? scopeOfStep : scopeAt)(k));
-    if (isEqual && !isEquation(key)) throw new Refusal(`"${key}" in ${name} is no equation, and the claim is one`);
+    if (isEqual && !isEquation(key))
+      throw new UnsupportedError(`"${key}" in ${name} is no equation, and the claim is one`);
     if (!isEquation(key) && !ring.region.isNonnegative(beforeHorizon(statement, name)(weight.top)))
-      throw new Refusal(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
+      throw new UnsupportedError(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
     const condition = conditions.get(key.trim().replace(/\s*,\s*/, ', '));
     if (!condition)
-      throw new Refusal(`${name} speaks of the condition "${key}"; known are ${[...conditions.keys()].join('; ')}`);
+      throw new UnsupportedError(
+        `${name} speaks of the condition "${key}"; known are ${[...conditions.keys()].join('; ')}`,
+      );
     slack.add(weight, condition());
   }
   return toldBySlope(slack, block, statement);
@@ -174,6 +178,6 @@ export function scaleOf(proof: Proof, statement: ProofStatement, k?: RationalFun
   const formula = proof.scale ?? (key && proof.potential?.[key]) ?? '0';
   const at = (isFree(statement) && k) || ring.constant(ratio(BigInt(first), 1n));
   const scale = compile(formula, ring.arithmetic, 'proof')(scopeAt(at));
-  if (!ring.isPositive(scale)) throw new Refusal('the scale of the potential is not seen to be positive');
+  if (!ring.isPositive(scale)) throw new UnsupportedError('the scale of the potential is not seen to be positive');
   return scale;
 }

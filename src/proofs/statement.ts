@@ -1,5 +1,5 @@
-import { Refusal } from '../common/errors.js';
-import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
+import { UnsupportedError } from '../common/errors.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import { findAmbiguousName } from '../language/check/reservedNames.js';
 import { compared, isZero, ONE, type Rational, ratio, written, ZERO } from '../numerics/exact/rational.js';
 import { requirement } from '../problems/assumption.js';
@@ -117,13 +117,14 @@ export function statementOf(
     : larger
       ? { ...asked, right: larger.with(LARGER) }
       : asked;
-  if (claim.is !== '<=' && claim.is !== '=') throw new Refusal('only upper bounds and equalities have proofs');
+  if (claim.is !== '<=' && claim.is !== '=') throw new UnsupportedError('only upper bounds and equalities have proofs');
   const { kind } = claim.quantifier;
   if (kind !== 'every-run' && kind !== 'in-expectation')
-    throw new Refusal('only claims about every run, or about means, have proofs');
-  if (theorem.problem) throw new Refusal('it is about one function, of which its values are all that is known');
+    throw new UnsupportedError('only claims about every run, or about means, have proofs');
+  if (theorem.problem)
+    throw new UnsupportedError('it is about one function, of which its values are all that is known');
   const ambiguous = findAmbiguousName(theorem);
-  if (ambiguous) throw new Refusal(`${ambiguous} is not what proofs know by that name`);
+  if (ambiguous) throw new UnsupportedError(`${ambiguous} is not what proofs know by that name`);
   const cell = cellOf(Object.fromEntries(Object.entries(given).filter(([name]) => isPlace(name))) as Proof['region']);
   const reading = new Reading(fixed, cell);
   const { ring, scope } = reading;
@@ -131,9 +132,11 @@ export function statementOf(
   const first = firstOf(theorem, claim);
   const sums = isSum(claim);
   if (first > MOST_STEPS)
-    throw new Refusal(`the claim begins at k = ${first}, and only ${MOST_STEPS} first steps are followed one by one`);
+    throw new UnsupportedError(
+      `the claim begins at k = ${first}, and only ${MOST_STEPS} first steps are followed one by one`,
+    );
   // A sum begins with the first step, whatever k it is claimed from; and a claim at k about one step is about that from k - 1.
-  const isAfterStep = [claim.left, claim.right].some((side) => symbolsOf(side).some((name) => name.endsWith('Prev')));
+  const isAfterStep = [claim.left, claim.right].some((side) => freeSymbols(side).some((name) => name.endsWith('Prev')));
   // The length of the last step is known from the first one on.
   const steps = /^moved/.test(claim.left) ? 1 : 0;
   const from = isLast ? steps : sums ? 0 : isAfterStep ? Math.max(0, first - 1) : first;
@@ -151,23 +154,25 @@ export function statementOf(
   const bounding = boundingSteps(theorem, claim);
   if (isLast) {
     if (scope[HORIZON] || sums || isAfterStep)
-      throw new Refusal('the bound has powers of k to the k, and steps are tuned');
+      throw new UnsupportedError('the bound has powers of k to the k, and steps are tuned');
     const more = reading.symbol(`${HORIZON}'`, { kind: 'ray' }, `(${HORIZON} - ${first})`);
     scope[HORIZON] = ring.add(more, ring.constant(ratio(BigInt(first), 1n)));
   }
   const horizon = isLast ? ring.region.names.indexOf(`${HORIZON}'`) : undefined;
   const assumed = readConstants(theorem, claim, given, reading, bounding);
   const free = readParameters(theorem, claim, given, reading, bounding);
-  if (bounding && !scope[bounding.name]) throw new Refusal(`${bounding.name} is a part of steps that are no range`);
+  if (bounding && !scope[bounding.name])
+    throw new UnsupportedError(`${bounding.name} is a part of steps that are no range`);
   if (larger) reading.larger(larger);
   const facts = new Map(assumed.map(({ fact, symbols }) => [fact, symbols.map((name) => scope[name])]));
 
   const stranger = [...cell.keys()].find((name) => !ring.region.names.includes(name) && !fixed.has(name));
-  if (stranger) throw new Refusal(`a cell in ${stranger}, which is no symbol of the region`);
+  if (stranger) throw new UnsupportedError(`a cell in ${stranger}, which is no symbol of the region`);
   const functions = classOf(facts, ring);
   // At the end k is T; where no step depends on T, that is any k.
   const atEnd = conditionsOf(claim).includes('k == T');
-  if (atEnd && scope.T && !sums) throw new Refusal('the steps depend on their number, and the claim is no mean');
+  if (atEnd && scope.T && !sums)
+    throw new UnsupportedError('the steps depend on their number, and the claim is no mean');
   const weights = isWeighted(theorem) ? reading.weights(k, from) : undefined;
   const offsets = new Map([
     ...(weights ? [[weights.symbol, { letter: WEIGHT, least: weights.least.top }] as const] : []),
@@ -184,7 +189,7 @@ export function statementOf(
   const claimed = { ...scopeAt(spokenOf), ...(atEnd && { T: spokenOf }) };
   const isOfTuned = speaksOfTuning(theorem, claim) || proofTunedTo.length > 0;
   if (speaksOfTuning(theorem, claim) && !(atEnd && scope.T && sums))
-    throw new Refusal('the bound speaks of how steps are tuned, and the claim is no mean over all of them');
+    throw new UnsupportedError('the bound speaks of how steps are tuned, and the claim is no mean over all of them');
   const { D, Delta } = isOfTuned ? scope : {};
   const known = new Map<Quantity, RationalFunction>([
     ...reading.known,
@@ -205,17 +210,17 @@ export function statementOf(
     isOnline: functions.isOnline,
     first: isLast ? steps : first,
   };
-  if (isOfTuned && isEqual) throw new Refusal('only upper bounds by tuned steps have proofs');
+  if (isOfTuned && isEqual) throw new UnsupportedError('only upper bounds by tuned steps have proofs');
   const said = isOfTuned ? saidOfAll(claim, scope, ring, options) : saidBy(claim, claimed, ring, options);
   if (said.kind === 'from start' && said.least) {
-    if (scope[LEAST]) throw new Refusal(`the letter ${LEAST} is taken`);
+    if (scope[LEAST]) throw new UnsupportedError(`the letter ${LEAST} is taken`);
     scope[LEAST] = said.least;
   }
   let chosen: ChosenStep | undefined;
   const choose = (by: ChosenBy, factor = ring.constant(ONE)): RationalFunction => {
     const [{ facts: known }] = functions.parts.values();
     chosen ??= new ChosenStep(by, factor, ring, known, functions.isConvex);
-    if (scope[chosen.name]) throw new Refusal(`the letter ${chosen.name} is taken`);
+    if (scope[chosen.name]) throw new UnsupportedError(`the letter ${chosen.name} is taken`);
     chosen.expect(by, factor);
     return chosen.taken;
   };
@@ -290,7 +295,7 @@ class Reading {
 
   /** Where a bound speaks of max(a, b*Delta): it is about any number that is at least both. */
   larger({ least, share }: { readonly least: Formula; readonly share: Formula }): void {
-    if (this.scope[LARGER]) throw new Refusal(`the letter ${LARGER} is taken`);
+    if (this.scope[LARGER]) throw new UnsupportedError(`the letter ${LARGER} is taken`);
     const more = this.symbol(`${LARGER}'`, { kind: 'ray' }, `(max(${least}, ${share}*Delta) - ${least})`);
     this.scope[LARGER] = this.ring.add(this.value(least), more);
     this.known.set('gap', this.ring.div(this.scope[LARGER], this.value(share)));
@@ -423,25 +428,26 @@ function readParameters(
     }
     const { rule: wide, positive = [] }: Widened = isOfTuned ? { rule: told } : widened(told, theorem.parameters);
     const rule = told === own ? narrowed(name, wide, conditions) : wide;
-    const known = positive.filter((formula) => !bounding || !symbolsOf(formula).includes(bounding.name));
+    const known = positive.filter((formula) => !bounding || !freeSymbols(formula).includes(bounding.name));
     const all = (seen: (a: RationalFunction) => boolean): boolean =>
       known.every((formula) => ring.aside(() => seen(value(formula))));
     const mayVanish = rule.kind === 'positive' && !all(ring.isPositive) && all(ring.isNonnegative);
-    if (!mayVanish && !all(ring.isPositive)) throw new Refusal(`${name} is not seen to be positive`);
+    if (!mayVanish && !all(ring.isPositive)) throw new UnsupportedError(`${name} is not seen to be positive`);
     if (rule.kind === 'formula') {
       scope[name] = value(rule.formula);
       if (told === own) continue;
-      if (!ring.isPositive(scope[name])) throw new Refusal(`${name} is not seen to be positive`);
+      if (!ring.isPositive(scope[name])) throw new UnsupportedError(`${name} is not seen to be positive`);
       if (own.kind === 'range') say(name, `${name} > 0`);
-    } else if (rule.kind === 'choice') throw new Refusal(`${name} has one of several values, which must be given`);
+    } else if (rule.kind === 'choice')
+      throw new UnsupportedError(`${name} has one of several values, which must be given`);
     else if (rule.kind === 'positive') {
       scope[name] = reading.symbol(name, { kind: 'ray', open: mayVanish ? [] : [0] });
       free.push({ name, symbol: name });
       say(name, `${name} ${mayVanish ? '>=' : '>'} 0`);
     } else if (rule.high === ENDLESS) {
       const low = value(rule.low);
-      if (!ring.isPositive(low)) throw new Refusal(`the least ${name} is not seen to be positive`);
-      if (reading.endsOf(`${name}'`)) throw new Refusal(`a cell in a range of ${name} that has no end`);
+      if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} is not seen to be positive`);
+      if (reading.endsOf(`${name}'`)) throw new UnsupportedError(`a cell in a range of ${name} that has no end`);
       const open = rule.open.low ? [0 as const, 1 as const] : [0 as const];
       const place = reading.symbol(`${name}'`, { kind: 'unit', open }, `((${rule.low})/${name})`);
       free.push({ name, symbol: `${name}'` });
@@ -492,12 +498,12 @@ const isWeighted = ({ method, measures }: Theorem): boolean =>
 /** Parameters that the claim or the steps depend on, by way of others too. */
 function spokenOfIn({ parameters, method, with: bound }: Theorem, { left, right }: Claim): ReadonlySet<string> {
   const letters = Object.entries(method?.parameters ?? {}).map(([name, [, letter]]) => bound[name] ?? letter);
-  const names = new Set([left, right, ...letters].flatMap((formula) => symbolsOf(formula)));
+  const names = new Set([left, right, ...letters].flatMap((formula) => freeSymbols(formula)));
   for (const name of names)
     if (Object.hasOwn(parameters, name)) {
       const { rule } = widened(parameters[name], parameters);
       if (rule.kind !== 'positive')
-        for (const other of formulasOf(rule).flatMap((formula) => symbolsOf(formula))) names.add(other);
+        for (const other of formulasOf(rule).flatMap((formula) => freeSymbols(formula))) names.add(other);
     }
   return names;
 }

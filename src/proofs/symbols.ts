@@ -1,5 +1,5 @@
-import { Refusal } from '../common/errors.js';
-import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
+import { UnsupportedError } from '../common/errors.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import {
   absolute,
   compared,
@@ -129,7 +129,7 @@ export class Letters {
     const value = compile(text, ring.arithmetic, 'proof')(scopeOfStep(k));
     // Nor may an exponent have letters.
     if (!PLAIN.test(text) || /[A-Za-z]\w*\s*\(|\^\s*[(A-Za-z]/.test(text)) return this.written(value);
-    for (const name of symbolsOf(text)) if (name !== 'k') this.spoken.add(name);
+    for (const name of freeSymbols(text)) if (name !== 'k') this.spoken.add(name);
     return text;
   }
 
@@ -161,7 +161,7 @@ export class Letters {
         return [this.own[i], intervalText(ring.region.symbols[i])];
       });
     const all = [...region, ...roots, ...Object.entries(letters)].map(([name]) => name);
-    if (new Set(all).size < all.length) throw new Refusal('two letters of the proof have one name');
+    if (new Set(all).size < all.length) throw new UnsupportedError('two letters of the proof have one name');
     const named = weights.length > 0 ? { weights: weights.map((i) => this.own[i]) } : {};
     return { region: Object.fromEntries(region), roots: Object.fromEntries(roots), letters, ...named };
   }

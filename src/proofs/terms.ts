@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { compile, type Formula } from '../language/check/formula.js';
 import { type Rational, ratio, toNumber } from '../numerics/exact/rational.js';
 import type { SymbolicScope } from './loop.js';
@@ -114,8 +114,9 @@ export class ClaimTerms<Q extends string> {
     if (ring.valueOf(b)) return ring.arithmetic.pow(a, b);
     const { slope, constant } = linearInSteps(b);
     const rate = ring.power(a, toNumber(slope));
-    if (this.rate && !ring.isZero(ring.sub(this.rate, rate))) throw new Refusal('powers with two different bases');
-    if (ring.moves(rate)) throw new Refusal('a power whose base changes from step to step');
+    if (this.rate && !ring.isZero(ring.sub(this.rate, rate)))
+      throw new UnsupportedError('powers with two different bases');
+    if (ring.moves(rate)) throw new UnsupportedError('a power whose base changes from step to step');
     this.rate = rate;
     return ring.mul(ring.power(a, toNumber(constant)), ring.symbol(this.marker));
   };
@@ -125,7 +126,7 @@ function linearInSteps({ top, below }: RationalFunction): { slope: Rational; con
   let [slope, constant] = [ratio(0n, 1n), ratio(0n, 1n)];
   for (const { powers, weight } of top) {
     if (below.some((power) => power > 0) || powers.some((power, i) => power > (i === 0 ? 1 : 0)))
-      throw new Refusal('a power whose exponent is not linear in k');
+      throw new UnsupportedError('a power whose exponent is not linear in k');
     if (powers[0] === 1) slope = weight;
     else constant = weight;
   }

@@ -1,5 +1,5 @@
-import { Refusal } from '../common/errors.js';
-import { type Formula, symbolsOf } from '../language/check/formula.js';
+import { UnsupportedError } from '../common/errors.js';
+import { type Formula, freeSymbols } from '../language/check/formula.js';
 import { symbolOf, treeOf } from '../language/check/scalarExpression.js';
 import { parts, type Tree } from '../language/syntax/tree.js';
 import { requirement } from '../problems/assumption.js';
@@ -7,7 +7,7 @@ import type { Claim, ParameterRule, Theorem } from '../simulation/theorem.js';
 
 /** Lengths, gaps and numbers of steps that steps are tuned to: for a proof, any positive numbers. */
 export const TUNED_TO = ['T', 'D', 'Delta'];
-export const isTuned = (text: Formula): boolean => symbolsOf(text).some((name) => TUNED_TO.includes(name));
+export const isTuned = (text: Formula): boolean => freeSymbols(text).some((name) => TUNED_TO.includes(name));
 
 export function formulasOf(rule: ParameterRule): readonly Formula[] {
   if (rule.kind === 'formula') return [rule.formula];
@@ -17,7 +17,7 @@ export function formulasOf(rule: ParameterRule): readonly Formula[] {
 /** What the steps of a theorem are tuned to. */
 export function tunedTo({ with: bound, parameters }: Theorem): string[] {
   const formulas = [...Object.values(bound), ...Object.values(parameters).flatMap(formulasOf)];
-  return TUNED_TO.filter((name) => formulas.some((formula) => symbolsOf(formula).includes(name)));
+  return TUNED_TO.filter((name) => formulas.some((formula) => freeSymbols(formula).includes(name)));
 }
 
 /**
@@ -25,7 +25,7 @@ export function tunedTo({ with: bound, parameters }: Theorem): string[] {
  * it is about any number of steps, T.
  */
 export function balancedBy({ right }: Claim): string[] {
-  const spoken = symbolsOf(right);
+  const spoken = freeSymbols(right);
   return right.includes('sqrt(k)') && spoken.includes('D')
     ? TUNED_TO.filter((name) => name === 'T' || spoken.includes(name))
     : [];
@@ -112,9 +112,11 @@ const MIN = /^min\(([^,()]+), (.*)\)$/;
 /** Whether a bound speaks of what steps are tuned with, as of c in eta = c*D/(G*sqrt(T)): then it is about those steps only. */
 export function speaksOfTuning({ parameters }: Theorem, { right }: Claim): boolean {
   const factors = Object.values(parameters).flatMap((rule) =>
-    rule.kind === 'formula' && isTuned(rule.formula) ? symbolsOf(rule.formula) : [],
+    rule.kind === 'formula' && isTuned(rule.formula) ? freeSymbols(rule.formula) : [],
   );
-  return symbolsOf(right).some((name) => name !== 'T' && factors.includes(name) && parameters[name]?.kind === 'range');
+  return freeSymbols(right).some(
+    (name) => name !== 'T' && factors.includes(name) && parameters[name]?.kind === 'range',
+  );
 }
 
 const isPositive = ({ low, open }: Extract<ParameterRule, { kind: 'range' }>): boolean =>
@@ -142,7 +144,7 @@ export function tunedCases(
     const range = factor ? parameters[factor] : undefined;
     if (!bound || range?.kind !== 'range' || !isPositive(range)) continue;
     if ([SHARE, MORE].some((one) => taken.includes(one)))
-      throw new Refusal(`the letters ${SHARE} and ${MORE} are taken`);
+      throw new UnsupportedError(`the letters ${SHARE} and ${MORE} are taken`);
     const formula = (text: Formula): ParameterRule => ({ kind: 'formula', formula: text });
     const least = `(${bound})*${reciprocal(rest)}`;
     const open = { low: true, high: false };

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { compile, type Formula } from '../language/check/formula.js';
 import { compared, ZERO } from '../numerics/exact/rational.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../simulation/theorem.js';
@@ -47,7 +47,7 @@ function refusable(region: () => readonly string[]): ProofVerification {
   try {
     return { status: 'proved', region: region() };
   } catch (error) {
-    if (error instanceof Refusal) return { status: 'refused', why: error.reason };
+    if (error instanceof UnsupportedError) return { status: 'refused', why: error.reason };
     if (error instanceof BoundlabError) return { status: 'refused', why: error.message };
     throw error;
   }
@@ -92,7 +92,8 @@ function regionOf(theorem: Theorem, claim: Claim, piece: Piece, values: GivenPar
  */
 function covered(theorem: Theorem, claim: Claim, parts: readonly Proof[], within: Proof['region']): readonly Piece[] {
   const pieces = new Map<string, { readonly piece: Piece; readonly cells: RegionCell[] }>();
-  if (parts.some(isInTerms) && !parts.every(isInTerms)) throw new Refusal('only some parts of the proof are in terms');
+  if (parts.some(isInTerms) && !parts.every(isInTerms))
+    throw new UnsupportedError('only some parts of the proof are in terms');
   for (const { region = {}, largest, terms } of parts) {
     const own = Object.entries(region).filter(([name]) => !isPlace(name));
     const piece = {
@@ -107,10 +108,10 @@ function covered(theorem: Theorem, claim: Claim, parts: readonly Proof[], within
   const claimed = cellOf(within);
   for (const { cells } of pieces.values()) {
     if (cells.length > 1 && cells.some(({ size }) => size === 0))
-      throw new Refusal('two parts speak of the same piece');
+      throw new UnsupportedError('two parts speak of the same piece');
     if (!cells.every((cell) => cell.size === 0 || isWithin(cell, claimed)))
-      throw new Refusal('a cell reaches out of the region that is claimed');
-    if (!isFilled(claimed, cells)) throw new Refusal('the cells leave a part of the region out');
+      throw new UnsupportedError('a cell reaches out of the region that is claimed');
+    if (!isFilled(claimed, cells)) throw new UnsupportedError('the cells leave a part of the region out');
   }
   const all = [...pieces.values()].map(({ piece }) => piece);
   expectWhole(theorem, claim, all);
@@ -124,7 +125,7 @@ function expectWhole(theorem: Theorem, claim: Claim, parts: readonly Piece[]): v
   const [name] = split;
   const rule = theorem.parameters[name];
   if (split.length !== 1 || rule?.kind !== 'range' || parts.some(({ region }) => region?.[name]?.kind !== 'range'))
-    throw new Refusal('parts of a proof must split the range of one parameter');
+    throw new UnsupportedError('parts of a proof must split the range of one parameter');
   const ranges = parts.map(({ region }) => region![name] as Range);
   for (const values of choicesOf(theorem, claim))
     filled(regionOf(theorem, claim, parts[0], values), name, rule, ranges);
@@ -145,7 +146,8 @@ function filled({ ring, value }: PieceRegion, name: string, rule: Range, ranges:
   });
   const last = ranges[ranges.length - 1];
   const reaches = last.high === ENDLESS || (same(last.high, rule.high) && (!last.open.high || rule.open.high));
-  if (!begins || !chained || !reaches) throw new Refusal(`the parts leave a piece of the range of ${name} out`);
+  if (!begins || !chained || !reaches)
+    throw new UnsupportedError(`the parts leave a piece of the range of ${name} out`);
 }
 
 /** More combinations of values than this are not gone through. */
@@ -154,8 +156,9 @@ const MOST_CHOICES = 200;
 /** Shows the claim on the region that one part of a proof speaks of, or throws. */
 function expectShown(theorem: Theorem, claim: Claim, proof: Proof): void {
   const choices = choicesOf(theorem, claim);
-  if (choices.length > MOST_CHOICES) throw new Refusal(`parameters have ${choices.length} combinations of values`);
-  if (proof.always && !isInTerms(proof)) throw new Refusal('only a proof in terms says what is always so');
+  if (choices.length > MOST_CHOICES)
+    throw new UnsupportedError(`parameters have ${choices.length} combinations of values`);
+  if (proof.always && !isInTerms(proof)) throw new UnsupportedError('only a proof in terms says what is always so');
   for (const values of choices) {
     if (isInTerms(proof)) {
       new ProofInTerms(theorem, claim, proof, values).expectShown();
@@ -167,7 +170,9 @@ function expectShown(theorem: Theorem, claim: Claim, proof: Proof): void {
       for (const slack of slacksOf(block, proof, statement)) settle(block, slack, statement);
     for (const denominator of ring.denominators)
       if (!ring.region.isPositive(denominator))
-        throw new Refusal(`the denominator ${denominator.written(ring.region.names)} is not seen to be positive`);
+        throw new UnsupportedError(
+          `the denominator ${denominator.written(ring.region.names)} is not seen to be positive`,
+        );
   }
 }
 
@@ -191,21 +196,22 @@ function settle({ name, noises }: Block, slack: SymbolicForm, statement: ProofSt
   const placed = beforeHorizon(statement, name);
   const { constant, values } = slack.linear;
   const [left] = values.values();
-  if (left) throw new Refusal(`in ${name} function values do not cancel: ${ring.written(left)} is left`);
+  if (left) throw new UnsupportedError(`in ${name} function values do not cancel: ${ring.written(left)} is left`);
   if (said.kind === 'from start' && said.isEqual) {
     // Products of noise with what was there before it have the mean 0.
     const others = [...slack.entries()].filter(({ at, weight }) => {
       const [i, j] = at.split(',').map(Number);
       return !ring.isZero(weight) && !(i < j && noises.includes(j));
     });
-    if (others.length > 0) throw new Refusal(`in ${name} something is left: ${ring.written(others[0].weight)}`);
+    if (others.length > 0)
+      throw new UnsupportedError(`in ${name} something is left: ${ring.written(others[0].weight)}`);
     return;
   }
-  if (!ring.region.isNonnegative(placed(constant.top))) throw new Refusal(`in ${name} a constant is left`);
+  if (!ring.region.isNonnegative(placed(constant.top))) throw new UnsupportedError(`in ${name} a constant is left`);
   const others = (i: number): boolean => !noises.includes(i);
   for (const part of [others, ...noises.map((noise) => (i: number) => i === noise || (i > noise && others(i)))]) {
     const matrix = slack.matrix(part).map((row) => row.map(placed));
     const why = indefinite(matrix, ring);
-    if (why) throw new Refusal(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
+    if (why) throw new UnsupportedError(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
   }
 }

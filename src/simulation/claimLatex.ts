@@ -1,7 +1,7 @@
 import { under } from '../common/suggestions.js';
 import { atStep } from '../language/check/atStep.js';
 import { treeOf } from '../language/check/scalarExpression.js';
-import { latexOf, latexOfTree } from '../language/print/latex.js';
+import { latexOfTree, toLatex } from '../language/print/latex.js';
 import { inFull, type Meanings, meaningOf, numbersIn, ownMeaningOf } from '../language/print/meanings.js';
 import { read } from '../language/syntax/parser.js';
 import { isPoint, type Operation, type Tree } from '../language/syntax/tree.js';
@@ -78,5 +78,5 @@ const SIGNS: Readonly<Record<Relation, string>> = { '<=': '\\le', '>=': '\\ge', 
 
 /** The relation and what follows it. */
 export function boundLatex({ is, right }: Pick<Claim, 'is' | 'right'>, meanings: Meanings): string {
-  return `${SIGNS[is]} ${latexOf(right, meanings)}`;
+  return `${SIGNS[is]} ${toLatex(right, meanings)}`;
 }

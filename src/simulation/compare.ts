@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile, symbolsOf } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { assumedName, floatField, roughField } from './experiment.js';
 import type { Claim, ObservedRow } from './theorem.js';
@@ -88,7 +88,7 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
   const scale = claim.scale ? compile(claim.scale, A, where) : undefined;
   const left = compile(claim.left, A, where);
   const right = compile(claim.right, A, where);
-  const compared = [...symbolsOf(claim.left, where), ...symbolsOf(claim.right, where)];
+  const compared = [...freeSymbols(claim.left, where), ...freeSymbols(claim.right, where)];
   const needed = neededBy(claim, compared);
   const float = A === floatField;
   const zero = A.of(0);
@@ -185,7 +185,7 @@ function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
   const isUnbounded = claim.is !== '=' && rn === (claim.is === '<=' ? Infinity : -Infinity);
   // A mean over no steps is 0/0, beside a bound over k.
   if (isUnbounded && Number.isNaN(ln) && 'k' in scope && A.toNumber(scope.k) === 0) return SKIPPED;
-  const bounding = symbolsOf(claim.right).filter((symbol) => symbol in scope);
+  const bounding = freeSymbols(claim.right).filter((symbol) => symbol in scope);
   // The bound has overflowed with the run: 1/A_k is 0 then, and a measured bound is NaN.
   const overflows =
     bounding.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) || (isInfinite(ln) && Number.isNaN(rn));
@@ -204,13 +204,13 @@ function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
  * negative constant, which may be a rounded zero: Delta is, if the run starts at the minimizer.
  */
 const isInputBound = ({ claim, A, measured }: Context, scope: Record<string, Scalar>): boolean =>
-  symbolsOf(claim.right).every(
+  freeSymbols(claim.right).every(
     (symbol) => !measured.has(symbol) && !(symbol in scope && A.toNumber(scope[symbol]) < 0),
   );
 
 /** @throws DefinitionError unless float64 is the reason that a bound is not finite, as in `sqrt(1 - eta*L)` or `exp(k)/exp(k)` */
 function expectFiniteBound({ claim, where }: Context, scope: Record<string, Scalar>, bound: number): void {
-  const entries = symbolsOf(claim.right).map((symbol) => [symbol, floatField.toNumber(scope[symbol])] as const);
+  const entries = freeSymbols(claim.right).map((symbol) => [symbol, floatField.toNumber(scope[symbol])] as const);
   // A constant that is not a number is the fault of the scenario, which its audit will find.
   if (entries.some(([, value]) => Number.isNaN(value))) return;
   const values = Object.fromEntries(entries.map(([symbol, value]) => [symbol, roughField.of(value)]));
@@ -277,7 +277,7 @@ function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, rat
 
 /** What a row must have for the claim to speak of it: the facts it assumes, and a row before if it compares with that. */
 function neededBy(claim: Claim, compared: readonly string[]): string[] {
-  const spoken = [...compared, ...(claim.when ? symbolsOf(claim.when) : [])];
+  const spoken = [...compared, ...(claim.when ? freeSymbols(claim.when) : [])];
   return [...claim.assumes.map(assumedName), ...spoken.filter((symbol) => symbol.endsWith('Prev'))];
 }
 

@@ -1,10 +1,10 @@
-import { DefinitionError, Refusal } from '../common/errors.js';
-import { symbolsOf } from '../language/check/formula.js';
+import { DefinitionError, UnsupportedError } from '../common/errors.js';
+import { freeSymbols } from '../language/check/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { measuredSymbols, type Observed, type Precision } from './experiment.js';
 import { leastSquares } from './fitRate.js';
-import type { Entry, RunPath, TrialRunner } from './testRunner.js';
+import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
 
 /** One comparison, and everything needed to make it again. */
@@ -44,7 +44,7 @@ export type Directness = 'every-run' | 'expectation';
  * @throws Refusal if the arithmetic or the expectation is out of reach
  */
 export function comparedRows(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   entry: Entry,
   options: {
@@ -71,7 +71,7 @@ export function comparedRows(
   const wanted = known ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
   if (as === 'expectation') {
     const exact = runner.exact(entry.trial, averagedIn(claim), precision, wanted);
-    if (exact instanceof Refusal) throw exact;
+    if (exact instanceof UnsupportedError) throw exact;
     const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
     compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, note);
   } else {
@@ -186,5 +186,5 @@ function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string,
 
 /** Whether a formula's value differs between runs: whether it speaks of something that a row measures. */
 export function speaksOfRow(formula: string, row: ObservedRow): boolean {
-  return symbolsOf(formula).some((symbol) => symbol in row && !INDICES.includes(symbol));
+  return freeSymbols(formula).some((symbol) => symbol in row && !INDICES.includes(symbol));
 }

@@ -1,5 +1,5 @@
-import { DefinitionError, expectedly, InstanceError, Refusal, shown } from '../common/errors.js';
-import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
+import { DefinitionError, expectedly, InstanceError, shown, UnsupportedError } from '../common/errors.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import { sharedArena } from '../numerics/arena.js';
 import { decimals, precise } from '../numerics/arithmetic.js';
 import { plainKernels } from '../numerics/kernels.js';
@@ -17,7 +17,7 @@ import { RunsAhead } from './batchedRuns.js';
 import { type Interpretation, interpretField, interpretFloat, interpretMoments } from './interpret.js';
 import { expectRoom } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
-import type { Case, Claim, ObservedRow, ParameterRule, Theorem } from './theorem.js';
+import type { Claim, ObservedRow, ParameterRule, TestCase, Theorem } from './theorem.js';
 import { methodParameters, trajectory } from './trajectory.js';
 
 export const preciseField = precise as unknown as Field;
@@ -84,7 +84,7 @@ export function subject(id: string, theorem: Theorem, library: Library): Subject
     id,
     theorem,
     library: libraryFor(theorem, library),
-    mentioned: new Set(formulas.flatMap((formula) => symbolsOf(formula, `theorem ${id}`))),
+    mentioned: new Set(formulas.flatMap((formula) => freeSymbols(formula, `theorem ${id}`))),
   };
 }
 
@@ -247,7 +247,7 @@ function atStart(of: Objective, { start }: Problem, A: Field): Scalar {
 }
 
 function refuseFloat(): never {
-  throw new Refusal('the problem is known to float64 accuracy only');
+  throw new UnsupportedError('the problem is known to float64 accuracy only');
 }
 
 /** Constants and parameters in one scope; computed parameters are evaluated in the arithmetic, in the order they stand. */
@@ -407,9 +407,9 @@ function observeOwn(
   streams: Streams,
 ): Observed {
   if (mode.endsWith('moments'))
-    throw new Refusal('the theorem brings its own experiment, which takes its own expectations');
+    throw new UnsupportedError('the theorem brings its own experiment, which takes its own expectations');
   if (mode !== 'float64' && theorem.precision === 'float64')
-    throw new Refusal('the experiment computes in float64 only');
+    throw new UnsupportedError('the experiment computes in float64 only');
   const number = (symbol: string): number => {
     const value = scope[symbol];
     if (value === undefined)
@@ -439,7 +439,7 @@ function observeOwn(
 }
 
 /** The composed instance of a case that a leaf wrote down. */
-export function composed(library: Library, place: Case): Composed {
+export function composed(library: Library, place: TestCase): Composed {
   const located = (axis: Axis): Partial<Composed> => {
     const placed = place[axis];
     return placed ? { [axis]: { scenario: nameOf(library, placed.scenario), instance: placed.instance } } : {};
@@ -451,6 +451,6 @@ export function composed(library: Library, place: Case): Composed {
   };
 }
 
-export function trialOf(library: Library, place: Case): Trial {
+export function trialOf(library: Library, place: TestCase): Trial {
   return { instance: composed(library, place), parameters: place.parameters ?? {} };
 }

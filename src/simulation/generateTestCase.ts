@@ -1,6 +1,6 @@
 import { DefinitionError, expectedly, InstanceError, shown } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
-import { compile, symbolsOf } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { isCondition } from '../problems/assumption.js';
@@ -283,7 +283,7 @@ export function* brokenConditions(subject: Subject, trial: Trial, world: World):
   const atSteps = [0, 1].map((k) => ({ ...scope, k: floatField.of(k) }));
   for (const [name, [, letter]] of Object.entries(theorem.method?.parameters ?? {})) {
     const formula = under(theorem.with, name) ?? letter;
-    const symbols = symbolsOf(formula);
+    const symbols = freeSymbols(formula);
     if (!symbols.every((symbol) => symbol in atSteps[0])) continue;
     const told = atSteps.map(compile(formula, floatField, `theorem ${id}`));
     if (!told.some(Number.isFinite)) yield `${name} = ${formula} = ${told[1]}`;
@@ -292,13 +292,13 @@ export function* brokenConditions(subject: Subject, trial: Trial, world: World):
   const all = { ...scope, ...letters };
   const lines = theorem.method?.lines;
   for (const divisor of lines ? divisorsIn(lines) : []) {
-    if (!symbolsOf(divisor).every((symbol) => symbol in all)) continue;
+    if (!freeSymbols(divisor).every((symbol) => symbol in all)) continue;
     if (floatField.toNumber(compile(divisor, floatField, `theorem ${id}`)(all)) === 0)
       yield `the method divides by ${divisor} = 0`;
   }
   for (const condition of theorem.where) {
     if (value(condition) !== 0) continue;
-    const values = symbolsOf(condition).map((symbol) => `${symbol} = ${scope[symbol]}`);
+    const values = freeSymbols(condition).map((symbol) => `${symbol} = ${scope[symbol]}`);
     yield spoken(`"${condition}" false with ${values.join(', ')}`);
   }
 }

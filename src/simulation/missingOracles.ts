@@ -1,4 +1,4 @@
-import { BoundlabError, Lacking, Refusal } from '../common/errors.js';
+import { BoundlabError, Lacking, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';
 import type { Facts } from '../problems/facts.js';
 import type { World } from '../problems/problemSetup.js';
@@ -31,7 +31,7 @@ export function lackOf(subject: Subject, setting: string, draw: (T: number) => T
         prepare(subject, draw(T), 'float64', transform).run(seededStreams('lacking'));
         lacks.set(name, undefined);
       } catch (error) {
-        if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+        if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
         // The check itself reports an input error, with the test case. It says nothing of the other settings.
         if (error instanceof Lacking) lacks.set(name, error.reason);
         else if (!transform) lacks.set(name, undefined);

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/check/formula.js';
 import { type Moments, moments } from '../numerics/sampleMoments.js';
 import { rowScope } from './compare.js';
@@ -6,7 +6,7 @@ import { type ComparedRow, comparedRows } from './comparedRows.js';
 import { type EffortOptions, effortOf } from './effort.js';
 import { floatField, type Observed, placeName, type Subject, type Trial } from './experiment.js';
 import { expectRoom } from './memory.js';
-import { type Entry, TrialRunner } from './testRunner.js';
+import { type Entry, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, everyRun } from './theorem.js';
 import { outsideTheorem } from './userTestCase.js';
 
@@ -36,7 +36,7 @@ export class Simulation {
   readonly runs: number;
   /** Why nothing is claimed here, if nothing is. */
   readonly outside?: string;
-  private readonly runner: TrialRunner;
+  private readonly runner: TestRunner;
   private readonly entry: Entry;
 
   constructor(
@@ -47,7 +47,7 @@ export class Simulation {
     this.seed = options.seed ?? 1;
     this.scenario = placeName(trial.instance);
     this.outside = outsideTheorem(about, trial);
-    this.runner = new TrialRunner(about, this.seed, effortOf({ level: options.level }));
+    this.runner = new TestRunner(about, this.seed, effortOf({ level: options.level }));
     this.entry = { trial, place: this.scenario, origin: 'case' };
     this.runs = this.runner.isRandom(trial) ? (options.runs ?? RUNS) : 1;
     expectRoom(`theorem ${about.id}`, this.runs, trial.parameters.T ?? 0);
@@ -88,7 +88,7 @@ export class Simulation {
   /** The exact expectation, and the way to it; nothing where it is out of reach. */
   expectation(claim: Claim): { how: string; rows: ByRow<ComparedRow> } | undefined {
     const exact = this.runner.exact(this.trial, averagedIn(claim));
-    if (exact instanceof Refusal) return undefined;
+    if (exact instanceof UnsupportedError) return undefined;
     const seen = comparedRows(this.runner, claim, this.entry, { run: 0, as: 'expectation', outside: !!this.outside });
     return { how: `exact expectation by ${exact.how}`, rows: byRow(seen) };
   }

@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { aboutSubject } from '../language/check/subject.js';
 import { unread } from '../language/syntax/syntaxError.js';
 import { parts, type Tree } from '../language/syntax/tree.js';
@@ -97,7 +97,7 @@ class Search {
         : OFTEN;
     if (room.isCounted) this.run.indices[COUNT] = oracle.components;
     if (star === undefined) return;
-    if (!problem!.minimizer) throw new Refusal('the problem gives no minimizer');
+    if (!problem!.minimizer) throw new UnsupportedError('the problem gives no minimizer');
     this.run.vectors[star] = place(problem!.minimizer);
   }
 

@@ -6,19 +6,19 @@ import { claimText, isErratum, mutantText, parameterText, spoken } from './descr
 import { type Composed, composed } from './experiment.js';
 import { type Citation, citation } from './reference.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
-import { type Case, type Claim, changed, type Quantifier, type Relation, type Theorem } from './theorem.js';
+import { type Claim, changed, type Quantifier, type Relation, type TestCase, type Theorem } from './theorem.js';
 
 /** Everything a reader may ask of a theorem, as data. */
 export interface Statement {
   readonly id: string;
   readonly title: string;
-  readonly says?: string;
-  readonly about?: string;
+  readonly summary?: string;
+  readonly notes?: string;
   readonly sources: readonly Citation[];
   readonly expected: 'holds' | 'violated';
   readonly claims: readonly ClaimStatement[];
   /** What is said of the exact worst case itself. */
-  readonly extremes: readonly { readonly text: string; readonly says?: string; readonly best?: string }[];
+  readonly extremes: readonly { readonly text: string; readonly summary?: string; readonly best?: string }[];
   readonly assumptions: readonly {
     readonly text: string;
     readonly property: string;
@@ -51,7 +51,7 @@ export interface Statement {
     readonly why: string;
     readonly on: readonly PlaceStatement[];
   }[];
-  readonly counterexamples: readonly {
+  readonly ablations: readonly {
     readonly drops: string;
     readonly why: string;
     readonly on: readonly PlaceStatement[];
@@ -64,7 +64,7 @@ interface ClaimStatement {
   readonly is: Relation;
   readonly right: string;
   readonly when?: string;
-  readonly says?: string;
+  readonly summary?: string;
   /** Why there is no proof for every k. */
   readonly unproved?: string;
   readonly expected: 'holds' | 'violated';
@@ -80,7 +80,7 @@ interface PlaceStatement {
 }
 
 export function statementOf(id: string, theorem: Theorem, library: Library): Statement {
-  const { title, says, about, sources, method, parameters, where, horizon, measures, tight, mutants, counterexamples } =
+  const { title, summary, notes, sources, method, parameters, where, horizon, measures, tight, mutants, ablations } =
     theorem;
   const letters = meaningsOf(theorem);
   const told = method ? { method, with: theorem.with } : theorem.iterated;
@@ -88,12 +88,12 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
   return {
     id,
     title,
-    says,
-    about,
+    summary,
+    notes,
     sources: sources.map((source) => citation(source, library.works)),
     expected: isErratum(theorem) ? 'violated' : 'holds',
     claims: theorem.claims.map((claim) => claimOf(claim, letters)),
-    extremes: theorem.extremes.map(({ text, says, unproved, best }) => ({ text, says, unproved, best })),
+    extremes: theorem.extremes.map(({ text, summary, unproved, best }) => ({ text, summary, unproved, best })),
     assumptions: requirementsOf(library, theorem, place).map(({ requirement, assumption }, i) => {
       const { definition, text, latex } = statedAssumption(assumption, requirement);
       const isSaid = text === undefined || isCondition(requirement.property);
@@ -127,12 +127,12 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
         on: casesOf(library, mutant.on),
       };
     }),
-    counterexamples: counterexamples.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
+    ablations: ablations.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
   };
 }
 
 function claimOf(claim: Claim, letters: Meanings): ClaimStatement {
-  const { left, is, right, when, says, unproved, expected, assumes, quantifier } = claim;
+  const { left, is, right, when, summary, unproved, expected, assumes, quantifier } = claim;
   const latex = claimLatex(claim, letters);
   return {
     text: claimText(claim),
@@ -140,7 +140,7 @@ function claimOf(claim: Claim, letters: Meanings): ClaimStatement {
     is,
     right,
     when: when && spoken(when),
-    says,
+    summary,
     unproved,
     expected,
     assumes,
@@ -149,10 +149,10 @@ function claimOf(claim: Claim, letters: Meanings): ClaimStatement {
   };
 }
 
-function caseOf(library: Library, place: Case): PlaceStatement {
+function caseOf(library: Library, place: TestCase): PlaceStatement {
   return { instance: composed(library, place), params: place.parameters ?? {} };
 }
 
-function casesOf(library: Library, on: Case | readonly Case[] | undefined): PlaceStatement[] {
-  return on === undefined ? [] : [on].flat().map((place) => caseOf(library, place as Case));
+function casesOf(library: Library, on: TestCase | readonly TestCase[] | undefined): PlaceStatement[] {
+  return on === undefined ? [] : [on].flat().map((place) => caseOf(library, place as TestCase));
 }

@@ -4,7 +4,7 @@ import { placeName, type Subject, trialOf } from './experiment.js';
 import { drawTrial, NeverFits, type Setting, settings } from './generateTestCase.js';
 import type { Library } from './registry.js';
 import type { Entry } from './testRunner.js';
-import type { Case } from './theorem.js';
+import type { TestCase } from './theorem.js';
 
 /**
  * Trials drawn from every setting, short ones whose sample paths can be enumerated, and the tight cases.
@@ -49,9 +49,9 @@ function drawSetting(about: Subject, setting: Setting, seed: number, count: numb
 const SHORT = 4;
 
 /** The trials of a case that a leaf wrote down. */
-export function caseEntries(library: Library, on: Case | readonly Case[]): Entry[] {
+export function caseEntries(library: Library, on: TestCase | readonly TestCase[]): Entry[] {
   return [on].flat().map((place) => {
-    const trial = trialOf(library, place as Case);
+    const trial = trialOf(library, place as TestCase);
     return { trial, place: placeName(trial.instance), origin: 'case' };
   });
 }

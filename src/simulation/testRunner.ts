@@ -1,4 +1,4 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import type { Formula } from '../language/check/formula.js';
 import { isAffine } from '../language/check/formula.js';
 import { type Streams, streamsByRun } from '../numerics/random.js';
@@ -37,11 +37,11 @@ interface Known {
  * Runs trials of one theorem and remembers what was seen, so that its claims and the mutants of its formulas are judged
  * on the same runs.
  */
-export class TrialRunner {
+export class TestRunner {
   private readonly directs = new Map<string, Observed>();
-  private readonly exacts = new Map<string, ExactExpectation | Refusal>();
+  private readonly exacts = new Map<string, ExactExpectation | UnsupportedError>();
   private readonly ensembles = new Map<string, Ensemble>();
-  private readonly enumerated = new Map<string, ExactExpectation | Refusal>();
+  private readonly enumerated = new Map<string, ExactExpectation | UnsupportedError>();
   private readonly prepared = new Map<string, Prepared>();
   private readonly randomness = new Map<string, boolean>();
   private readonly known = new Map<string, Known>();
@@ -98,13 +98,13 @@ export class TrialRunner {
     lefts: readonly Formula[],
     precision: Precision = 'float64',
     at?: readonly number[],
-  ): ExactExpectation | Refusal {
+  ): ExactExpectation | UnsupportedError {
     const affine = lefts.every((left) => isAffine(left, this.measured()));
     return remember(this.exacts, this.nameOf(trial, precision, affine, at), () => {
       const moments = affine
         ? this.byMoments(trial, precision, at)
-        : new Refusal('the claim is not affine in what is measured');
-      return moments instanceof Refusal ? this.byEnumeration(trial, precision, moments, at) : moments;
+        : new UnsupportedError('the claim is not affine in what is measured');
+      return moments instanceof UnsupportedError ? this.byEnumeration(trial, precision, moments, at) : moments;
     });
   }
 
@@ -143,7 +143,7 @@ export class TrialRunner {
     return new Set(this.subject.theorem.measures.map(({ symbol }) => symbol));
   }
 
-  private byMoments(trial: Trial, precision: Precision, at?: readonly number[]): ExactExpectation | Refusal {
+  private byMoments(trial: Trial, precision: Precision, at?: readonly number[]): ExactExpectation | UnsupportedError {
     return refusable(() => {
       const prepared = this.prepare(trial, `${precision} moments`);
       return { how: 'moments', paths: [{ probability: 1, observed: prepared.run(this.streams(trial, 0), at) }] };
@@ -153,9 +153,9 @@ export class TrialRunner {
   private byEnumeration(
     trial: Trial,
     precision: Precision,
-    moments: Refusal,
+    moments: UnsupportedError,
     at: readonly number[] | undefined,
-  ): ExactExpectation | Refusal {
+  ): ExactExpectation | UnsupportedError {
     const found = remember(this.enumerated, this.nameOf(trial, precision, at), () =>
       refusable((): ExactExpectation => {
         const prepared = this.prepare(trial, precision);
@@ -172,7 +172,7 @@ export class TrialRunner {
         return { how: 'enumeration', paths };
       }),
     );
-    return found instanceof Refusal ? new Refusal(`${moments.message}; ${found.message}`) : found;
+    return found instanceof UnsupportedError ? new UnsupportedError(`${moments.message}; ${found.message}`) : found;
   }
 
   private prepare(trial: Trial, mode: Parameters<typeof prepare>[2]): Prepared {
@@ -190,11 +190,11 @@ function remember<T>(map: Map<string, T>, name: string, make: () => T): T {
 }
 
 /** A Refusal becomes a value; any other error stays an error. */
-export function refusable<T>(attempt: () => T): T | Refusal {
+export function refusable<T>(attempt: () => T): T | UnsupportedError {
   try {
     return attempt();
   } catch (error) {
-    if (error instanceof Refusal) return error;
+    if (error instanceof UnsupportedError) return error;
     throw error;
   }
 }

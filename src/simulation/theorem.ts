@@ -4,9 +4,9 @@ import type { Letter } from '../language/check/symbolTable.js';
 import type { Tree } from '../language/syntax/tree.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
-import type { Shape } from '../problems/generators.js';
+import type { InstanceGenerator } from '../problems/generators.js';
 import type { World } from '../problems/problemSetup.js';
-import type { Placed, Scenario } from '../problems/scenario.js';
+import type { Scenario, ScenarioInstance } from '../problems/scenario.js';
 import type { Measure } from './measure.js';
 import type { Method, Oracle, Tuned } from './method.js';
 
@@ -78,22 +78,22 @@ export interface Claim {
   /** Whether left is a measure that is never negative; its bound then must not be negative either. */
   readonly nonNegative: boolean;
   /** One line in words, for readers. */
-  readonly says?: string;
+  readonly summary?: string;
   /** What of it only numbers support, without a proof. */
   readonly unproved?: string;
   readonly proof?: readonly Proof[];
   /** Why it holds, as its author tells it. */
-  readonly because?: readonly ReasonedLine[];
+  readonly proofSketch?: readonly ReasonedLine[];
 }
 
 /** A line of an argument for readers: it is read and typeset, but not checked. */
 export interface ReasonedLine {
   /** '|∇f(x)|^2 >= 2*mu*(f(x) - f*)' */
-  readonly that: string;
+  readonly statement: string;
   /** Its reason in words, with LaTeX between dollars. */
-  readonly by: string;
+  readonly reason: string;
   /** Assumptions that the reason rests on, by name. */
-  readonly needs?: readonly string[];
+  readonly uses?: readonly string[];
 }
 
 /**
@@ -178,11 +178,11 @@ export interface Machine {
 }
 
 /** One exactly specified experiment: placed scenarios, own data, and the drawn parameters. */
-export interface Case {
-  readonly objective?: Placed;
-  readonly noise?: Placed;
-  readonly network?: Placed;
-  readonly compressor?: Placed;
+export interface TestCase {
+  readonly objective?: ScenarioInstance;
+  readonly noise?: ScenarioInstance;
+  readonly network?: ScenarioInstance;
+  readonly compressor?: ScenarioInstance;
   readonly own?: unknown;
   /** Values of drawn parameters; may also override computed ones (a step beyond its range). `T` is the horizon. */
   readonly parameters?: Readonly<Record<string, number>>;
@@ -212,13 +212,13 @@ export interface Change {
 
 export interface Mutant extends Change {
   /** Where it is seen to fail; the theorem's own observations where missing. */
-  readonly on?: Case | readonly Case[];
+  readonly on?: TestCase | readonly TestCase[];
 }
 
-export interface Counterexample extends Change {
+export interface Ablation extends Change {
   /** The assumption or condition that is dropped. */
   readonly drops: string;
-  readonly on: Case | readonly Case[];
+  readonly on: TestCase | readonly TestCase[];
 }
 
 /** A claim about the exact worst case over the whole class, at the best value of a parameter where one is chosen. */
@@ -231,30 +231,30 @@ export interface Extreme {
   readonly left: Formula;
   readonly is: Relation;
   readonly right: Formula;
-  readonly says?: string;
+  readonly summary?: string;
   readonly unproved?: string;
   /** False variants: right sides, each with what is wrong in it. */
-  readonly wrong: Readonly<Record<Formula, string>>;
+  readonly mutants: Readonly<Record<Formula, string>>;
 }
 
-export const RUNGS = [
-  'well-formed',
-  'dimensions',
-  'simulated',
-  'searched',
-  'sensitive',
-  'exact',
-  'certified',
-  'proved',
+export const STAGES = [
+  'validation',
+  'units',
+  'randomTests',
+  'search',
+  'mutation',
+  'worstCase',
+  'certificate',
+  'proof',
 ] as const;
-export type Rung = (typeof RUNGS)[number];
+export type Stage = (typeof STAGES)[number];
 
 export interface Theorem {
   readonly title: string;
   /** What is claimed, as a headline: a sentence one can disagree with. */
-  readonly says?: string;
+  readonly summary?: string;
   /** Notes for readers who want more. */
-  readonly about?: string;
+  readonly notes?: string;
   /** 'drori2014, Theorem 3.1': a key of the bibliography and the place in it, or words such as 'derived here'. */
   readonly sources: readonly string[];
   /** Words, unit and LaTeX of letters of the theorem's own. */
@@ -265,7 +265,7 @@ export interface Theorem {
   readonly defining?: Readonly<Record<string, readonly DefiningLine[]>>;
   readonly assumptions: readonly string[];
   /** Shape of the theorem's own instance data. */
-  readonly instance?: Shape<unknown>;
+  readonly instance?: InstanceGenerator<unknown>;
   /** What parameters may speak of in such an instance: d of eta: '(0, 1/d]'. */
   readonly counts?: (instance: unknown) => Readonly<Record<string, number>>;
   readonly parameters: Readonly<Record<string, ParameterRule>>;
@@ -296,11 +296,11 @@ export interface Theorem {
   readonly symbols: Readonly<Record<string, string>>;
   readonly claims: readonly Claim[];
   readonly extremes: readonly Extreme[];
-  readonly tight: readonly Case[];
+  readonly tight: readonly TestCase[];
   readonly mutants: readonly Mutant[];
-  readonly counterexamples: readonly Counterexample[];
-  /** Reasons why a rung does not apply, where the engine can't know. */
-  readonly why: Readonly<Partial<Record<Rung, string>>>;
+  readonly ablations: readonly Ablation[];
+  /** Reasons why a stage does not apply, where the engine can't know. */
+  readonly skipReasons: Readonly<Partial<Record<Stage, string>>>;
 }
 
 /**

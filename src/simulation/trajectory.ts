@@ -1,6 +1,6 @@
 import { DefinitionError, shown } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
-import { compile, type Formula, symbolsOf } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Vector } from '../numerics/spaces/space.js';
 import type { Problem } from '../problems/problem.js';
@@ -54,13 +54,13 @@ export function methodParameters(
       const evaluate = compile(formula, A, `parameter ${name} of ${title}`);
       if (kind === 'integer') {
         const whole = (all: typeof scope): number => Math.round(A.toNumber(evaluate(all)));
-        if (!symbolsOf(formula).includes('k')) return [name, whole(scope)];
+        if (!freeSymbols(formula).includes('k')) return [name, whole(scope)];
         // The length of an epoch, or the worker who answers, may be another one at each step.
         const wholes: number[] = [];
         return [name, (k: number) => (wholes[k] ??= whole({ ...scope, k: A.of(k) }))];
       }
       if (kind === 'scalar') return [name, evaluate(scope)];
-      if (!symbolsOf(formula).includes('k')) {
+      if (!freeSymbols(formula).includes('k')) {
         const constant = evaluate(scope);
         return [name, () => constant];
       }

@@ -5,7 +5,7 @@ import { AXES, type Requirement } from '../problems/assumption.js';
 import { buildWorld, type Composed, factsOf, type Located, type Subject, type Trial, trialOf } from './experiment.js';
 import { brokenConditions, drawTrial, type Setting, settings } from './generateTestCase.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
-import type { Case, Claim } from './theorem.js';
+import type { Claim, TestCase } from './theorem.js';
 import { auditTrial } from './validateScenario.js';
 
 /** A point of a theorem as a person gives it: JSON data from a counterexample, or parts of it to be completed. */
@@ -63,9 +63,9 @@ export function completedTrial(about: Subject, given: UserPoint, seed: number): 
   return inRegion(about, drawTrial(about, setting, seed, 0, undefined, fixed), given);
 }
 
-function longest(cases: readonly Case[]): Case | undefined {
-  const horizon = ({ parameters }: Case): number => parameters?.T ?? 0;
-  return cases.reduce<Case | undefined>(
+function longest(cases: readonly TestCase[]): TestCase | undefined {
+  const horizon = ({ parameters }: TestCase): number => parameters?.T ?? 0;
+  return cases.reduce<TestCase | undefined>(
     (best, other) => (best && horizon(best) >= horizon(other) ? best : other),
     undefined,
   );

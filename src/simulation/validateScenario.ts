@@ -1,4 +1,4 @@
-import { DefinitionError, Refusal, ScenarioFault, shown } from '../common/errors.js';
+import { DefinitionError, ScenarioError, shown, UnsupportedError } from '../common/errors.js';
 import { known, under } from '../common/suggestions.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
@@ -93,7 +93,7 @@ export function auditTrial(about: Subject, { instance }: Trial): void {
     for (const [property, constants] of Object.entries(world[axis]?.facts ?? {})) {
       const complaint = complaintOf(about.library, world, property, constants, `scenario ${located.scenario}`);
       if (complaint === undefined) continue;
-      throw new ScenarioFault({
+      throw new ScenarioError({
         where: `scenario ${located.scenario}`,
         expected: `${property}(${constants.join(', ')}) as it claims`,
         received: complaint,
@@ -125,7 +125,7 @@ function complaintOf(
   const senseless = notANumber(world.objective);
   if (senseless) return senseless;
   const found = refusable(() => refuted(assumption, world, constants, stream('audit', where, fact), subject));
-  return found instanceof Refusal ? undefined : found;
+  return found instanceof UnsupportedError ? undefined : found;
 }
 
 /** What speaks against a property with these constants; nothing where nothing was found. */
@@ -143,7 +143,7 @@ export function refuted(
   const values = Object.fromEntries(letters.map(({ symbol }, i) => [symbol, constants[i]]));
   for (const condition of holds) {
     const found = refusable(() => falseAt(condition, values, world, stream, subject));
-    if (found instanceof Refusal) return found.reason;
+    if (found instanceof UnsupportedError) return found.reason;
     if (found !== undefined) return `"${condition.text}" is false${found}`;
   }
   return undefined;

@@ -1,7 +1,7 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
 import { placeName, type Trial } from '../simulation/experiment.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import type { Finding, Refuting } from './claimResult.js';
@@ -41,7 +41,7 @@ export class Sieve {
   private tests = 0;
 
   constructor(
-    private readonly runner: TrialRunner,
+    private readonly runner: TestRunner,
     private readonly target: { readonly index: number; readonly claim: Claim },
     /** Steps from which a comparison is a late one. */
     private readonly middle: number,
@@ -86,7 +86,7 @@ export class Sieve {
   private again({ trial, late }: Kept, runs: number): number {
     const { subject, seed, effort } = this.runner;
     const { claim } = this.target;
-    const fresh = new TrialRunner(subject, hash(seed, 'sieve', runs), effort);
+    const fresh = new TestRunner(subject, hash(seed, 'sieve', runs), effort);
     const seen = attempt(() => glimpse(fresh, claim, entryOf(trial), runs)) ?? [];
     return Math.max(-1, ...seen.flatMap(({ height, at }) => ((at.k ?? 0) > this.middle === late ? [height] : [])));
   }
@@ -95,12 +95,15 @@ export class Sieve {
     const { subject, seed, effort } = this.runner;
     const { index, claim } = this.target;
     // What an exact expectation tells needs no test.
-    if (claim.quantifier.kind === 'in-expectation' && !(this.runner.exact(trial, averagedIn(claim)) instanceof Refusal))
+    if (
+      claim.quantifier.kind === 'in-expectation' &&
+      !(this.runner.exact(trial, averagedIn(claim)) instanceof UnsupportedError)
+    )
       return undefined;
     auditTrial(subject, trial);
     const affordable = Math.round(WORK / samplesOf(subject, trial, 1));
     const runs = Math.max(FEWEST_RUNS, Math.min(effort.reserve, affordable));
-    const fresh = new TrialRunner(subject, hash(seed, 'sifted', index, this.tests++), {
+    const fresh = new TestRunner(subject, hash(seed, 'sifted', index, this.tests++), {
       ...effort,
       cap: runs,
       reserve: runs,

@@ -4,27 +4,27 @@ import { type Subject, subject } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
 import type { Library } from '../simulation/registry.js';
 import { drawPool } from '../simulation/testCasePool.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
-import { RUNGS, type Rung, type Theorem } from '../simulation/theorem.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
+import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import type { Finding, Refuting } from './claimResult.js';
 import { refutation } from './counterexample.js';
 import { tameOnly } from './coverage.js';
 import { judgeSeedless, type SeedlessEngines } from './deterministicStages.js';
 import { refutedByClimbing } from './hillClimbing.js';
-import { unguardedNumbers } from './insensitiveConstants.js';
-import { judgeCounterexample, judgeMutant, sensitiveRung } from './mutationTesting.js';
+import { findInsensitiveConstants } from './insensitiveConstants.js';
+import { mutationStage, testAblation, testMutant } from './mutationTesting.js';
 import { rateOf } from './rates.js';
 import { checkRescaling } from './rescale.js';
 import { type Searched, search, targets, whyNoSearch } from './search.js';
 import { shrink } from './shrink.js';
-import { finite, overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstRung } from './summary.js';
-import { judgeClaim, whereMet } from './testClaim.js';
+import { finite, overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
+import { testClaim, whereMet } from './testClaim.js';
 import { checkDimensions } from './units.js';
 import { vacuity } from './vacuity.js';
 import { checkWellFormed } from './validation.js';
-import { type ClaimVerdict, type RungOutcome, type SearchRecord, VERDICT_SCHEMA, type Verdict } from './verdict.js';
-import { type ExactRung, exactRung } from './worstCaseStage.js';
+import { type ClaimVerdict, type SearchRecord, type StageOutcome, VERDICT_SCHEMA, type Verdict } from './verdict.js';
+import { type WorstCaseStage, worstCaseStage } from './worstCaseStage.js';
 
 export interface CheckOptions extends EffortOptions, SeedlessEngines {
   readonly seed?: number;
@@ -36,7 +36,7 @@ export interface CheckOptions extends EffortOptions, SeedlessEngines {
   readonly now?: () => number;
 }
 
-/** All rungs of the ladder that fit the level, for one theorem. */
+/** All stages of the ladder that fit the level, for one theorem. */
 export function check(id: string, theorem: Theorem, library: Library, options: CheckOptions = {}): Verdict {
   const about = subject(id, theorem, library);
   const started = options.now?.() ?? 0;
@@ -59,12 +59,12 @@ function validatedPool(about: Subject, options: CheckOptions): Entry[] | NoTestC
 /** The verdict if no test case satisfies the assumptions: a check that can't fail shows nothing. */
 function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOptions): Verdict {
   const reason = `nothing was tested: expected ${error.expected}, got ${error.received}. ${error.advice}`;
-  const outcomes: Partial<Record<Rung, RungOutcome>> = {
-    'well-formed': 'holds',
-    dimensions: 'holds',
-    simulated: 'inconclusive',
+  const outcomes: Partial<Record<Stage, StageOutcome>> = {
+    validation: 'holds',
+    units: 'holds',
+    randomTests: 'inconclusive',
   };
-  const skipped = RUNGS.filter((stage) => !outcomes[stage]);
+  const skipped = STAGES.filter((stage) => !outcomes[stage]);
   const claims = [
     ...theorem.claims.map((claim) => ({
       text: claimText(claim),
@@ -83,24 +83,29 @@ function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOpt
     seed: options.seed ?? 1,
     level: options.level ?? 'quick',
     seconds: 0,
-    rungs: Object.fromEntries(RUNGS.map((stage) => [stage, outcomes[stage] ?? 'not-applicable'])) as Verdict['rungs'],
-    why: { simulated: reason, ...Object.fromEntries(skipped.map((stage) => [stage, 'there is no test case'])) },
+    stages: Object.fromEntries(
+      STAGES.map((stage) => [stage, outcomes[stage] ?? 'not-applicable']),
+    ) as Verdict['stages'],
+    stageReasons: {
+      randomTests: reason,
+      ...Object.fromEntries(skipped.map((stage) => [stage, 'there is no test case'])),
+    },
     claims: claims.map((claim, index) => ({
       ...claim,
       index,
       verdict: 'inconclusive',
       tightness: null,
-      how: '',
+      testMethod: '',
       reason,
       flags: [],
     })),
     tightness: null,
     scenarios: [],
     mutants: [],
-    counterexamples: [],
+    ablations: [],
     rate: null,
     whyNoRate: 'there is no test case',
-    statistics: { evalue: null, level: null, runs: 0 },
+    statistics: { logEValue: null, level: null, runs: 0 },
     worstCases: [],
     certificates: [],
     proofs: [],
@@ -111,51 +116,51 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
   const { id, theorem } = about;
   const { seed = 1, level = 'quick', runs, called = id, now = () => 0 } = options;
   const effort = effortOf(options);
-  const rungs: Partial<Record<Rung, RungOutcome>> = {};
-  const why: Partial<Record<Rung, string>> = { ...theorem.why };
+  const stages: Partial<Record<Stage, StageOutcome>> = {};
+  const why: Partial<Record<Stage, string>> = { ...theorem.skipReasons };
 
-  rungs['well-formed'] = 'holds';
+  stages.validation = 'holds';
   const twin = checkRescaling(
     about,
     pool.slice(0, 3).map(({ trial }) => trial),
   );
-  rungs.dimensions = 'holds';
-  if (twin) why.dimensions ??= twin;
+  stages.units = 'holds';
+  if (twin) why.units ??= twin;
 
-  const runner = new TrialRunner(about, seed, effort);
+  const runner = new TestRunner(about, seed, effort);
   const findings = theorem.claims.map((claim) => {
-    const finding = whereMet(runner, claim, judgeClaim(runner, claim, pool));
+    const finding = whereMet(runner, claim, testClaim(runner, claim, pool));
     return claim.expected === 'violated' ? refutedByClimbing(runner, claim, finding) : finding;
   });
   const simulated = findings.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
   const untried = tameOnly(about);
-  rungs.simulated = worstRung(untried ? [...simulated, 'inconclusive'] : simulated);
-  if (untried) why.simulated ??= untried;
+  stages.randomTests = worstStage(untried ? [...simulated, 'inconclusive'] : simulated);
+  if (untried) why.randomTests ??= untried;
 
   const { exact, extreme, proved } = judgeSeedless(runner, level, options, options.before);
   const isRefuted = (index: number): boolean => findings[index].verdict === 'violated' || exact.refuted.has(index);
-  const searched = searchRung(runner, pool, isRefuted, exact.outcome !== 'not-applicable');
-  rungs.searched = searched.outcome;
-  if (searched.why) why.searched ??= searched.why;
+  const searched = searchStage(runner, pool, isRefuted, exact.outcome !== 'not-applicable');
+  stages.search = searched.outcome;
+  if (searched.why) why.search ??= searched.why;
 
   // Where the search came nearest to the bound a wrong one is exceeded first.
   const nearest = [...searched.highest.values()].map(({ entry }) => entry);
   const seen = [...nearest, ...pool];
-  const worstCase = (runner: TrialRunner): ExactRung => exactRung(runner, level, options.exact);
+  const worstCase = (runner: TestRunner): WorstCaseStage => worstCaseStage(runner, level, options.exact);
   const mutants = [
-    ...theorem.mutants.map((mutant) => judgeMutant(about, mutant, seen, runner, worstCase)),
+    ...theorem.mutants.map((mutant) => testMutant(about, mutant, seen, runner, worstCase)),
     ...extreme.mutants,
   ];
-  const counterexamples = theorem.counterexamples.map((example) => judgeCounterexample(about, example, runner));
-  rungs.sensitive = sensitiveRung(mutants, counterexamples, why);
+  const counterexamples = theorem.ablations.map((example) => testAblation(about, example, runner));
+  stages.mutation = mutationStage(mutants, counterexamples, why);
 
-  rungs.exact = exact.outcome;
-  if (exact.why) why.exact ??= exact.why;
-  rungs.certified = exact.certified.outcome;
-  why.certified ??= exact.certified.why;
+  stages.worstCase = exact.outcome;
+  if (exact.why) why.worstCase ??= exact.why;
+  stages.certificate = exact.certified.outcome;
+  why.certificate ??= exact.certified.why;
 
-  rungs.proved = proved.outcome;
-  if (proved.why) why.proved ??= proved.why;
+  stages.proof = proved.outcome;
+  if (proved.why) why.proof ??= proved.why;
 
   const refutations = theorem.claims.map((_, index) => {
     const found = findings[index].refuting ?? searched.refuted.get(index);
@@ -177,7 +182,8 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
       entries: [...new Set([...near, ...pool])],
       worst: exact.worst.filter((one) => one.claim === index),
     };
-    const unguarded = verdict === 'holds' && claim.expected === 'holds' ? unguardedNumbers(runner, claim, known) : [];
+    const unguarded =
+      verdict === 'holds' && claim.expected === 'holds' ? findInsensitiveConstants(runner, claim, known) : [];
     return {
       index,
       text: claimText(claim),
@@ -187,11 +193,11 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
       verdict,
       expected: claim.expected,
       tightness: tightnessOf(claim, finding, unexpected?.comparedRow ?? searched.highest.get(index)),
-      how: how.join(', '),
+      testMethod: how.join(', '),
       reason,
       flags,
       ...(vacuous ? { vacuous } : {}),
-      ...(unguarded.length > 0 ? { unguarded } : {}),
+      ...(unguarded.length > 0 ? { insensitiveConstants: unguarded } : {}),
     };
   });
   const judged = [...claims, ...extreme.claims];
@@ -203,19 +209,19 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
     id,
     title: theorem.title,
     ...(called === id ? {} : { argument: called }),
-    verdict: overall(judged, Object.values(rungs)),
+    verdict: overall(judged, Object.values(stages)),
     expected: theorem.claims.some((claim) => claim.expected === 'violated') ? 'violated' : 'holds',
     seed,
     level,
     seconds: (now() - started) / 1000,
-    rungs: Object.fromEntries(RUNGS.map((rung) => [rung, rungs[rung]!])) as Record<Rung, RungOutcome>,
-    why,
+    stages: Object.fromEntries(STAGES.map((stage) => [stage, stages[stage]!])) as Record<Stage, StageOutcome>,
+    stageReasons: why,
     claims: judged,
     tightness: tightnessRecord(theorem, findings, searched.highest),
     scenarios: settingReports(findings),
-    ...(searched.record ? { searched: searched.record } : {}),
+    ...(searched.record ? { search: searched.record } : {}),
     mutants,
-    counterexamples,
+    ablations: counterexamples,
     ...firstRate(about, findings, exact.worst),
     statistics: statisticsOf(findings, effort),
     worstCases: exact.worst,
@@ -239,19 +245,19 @@ function firstRate(
   return { rate: null, whyNoRate: [...reasons].join('; ') };
 }
 
-interface SearchRung extends Pick<Searched, 'highest' | 'refuted' | 'open'> {
-  readonly outcome: RungOutcome;
+interface SearchStage extends Pick<Searched, 'highest' | 'refuted' | 'open'> {
+  readonly outcome: StageOutcome;
   readonly why?: string;
   readonly record?: SearchRecord;
 }
 
 /** Looks for what violates the claims that are not refuted yet, from the trials of the pool on. */
-function searchRung(
-  runner: TrialRunner,
+function searchStage(
+  runner: TestRunner,
   pool: readonly Entry[],
   isRefuted: (index: number) => boolean,
   hasWorstCase: boolean,
-): SearchRung {
+): SearchStage {
   const { theorem } = runner.subject;
   const work = runner.effort.search * (hasWorstCase ? 1 : runner.effort.alone);
   const all = targets(theorem.claims, work);
@@ -260,9 +266,13 @@ function searchRung(
     const why = all.length > 0 ? 'it is refuted already' : whyNoSearch(theorem);
     return { outcome: 'not-applicable', why, highest: new Map(), refuted: new Map(), open: new Map() };
   }
-  const { highest, refuted, open, ...effort } = search(runner, left, { work, seen: pool });
+  const { highest, refuted, open, longest, ...effort } = search(runner, left, { work, seen: pool });
   const ratios = [...highest.values()].map(({ comparison }) => comparison.ratio);
-  const record = { ...effort, most: ratios.length > 0 ? finite(Math.max(...ratios)) : null };
+  const record = {
+    ...effort,
+    maxIterations: longest,
+    maxRatio: ratios.length > 0 ? finite(Math.max(...ratios)) : null,
+  };
   const found = { highest, refuted, open, record };
   if (refuted.size > 0) return { outcome: 'violated', ...found };
   const [why] = open.values();
@@ -281,7 +291,7 @@ function moreTelling(met: Refuting, worst: Refuting): Refuting {
 /** The violation that is shown: of a claim that ought to hold if there is one, made small. */
 function firstRefuting(
   about: Subject,
-  runner: TrialRunner,
+  runner: TestRunner,
   refutations: readonly (Refuting | undefined)[],
 ): (Refuting & { claim: number }) | undefined {
   const { claims } = about.theorem;

@@ -1,6 +1,6 @@
 /** Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding. */
-import { Refusal } from '../common/errors.js';
-import { symbolsOf } from '../language/check/formula.js';
+import { UnsupportedError } from '../common/errors.js';
+import { freeSymbols } from '../language/check/formula.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
 import { conjunctsOf, type Tree } from '../language/syntax/tree.js';
@@ -8,7 +8,7 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import type { Comparison } from '../simulation/compare.js';
 import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
 import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
-import { refusable, type TrialRunner } from '../simulation/testRunner.js';
+import { refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
@@ -65,9 +65,9 @@ interface Suspect {
  * sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too, since these
  * arithmetics have exponents up to 9e15.
  */
-export function decide(runner: TrialRunner, claim: Claim, rows: readonly ComparedRow[], as: Directness): Decided {
+export function decide(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[], as: Directness): Decided {
   if (claim.quantifier.kind === 'rate')
-    return decideRoughly(runner, claim, rows, as, new Refusal('slopes are fitted in float64'));
+    return decideRoughly(runner, claim, rows, as, new UnsupportedError('slopes are fitted in float64'));
   const [{ entry, run }] = rows;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
@@ -77,7 +77,7 @@ export function decide(runner: TrialRunner, claim: Claim, rows: readonly Compare
     const options = { run, as, precision: level.precision, only: suspects.map(({ row }) => row) };
     const tested = { ...(level.snaps ? claim : unconditional), nonNegative: false };
     const repeated = refusable(() => comparedRows(runner, tested, entry, options));
-    if (repeated instanceof Refusal) return decideRoughly(runner, claim, options.only, as, repeated);
+    if (repeated instanceof UnsupportedError) return decideRoughly(runner, claim, options.only, as, repeated);
     const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
     if (level.snaps && suspects.some(({ row }) => !comparisons.has(rowName(row)))) {
       // A strict condition, or one on the run, was met by rounding only. `c = 0.1` is false of the double for a tenth, and excuses nothing.
@@ -113,7 +113,7 @@ export function decide(runner: TrialRunner, claim: Claim, rows: readonly Compare
  * Whether one of some rows of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
  * a sample, and rounding may break a tie at a kink in either direction.
  */
-export function failsPrecisely(runner: TrialRunner, claim: Claim, rows: readonly ComparedRow[]): boolean {
+export function failsPrecisely(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[]): boolean {
   const [{ entry, run }] = rows;
   const as = 'every-run';
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
@@ -121,7 +121,8 @@ export function failsPrecisely(runner: TrialRunner, claim: Claim, rows: readonly
   for (const { precision, snaps } of LEVELS.slice(0, AGREEING)) {
     const options = { run, as, precision, only: failing } as const;
     const repeated = refusable(() => comparedRows(runner, snaps ? claim : unconditional, entry, options));
-    if (repeated instanceof Refusal) return decideRoughly(runner, claim, rows, as, repeated).outcome === 'violated';
+    if (repeated instanceof UnsupportedError)
+      return decideRoughly(runner, claim, rows, as, repeated).outcome === 'violated';
     failing = repeated.filter(({ comparison }) => comparison.outcome === 'violated');
     if (failing.length === 0) return false;
   }
@@ -153,7 +154,7 @@ function isRounding({ history }: Suspect): boolean {
 
 /** More digits do not remove the errors of a minimizer or of constants that were computed in float64. */
 function decideWithData(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   unconditional: Claim,
   confirmed: readonly Suspect[],
@@ -161,7 +162,13 @@ function decideWithData(
 ): Decided {
   const rows = confirmed.map(({ row }) => row);
   if (!hasExactSolution(runner.subject, rows[0].entry.trial))
-    return decideRoughly(runner, claim, rows, as, new Refusal('the minimizer is known to float64 accuracy only'));
+    return decideRoughly(
+      runner,
+      claim,
+      rows,
+      as,
+      new UnsupportedError('the minimizer is known to float64 accuracy only'),
+    );
   const { precision } = confirmed[0].history.at(-AGREEING)!.level;
   const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, rows, { as, precision });
   for (const { row, history } of confirmed) {
@@ -190,8 +197,8 @@ function withConditions(claim: Claim, keep: (condition: Tree) => boolean): Claim
 
 const isStrict = ({ is }: Tree): boolean => is === '<' || is === '>';
 
-const isMeasured = ({ subject }: TrialRunner, condition: Tree): boolean =>
-  symbolsOf(textOf(condition)).some((symbol) => measuredSymbols(subject).has(symbol));
+const isMeasured = ({ subject }: TestRunner, condition: Tree): boolean =>
+  freeSymbols(textOf(condition)).some((symbol) => measuredSymbols(subject).has(symbol));
 
 /** Fraction of the largest value of a measure within which float64 can't decide a strict inequality. */
 const BARELY = 1e-12;
@@ -200,7 +207,7 @@ const BARELY = 1e-12;
  * Rows of a run that meet the condition of a claim only within rounding, by their names: `gradSquared > 0` after convergence.
  * Comparisons inside the method are decided by rounding there.
  */
-function barelyApplicable(runner: TrialRunner, claim: Claim, { entry, run }: ComparedRow, as: Directness): Set<string> {
+function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: ComparedRow, as: Directness): Set<string> {
   const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
   const names = strict.flatMap(({ is, args }) => {
     const [left, right] = (is === '>' ? args : args.toReversed()).map(textOf);
@@ -218,11 +225,11 @@ function barelyApplicable(runner: TrialRunner, claim: Claim, { entry, run }: Com
  * the scale of the problem, since minimizers of real data are a few digits less accurate than float64.
  */
 function decideRoughly(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   suspects: readonly ComparedRow[],
   as: Directness,
-  why: Refusal,
+  why: UnsupportedError,
 ): Decided {
   const { entry, run } = suspects[0];
   const sizes = comparedRows(runner, claim, entry, { run, as }).map(({ comparison: { left } }) => Math.abs(left));

@@ -1,8 +1,8 @@
-import { describeCase } from '../simulation/describeTestCase.js';
 import type { Subject } from '../simulation/experiment.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import type { Refuting } from './claimResult.js';
-import type { Refutation } from './verdict.js';
+import { describeCase } from './describeTestCase.js';
+import type { Counterexample } from './verdict.js';
 
 /** What besides the trial decides the numbers of a run; a replay must be given the same. */
 export interface Circumstances {
@@ -19,7 +19,7 @@ export function refutation(
   about: Subject,
   { claim, comparedRow, measured, bound, digits }: Refuting & { claim: number },
   { seed, level, runs, called }: Circumstances,
-): Refutation {
+): Counterexample {
   const { entry, run, at } = comparedRow;
   const { instance, parameters: params } = entry.trial;
   const outside = ruledOut(about, entry.trial) !== undefined;
@@ -46,7 +46,13 @@ export function refutation(
 /** The command that simulates a theorem on one test case, up to and including the random run number `run`. */
 export function runLine(
   called: string,
-  { instance, params, run = 0, seed = 1, outside }: Pick<Refutation, 'instance' | 'params'> & Partial<Refutation>,
+  {
+    instance,
+    params,
+    run = 0,
+    seed = 1,
+    outside,
+  }: Pick<Counterexample, 'instance' | 'params'> & Partial<Counterexample>,
 ): string {
   return [
     `boundlab run ${called} --instance ${quoted(instance)} --params ${quoted(params)}`,

@@ -1,9 +1,9 @@
 import type { Level } from '../simulation/effort.js';
-import type { TrialRunner } from '../simulation/testRunner.js';
+import type { TestRunner } from '../simulation/testRunner.js';
 import { type ExtremeEngine, judgeExtremes } from './extremes.js';
-import { type ProofEngine, provedRung } from './proofStage.js';
+import { type ProofEngine, proofStage } from './proofStage.js';
 import type { Verdict } from './verdict.js';
-import { type ExactEngine, type ExactRung, exactRung } from './worstCaseStage.js';
+import { type ExactEngine, type WorstCaseStage, worstCaseStage } from './worstCaseStage.js';
 
 /** What judges without drawing anything. Rungs whose engine is missing do not apply. */
 export interface SeedlessEngines {
@@ -17,9 +17,9 @@ export interface SeedlessEngines {
 
 /** Verdicts that no seed enters: exact worst cases with their certificates, claims about them, and proofs. */
 export interface Seedless {
-  readonly exact: ExactRung;
+  readonly exact: WorstCaseStage;
   readonly extreme: ReturnType<typeof judgeExtremes>;
-  readonly proved: ReturnType<typeof provedRung>;
+  readonly proved: ReturnType<typeof proofStage>;
 }
 
 /**
@@ -27,32 +27,32 @@ export interface Seedless {
  *
  * @param before  on another seed; one in which a worst case speaks against a claim is not enough, as the function is not in it
  */
-export function judgeSeedless(runner: TrialRunner, level: Level, engines: SeedlessEngines, before?: Verdict): Seedless {
+export function judgeSeedless(runner: TestRunner, level: Level, engines: SeedlessEngines, before?: Verdict): Seedless {
   const { theorem } = runner.subject;
   const speaksAgainst =
     theorem.claims.some(({ expected }) => expected === 'violated') ||
-    before?.rungs.exact === 'violated' ||
-    before?.rungs.exact === 'inconclusive';
+    before?.stages.worstCase === 'violated' ||
+    before?.stages.worstCase === 'inconclusive';
   if (before && !speaksAgainst) return takenFrom(before, theorem.claims.length, theorem.mutants.length);
   return {
-    exact: exactRung(runner, level, engines.exact),
+    exact: worstCaseStage(runner, level, engines.exact),
     extreme: judgeExtremes(runner.subject, level, engines.extremes),
-    proved: provedRung(theorem, engines.prove),
+    proved: proofStage(theorem, engines.prove),
   };
 }
 
 /** Claims about worst cases, and their wrong variants, stand behind the others. */
-function takenFrom({ rungs, why, ...before }: Verdict, claims: number, mutants: number): Seedless {
+function takenFrom({ stages, stageReasons, ...before }: Verdict, claims: number, mutants: number): Seedless {
   return {
     exact: {
-      outcome: rungs.exact,
-      why: why.exact,
+      outcome: stages.worstCase,
+      why: stageReasons.worstCase,
       refuted: new Map(),
       open: new Map(),
       worst: before.worstCases,
-      certified: { outcome: rungs.certified, why: why.certified ?? '', records: before.certificates },
+      certified: { outcome: stages.certificate, why: stageReasons.certificate ?? '', records: before.certificates },
     },
     extreme: { claims: before.claims.slice(claims), mutants: before.mutants.slice(mutants) },
-    proved: { outcome: rungs.proved, why: why.proved, records: before.proofs },
+    proved: { outcome: stages.proof, why: stageReasons.proof, records: before.proofs },
   };
 }

@@ -2,7 +2,7 @@ import { stream } from '../numerics/random.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import type { Trial } from '../simulation/experiment.js';
 import { admissible } from '../simulation/generateTestCase.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import type { Refuting } from './claimResult.js';
 import { decide } from './confirm.js';
@@ -21,7 +21,7 @@ const CLEAR = 1.001;
  * @param budget  trials in all
  */
 export function soonest(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   refuting: Refuting,
   as: Directness,
@@ -59,12 +59,12 @@ const isClear = (seen: ComparedRow | undefined): boolean =>
   seen?.comparison.outcome === 'violated' && seen.comparison.ratio > CLEAR;
 
 function highest(
-  { subject, seed, effort }: TrialRunner,
+  { subject, seed, effort }: TestRunner,
   claim: Claim,
   entry: Entry,
   as: Directness,
 ): ComparedRow | undefined {
-  const seen = comparedRows(new TrialRunner(subject, seed, effort), claim, entry, { run: 0, as });
+  const seen = comparedRows(new TestRunner(subject, seed, effort), claim, entry, { run: 0, as });
   return seen
     .filter(({ at, comparison }) => at.k !== 0 && comparison.outcome !== 'skipped')
     .sort((a, b) => b.comparison.ratio - a.comparison.ratio || 0)[0];

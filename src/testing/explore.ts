@@ -1,18 +1,18 @@
 import { InstanceError } from '../common/errors.js';
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import { claimStatement } from '../simulation/describe.js';
-import { describeCase } from '../simulation/describeTestCase.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
 import { subject, type Trial } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { caseEntries } from '../simulation/testCasePool.js';
-import { TrialRunner } from '../simulation/testRunner.js';
+import { TestRunner } from '../simulation/testRunner.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import { refutation } from './counterexample.js';
+import { describeCase } from './describeTestCase.js';
 import { search, targets, whyNoSearch } from './search.js';
 import { shrink } from './shrink.js';
-import type { CaseDescription, Outcome, Refutation, TightnessRecord } from './verdict.js';
+import type { CaseDescription, Counterexample, Outcome, TightnessRecord } from './verdict.js';
 
 export interface ExploreOptions extends Pick<EffortOptions, 'level'> {
   readonly seed?: number;
@@ -37,7 +37,7 @@ export interface Exploration {
   readonly statement?: string;
   /** The test case of `best`. */
   readonly description?: CaseDescription;
-  readonly counterexample?: Refutation;
+  readonly counterexample?: Counterexample;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface Exploration {
 export function explore(id: string, theorem: Theorem, library: Library, options: ExploreOptions = {}): Exploration {
   const { seed = 1, level = 'quick', round = 0, evaluations = 500, called = id } = options;
   const about = subject(id, theorem, library);
-  const runner = new TrialRunner(about, seed, effortOf({ level }));
+  const runner = new TestRunner(about, seed, effortOf({ level }));
   const goals = targets(theorem.claims);
   if (goals.length === 0)
     throw new InstanceError({

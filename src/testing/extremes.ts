@@ -1,9 +1,10 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
 import type { Level } from '../simulation/effort.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { Extreme } from '../simulation/theorem.js';
-import type { ClaimVerdict, MutantVerdict, Outcome } from './verdict.js';
+import { mutantStatus } from './mutationTesting.js';
+import type { ClaimVerdict, MutantResult, Outcome } from './verdict.js';
 
 /** A claim about exact worst cases, at one horizon: the worst case, at the best value of a parameter, beside the right side. */
 export interface ExtremePoint {
@@ -25,11 +26,11 @@ export function judgeExtremes(
   about: Subject,
   level: Level,
   engine: ExtremeEngine | undefined,
-): { readonly claims: readonly ClaimVerdict[]; readonly mutants: readonly MutantVerdict[] } {
+): { readonly claims: readonly ClaimVerdict[]; readonly mutants: readonly MutantResult[] } {
   const { claims, extremes } = about.theorem;
-  const mutants: MutantVerdict[] = [];
+  const mutants: MutantResult[] = [];
   const verdicts = extremes.map((extreme, i): ClaimVerdict => {
-    const { text, right, is, wrong, best } = extreme;
+    const { text, right, is, mutants: wrong, best } = extreme;
     const header = {
       index: claims.length + i,
       text,
@@ -42,16 +43,16 @@ export function judgeExtremes(
       ? refusable(() => engine(about, extreme, level))
       : 'nothing that computes exact worst cases was given';
     if (typeof points === 'string')
-      return { ...header, verdict: 'inconclusive', tightness: null, how: 'exact worst cases', reason: points };
+      return { ...header, verdict: 'inconclusive', tightness: null, testMethod: 'exact worst cases', reason: points };
     for (const [variant, why] of Object.entries(wrong)) {
       const verdict = judged(points, variant, is);
       const reason = verdict === 'violated' ? undefined : 'it holds at the tested horizons';
       mutants.push({
         claim: `${text.split(/ [<>]=? /)[0]} ${is} ${variant}`,
-        why,
-        verdict,
+        reason: why,
+        status: mutantStatus(verdict),
         ratio: extremeRatio(points, variant, is),
-        reason,
+        detail: reason,
       });
     }
     const verdict = judged(points, right, is);
@@ -63,7 +64,7 @@ export function judgeExtremes(
       ...header,
       verdict,
       tightness: is === '=' ? null : extremeRatio(points, right, is),
-      how: `exact worst case${best ? ` at the best ${best}` : ''}`,
+      testMethod: `exact worst case${best ? ` at the best ${best}` : ''}`,
       reason: verdict === 'holds' ? undefined : `the exact worst case is ${seen.join('; ')}`,
     };
   });
@@ -74,7 +75,7 @@ function refusable<T>(compute: () => T): T | string {
   try {
     return compute();
   } catch (error) {
-    if (error instanceof Refusal) return error.reason;
+    if (error instanceof UnsupportedError) return error.reason;
     throw error;
   }
 }

@@ -15,7 +15,7 @@ import {
   type Subject,
   type Trial,
 } from '../simulation/experiment.js';
-import { TrialRunner } from '../simulation/testRunner.js';
+import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
 import { placeSize } from './instanceScale.js';
 
@@ -51,14 +51,14 @@ export function hasExactSolution(subject: Subject, { instance }: Trial): boolean
  * remains valid. Returns a test of whether the excess of a row changes by less than a factor of two.
  */
 export function survivesLooserConstants(
-  { subject, seed, effort }: TrialRunner,
+  { subject, seed, effort }: TestRunner,
   claim: Claim,
   rows: readonly ComparedRow[],
   options: { readonly as: Directness; readonly precision: Precision },
 ): (row: ComparedRow, before: Comparison) => boolean {
   const [{ entry, run }] = rows;
   if (!AXES.some((axis) => entry.trial.instance[axis])) return () => true;
-  const runner = new TrialRunner(subject, seed, effort, (world) => withLooserConstants(subject, world));
+  const runner = new TestRunner(subject, seed, effort, (world) => withLooserConstants(subject, world));
   const repeated = comparedRows(runner, claim, entry, { ...options, run, only: rows });
   const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
   return (row, before) => {
@@ -92,7 +92,7 @@ function withLooserConstants({ library }: Subject, world: World): World {
  * largest negligible value, and when arguments within rounding of a jump are moved onto it. Close calls are always retained.
  */
 export function survivesUncertainty(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   rows: readonly ComparedRow[],
   as: Directness,

@@ -1,11 +1,11 @@
-import { BoundlabError, Refusal } from '../common/errors.js';
-import { compile, symbolsOf } from '../language/check/formula.js';
+import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
 import { made, number } from '../language/syntax/astBuilders.js';
 import { parts, replaced, type Tree } from '../language/syntax/tree.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import type { Entry, TrialRunner } from '../simulation/testRunner.js';
+import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from './confirm.js';
 import { clearest, DIRECTLY } from './reject.js';
@@ -22,7 +22,7 @@ export interface SeenOfClaim {
  * Numbers of a bound that could be half as large, and twice as large, and nothing that was seen would tell: a constant that its
  * paper chose generously, or one with an error in it.
  */
-export function unguardedNumbers(runner: TrialRunner, claim: Claim, { entries, worst }: SeenOfClaim): string[] {
+export function findInsensitiveConstants(runner: TestRunner, claim: Claim, { entries, worst }: SeenOfClaim): string[] {
   const as = DIRECTLY[claim.quantifier.kind];
   if (!as || (claim.is !== '<=' && claim.is !== '>=') || entries.length === 0) return [];
   const tree = treeOf(claim.right);
@@ -33,7 +33,7 @@ export function unguardedNumbers(runner: TrialRunner, claim: Claim, { entries, w
       return entries.some((entry) => clearest(runner, other, entry, as) !== undefined);
     } catch (error) {
       // A negative bound is none; and where only samples tell of a trial, nothing is said of the number.
-      if (error instanceof BoundlabError || error instanceof Refusal) return true;
+      if (error instanceof BoundlabError || error instanceof UnsupportedError) return true;
       throw error;
     }
   };
@@ -45,7 +45,7 @@ export function unguardedNumbers(runner: TrialRunner, claim: Claim, { entries, w
 /** Whether the worst function there is exceeds a bound. */
 function exceeds({ horizon, symbols, value }: ExactRecord, bound: string): boolean {
   const scope = { ...symbols, k: horizon, T: horizon } as Readonly<Record<string, number>>;
-  if (!symbolsOf(bound).every((symbol) => symbol in scope)) return false;
+  if (!freeSymbols(bound).every((symbol) => symbol in scope)) return false;
   return value > (1 + FLOAT_MARGIN) * (compile(bound, floatField)(scope as never) as unknown as number);
 }
 

@@ -1,7 +1,7 @@
 import { stream } from '../numerics/random.js';
 import type { World } from '../problems/problemSetup.js';
 import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
-import { TrialRunner } from '../simulation/testRunner.js';
+import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 
 /** Part of the size of a problem by which its start is moved: a few roundings. */
@@ -15,7 +15,7 @@ const STAYS = 0.5;
  * Whether a comparison that is known in float64 only fails by as much where the run begins a few roundings away. What is rounding changes
  * with it altogether, however large it has grown: the idea of stochastic arithmetic (Vignes, 1974).
  */
-export function survivesJitter(runner: TrialRunner, claim: Claim, seen: ComparedRow, as: Directness): boolean {
+export function survivesJitter(runner: TestRunner, claim: Claim, seen: ComparedRow, as: Directness): boolean {
   const { entry, run, comparison } = seen;
   const excess = Math.abs(comparison.left - comparison.right);
   return twinsOf(runner).every((runner) => {
@@ -26,8 +26,8 @@ export function survivesJitter(runner: TrialRunner, claim: Claim, seen: Compared
 }
 
 /** The same runs, begun a few roundings away. */
-export const twinsOf = ({ subject, seed, effort }: TrialRunner): readonly TrialRunner[] =>
-  Array.from({ length: TWINS }, (_, twin) => new TrialRunner(subject, seed, effort, (world) => jittered(world, twin)));
+export const twinsOf = ({ subject, seed, effort }: TestRunner): readonly TestRunner[] =>
+  Array.from({ length: TWINS }, (_, twin) => new TestRunner(subject, seed, effort, (world) => jittered(world, twin)));
 
 /** Whether an excess is about as large as a twin finds it. */
 export const staysLike = (excess: number, other: number): boolean =>

@@ -1,41 +1,48 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { FormulaError } from '../language/check/formula.js';
 import { changedSubject, singled } from '../simulation/applyMutant.js';
 import { mutantText } from '../simulation/describe.js';
 import type { Subject } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
-import { type Entry, refusable, TrialRunner } from '../simulation/testRunner.js';
-import type { Change, Counterexample, Mutant, Rung } from '../simulation/theorem.js';
+import { type Entry, refusable, TestRunner } from '../simulation/testRunner.js';
+import type { Ablation, Change, Mutant, Stage } from '../simulation/theorem.js';
 import type { Finding } from './claimResult.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { reject } from './reject.js';
 import { finite } from './summary.js';
 import { whereMet } from './testClaim.js';
 import { misnamed } from './validateAblation.js';
-import type { CounterexampleVerdict, MutantVerdict, RungOutcome } from './verdict.js';
-import type { ExactRung } from './worstCaseStage.js';
+import type { AblationResult, MutantResult, Outcome, StageOutcome } from './verdict.js';
+import type { WorstCaseStage } from './worstCaseStage.js';
 
 /**
  * Judges a mutant by the engine that judges the theorem: on its own case, or on the runs already made, those where the
  * theorem is tight first. What survives them meets the worst function of its class.
  *
- * @param exact  the rung of exact worst cases, where there is one
+ * @param exact  the stage of exact worst cases, where there is one
  */
-export function judgeMutant(
+export function testMutant(
   about: Subject,
   mutant: Mutant,
   pool: readonly Entry[],
-  runner: TrialRunner,
-  exact?: (runner: TrialRunner) => ExactRung,
-): MutantVerdict {
-  return ofAnyClaim(about, mutant, (one) => {
+  runner: TestRunner,
+  exact?: (runner: TestRunner) => WorstCaseStage,
+): MutantResult {
+  const { verdict, ...result } = ofAnyClaim(about, mutant, (one) => {
     if (one.on !== undefined) return judgeOn(about, one, pool, runner);
     const tight = reruns(one) ? [] : pool.filter(({ origin }) => origin === 'tight');
     const first = tight.length > 0 ? judgeOn(about, one, tight, runner) : undefined;
     const seen = first?.verdict === 'violated' ? first : judgeOn(about, one, pool, runner, pursued);
     return seen.verdict === 'violated' || !exact ? seen : { ...seen, ...onWorstFunction(about, one, runner, exact) };
   });
+  return { ...result, status: mutantStatus(verdict) };
 }
+
+export const mutantStatus = (verdict: Outcome): MutantResult['status'] =>
+  verdict === 'violated' ? 'killed' : 'survived';
+
+/** The result for a mutant, with the verdict on its claim in place of its status. */
+type MutantTest = Omit<MutantResult, 'status'> & { readonly verdict: Outcome };
 
 const pursued: typeof refutedByClimbing = (runner, claim, finding) =>
   refutedByClimbing(runner, claim, whereMet(runner, claim, finding));
@@ -44,15 +51,15 @@ const pursued: typeof refutedByClimbing = (runner, claim, finding) =>
 function onWorstFunction(
   about: Subject,
   mutant: Mutant,
-  { seed, effort }: TrialRunner,
-  exact: (runner: TrialRunner) => ExactRung,
-): Partial<MutantVerdict> {
-  const refuting = exact(new TrialRunner(changedSubject(about, mutant), seed, effort)).refuted.get(0)?.refuting;
+  { seed, effort }: TestRunner,
+  exact: (runner: TestRunner) => WorstCaseStage,
+): Partial<MutantTest> {
+  const refuting = exact(new TestRunner(changedSubject(about, mutant), seed, effort)).refuted.get(0)?.refuting;
   if (!refuting) return {};
   const { comparison, entry } = refuting.comparedRow;
   const refuted = { verdict: 'violated', ratio: finite(comparison.ratio), scenario: entry.place } as const;
   // The worst function is the same on every seed: no draw has to hit it.
-  return { ...refuted, refuters: undefined, reason: undefined };
+  return { ...refuted, killingTests: undefined, detail: undefined };
 }
 
 /**
@@ -90,83 +97,86 @@ function judgeOn(
   about: Subject,
   mutant: Mutant,
   pool: readonly Entry[],
-  runner: TrialRunner,
+  runner: TestRunner,
   further: typeof refutedByClimbing = (_lab, _claim, finding) => finding,
-): MutantVerdict {
+): MutantTest {
   const other = changedSubject(about, mutant);
   const [claim] = other.theorem.claims;
   const sameSymbols = [...other.mentioned].every((symbol) => about.mentioned.has(symbol));
-  const own = reruns(mutant) || !sameSymbols ? new TrialRunner(other, runner.seed, runner.effort) : runner;
+  const own = reruns(mutant) || !sameSymbols ? new TestRunner(other, runner.seed, runner.effort) : runner;
   const entries =
     mutant.on === undefined
       ? reruns(mutant)
         ? drawPool(other, runner.seed, runner.effort)
         : pool
       : caseEntries(about.library, mutant.on);
-  const said = { claim: mutantText(mutant, claim), why: mutant.why };
+  const said = { claim: mutantText(mutant, claim), reason: mutant.why };
   const tried = refusable(() => reject(own, claim, entries));
-  if (tried instanceof Refusal) return { ...said, ...notTried(tried) };
+  if (tried instanceof UnsupportedError) return { ...said, ...notTried(tried) };
   const finding = further(own, claim, tried);
   return {
     ...said,
     verdict: finding.verdict,
     ratio: violationRatio(finding),
     scenario: finding.refuting?.comparedRow.entry.place,
-    refuters: finding.refuters,
-    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'no counterexample found'),
+    killingTests: finding.refuters,
+    detail: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'no counterexample found'),
   };
 }
 
 /** Of a place where the method can't run: nothing is refuted there, and the reason says why. */
-const notTried = ({ message }: Refusal) => ({ verdict: 'inconclusive', ratio: null, reason: message }) as const;
+const notTried = ({ message }: UnsupportedError) =>
+  ({ verdict: 'inconclusive', ratio: null, detail: message }) as const;
 
 function violationRatio({ refuting, best }: Finding): number | null {
   return finite(refuting?.comparedRow.comparison.ratio ?? best?.comparison.ratio);
 }
 
 /** What happens without an assumption: the claim must fail there, and nothing else than what is named may be dropped. */
-export function judgeCounterexample(
-  about: Subject,
-  example: Counterexample,
-  runner: TrialRunner,
-): CounterexampleVerdict {
+export function testAblation(about: Subject, example: Ablation, runner: TestRunner): AblationResult {
   const verdict = ofAnyClaim(about, example, (one) => judgeExample(about, one, runner));
   const reason = verdict.verdict === 'violated' ? misnamed(about, example) : undefined;
-  return reason ? { ...verdict, verdict: 'inconclusive', reason } : verdict;
+  return reason ? { ...verdict, verdict: 'inconclusive', detail: reason } : verdict;
 }
 
-function judgeExample(about: Subject, example: Counterexample, runner: TrialRunner): CounterexampleVerdict {
+function judgeExample(about: Subject, example: Ablation, runner: TestRunner): AblationResult {
   const other = changedSubject(about, example);
-  const said = { drops: example.drops, why: example.why };
+  const said = { removedAssumption: example.drops, reason: example.why };
   const finding = refusable(() =>
     reject(
-      new TrialRunner(other, runner.seed, runner.effort),
+      new TestRunner(other, runner.seed, runner.effort),
       other.theorem.claims[0],
       caseEntries(about.library, example.on),
     ),
   );
-  if (finding instanceof Refusal) return { ...said, ...notTried(finding) };
+  if (finding instanceof UnsupportedError) return { ...said, ...notTried(finding) };
   return {
     ...said,
     verdict: finding.verdict,
     ratio: violationRatio(finding),
-    reason: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'the claim holds on the given test case'),
+    detail: finding.verdict === 'violated' ? undefined : (finding.reason ?? 'the claim holds on the given test case'),
   };
 }
 
-export function sensitiveRung(
-  mutants: readonly MutantVerdict[],
-  counterexamples: readonly CounterexampleVerdict[],
-  why: Partial<Record<Rung, string>>,
-): RungOutcome {
+export function mutationStage(
+  mutants: readonly MutantResult[],
+  counterexamples: readonly AblationResult[],
+  why: Partial<Record<Stage, string>>,
+): StageOutcome {
   if (mutants.length === 0 && counterexamples.length === 0) {
-    why.sensitive ??= 'the theorem declares no mutant';
+    why.mutation ??= 'the theorem declares no mutant';
     return 'not-applicable';
   }
-  const survivors = [...mutants, ...counterexamples].filter(({ verdict }) => verdict !== 'violated');
+  const survivors = [
+    ...mutants.filter(({ status }) => status === 'survived'),
+    ...counterexamples.filter(({ verdict }) => verdict !== 'violated'),
+  ];
   if (survivors.length === 0) return 'holds';
-  why.sensitive = survivors
-    .map((s) => `${'claim' in s ? `mutant "${s.claim}"` : `counterexample to "${s.drops}"`} survives: ${s.reason}`)
+  why.mutation = survivors
+    .map(
+      (s) =>
+        `${'claim' in s ? `mutant "${s.claim}"` : `counterexample to "${s.removedAssumption}"`} survives: ${s.detail}`,
+    )
     .join('; ');
   return 'violated';
 }

@@ -1,4 +1,4 @@
-import { InstanceError, Refusal, ScenarioFault } from '../common/errors.js';
+import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/check/formula.js';
 import type { Stream } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
@@ -54,7 +54,8 @@ export function attempt<T>(make: () => T | undefined): T | undefined {
   try {
     return make();
   } catch (error) {
-    if ([Refusal, InstanceError, NeverFits, ScenarioFault].some((kind) => error instanceof kind)) return undefined;
+    if ([UnsupportedError, InstanceError, NeverFits, ScenarioError].some((kind) => error instanceof kind))
+      return undefined;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 import type { Claim, Theorem } from '../simulation/theorem.js';
-import type { ProofRecord, RungOutcome } from './verdict.js';
+import type { ProofRecord, StageOutcome } from './verdict.js';
 
 /** Checks the proof of a claim in exact arithmetic: the region it shows it on, or why it does not. */
 export type ProofEngine = (
@@ -9,11 +9,11 @@ export type ProofEngine = (
   | { readonly status: 'proved'; readonly region: readonly string[] }
   | { readonly status: 'refused'; readonly why: string };
 
-/** The rung holds where every claim that ought to hold has a proof that checks; one that does not check violates it. */
-export function provedRung(
+/** The stage holds where every claim that ought to hold has a proof that checks; one that does not check violates it. */
+export function proofStage(
   theorem: Theorem,
   engine: ProofEngine | undefined,
-): { readonly outcome: RungOutcome; readonly why?: string; readonly records: readonly ProofRecord[] } {
+): { readonly outcome: StageOutcome; readonly why?: string; readonly records: readonly ProofRecord[] } {
   const claims = [...theorem.claims.entries()].filter(([, { expected }]) => expected === 'holds');
   const written = claims.filter(([, { proof }]) => proof);
   if (!engine || written.length === 0)

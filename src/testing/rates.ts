@@ -1,4 +1,4 @@
-import { compile, symbolsOf } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
 import { lawOf, lawText, measuredLaw } from '../simulation/fitRate.js';
@@ -80,7 +80,7 @@ function boundOf(about: Subject, claim: Claim, trial: Trial): ((k: number) => nu
   const scopeAt = (T: number): Record<string, Scalar> =>
     scopeOf(about, { ...trial, parameters: { ...trial.parameters, T } }, world, floatField);
   const fixed = scopeAt(trial.parameters.T);
-  const unknown = symbolsOf(claim.right).find((symbol) => symbol !== 'k' && !(symbol in fixed));
+  const unknown = freeSymbols(claim.right).find((symbol) => symbol !== 'k' && !(symbol in fixed));
   if (unknown !== undefined) return `the bound speaks of ${unknown}, which is measured in each run`;
   const horizon = speaksOfHorizon(about, claim);
   return (k) => floatField.toNumber(right({ ...(horizon ? scopeAt(k) : fixed), k: floatField.of(k) }));
@@ -88,8 +88,8 @@ function boundOf(about: Subject, claim: Claim, trial: Trial): ((k: number) => nu
 
 /** Whether the right side depends on the horizon, by itself or by a parameter computed from it. */
 function speaksOfHorizon({ theorem }: Subject, claim: Claim): boolean {
-  const spoken = new Set([...symbolsOf(claim.right), ...(claim.when ? symbolsOf(claim.when) : [])]);
+  const spoken = new Set([...freeSymbols(claim.right), ...(claim.when ? freeSymbols(claim.when) : [])]);
   for (const [name, rule] of Object.entries(theorem.parameters).reverse())
-    if (spoken.has(name) && rule.kind === 'formula') for (const symbol of symbolsOf(rule.formula)) spoken.add(symbol);
+    if (spoken.has(name) && rule.kind === 'formula') for (const symbol of freeSymbols(rule.formula)) spoken.add(symbol);
   return spoken.has('T');
 }

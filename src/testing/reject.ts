@@ -1,10 +1,10 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
-import { type Entry, refusable, type TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { type Finding, FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { FLOAT_MARGIN } from './confirm.js';
-import { judgeClaim } from './testClaim.js';
+import { testClaim } from './testClaim.js';
 
 /** The share of drawn trials that must refute a claim, or another seed may draw none that does. */
 const SURE = 1 / 8;
@@ -14,7 +14,7 @@ const SURE = 1 / 8;
  * there is none is it judged like a claim that ought to hold. Where few drawn trials refute it, and no place that the theorem
  * names, `refuters` says how many.
  */
-export function reject(runner: TrialRunner, claim: Claim, entries: readonly Entry[]): Finding {
+export function reject(runner: TestRunner, claim: Claim, entries: readonly Entry[]): Finding {
   const as = DIRECTLY[claim.quantifier.kind];
   const all: Refuting[] = [];
   const refuted = (refuters?: number): Finding => {
@@ -23,12 +23,12 @@ export function reject(runner: TrialRunner, claim: Claim, entries: readonly Entr
   if (as)
     for (const entry of entries) {
       const comparedRow = refusable(() => clearest(runner, claim, entry, as));
-      if (comparedRow === undefined || comparedRow instanceof Refusal) continue;
+      if (comparedRow === undefined || comparedRow instanceof UnsupportedError) continue;
       const { leftText: measured, rightText: bound } = comparedRow.comparison;
       all.push({ as, comparedRow, measured, bound, digits: FLOAT_DIGITS });
       if (NAMED.has(entry.origin) || all.length >= SURE * entries.length) return refuted();
     }
-  return all.length > 0 ? refuted(all.length) : judgeClaim(runner, claim, entries);
+  return all.length > 0 ? refuted(all.length) : testClaim(runner, claim, entries);
 }
 
 /** Where trials come from that are there on every seed. */
@@ -42,7 +42,7 @@ export const DIRECTLY: Partial<Record<Claim['quantifier']['kind'], Directness>> 
 };
 
 /** The largest excess of a trial that no rounding explains; an equivalence is broken or not. */
-export function clearest(runner: TrialRunner, claim: Claim, entry: Entry, as: Directness): ComparedRow | undefined {
+export function clearest(runner: TestRunner, claim: Claim, entry: Entry, as: Directness): ComparedRow | undefined {
   const runs = as === 'every-run' && runner.isRandom(entry.trial) ? runner.effort.runs : 1;
   let largest: ComparedRow | undefined;
   for (let run = 0; run < runs; run++)

@@ -1,16 +1,16 @@
-import { InstanceError, Refusal } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { claimStatement, claimText } from '../simulation/describe.js';
-import { describeCase } from '../simulation/describeTestCase.js';
 import { type EffortOptions, effortOf, type Level } from '../simulation/effort.js';
 import { placeName, subject } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
-import { type Entry, refusable, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, refusable, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, type Theorem } from '../simulation/theorem.js';
 import { claimNumber, exactTrial, type UserPoint } from '../simulation/userTestCase.js';
 import { decide } from './confirm.js';
-import { judgeClaim } from './testClaim.js';
-import type { CaseDescription, Outcome, Refutation, SampledInterval } from './verdict.js';
+import { describeCase } from './describeTestCase.js';
+import { testClaim } from './testClaim.js';
+import type { CaseDescription, Counterexample, Outcome, SampledInterval } from './verdict.js';
 
 export interface ReplayOptions extends UserPoint, EffortOptions {
   /** The row: its k, i, ...; the worst row where missing. */
@@ -24,7 +24,7 @@ export interface ReplayOptions extends UserPoint, EffortOptions {
 
 /** The fields of a counterexample that determine its replay. */
 export type ReplayInputs = Pick<
-  Refutation,
+  Counterexample,
   'claim' | 'instance' | 'params' | 'at' | 'run' | 'seed' | 'level' | 'runs' | 'outside'
 >;
 
@@ -71,7 +71,7 @@ export interface Replay {
 export function replay(id: string, theorem: Theorem, library: Library, options: ReplayOptions): Replay {
   const { seed = 1, run = 0, claim: index = 0 } = options;
   const about = subject(id, theorem, library);
-  const runner = new TrialRunner(about, seed, effortOf(options));
+  const runner = new TestRunner(about, seed, effortOf(options));
   const claim = claimNumber(about, index);
   const trial = exactTrial(about, options);
   const entry: Entry = { trial, place: placeName(trial.instance), origin: 'case' };
@@ -92,15 +92,15 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
   };
   const as = directness(runner, claim, entry);
   if (as) return { ...header, run, ...compareAgain(runner, claim, { entry, run, as, at: options.at }) };
-  const { verdict, reason, sampled } = judgeClaim(runner, claim, [entry]);
+  const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
   return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
 }
 
 /** The route that needs no sampling, where there is one. */
-function directness(runner: TrialRunner, claim: Claim, entry: Entry): Directness | undefined {
+function directness(runner: TestRunner, claim: Claim, entry: Entry): Directness | undefined {
   switch (claim.quantifier.kind) {
     case 'in-expectation':
-      return runner.exact(entry.trial, averagedIn(claim)) instanceof Refusal ? undefined : 'expectation';
+      return runner.exact(entry.trial, averagedIn(claim)) instanceof UnsupportedError ? undefined : 'expectation';
     case 'with-probability':
     case 'almost-surely':
       return undefined;
@@ -110,7 +110,7 @@ function directness(runner: TrialRunner, claim: Claim, entry: Entry): Directness
 }
 
 function compareAgain(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   { entry, run, as, at }: { entry: Entry; run: number; as: Directness; at?: Readonly<Record<string, number>> },
 ): Pick<Replay, 'at' | 'verdict' | 'reason' | 'sides'> {
@@ -119,11 +119,11 @@ function compareAgain(
   const decided = decide(runner, claim, [found], as);
   const exactly =
     claim.quantifier.kind === 'rate'
-      ? new Refusal('slopes are fitted in float64')
+      ? new UnsupportedError('slopes are fitted in float64')
       : refusable(() => comparedRows(runner, claim, entry, { run, as, precision: 'precise', only: [found] }));
-  const sides = [sidesOf('float64', found), ...(exactly instanceof Refusal ? [] : exactly.map(precisely))];
+  const sides = [sidesOf('float64', found), ...(exactly instanceof UnsupportedError ? [] : exactly.map(precisely))];
   const reason =
-    decided.outcome === 'unknown' ? decided.reason : exactly instanceof Refusal ? exactly.message : undefined;
+    decided.outcome === 'unknown' ? decided.reason : exactly instanceof UnsupportedError ? exactly.message : undefined;
   return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };
 }
 

@@ -5,7 +5,7 @@ import { type Comparison, comparer, rowScope, rowScopes } from '../simulation/co
 import { type ComparedRow, comparedRows, rowIndices, speaksOfRow, varying } from '../simulation/comparedRows.js';
 import { buildWorld, floatField, measuredSymbols, type Trial } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
 import { type Finding, FLOAT_DIGITS, type PlaceTally, placeOf, type Refuting } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
@@ -55,7 +55,7 @@ interface Sample {
  * @returns nothing if no candidate has such a row
  */
 export function judgeSampled(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   candidates: readonly Entry[],
   most: number,
@@ -149,7 +149,7 @@ function farthestOff(all: readonly (SampledMean | Tally)[]): string | undefined 
 
 /** Means or frequencies beside their bounds in a few runs, each less one standard error, or several. */
 export function glimpse(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   entry: Entry,
   runs: number,
@@ -163,14 +163,14 @@ export function glimpse(
   });
 }
 
-function takeUpTo(runs: number, runner: TrialRunner, cell: Sample): void {
+function takeUpTo(runs: number, runner: TestRunner, cell: Sample): void {
   runner.ensemble(cell.entry.trial).ensure(runs);
   while (cell.taken < runs) cell.take(cell.taken++);
 }
 
 /** Rules out what no e-value covers: faults of the generator, and rounding. */
 function confirmViolation(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   cell: Sample,
 ): Pick<Finding, 'verdict' | 'reason' | 'refuting'> {
@@ -188,8 +188,8 @@ function confirmViolation(
  * The suspected cell on new seeds, if they refute the claim too. Its mean is the one to report: the first sample was selected,
  * and stopped, for being extreme.
  */
-function repeatedOnNewSeeds(runner: TrialRunner, claim: Claim, { entry, index, taken }: Sample): Sample | undefined {
-  const other = new TrialRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
+function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, taken }: Sample): Sample | undefined {
+  const other = new TestRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
   const cell = cellsOf(other, claim, entry).find((one) => one.index === index);
   if (!cell) return undefined;
   for (const runs of looks(CONFIRM_FACTOR * taken)) {
@@ -205,7 +205,7 @@ function repeatedOnNewSeeds(runner: TrialRunner, claim: Claim, { entry, index, t
 const REPEATED = 3;
 
 /** Whether single runs that count against the claim do so with more digits too. */
-function isConfirmedPrecisely(runner: TrialRunner, claim: Claim, { entry, index, at, adverse }: Sample): boolean {
+function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, at, adverse }: Sample): boolean {
   const isMean = claim.quantifier.kind === 'in-expectation';
   const single: Claim = {
     ...claim,
@@ -239,9 +239,9 @@ function noteAdverse({ adverse }: Sample, run: number): void {
 const LOOKED_AT = 64;
 
 /** Whether what a mean is off by is another thing altogether where runs begin a few roundings away. */
-function isNoise(runner: TrialRunner, claim: Claim, { entry, index, taken }: Sample): boolean {
+function isNoise(runner: TestRunner, claim: Claim, { entry, index, taken }: Sample): boolean {
   if (claim.quantifier.kind !== 'in-expectation') return false;
-  const excessIn = (one: TrialRunner): number => {
+  const excessIn = (one: TestRunner): number => {
     const cell = cellsOf(one, claim, entry).find((other) => other.index === index);
     if (!cell) return 0;
     takeUpTo(Math.min(taken, LOOKED_AT), one, cell);
@@ -279,7 +279,7 @@ function refutingCell({ entry, index, at, judged, bound }: Sample): Refuting {
 const meanOf = (values: Float64Array): number =>
   values.reduce((sum, x) => sum + Math.max(-Number.MAX_VALUE, Math.min(x, Number.MAX_VALUE)) / values.length, 0);
 
-function cellsOf(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
+function cellsOf(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
   return claim.quantifier.kind === 'in-expectation'
     ? meanCells(runner, claim, entry)
     : eventCells(runner, claim, entry);
@@ -289,7 +289,7 @@ function cellsOf(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
 const COMPARED = 16;
 
 /** Cells for E[left] against right, one for each compared row. */
-function meanCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
+function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
   const where = `theorem ${runner.subject.id}`;
   const A = floatField;
   const ensemble = runner.ensemble(entry.trial);
@@ -381,13 +381,13 @@ function meanCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
 const sizeOf = (x: number): number => (Number.isFinite(x) ? Math.abs(x) : 0);
 
 /** What has become nothing beside the start is rounding: sooner where minimizers are known to fewer digits than doubles have. */
-function roundingOf({ subject }: TrialRunner, { instance }: Trial): number {
+function roundingOf({ subject }: TestRunner, { instance }: Trial): number {
   const oracle = buildWorld(subject, instance).objective?.objective;
   return oracle && !oracle.over ? ROUNDING.rough : ROUNDING.precise;
 }
 
 /** Tallies of the event that the claim fails: in each compared row, or in any row of a run. */
-function eventCells(runner: TrialRunner, claim: Claim, entry: Entry): Sample[] {
+function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
   const where = `theorem ${runner.subject.id}`;
   const A = floatField;
   const ensemble = runner.ensemble(entry.trial);

@@ -4,7 +4,7 @@ import { chosen } from '../simulation/chooseScenarios.js';
 import type { Trial } from '../simulation/experiment.js';
 import { admissible, drawTrial, type Setting, settings } from '../simulation/generateTestCase.js';
 import { scenarioNamed } from '../simulation/registry.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import { GLIMPSE } from './candidateFilter.js';
 import { runOf, samplesOf } from './costModel.js';
@@ -91,12 +91,12 @@ export function targets(claims: readonly Claim[], work = 0): Target[] {
  * in by itself: a ratio near 1 may mean nothing, where nothing moves. Only then the higher half goes on, with as much work as all had,
  * and so forth: successive halving (Jamieson and Talwalkar, 2016). Counts work, not seconds: the same for the same seed.
  */
-export function search(runner: TrialRunner, claims: readonly Target[], options: SearchOptions): Searched {
+export function search(runner: TestRunner, claims: readonly Target[], options: SearchOptions): Searched {
   return new Search(runner, claims, options).run();
 }
 
 class Search {
-  private readonly runner: TrialRunner;
+  private readonly runner: TestRunner;
   private readonly gauge: Gauge;
   private readonly random: Stream;
   private readonly seed: number;
@@ -107,7 +107,7 @@ class Search {
   private longest = 0;
 
   constructor(
-    private readonly given: TrialRunner,
+    private readonly given: TestRunner,
     private readonly claims: readonly Target[],
     private readonly options: SearchOptions,
   ) {
@@ -115,7 +115,7 @@ class Search {
     const { work, round = 0 } = options;
     const isWide = work >= LEAST_WIDE;
     const theorem = isWide ? prolonged(subject.theorem) : subject.theorem;
-    this.runner = new TrialRunner({ ...subject, theorem }, seed, effort);
+    this.runner = new TestRunner({ ...subject, theorem }, seed, effort);
     this.seed = hash(seed, 'search', round);
     this.random = stream(this.seed, subject.id);
     const [low, high] = theorem.horizon;
@@ -229,7 +229,7 @@ class Search {
   }
 
   /** Measures a trial; each place remembers its highest for each claim. */
-  private weigh(place: Place, drawn: Trial, known?: TrialRunner): void {
+  private weigh(place: Place, drawn: Trial, known?: TestRunner): void {
     const trial = known ? drawn : (attempt(() => this.affordable(drawn)) ?? drawn);
     if (!known) {
       this.trials++;
@@ -276,7 +276,7 @@ function prolonged(theorem: Theorem): Theorem {
 }
 
 /** Whether a noise, network or compressor of the trial is the one that does nothing. */
-function isIdle({ subject: { library, id } }: TrialRunner, { instance }: Trial): boolean {
+function isIdle({ subject: { library, id } }: TestRunner, { instance }: Trial): boolean {
   return AXES.some((axis) => {
     const located = instance[axis];
     return located !== undefined && scenarioNamed(library, located.scenario, id).idle === true;

@@ -1,8 +1,8 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { placeName, type Trial } from '../simulation/experiment.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import { GLIMPSE, Sieve } from './candidateFilter.js';
@@ -56,7 +56,7 @@ export class Gauge {
   private readonly sieves: ReadonlyMap<number, Sieve>;
 
   constructor(
-    private readonly runner: TrialRunner,
+    private readonly runner: TestRunner,
     private readonly targets: readonly Target[],
     private readonly options: GaugeOptions,
   ) {
@@ -64,10 +64,10 @@ export class Gauge {
   }
 
   /** How near a trial comes to the bounds of all claims that are not refuted yet; `known` is a runner that has run it already. */
-  measure(trial: Trial, known?: TrialRunner): Reached[] {
+  measure(trial: Trial, known?: TestRunner): Reached[] {
     const { subject, seed, effort } = this.runner;
     if (!known) this.spent += 1 + runOf(subject, trial);
-    const runner = known ?? new TrialRunner(subject, seed, { ...effort, paths: effort.climbed });
+    const runner = known ?? new TestRunner(subject, seed, { ...effort, paths: effort.climbed });
     const entry: Entry = { trial, place: placeName(trial.instance), origin: 'drawn' };
     return this.targets
       .filter(({ index }) => !this.refuted.has(index))
@@ -85,13 +85,13 @@ export class Gauge {
     }
   }
 
-  private measureOne(runner: TrialRunner, target: Target, entry: Entry, isKnown: boolean): Reached[] {
+  private measureOne(runner: TestRunner, target: Target, entry: Entry, isKnown: boolean): Reached[] {
     const { index, claim } = target;
     const { trial } = entry;
     const as = routeOf(runner, claim, trial);
     if (as === 'sampled') return this.options.samples ? this.sample(runner, target, entry) : [];
     const exact = as === 'expectation' && !isKnown ? runner.exact(trial, averagedIn(claim)) : undefined;
-    if (exact && !(exact instanceof Refusal)) this.spent += runOf(runner.subject, trial) * exact.paths.length;
+    if (exact && !(exact instanceof UnsupportedError)) this.spent += runOf(runner.subject, trial) * exact.paths.length;
     const seen = comparedRows(runner, claim, entry, { run: 0, as }).filter(
       ({ comparison }) => comparison.outcome !== 'skipped',
     );
@@ -109,7 +109,7 @@ export class Gauge {
     );
   }
 
-  private sample(runner: TrialRunner, { index, claim }: Target, entry: Entry): Reached[] {
+  private sample(runner: TestRunner, { index, claim }: Target, entry: Entry): Reached[] {
     this.spent += samplesOf(runner.subject, entry.trial, GLIMPSE);
     const reached = this.reached(index, glimpse(runner, claim, entry, GLIMPSE));
     for (const { late, height } of reached) this.sieves.get(index)!.keep({ trial: entry.trial, late, height });
@@ -130,12 +130,7 @@ export class Gauge {
   }
 
   /** Looks at the largest excess of float64 with many digits. */
-  private decide(
-    runner: TrialRunner,
-    { index, claim }: Target,
-    excesses: readonly ComparedRow[],
-    as: Directness,
-  ): void {
+  private decide(runner: TestRunner, { index, claim }: Target, excesses: readonly ComparedRow[], as: Directness): void {
     const largest = excesses.reduce((a, b) => (b.comparison.ratio > a.comparison.ratio ? b : a));
     const met = this.roundings.get(index) ?? 0;
     // Where the bound is 0 every rounding is a large excess: of many of them few are looked at.
@@ -161,9 +156,9 @@ const isSuspect = ({ comparison: { outcome } }: ComparedRow): boolean =>
   outcome === 'violated' || outcome === 'undefined';
 
 /** How a claim can be compared on a trial: directly, by an exact expectation, or by samples only. */
-function routeOf(runner: TrialRunner, claim: Claim, trial: Trial): Directness | 'sampled' {
+function routeOf(runner: TestRunner, claim: Claim, trial: Trial): Directness | 'sampled' {
   const { kind } = claim.quantifier;
   if (kind === 'with-probability' || kind === 'almost-surely') return 'sampled';
   if (kind !== 'in-expectation') return 'every-run';
-  return runner.exact(trial, averagedIn(claim)) instanceof Refusal ? 'sampled' : 'expectation';
+  return runner.exact(trial, averagedIn(claim)) instanceof UnsupportedError ? 'sampled' : 'expectation';
 }

@@ -4,7 +4,7 @@ import { type ComparedRow, comparedRows, type Directness } from '../simulation/c
 import { type Composed, placeName, type Subject, type Trial } from '../simulation/experiment.js';
 import { admissible } from '../simulation/generateTestCase.js';
 import { scenarioNamed } from '../simulation/registry.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import type { Refuting } from './claimResult.js';
@@ -25,7 +25,7 @@ const SAMPLED = { runs: 256, errors: 4, work: 2000 } as const;
  *
  * @param trials  how many are made with many digits; long runs get fewer
  */
-export function shrink(runner: TrialRunner, claim: Claim, refuting: Refuting, trials: number): Refuting {
+export function shrink(runner: TestRunner, claim: Claim, refuting: Refuting, trials: number): Refuting {
   const { as } = refuting;
   if (as === 'sampled') return shrinkSampled(runner, claim, refuting);
   const budget = Math.ceil(trials / (1 + (refuting.comparedRow.at.k ?? 0) / ORDINARY));
@@ -38,18 +38,18 @@ export function shrink(runner: TrialRunner, claim: Claim, refuting: Refuting, tr
 }
 
 /** The same for a violation that only samples show: a simpler place is kept where a few runs are clear, and judged again in the end. */
-function shrinkSampled({ subject, seed, effort }: TrialRunner, claim: Claim, refuting: Refuting): Refuting {
+function shrinkSampled({ subject, seed, effort }: TestRunner, claim: Claim, refuting: Refuting): Refuting {
   const { entry } = refuting.comparedRow;
   const looks = Math.ceil(SAMPLED.work / samplesOf(subject, entry.trial, SAMPLED.runs));
   const small = simplified(subject, refuting, looks, (trial, current) => {
     if (!admissible(subject, trial)) return undefined;
     const next: Entry = { trial, place: placeName(trial.instance), origin: entry.origin };
-    const seen = glimpse(new TrialRunner(subject, seed, effort), claim, next, SAMPLED.runs, SAMPLED.errors);
+    const seen = glimpse(new TestRunner(subject, seed, effort), claim, next, SAMPLED.runs, SAMPLED.errors);
     const isClear = seen.some(({ height }) => height > 1);
     return isClear ? { ...current, comparedRow: { ...current.comparedRow, entry: next } } : undefined;
   });
   if (small === refuting) return refuting;
-  const fresh = new TrialRunner(subject, hash(seed, 'small'), effort);
+  const fresh = new TestRunner(subject, hash(seed, 'small'), effort);
   return attempt(() => judgeSampled(fresh, claim, [small.comparedRow.entry], 1, true))?.refuting ?? refuting;
 }
 
@@ -77,7 +77,7 @@ function simplified(
 }
 
 function stillViolated(
-  runner: TrialRunner,
+  runner: TestRunner,
   claim: Claim,
   trial: Trial,
   { run, entry: old }: ComparedRow,
@@ -85,7 +85,7 @@ function stillViolated(
 ): Refuting | undefined {
   const { subject } = runner;
   if (old.origin !== 'case' && !admissible(subject, trial)) return undefined;
-  const alone = new TrialRunner(subject, runner.seed, runner.effort);
+  const alone = new TestRunner(subject, runner.seed, runner.effort);
   const entry: Entry = { trial, place: placeName(trial.instance), origin: old.origin };
   const worst = comparedRows(alone, claim, entry, { run, as })
     .filter(({ comparison }) => comparison.outcome === 'violated')

@@ -2,23 +2,20 @@ import type { ComparedRow } from '../simulation/comparedRows.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { Finding } from './claimResult.js';
-import type { ClaimVerdict, Outcome, RungOutcome, SettingReport, TightnessRecord, Verdict } from './verdict.js';
+import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.js';
 
-/** Logarithm of the largest e-value that is printed as a number. */
-const LARGEST_LOG = 690;
-
-export function worstRung(outcomes: readonly (Outcome | 'holds')[]): RungOutcome {
+export function worstStage(outcomes: readonly (Outcome | 'holds')[]): StageOutcome {
   if (outcomes.includes('violated')) return 'violated';
   return outcomes.includes('inconclusive') ? 'inconclusive' : 'holds';
 }
 
-/** The worst of the claims against what each is expected to be; it stays open where some rung of the evidence does. */
-export function overall(claims: readonly ClaimVerdict[], rungs: readonly RungOutcome[]): Outcome {
+/** The worst of the claims against what each is expected to be; it stays open where some stage of the evidence does. */
+export function overall(claims: readonly ClaimVerdict[], stages: readonly StageOutcome[]): Outcome {
   const off = claims.filter(({ verdict, expected }) => verdict !== expected);
   if (off.some(({ verdict }) => verdict === 'violated')) return 'violated';
   if (off.some(({ verdict }) => verdict === 'inconclusive')) return 'inconclusive';
   if (off.length > 0) return 'holds';
-  if (rungs.includes('violated') || rungs.includes('inconclusive')) return 'inconclusive';
+  if (stages.includes('violated') || stages.includes('inconclusive')) return 'inconclusive';
   return claims.some(({ expected }) => expected === 'violated') ? 'violated' : 'holds';
 }
 
@@ -80,9 +77,9 @@ export function statisticsOf(findings: readonly Finding[], { alpha }: Effort): V
     (sum, { places }) => sum + [...places.values()].reduce((n, place) => n + place.runs, 0),
     0,
   );
-  if (sampled.length === 0) return { evalue: null, level: null, runs };
+  if (sampled.length === 0) return { logEValue: null, level: null, runs };
   return {
-    evalue: Math.exp(Math.min(LARGEST_LOG, Math.max(...sampled.map(({ logE }) => logE)))),
+    logEValue: finite(Math.max(-Number.MAX_VALUE, ...sampled.map(({ logE }) => logE))),
     level: alpha,
     runs,
     intervals: sampled.flatMap(({ intervals, claim }) => intervals.map((interval) => ({ ...interval, claim }))),

@@ -1,7 +1,7 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { drawPool } from '../simulation/testCasePool.js';
-import type { Entry, TrialRunner } from '../simulation/testRunner.js';
+import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import { type Finding, FLOAT_DIGITS, type PlaceTally, placeOf, type Refuting, UNMET } from './claimResult.js';
@@ -12,7 +12,7 @@ import { judgeSampled } from './sampled.js';
 const NOTHING: Finding = { ...UNMET, how: [], flags: [], places: new Map() };
 
 /** Judges a claim by the strongest route its quantifier has: exact comparisons first, sampling last. */
-export function judgeClaim(runner: TrialRunner, claim: Claim, entries: readonly Entry[]): Finding {
+export function testClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): Finding {
   switch (claim.quantifier.kind) {
     case 'every-run':
     case 'limit':
@@ -22,7 +22,7 @@ export function judgeClaim(runner: TrialRunner, claim: Claim, entries: readonly 
       const exact: Entry[] = [];
       const others: Entry[] = [];
       for (const entry of entries)
-        (runner.exact(entry.trial, averagedIn(claim)) instanceof Refusal ? others : exact).push(entry);
+        (runner.exact(entry.trial, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
       const direct = exact.length > 0 ? judgeDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
       const judged = judgeSampled(runner, claim, bySpread(others), runner.effort.sampled);
@@ -39,11 +39,11 @@ export function judgeClaim(runner: TrialRunner, claim: Claim, entries: readonly 
 const ROUNDS = 10;
 
 /** A finding, or where no trial has met the condition of the claim that on other trials. */
-export function whereMet(runner: TrialRunner, claim: Claim, first: Finding): Finding {
+export function whereMet(runner: TestRunner, claim: Claim, first: Finding): Finding {
   const { subject, seed, effort } = runner;
   let finding = first;
   for (let round = 1; finding.unmet && round <= ROUNDS; round++)
-    finding = judgeClaim(runner, claim, drawPool(subject, seed, effort, round));
+    finding = testClaim(runner, claim, drawPool(subject, seed, effort, round));
   return finding;
 }
 
@@ -110,7 +110,7 @@ function joined(exact: Finding['places'], sampled: Finding['places']): Map<strin
 }
 
 /** Compares without statistics, and decides close calls and violations with many digits. */
-function judgeDirectly(runner: TrialRunner, claim: Claim, entries: readonly Entry[], as: Directness): Finding {
+function judgeDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[], as: Directness): Finding {
   const places = new Map<string, PlaceTally>();
   const how = new Set<string>();
   const suspected: ComparedRow[] = [];
@@ -209,8 +209,8 @@ function unique(flags: readonly string[]): string[] {
   return [...new Set(flags)];
 }
 
-function howOf(runner: TrialRunner, claim: Claim, { trial }: Entry, as: Directness): string {
+function howOf(runner: TestRunner, claim: Claim, { trial }: Entry, as: Directness): string {
   if (as === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
   const exact = runner.exact(trial, averagedIn(claim));
-  return exact instanceof Refusal ? 'sampled' : `exact expectation by ${exact.how}`;
+  return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.how}`;
 }

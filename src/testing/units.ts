@@ -1,6 +1,6 @@
 import { dimension, sameDimension, showDimension, standardDimensions } from '../language/check/dimension.js';
-import { FormulaError, symbolsOf } from '../language/check/formula.js';
-import { dimensionOf, mending } from '../language/check/units.js';
+import { FormulaError, freeSymbols } from '../language/check/formula.js';
+import { mending, unitsOf } from '../language/check/units.js';
 import { claimFormulas, type Subject } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';
@@ -31,7 +31,7 @@ export function symbolDimensions({ theorem, library, id }: Subject): Record<stri
 const isCount = (rule: ParameterRule): boolean => rule.kind === 'range' && rule.whole === true;
 
 function dimensionText(formula: string, symbols: Record<string, string>, where: string): string {
-  const found = dimensionOf(formula, symbols, where);
+  const found = unitsOf(formula, symbols, where);
   if (found === 'zero') return '1';
   return `F^${found.F}*X^${found.X}`;
 }
@@ -40,7 +40,7 @@ function dimensionText(formula: string, symbols: Record<string, string>, where: 
 export function checkDimensions(subject: Subject): void {
   const { theorem, id } = subject;
   const symbols = symbolDimensions(subject);
-  for (const condition of theorem.where) dimensionOf(condition, symbols, `theorem ${id}, where`);
+  for (const condition of theorem.where) unitsOf(condition, symbols, `theorem ${id}, where`);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
     if (rule.kind !== 'range') continue;
     for (const end of [rule.low, rule.high]) expectDimension(end, name, symbols, `theorem ${id}, range of ${name}`);
@@ -52,7 +52,9 @@ export function checkDimensions(subject: Subject): void {
     try {
       checkClaim(claim, symbols, `theorem ${id}`);
     } catch (error) {
-      const spoken = silent.filter((name) => claimFormulas(claim).some((formula) => symbolsOf(formula).includes(name)));
+      const spoken = silent.filter((name) =>
+        claimFormulas(claim).some((formula) => freeSymbols(formula).includes(name)),
+      );
       if (!(error instanceof FormulaError) || spoken.length === 0) throw error;
       throw new FormulaError({
         ...error,
@@ -63,11 +65,11 @@ export function checkDimensions(subject: Subject): void {
 
 function checkClaim(claim: Claim, symbols: Record<string, string>, where: string): void {
   const { left, right, when, scale, quantifier } = claim;
-  if (when) dimensionOf(when, symbols, `${where}, when`);
+  if (when) unitsOf(when, symbols, `${where}, when`);
   if (quantifier.kind === 'rate') return;
-  const a = dimensionOf(left, symbols, where);
-  const b = dimensionOf(right, symbols, where);
-  const unit = scale ? dimensionOf(scale, symbols, where) : a;
+  const a = unitsOf(left, symbols, where);
+  const b = unitsOf(right, symbols, where);
+  const unit = scale ? unitsOf(scale, symbols, where) : a;
   for (const other of [b, unit])
     if (a !== 'zero' && other !== 'zero' && !sameDimension(a, other)) {
       const [factor] = mending(a, other, symbols);
@@ -81,7 +83,7 @@ function checkClaim(claim: Claim, symbols: Record<string, string>, where: string
 }
 
 function expectDimension(formula: string, name: string, symbols: Record<string, string>, where: string): void {
-  const found = dimensionOf(formula, symbols, where);
+  const found = unitsOf(formula, symbols, where);
   const wanted = dimension(symbols[name]);
   if (found === 'zero' || sameDimension(found, wanted)) return;
   const unit = sameDimension(found, dimension('1')) ? '1' : showDimension(found);

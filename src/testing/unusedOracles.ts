@@ -1,12 +1,12 @@
 /** Rejects assumptions about an oracle that the method never calls, which would make every bound about that oracle hold. */
 
-import { DefinitionError, Refusal } from '../common/errors.js';
+import { DefinitionError, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';
 import type { Axis } from '../problems/assumption.js';
 import { effortOf } from '../simulation/effort.js';
 import { prepare, type Subject, type Trial } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
-import { type Entry, refusable, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, refusable, TestRunner } from '../simulation/testRunner.js';
 
 const ORACLES = {
   noise: {
@@ -39,7 +39,7 @@ export function checkOraclesAreUsed(subject: Subject, pool: readonly Entry[]): v
 /** Runs the method with an oracle that refuses every call. */
 function isUsed(subject: Subject, trial: Trial, axis: Axis, facts: readonly string[]): boolean {
   // A method may sample a component by itself, as in ∇f_i(x).
-  if (facts.includes('uniform-sampling') && new TrialRunner(subject, 1, effortOf({})).isRandom(trial)) return true;
+  if (facts.includes('uniform-sampling') && new TestRunner(subject, 1, effortOf({})).isRandom(trial)) return true;
   const run = refusable(() =>
     prepare(subject, trial, 'float64', (world) => {
       const { facts, constants } = world[axis] ?? { facts: {} };
@@ -47,11 +47,11 @@ function isUsed(subject: Subject, trial: Trial, axis: Axis, facts: readonly stri
         facts,
         constants,
         compress() {
-          throw new Refusal('the compressor is called');
+          throw new UnsupportedError('the compressor is called');
         },
       };
       return { ...world, [axis]: refusing };
     }).run(seededStreams('oracles')),
   );
-  return run instanceof Refusal;
+  return run instanceof UnsupportedError;
 }

@@ -1,8 +1,8 @@
-import { compile, symbolsOf } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import type { Problem } from '../problems/problem.js';
 import { comparer, rowScope } from '../simulation/compare.js';
 import { buildWorld, type Trial } from '../simulation/experiment.js';
-import type { Entry, TrialRunner } from '../simulation/testRunner.js';
+import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { vanishes } from './rates.js';
 import { reject } from './reject.js';
@@ -21,7 +21,7 @@ const BEFORE: Readonly<Record<string, readonly string[]>> = {
  * The trivial bound that a claim never gets below after the first step, on any trial of the pool; nothing where it does, or
  * where no trivial bound of the measure is known. One that runs exceed later, as noise makes them, is none.
  */
-export function vacuity(runner: TrialRunner, claim: Claim, pool: readonly Entry[]): string | undefined {
+export function vacuity(runner: TestRunner, claim: Claim, pool: readonly Entry[]): string | undefined {
   const { theorem, id } = runner.subject;
   if (claim.quantifier.kind === 'with-probability' || claim.quantifier.kind === 'almost-surely') return undefined;
   const candidates = BEFORE[claim.left];
@@ -32,7 +32,7 @@ export function vacuity(runner: TrialRunner, claim: Claim, pool: readonly Entry[
     const { A, scope, rows: seen } = runner.direct(trial, 0);
     const { objective } = buildWorld(runner.subject, trial.instance);
     useful = useful.filter(
-      (formula) => symbolsOf(formula).every((symbol) => symbol in scope) && isKnown(formula, objective),
+      (formula) => freeSymbols(formula).every((symbol) => symbol in scope) && isKnown(formula, objective),
     );
     const known = new Map(useful.map((formula) => [formula, compile(formula, A, `theorem ${id}`)(scope)]));
     const test = comparer(claim, A, `theorem ${id}`);
@@ -54,7 +54,7 @@ export function vacuity(runner: TrialRunner, claim: Claim, pool: readonly Entry[
 function isKnown(formula: string, problem: Problem | undefined): boolean {
   if (!problem?.proximal) return true;
   // Curvature bounds f(x) - f(x*), and grad f(x) by it, where grad f(x*) = 0; beside a part h only the sum of both vanishes.
-  if (symbolsOf(formula).includes('L')) return false;
+  if (freeSymbols(formula).includes('L')) return false;
   // G bounds what f falls by between x_0 and x*. h falls too, unless it is 0 on a set.
   return formula !== 'G*D' || problem.facts.constrained !== undefined;
 }

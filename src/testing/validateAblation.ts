@@ -1,5 +1,5 @@
 import { type Subject, subject, trialOf } from '../simulation/experiment.js';
-import type { Case, Counterexample } from '../simulation/theorem.js';
+import type { Ablation, TestCase } from '../simulation/theorem.js';
 import { changed } from '../simulation/theorem.js';
 import { EXACT_GRADIENTS, everythingDropped } from '../simulation/userTestCase.js';
 
@@ -7,12 +7,12 @@ import { EXACT_GRADIENTS, everythingDropped } from '../simulation/userTestCase.j
  * Why a counterexample is not about what it names, if it isn't. 'convex, h' names an assumption and a parameter that leaves
  * its range; a part of the method is named in free words, and then something of the theorem must have been changed.
  */
-export function misnamed(about: Subject, example: Counterexample): string | undefined {
+export function misnamed(about: Subject, example: Ablation): string | undefined {
   const { drops, claim, anyClaim, method, with: formulas, observe, parameters, left, right, when } = example;
   const theorem = anyClaim ? about.theorem : changed(about.theorem, { ...example, claim });
   const names = drops.split(',').map((name) => name.trim());
   const own = subject(about.id, theorem, about.library);
-  const dropped = ([example.on].flat() as Case[]).flatMap((place) => [
+  const dropped = ([example.on].flat() as TestCase[]).flatMap((place) => [
     ...everythingDropped(own, trialOf(about.library, place)),
   ]);
   const changes = [method, formulas, observe, parameters, left, right, when].some((edit) => edit !== undefined);

@@ -3,7 +3,7 @@ import { compile } from '../language/check/formula.js';
 import { effortOf } from '../simulation/effort.js';
 import { assumedName, buildWorld, claimFormulas, floatField, type Subject, scopeOf } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
-import { type Entry, TrialRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
 import { checkOraclesAreUsed } from './unusedOracles.js';
 
@@ -11,7 +11,7 @@ import { checkOraclesAreUsed } from './unusedOracles.js';
 export function checkWellFormed(about: Subject, pool: readonly Entry[]): void {
   const { theorem, id } = about;
   const where = `theorem ${id}`;
-  const runner = new TrialRunner(about, 0, effortOf({}));
+  const runner = new TestRunner(about, 0, effortOf({}));
   const constants = ({ trial }: Entry): ObservedRow =>
     scopeOf(about, trial, buildWorld(about, trial.instance), floatField);
   const everything = (entry: Entry): ObservedRow => {

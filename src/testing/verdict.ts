@@ -1,11 +1,11 @@
 import type { Axis } from '../problems/assumption.js';
-import type { Relation, Rung } from '../simulation/theorem.js';
+import type { Relation, Stage } from '../simulation/theorem.js';
 
 export type Outcome = 'holds' | 'violated' | 'inconclusive';
-export type RungOutcome = Outcome | 'not-applicable';
+export type StageOutcome = Outcome | 'not-applicable';
 
 /** The schema of a verdict as JSON; fields may be added, never renamed or dropped. */
-export const VERDICT_SCHEMA = 'boundlab/verdict@1';
+export const VERDICT_SCHEMA = 'boundlab/verdict@2';
 
 /** Where the largest measured/bound was seen. */
 export interface TightnessRecord {
@@ -31,7 +31,7 @@ export interface CaseDescription {
 }
 
 /** A violated comparison, and how to see it again. */
-export interface Refutation {
+export interface Counterexample {
   readonly claim: number;
   readonly scenario: string;
   readonly instance: unknown;
@@ -69,13 +69,13 @@ export interface ClaimVerdict {
   readonly expected: 'holds' | 'violated';
   readonly tightness: number | null;
   /** How it was judged: every run, exact expectation, sampled, ... */
-  readonly how: string;
+  readonly testMethod: string;
   readonly reason?: string;
   readonly flags: readonly string[];
   /** What the bound is never below, though it is known without any step: a bound that says nothing. */
   readonly vacuous?: string;
   /** Numbers of the bound that could be half, or twice, as large without anything that was seen telling: generous, or wrong. */
-  readonly unguarded?: readonly string[];
+  readonly insensitiveConstants?: readonly string[];
 }
 
 /** The rate that a bound claims beside the one that was seen. */
@@ -103,28 +103,29 @@ export interface SettingReport {
   readonly maxRatio: number | null;
 }
 
-export interface MutantVerdict {
+export interface MutantResult {
   readonly claim: string;
-  readonly why: string;
-  readonly verdict: Outcome;
+  readonly reason: string;
+  /** A mutant is killed if a counterexample to it was found. */
+  readonly status: 'killed' | 'survived';
   readonly ratio: number | null;
   readonly scenario?: string;
-  readonly reason?: string;
+  readonly detail?: string;
   /** How many drawn trials refute it, where they are so few that another seed may draw none. */
-  readonly refuters?: number;
+  readonly killingTests?: number;
 }
 
-export interface CounterexampleVerdict {
-  readonly drops: string;
-  readonly why: string;
+export interface AblationResult {
+  readonly removedAssumption: string;
+  readonly reason: string;
   readonly verdict: Outcome;
   readonly ratio: number | null;
-  readonly reason?: string;
+  readonly detail?: string;
 }
 
 export interface Statistics {
   /** Largest e-value against a sampled claim, as its natural logarithm; null where nothing was sampled. */
-  readonly evalue: number | null;
+  readonly logEValue: number | null;
   readonly level: number | null;
   readonly runs: number;
   /** Sampled means with their limits, in units of the bound. */
@@ -155,9 +156,9 @@ export interface ExactRecord {
    */
   readonly boundOverWorst: number;
   /** Whether a run attains the value that bounds the worst case, or one side of it is known only. */
-  readonly says?: 'exact' | 'at most' | 'at least' | 'contradiction' | 'unknown';
+  readonly exactness?: 'exact' | 'at most' | 'at least' | 'contradiction' | 'unknown';
   /** Why the value only bounds the worst case; missing where it is exact. */
-  readonly relaxed?: string;
+  readonly relaxationReason?: string;
 }
 
 /** An upper bound of a worst case that was verified in exact arithmetic. */
@@ -168,7 +169,7 @@ export interface CertifiedRecord {
   /** A fraction, '1000001/22000000'. */
   readonly upper: string;
   /** What it bounds: the left side of the claim, its square, or minus it. */
-  readonly of: string;
+  readonly quantity: string;
   readonly bound: number;
 }
 
@@ -185,9 +186,9 @@ export interface SearchRecord {
   readonly families: number;
   readonly trials: number;
   /** Most steps of a run. */
-  readonly longest: number;
+  readonly maxIterations: number;
   /** The largest measured/bound that was found, where it is no violation. */
-  readonly most: number | null;
+  readonly maxRatio: number | null;
 }
 
 export interface Verdict {
@@ -201,14 +202,14 @@ export interface Verdict {
   readonly seed: number;
   readonly level: string;
   readonly seconds: number;
-  readonly rungs: Readonly<Record<Rung, RungOutcome>>;
-  readonly why: Readonly<Partial<Record<Rung, string>>>;
+  readonly stages: Readonly<Record<Stage, StageOutcome>>;
+  readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
   readonly claims: readonly ClaimVerdict[];
   readonly tightness: TightnessRecord | null;
   readonly scenarios: readonly SettingReport[];
-  readonly searched?: SearchRecord;
-  readonly mutants: readonly MutantVerdict[];
-  readonly counterexamples: readonly CounterexampleVerdict[];
+  readonly search?: SearchRecord;
+  readonly mutants: readonly MutantResult[];
+  readonly ablations: readonly AblationResult[];
   /** Of the first claim that has one. */
   readonly rate: RateRecord | null;
   readonly whyNoRate?: string;
@@ -216,5 +217,5 @@ export interface Verdict {
   readonly worstCases: readonly ExactRecord[];
   readonly certificates: readonly CertifiedRecord[];
   readonly proofs: readonly ProofRecord[];
-  readonly counterexample?: Refutation;
+  readonly counterexample?: Counterexample;
 }

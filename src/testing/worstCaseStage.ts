@@ -1,11 +1,11 @@
-import { Refusal } from '../common/errors.js';
+import { UnsupportedError } from '../common/errors.js';
 import { comparedRows, type Directness } from '../simulation/comparedRows.js';
 import type { Level } from '../simulation/effort.js';
 import { placeName, type Subject, type Trial } from '../simulation/experiment.js';
-import { refusable, type TrialRunner } from '../simulation/testRunner.js';
+import { refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Refuting } from './claimResult.js';
 import { decide } from './confirm.js';
-import type { CertifiedRecord, ExactRecord, Outcome, RungOutcome } from './verdict.js';
+import type { CertifiedRecord, ExactRecord, Outcome, StageOutcome } from './verdict.js';
 
 /** What exact worst cases say of one claim, where they apply to it. */
 export interface ExactFinding {
@@ -34,16 +34,16 @@ export interface CertifiedFinding {
  */
 export type ExactEngine = (about: Subject, level: Level) => readonly (ExactFinding | { readonly why: string })[];
 
-/** What the two rungs come to, and the claims that are refuted with the reason. */
-export interface ExactRung {
-  readonly outcome: RungOutcome;
+/** What the two stages come to, and the claims that are refuted with the reason. */
+export interface WorstCaseStage {
+  readonly outcome: StageOutcome;
   readonly why?: string;
   readonly refuted: ReadonlyMap<number, { readonly reason: string; readonly refuting: Refuting }>;
   /** Why claims that ought to hold stay open: a worst case that is not below the bound, whether or not a function shows it. */
   readonly open: ReadonlyMap<number, string>;
   readonly worst: readonly ExactRecord[];
   readonly certified: {
-    readonly outcome: RungOutcome;
+    readonly outcome: StageOutcome;
     readonly why: string;
     readonly records: readonly CertifiedRecord[];
   };
@@ -54,8 +54,8 @@ export function unanalysable(reasons: readonly string[]): string {
   return `no PEP formulation: ${[...new Set(reasons)].join('; ')}`;
 }
 
-/** The rungs of exact worst cases and of their certificates. An erratum may hold at the points that were tried. */
-export function exactRung(runner: TrialRunner, level: Level, engine: ExactEngine | undefined): ExactRung {
+/** The stages of exact worst cases and of their certificates. An erratum may hold at the points that were tried. */
+export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEngine | undefined): WorstCaseStage {
   const none = {
     refuted: new Map(),
     open: new Map(),
@@ -97,14 +97,14 @@ export function exactRung(runner: TrialRunner, level: Level, engine: ExactEngine
       ),
     ),
     worst: found.flatMap(({ worst }) => worst),
-    certified: certifiedRung(found.filter(({ claim }) => claims[claim].expected === 'holds')),
+    certified: certifiedStage(found.filter(({ claim }) => claims[claim].expected === 'holds')),
   };
 }
 
 type Confirmed = ExactFinding & { readonly claim: number; readonly refuting?: Refuting };
 
 /** Runs the method on the witness of a violation, in many digits where the function is known to them. */
-function confirmed(runner: TrialRunner, finding: ExactFinding & { claim: number }): Confirmed {
+function confirmed(runner: TestRunner, finding: ExactFinding & { claim: number }): Confirmed {
   const { verdict, witness, claim: index } = finding;
   if (verdict !== 'violated') return finding;
   const claim = runner.subject.theorem.claims[index];
@@ -115,16 +115,17 @@ function confirmed(runner: TrialRunner, finding: ExactFinding & { claim: number 
     const [comparedRow] = comparedRows(runner, claim, entry, { run: 0, as, step: witness.parameters.T });
     return comparedRow && decide(runner, claim, [comparedRow], as);
   });
-  if (seen && !(seen instanceof Refusal) && seen.outcome === 'violated') return { ...finding, refuting: seen.refuting };
+  if (seen && !(seen instanceof UnsupportedError) && seen.outcome === 'violated')
+    return { ...finding, refuting: seen.refuting };
   const doubt = 'a run on the worst-case function did not confirm the violation';
   return { ...finding, verdict: 'inconclusive', reason: `${finding.reason}; ${doubt}` };
 }
 
-function nothingCertified(why: string): ExactRung['certified'] {
+function nothingCertified(why: string): WorstCaseStage['certified'] {
   return { outcome: 'not-applicable', why, records: [] };
 }
 
-function certifiedRung(found: readonly Confirmed[]): ExactRung['certified'] {
+function certifiedStage(found: readonly Confirmed[]): WorstCaseStage['certified'] {
   const asked = found.flatMap(({ certified }) => certified ?? []);
   const tried = asked.reduce((sum, one) => sum + one.tried, 0);
   const records = asked.flatMap((one) => one.records);

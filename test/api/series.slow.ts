@@ -60,8 +60,8 @@ describe('series', () => {
   });
 
   it.each(
-    Object.entries(theorems).flatMap(([id, { counterexamples }]) =>
-      counterexamples.map(({ drops }, index) => ({ id, index, drops })),
+    Object.entries(theorems).flatMap(([id, { ablations }]) =>
+      ablations.map(({ drops }, index) => ({ id, index, drops })),
     ),
   )('runs the counterexample of $id to $drops', ({ id, index }) => {
     const { at, measured } = series(id, { counterexample: index, runs: 4 });
@@ -76,8 +76,8 @@ describe('series', () => {
   });
 
   it('names the claim that a counterexample is about', () => {
-    const later = Object.entries(theorems).flatMap(([id, { counterexamples }]) =>
-      counterexamples.flatMap(({ claim = 0 }, counterexample) => (claim > 0 ? [{ id, counterexample, claim }] : [])),
+    const later = Object.entries(theorems).flatMap(([id, { ablations }]) =>
+      ablations.flatMap(({ claim = 0 }, counterexample) => (claim > 0 ? [{ id, counterexample, claim }] : [])),
     );
     expect(later.length).toBeGreaterThan(0);
     for (const { id, counterexample, claim } of later)

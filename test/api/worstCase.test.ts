@@ -6,9 +6,8 @@ import type * as Entry from '../../src/worstCaseApi.js';
 import { theorems } from '../../theorems/index.generated.js';
 
 /** As one who installed the package imports it. */
-const { ask, certify, InstanceError, minimize, Refusal, toSdpa, verify, worstCase }: typeof Entry = await import(
-  createRequire(import.meta.url).resolve('boundlab/worst-case')
-);
+const { ask, certify, InstanceError, minimize, UnsupportedError, toSdpa, verify, worstCase }: typeof Entry =
+  await import(createRequire(import.meta.url).resolve('boundlab/worst-case'));
 
 const ID = 'gd/convex-last-iterate-exact';
 /** L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization, 2014. */
@@ -58,6 +57,6 @@ describe('boundlab/worst-case', () => {
 
   it('refuses as the command line does', () => {
     expect(() => worstCase(ID, { horizon: 0 })).toThrow(InstanceError);
-    expect(() => worstCase('adaptive/adagrad-diagonal-regret', { horizon: 2 })).toThrow(Refusal);
+    expect(() => worstCase('adaptive/adagrad-diagonal-regret', { horizon: 2 })).toThrow(UnsupportedError);
   });
 });

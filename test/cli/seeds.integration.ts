@@ -16,7 +16,7 @@ const judged = (bound: string, wrong: string) => {
     method: gradientDescent,
     parameters: { eta: '1/L' },
     claim: `gap <= ${bound}`,
-    wrong: { [wrong]: { why: 'a test', fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 3 }) } },
+    mutants: { [wrong]: { reason: 'a test', counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 3 }) } },
   });
   return findingsOf('test', 7, { value: check('test', text, library, { seed: 7 }) });
 };
@@ -48,6 +48,6 @@ describe('boundlab check --fresh', () => {
 
   it('names a claim that fails, and a wrong variant that survives', () => {
     expect(judged('L*D^2/(8*k + 4)', '0*L*D^2')).toMatchObject([{ kind: 'not as expected', id: 'test', seed: 7 }]);
-    expect(judged('L*D^2/(4*k + 2)', '2*L*D^2')).toMatchObject([{ kind: 'wrong variant survives', seed: 7 }]);
+    expect(judged('L*D^2/(4*k + 2)', '2*L*D^2')).toMatchObject([{ kind: 'mutant survived', seed: 7 }]);
   });
 });

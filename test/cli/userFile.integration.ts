@@ -162,7 +162,7 @@ describe('a theorem that is ill formed', () => {
     expect(ended.status).toBe(2);
     expect(jsonLines(ended)).toMatchObject([
       { schema: 'boundlab/error@1', id: 'faulty', error: expect.stringContaining('"Lf"') },
-      { schema: 'boundlab/verdict@1', id: 'quantization/stochastic-rounding', verdict: 'holds' },
+      { schema: 'boundlab/verdict@2', id: 'quantization/stochastic-rounding', verdict: 'holds' },
     ]);
   });
 });

@@ -14,14 +14,14 @@ describe('docs/guide.md', () => {
     const paths = blocks.map(({ name, text }) => writeText(folder, name, text));
     expect(paths.length).toBeGreaterThan(8);
     const ended = await boundlab(['check', ...paths, '--known', '--json', '--quiet'], folder);
-    const verdicts = jsonLines<Verdict>(ended).filter(({ schema }) => schema === 'boundlab/verdict@1');
+    const verdicts = jsonLines<Verdict>(ended).filter(({ schema }) => schema === 'boundlab/verdict@2');
     expect(verdicts.map(({ id }) => id).sort()).toEqual(blocks.map(({ name }) => name.replace('.ts', '')).sort());
-    for (const { id, verdict, rungs, why } of verdicts)
+    for (const { id, verdict, stages, stageReasons } of verdicts)
       expect({
         id,
         verdict,
-        failed: Object.keys(rungs).filter((rung) => /violated|inconclusive/.test(rungs[rung as 'exact'])),
-        why,
+        failed: Object.keys(stages).filter((stage) => /violated|inconclusive/.test(stages[stage as 'worstCase'])),
+        why: stageReasons,
       }).toMatchObject({ verdict: 'holds', failed: [] });
     expect(ended).toMatchObject({ status: 0, stderr: '' });
   }, 400_000);

@@ -12,12 +12,12 @@ import {
   gaussian,
   gradientDescent,
   huber,
+  learningRatesFromLog,
   measure,
   method,
   on,
   positive,
   quadratic,
-  ratesOfLog,
   record,
   scenario,
   scheduleCost,
@@ -53,10 +53,13 @@ const smooth = () => ({
   where: { q: '4*k*h + 2', best: 'min_{j<=k} gap_j' },
   when: ['L > 0'],
   claim: 'gap <= L*D^2 / q when k >= 1',
-  attained: [on(huber({ L: 1, kink: 1 / 5, start: 1 }), { h: 1, T: 2 })],
-  wrong: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
+  attainedAt: [on(huber({ L: 1, kink: 1 / 5, start: 1 }), { h: 1, T: 2 })],
+  mutants: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
   without: {
-    h: { fails: on(quadratic({ spectrum: [1], start: [1] }), { h: 2.1, T: 5 }), why: 'steps beyond 2/L diverge' },
+    h: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 2.1, T: 5 }),
+      reason: 'steps beyond 2/L diverge',
+    },
   },
 });
 
@@ -69,12 +72,12 @@ const noisy = () => ({
     mean: {
       claim: 'E[distSquared] <= D^2 + k*h^2*sigma2/L^2',
       says: 'noise adds up',
-      near: { 0.1: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { h: 1 }) },
+      tightness: { 0.1: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { h: 1 }) },
     },
     never: { claim: 'E[gap] <= 1e9*(Delta + k*sigma2/L)', assumes: ['quadratic'] },
     start: { claim: 'gap = Delta when k == 0', tolerance: 0.1 },
   },
-  errata: { 'E[distSquared] <= D^2/2': 'nobody' },
+  falseClaims: { 'E[distSquared] <= D^2/2': 'nobody' },
 });
 
 const point = () => ({ instance: parabola, params: { h: 0.5, T: 3 } });
@@ -221,7 +224,7 @@ export const entrances: readonly Entrance[] = [
         { step: 9, lr: 0 },
       ],
     }),
-    enter: ({ log }: { log: unknown }) => scheduleCost(ratesOfLog(written(log), 'log')),
+    enter: ({ log }: { log: unknown }) => scheduleCost(learningRatesFromLog(written(log), 'log')),
   },
   {
     name: 'an option',

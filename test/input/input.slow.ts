@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { BoundlabError, Refusal } from '../../src/common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
 import { stream } from '../../src/numerics/random.js';
 import { entrances } from './entrances.js';
 import { OF_THE_AUTHOR, spoiled } from './spoil.js';
@@ -17,7 +17,7 @@ const SENTENCE = 1200;
 function fault(error: unknown): string | undefined {
   if (!(error instanceof Error)) return `${String(error)} was thrown`;
   if (error.message === OF_THE_AUTHOR) return undefined;
-  const told = error instanceof BoundlabError || error instanceof Refusal || error.name === 'CommanderError';
+  const told = error instanceof BoundlabError || error instanceof UnsupportedError || error.name === 'CommanderError';
   if (!told) return error.stack;
   const { message } = error;
   return message.includes('\n') || message.length > SENTENCE ? `no sentence: ${message.slice(0, 200)}` : undefined;

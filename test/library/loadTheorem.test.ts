@@ -13,7 +13,7 @@ describe('a theorem of the handbook that can not be read', () => {
       'gd/range': leaf('theorems/gd/range.ts', () => theorem({ ...text, parameters: { eta: '(0, 1/L' } })),
       'gd/word': leaf('theorems/gd/word.ts', () => {
         const [place] = [] as { start: number }[];
-        return theorem({ ...text, about: String(place.start) });
+        return theorem({ ...text, notes: String(place.start) });
       }),
       'gd/mute': () => undefined,
     };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { settlingRate, slowestMode } from '../../src/numerics/spectrum.js';
+import { slowestMode, subdominantRadius } from '../../src/numerics/spectrum.js';
 import { expectClose } from '../support/expectClose.js';
 
 const rows = (text: string): number[][] => text.split(';').map((row) => row.trim().split(' ').map(Number));
@@ -13,7 +13,7 @@ describe('settlingRate', () => {
     ['a double 1', rows('1.7 -0.7 0; 0.7 0.3 0; 1 0 0.5'), 0.5],
     ['a slow mode beside a 1 that it leads to', rows(`${2 - 2 ** -30} ${2 ** -30 - 1}; 1 0`), 1 - 2 ** -30],
     ['momentum in units of the gradient', rows('0.75 -0.125e-12; 1e12 0.5'), Math.sqrt(0.5)],
-  ])('is what is left of %s', (_, matrix, rate) => expectClose(settlingRate(matrix), rate, { scale: 1 }));
+  ])('is what is left of %s', (_, matrix, rate) => expectClose(subdominantRadius(matrix), rate, { scale: 1 }));
 
   it('knows that it has half the digits where two eigenvalues meet', () => {
     expect(slowestMode(gossip(0.3)).rounding()).toBeLessThan(1e-14);

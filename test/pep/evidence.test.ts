@@ -22,10 +22,10 @@ const stated = (factor: string) =>
     method: gradientDescent,
     parameters: { T: '1..2', h: '[0.5, 1]', eta: 'h/L' },
     claim: `gap <= ${factor} * L*D^2/2 * 1/(1 + kappa*((1 - h/kappa)^(-2*k) - 1)) when kappa >= 4 and k >= 1`,
-    wrong: { 'L*D^2 / 1000': 'a hundredth' },
+    mutants: { 'L*D^2 / 1000': 'a hundredth' },
   });
 
-describe('the rung of exact worst cases', () => {
+describe('the stage of exact worst cases', () => {
   it('refutes a bound that no sample refutes, and says where', () => {
     const text = stated('0.95');
     const sampled = check('test', text, library);
@@ -34,7 +34,7 @@ describe('the rung of exact worst cases', () => {
     const verdict = check('test', text, library, { exact: exactEvidence });
     expect(verdict).toMatchObject({
       verdict: 'violated',
-      rungs: { simulated: 'holds', searched: 'not-applicable', exact: 'violated' },
+      stages: { randomTests: 'holds', search: 'not-applicable', worstCase: 'violated' },
     });
     expect(verdict.claims[0].reason).toMatch(
       /after 1 step, with .*the worst case over smooth strongly convex functions is/,

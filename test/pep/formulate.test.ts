@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Refusal } from '../../src/common/errors.js';
+import { UnsupportedError } from '../../src/common/errors.js';
 import { backtrackingGradientDescent } from '../../src/library/methods/backtrackingGradientDescent.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import type { LinearForm } from '../../src/numerics/sdp/sdp.js';
@@ -47,7 +47,7 @@ const refused = (text: TestText, horizon = 2): string => {
   try {
     pose(stated(text), { horizon });
   } catch (error) {
-    if (error instanceof Refusal) return error.message;
+    if (error instanceof UnsupportedError) return error.message;
     throw error;
   }
   return 'posed';

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { reflectedAbsoluteValues, rotation } from '../../scenarios/operators/nonexpansive-maps.js';
 import { normalPair, rotationField } from '../../scenarios/operators/normal-operators.js';
 import { separableLasso } from '../../scenarios/strongly-convex/separable-lasso.js';
-import { Refusal } from '../../src/common/errors.js';
+import { UnsupportedError } from '../../src/common/errors.js';
 import { forwardStep } from '../../src/library/methods/operators.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { worstCase } from '../../src/pep/worstCase.js';
-import { at, type Placed } from '../../src/problems/scenario.js';
+import { at, type ScenarioInstance } from '../../src/problems/scenario.js';
 import { composed, prepare, type Subject } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { stated } from '../support/stated.js';
@@ -17,7 +17,7 @@ const ACCURACY = 1e-6;
 /** What the method measures on an instance at the last step, over the step before where `ratio`. */
 function simulated(
   about: Subject,
-  objective: Placed,
+  objective: ScenarioInstance,
   T: number,
   parameters: Readonly<Record<string, number>>,
   ratio = false,
@@ -97,7 +97,7 @@ describe('an operator without a class', () => {
       claim: 'dist <= D',
     });
     const refused = () => worstCase(about, { horizon: 1 });
-    expect(refused).toThrow(Refusal);
+    expect(refused).toThrow(UnsupportedError);
     expect(refused).toThrow(/together have no known .* cocoercive, .* nonexpansive/);
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BoundlabError, Refusal } from '../../src/common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
 import { type Posed, pose } from '../../src/pep/formulate.js';
 import type { Symbols } from '../../src/pep/query/symbols.js';
 import { type Subject, subject } from '../../src/simulation/experiment.js';
@@ -23,7 +23,7 @@ function posed(about: Subject, claim: number, symbols?: Symbols): Posed | undefi
   try {
     return pose(about, { horizon: HORIZON, claim, symbols });
   } catch (error) {
-    if (error instanceof Refusal || error instanceof BoundlabError) return undefined;
+    if (error instanceof UnsupportedError || error instanceof BoundlabError) return undefined;
     throw error;
   }
 }

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { closure, closureOfNames, rule } from '../../src/problems/facts.js';
+import { closure, closureOfNames, implication } from '../../src/problems/facts.js';
 
 const rules = [
-  rule(['strongly-convex'], 'pl', ([mu]) => [mu]),
-  rule(['each-smooth'], 'smooth', ([L]) => [L]),
-  rule(['hessian-bound'], 'smooth', ([M]) => [M / 2]),
-  rule(['pl', 'smooth'], 'conditioned', ([mu], [L]) => [L / mu]),
+  implication(['strongly-convex'], 'pl', ([mu]) => [mu]),
+  implication(['each-smooth'], 'smooth', ([L]) => [L]),
+  implication(['hessian-bound'], 'smooth', ([M]) => [M / 2]),
+  implication(['pl', 'smooth'], 'conditioned', ([mu], [L]) => [L / mu]),
 ];
 const direction = (fact: string) =>
   (fact === 'pl' || fact === 'strongly-convex' ? 'lower' : 'upper') as 'lower' | 'upper';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Refusal } from '../../src/common/errors.js';
+import { UnsupportedError } from '../../src/common/errors.js';
 import { compile } from '../../src/language/check/formula.js';
 import { toNumber } from '../../src/numerics/exact/rational.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
@@ -17,7 +17,7 @@ function read(theorem: Theorem, claim: Claim): ProofStatement | undefined {
     // Of one worker many terms are 0.
     return statementOf(theorem, claim, choicesOf(theorem, claim).at(-1), firstLargest(claim));
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

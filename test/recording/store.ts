@@ -35,7 +35,7 @@ export function writeRecording<T>(name: 'values' | 'verdicts', recording: Record
  * The scale of a number is its own magnitude. In an array of numbers, such as the gap along a run, it is the largest
  * magnitude in the array: after a run has converged, its last values are rounding errors of the first ones.
  *
- * @returns One line for each difference, such as `stages.proved: recorded "holds", now "violated"`.
+ * @returns One line for each difference, such as `stages.proof: recorded "holds", now "violated"`.
  */
 export function differences(recorded: unknown, current: unknown, path = '', scale = 0): string[] {
   if (typeof recorded === 'number' && typeof current === 'number') {

@@ -5,10 +5,10 @@ import { toJson } from './store.js';
 export function recordVerdict(result: Verdict) {
   return toJson({
     verdict: result.verdict,
-    stages: result.rungs,
+    stages: result.stages,
     claims: result.claims.map(({ verdict }) => verdict),
-    mutants: result.mutants.map(({ verdict }) => verdict),
-    ablations: result.counterexamples.map(({ verdict }) => verdict),
+    mutants: result.mutants.map(({ status }) => status),
+    ablations: result.ablations.map(({ verdict }) => verdict),
     worstCases: result.worstCases.map(({ claim, horizon, symbols, value, bound }) => ({
       claim,
       horizon,

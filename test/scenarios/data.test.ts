@@ -5,7 +5,7 @@ import { Matrix, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import { leastSquares, ridgeRegression } from '../../scenarios/data/least-squares.js';
 import { logisticRegression, regularizedLogistic } from '../../scenarios/data/logistic-regression.js';
-import { columnsOf, DATASETS, type DatasetName, design, type Task } from '../../scenarios/data/tables.js';
+import { columnsOf, DATASETS, type DatasetName, loadDataset, type Task } from '../../scenarios/data/tables.js';
 import { precise } from '../../src/numerics/arithmetic.js';
 import { accurateDot, accurateSum } from '../../src/numerics/compensated.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
@@ -68,7 +68,7 @@ describe('the files of scenarios/data', () => {
 describe.each(sizes('regression', [2, 4, 6], [40, 150]))(
   'least squares on %s, %i samples, %i columns',
   (dataset, n, d) => {
-    const { rows, targets } = design(dataset, 'regression', n, d);
+    const { rows, targets } = loadDataset(dataset, 'regression', n, d);
     const plain = leastSquares.build({ dataset, samples: n, start: start(d) });
     const ridged = ridgeRegression.build({ dataset, samples: n, ridge: 0.03, start: start(d) });
 
@@ -179,7 +179,7 @@ function distance(x: readonly number[], exact: readonly Scalar[]): number {
 }
 
 function margins(dataset: DatasetName, n: number, d: number): { rows: number[][]; offsets: number[] } {
-  const { rows, targets } = design(dataset, 'classification', n, d);
+  const { rows, targets } = loadDataset(dataset, 'classification', n, d);
   return { rows: rows.map((row, i) => row.map((a) => targets[i] * a)), offsets: rows.map(() => 0) };
 }
 

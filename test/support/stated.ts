@@ -1,15 +1,15 @@
 import { theorem } from '../../src/language/check/theorem.js';
-import type { Rules, Text } from '../../src/language/check/theoremSpec.js';
+import type { Rules, TheoremSpec } from '../../src/language/check/theoremSpec.js';
 import { type Subject, subject } from '../../src/simulation/experiment.js';
 import type { Library } from '../../src/simulation/registry.js';
 import { library } from './library.js';
 
 /** The text of a theorem of which a test puts parts together: the compiler can't know its assumptions and sources. */
-export type TestText = Omit<Text<Rules>, 'assumes' | 'source'> & {
+export type TestText = Omit<TheoremSpec<Rules>, 'assumes' | 'source'> & {
   readonly assumes?: readonly string[];
   readonly source?: string;
 };
 
 /** A theorem that a test states, beside those of the handbook. */
 export const stated = (text: TestText, beside: Library = library): Subject =>
-  subject(text.title ?? 'test', theorem(text as Text<Rules>), beside);
+  subject(text.title ?? 'test', theorem(text as TheoremSpec<Rules>), beside);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ScenarioFault } from '../../src/common/errors.js';
+import { ScenarioError } from '../../src/common/errors.js';
 import { theorem } from '../../src/language/check/theorem.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gap } from '../../src/library/measures/gaps.js';
@@ -12,7 +12,7 @@ import { effortOf } from '../../src/simulation/effort.js';
 import { subject } from '../../src/simulation/experiment.js';
 import { measure } from '../../src/simulation/measure.js';
 import type { Library } from '../../src/simulation/registry.js';
-import { TrialRunner } from '../../src/simulation/testRunner.js';
+import { TestRunner } from '../../src/simulation/testRunner.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { checkRescaling } from '../../src/testing/rescale.js';
@@ -25,7 +25,7 @@ const text: TestText = {
   method: gradientDescent,
   parameters: { h: '[0.1, 1]', eta: 'h/L' },
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
-  wrong: { 'L*D^2 / (2*k + 1)^3': 'too fast' },
+  mutants: { 'L*D^2 / (2*k + 1)^3': 'too fast' },
 };
 const judged = (changes: TestText, beside: Library = library) =>
   check('test/mine', stated({ ...text, ...changes }).theorem, beside);
@@ -91,17 +91,17 @@ describe('check', () => {
   });
 
   it('says so when a mutant survives, and calls the theorem unchecked', () => {
-    const verdict = judged({ wrong: { '2*L*D^2 / (4*k*h + 2)': 'looser, so true' } });
-    expect(verdict.rungs.sensitive).toBe('violated');
-    expect(verdict.why.sensitive).toContain('survives');
+    const verdict = judged({ mutants: { '2*L*D^2 / (4*k*h + 2)': 'looser, so true' } });
+    expect(verdict.stages.mutation).toBe('violated');
+    expect(verdict.stageReasons.mutation).toContain('survives');
   });
 
   it('passes a true theorem without mutants, and skips its mutation tests', () => {
-    expect(judged({ wrong: {} })).toMatchObject({ verdict: 'holds', rungs: { sensitive: 'not-applicable' } });
+    expect(judged({ mutants: {} })).toMatchObject({ verdict: 'holds', stages: { mutation: 'not-applicable' } });
   });
 
   it('takes divergence as an observation', () => {
-    const verdict = judged({ parameters: { T: '200..400', h: '[1000, 2000]', eta: 'h/L' }, wrong: {} });
+    const verdict = judged({ parameters: { T: '200..400', h: '[1000, 2000]', eta: 'h/L' }, mutants: {} });
     expect(verdict.verdict).toBe('violated');
   });
 
@@ -125,7 +125,7 @@ describe('check', () => {
   it('blames a scenario whose constant its own audit refutes, not the theorem', () => {
     const liar = parabola({ facts: { convex: [], smooth: [0.25], minimizer: [] } });
     const lib = { ...library, scenarios: { ...library.scenarios, 'mine/liar': liar as never } };
-    expect(() => judged({}, lib)).toThrow(ScenarioFault);
+    expect(() => judged({}, lib)).toThrow(ScenarioError);
     expect(() => judged({}, lib)).toThrow(/scenario mine\/liar: expected smooth\(0.25\)/);
   });
 
@@ -158,11 +158,11 @@ describe('a problem known in float64 only', () => {
     assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
     parameters: { h: '[0.1, 0.5]', eta: 'h/L' },
     claim: `dist <= (1 - ${part})*(1 - eta*mu)^k*D`,
-    wrong: {},
+    mutants: {},
   });
 
   it('leaves an excess open that may be rounding, in simulation and in search', () => {
-    expect(judged(below('1e-7'), lib).rungs).toMatchObject({ simulated: 'inconclusive', searched: 'inconclusive' });
+    expect(judged(below('1e-7'), lib).stages).toMatchObject({ randomTests: 'inconclusive', search: 'inconclusive' });
   });
 
   it('refutes by one that is far above it', () => {
@@ -173,7 +173,7 @@ describe('a problem known in float64 only', () => {
 describe('checkRescaling', () => {
   it('takes a count for a pure number, whatever its letter stands for elsewhere', () => {
     const counted = { parameters: { M: '1..3', eta: '1/L' }, claim: 'gap <= M*L*D^2 / 2' };
-    expect(judged(counted).rungs.dimensions).toBe('holds');
+    expect(judged(counted).stages.units).toBe('holds');
   });
 
   it('says which unit an end of a range has, and how to give the letter that unit', () => {
@@ -188,7 +188,7 @@ describe('checkRescaling', () => {
       start: (run) => (x) =>
         run.space.scalar.sqrt((gap.start(run) as unknown as (x: never, k: number) => never)(x as never, 0)),
     });
-    const wrong = stated({ ...text, measures: [halfGap], claim: 'rootGap <= L*D^2', wrong: {} });
+    const wrong = stated({ ...text, measures: [halfGap], claim: 'rootGap <= L*D^2', mutants: {} });
     const trial = {
       instance: { objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 2], start: [1, 1] } } },
       parameters: { h: 0.5, T: 5 },
@@ -215,7 +215,7 @@ describe('exact expectations', () => {
   };
 
   it('by moments agree with the closed recursion of a quadratic', () => {
-    const exact = new TrialRunner(subject('test/sgd', sgd, library), 1, effortOf({})).exact(trial, ['distSquared']);
+    const exact = new TestRunner(subject('test/sgd', sgd, library), 1, effortOf({})).exact(trial, ['distSquared']);
     if (exact instanceof Error) throw exact;
     const { rows } = exact.paths[0]!.observed;
     let second = [1, 4];
@@ -226,7 +226,7 @@ describe('exact expectations', () => {
   });
 
   it('are refused for what is not affine in the measures', () => {
-    const runner = new TrialRunner(subject('test/sgd', sgd, library), 1, effortOf({}));
+    const runner = new TestRunner(subject('test/sgd', sgd, library), 1, effortOf({}));
     expect(runner.exact(trial, ['distSquared^2'])).toBeInstanceOf(Error);
     expect(String(runner.exact(trial, ['distSquared^2']))).toContain('not affine');
   });
@@ -239,11 +239,11 @@ describe('exact expectations', () => {
         run: ({ sides }, { random }) => ({ total: random.index(sides) + random.index(sides) }),
       }),
       claim: 'E[total] = sides - 1',
-      wrong: { sides: 'dice that start at one' },
+      mutants: { sides: 'dice that start at one' },
     });
     const verdict = check('test/dice', dice, library);
     expect(verdict.claims[0]).toMatchObject({ verdict: 'holds', how: 'exact expectation by enumeration' });
-    expect(verdict.mutants[0]).toMatchObject({ verdict: 'violated' });
+    expect(verdict.mutants[0]).toMatchObject({ status: 'killed' });
   });
 });
 
@@ -256,7 +256,7 @@ describe('sampled claims', () => {
         run: ({ size }, { random }) => ({ x: (size * random.normal()) ** 2 }),
       }),
       claim,
-      wrong: { [wrong]: 'too small' },
+      mutants: { [wrong]: 'too small' },
     });
 
   it('are not refuted by what is rounding beside their scale, and are by more', () => {
@@ -277,14 +277,14 @@ describe('sampled claims', () => {
   it('hold with room, and their mutants are rejected on the same runs', () => {
     const verdict = check('test/mean', squares('E[x] <= 1.3*size^2', '0.7*size^2'), library);
     expect(verdict.claims[0]!.verdict).toBe('holds');
-    expect(verdict.mutants[0]!.verdict).toBe('violated');
+    expect(verdict.mutants[0]!.status).toBe('killed');
     expect(verdict.statistics.intervals![0]!.upper).toBeLessThan(1.05);
   });
 
   it('of a probability count the runs that fail', () => {
     const verdict = check('test/tail', squares('P[x <= 4*size^2] >= 1 - 0.1', '2*size^2'), library);
     expect(verdict.claims[0]!.verdict).toBe('holds');
-    expect(verdict.mutants[0]!.verdict).toBe('violated');
+    expect(verdict.mutants[0]!.status).toBe('killed');
   });
 
   it('are inconclusive, not wrong, exactly at the bound', () => {

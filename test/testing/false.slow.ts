@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { exactEvidence } from '../../src/pep/evidence.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { subject } from '../../src/simulation/experiment.js';
-import { TrialRunner } from '../../src/simulation/testRunner.js';
+import { TestRunner } from '../../src/simulation/testRunner.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { tameOnly } from '../../src/testing/coverage.js';
-import { exactRung } from '../../src/testing/worstCaseStage.js';
+import { worstCaseStage } from '../../src/testing/worstCaseStage.js';
 import { library } from '../support/library.js';
 
 const folder = new URL('./false/', import.meta.url);
@@ -20,14 +20,14 @@ describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
   const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
   const id = `false/${file}`;
   const byWorstCase = (): string =>
-    exactRung(new TrialRunner(subject(id, theorem, library), 1, effortOf({})), 'quick', exactEvidence).outcome;
+    worstCaseStage(new TestRunner(subject(id, theorem, library), 1, effortOf({})), 'quick', exactEvidence).outcome;
 
   it('is refuted, or at least doubted', { timeout: 300_000 }, () => {
     if (DOUBTS.includes(byWorstCase()) || tameOnly(subject(id, theorem, library))) return;
     for (const seed of SEEDS) {
-      const { claims, rungs } = check(id, theorem, library, { seed, isNew: true });
-      // Without a wrong variant the rung `sensitive` is inconclusive for any theorem.
-      const { sensitive: _, ...others } = rungs;
+      const { claims, stages } = check(id, theorem, library, { seed, isNew: true });
+      // Without a wrong variant the stage `mutation` is inconclusive for any theorem.
+      const { mutation: _, ...others } = stages;
       const outcomes = [...claims.map(({ verdict }) => verdict), ...Object.values(others)];
       expect(
         outcomes.filter((one) => DOUBTS.includes(one)),

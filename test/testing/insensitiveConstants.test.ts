@@ -14,7 +14,7 @@ const unguarded = (claim: string): readonly string[] => {
     method: 'x+ = x - ∇f(x)/L',
     claim,
   });
-  return check(id, theorem, all, { exact: exactEvidence }).claims[0].unguarded ?? [];
+  return check(id, theorem, all, { exact: exactEvidence }).claims[0].insensitiveConstants ?? [];
 };
 
 it('names the numbers of a bound that nothing seen would miss, each by itself', () => {
@@ -34,10 +34,12 @@ it('says nothing of numbers where only samples could tell', () => {
     claim: 'E[|∇f(x)|^2] <= 1000*(L*(f(x0) - f*) + sigma2)',
   });
   expect(check(id, theorem, all).claims[0]).toMatchObject({ verdict: 'holds' });
-  expect(check(id, theorem, all).claims[0].unguarded).toBeUndefined();
+  expect(check(id, theorem, all).claims[0].insensitiveConstants).toBeUndefined();
 });
 
 it('takes a number for guarded that the exact worst case guards', () => {
   const id = 'gd/convex-last-iterate-exact';
-  expect(check(id, library.theorems[id], library, { exact: exactEvidence }).claims[0].unguarded).toBeUndefined();
+  expect(
+    check(id, library.theorems[id], library, { exact: exactEvidence }).claims[0].insensitiveConstants,
+  ).toBeUndefined();
 });

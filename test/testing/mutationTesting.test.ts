@@ -10,10 +10,15 @@ describe('a counterexample', () => {
       method: fista,
       parameters: { T: '1..3', eta: '1/L' },
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
-      without: { smooth: { fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 3, L: 0.25 }), why: 'steep' } },
+      without: {
+        smooth: { counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 3, L: 0.25 }), reason: 'steep' },
+      },
     });
-    const [{ verdict, reason }] = check('test/accelerated', accelerated, library, {}).counterexamples;
-    expect({ verdict, reason }).toEqual({ verdict: 'inconclusive', reason: 'the problem has no proximal part' });
+    const [{ verdict, detail }] = check('test/accelerated', accelerated, library, {}).ablations;
+    expect({ verdict, reason: detail }).toEqual({
+      verdict: 'inconclusive',
+      reason: 'the problem has no proximal part',
+    });
   });
 
   it('is about the claims that have a meaning there, if it may be about any', () => {
@@ -25,9 +30,9 @@ describe('a counterexample', () => {
         slope: { claim: 'gradNorm <= G', assumes: ['lipschitz(G)'] },
         rate: { claim: 'gap <= L*D^2 / (2*k) when k >= 1' },
       },
-      without: { convex: { fails: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }), why: 'a trap' } },
+      without: { convex: { counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }), reason: 'a trap' } },
     });
-    expect(check('test/descent', descent, library, {}).counterexamples).toMatchObject([{ verdict: 'violated' }]);
+    expect(check('test/descent', descent, library, {}).ablations).toMatchObject([{ verdict: 'violated' }]);
   });
 });
 
@@ -35,22 +40,22 @@ describe('a wrong variant', () => {
   /** One number in a hundred is struck. */
   const lottery = experiment({ instance: { n: '1..100' }, run: ({ n }) => ({ struck: Number(n === 77) }) });
   const judged = (
-    wrong: Parameters<typeof theorem>[0]['wrong'],
+    wrong: Parameters<typeof theorem>[0]['mutants'],
     seed = 1,
     claim: 'struck <= 1' | typeof WHO = 'struck <= 1',
-  ) => check('test/lottery', theorem({ experiment: lottery, claim, wrong }), library, { seed }).mutants[0];
+  ) => check('test/lottery', theorem({ experiment: lottery, claim, mutants: wrong }), library, { seed }).mutants[0];
   const WHO = 'struck < 1 <=> abs(n - 77) > 0';
 
   it.each([1, 2, 3, 4, 5, 6])('is never refuted by luck without a word (seed %i)', (seed) => {
-    for (const { verdict, refuters } of [
+    for (const { status, killingTests } of [
       judged({ '0': 'nobody wins' }, seed),
       judged({ 'n > 0': 'nobody is struck' }, seed, WHO),
     ])
-      expect(verdict === 'violated').toBe(refuters !== undefined);
+      expect(status === 'killed').toBe(killingTests !== undefined);
   });
 
   it('is refuted on every seed where it is given a place', () => {
-    const { verdict, refuters } = judged({ '0': { fails: lottery({ n: 77 }), why: 'nobody wins' } });
-    expect({ verdict, refuters }).toEqual({ verdict: 'violated', refuters: undefined });
+    const { status, killingTests } = judged({ '0': { counterexample: lottery({ n: 77 }), reason: 'nobody wins' } });
+    expect({ status, killingTests }).toEqual({ status: 'killed', killingTests: undefined });
   });
 });

@@ -167,7 +167,7 @@ describe('the mean in a sampled counterexample', () => {
     const largest = experiment({
       run: (_, { random }) => ({ z: Math.max(...Array.from({ length: 200 }, () => random.normal())) }),
     });
-    const { counterexample } = checkText({ experiment: largest, claim: 'E[z] <= 2.5', given: 'Var[z] <= 1' });
+    const { counterexample } = checkText({ experiment: largest, claim: 'E[z] <= 2.5', samplingBound: 'Var[z] <= 1' });
     // E[max of 200 standard normals] = 2.746 (Harter 1961); the standard deviation is 0.4.
     expect(Number(counterexample!.measured.replace('mean ', ''))).toBeCloseTo(2.746, 1);
   });

@@ -20,8 +20,8 @@ describe('a true theorem on a seed that once misled the judge', () => {
     ['a mean far below its bound, of infinite variance', 'local/nonconvex-identical', 13449536],
     ['a line search that has arrived, on a problem known in float64 only', 'gd/armijo-backtracking', 21951531],
   ])('%s', (_, id, seed) => {
-    const { verdict, expected, rungs } = check(id, library.theorems[id], library, { seed, exact: exactEvidence });
+    const { verdict, expected, stages } = check(id, library.theorems[id], library, { seed, exact: exactEvidence });
     expect(verdict).toBe(expected);
-    expect(Object.values(rungs).filter((rung) => !['holds', 'not-applicable'].includes(rung))).toEqual([]);
+    expect(Object.values(stages).filter((stage) => !['holds', 'not-applicable'].includes(stage))).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import {
 } from '../../src/library/methods/gradientSteps.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
-import { TrialRunner } from '../../src/simulation/testRunner.js';
+import { TestRunner } from '../../src/simulation/testRunner.js';
 import { vacuity } from '../../src/testing/vacuity.js';
 import { stated, type TestText } from '../support/stated.js';
 
@@ -20,7 +20,7 @@ const text: TestText = {
 const seen = (changes: TestText): string | undefined => {
   const about = stated({ ...text, ...changes });
   const effort = effortOf({ level: 'quick' });
-  return vacuity(new TrialRunner(about, 1, effort), about.theorem.claims[0], drawPool(about, 1, effort));
+  return vacuity(new TestRunner(about, 1, effort), about.theorem.claims[0], drawPool(about, 1, effort));
 };
 
 describe('vacuity', () => {

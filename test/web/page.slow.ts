@@ -250,7 +250,7 @@ describe.skipIf(!browser)('what the page was accepted for', () => {
       const said = await page.evaluate<string>("document.querySelector('main').innerText");
       for (const word of ['tightness', 'verdict', 'violated', 'refuted', 'horizon', 'scenario', 'instance', 'mutant'])
         expect(said.toLowerCase(), word).not.toMatch(new RegExp(`\\b${word}s?\\b`));
-      for (const word of ['sensitivity', 'rung', 'quantifier', 'measured/bound'])
+      for (const word of ['sensitivity', 'stage', 'quantifier', 'measured/bound'])
         expect(said.toLowerCase()).not.toContain(word);
       await page.locator('.stage svg :is(circle, .cross)').first().waitFor();
       await picture(`theorem-${id.replace('/', '-')}`);
@@ -760,7 +760,7 @@ describe.skipIf(!browser)('false claims', () => {
     await open('#/false');
     const list = (name: string) => page.getByRole('region', { name }).textContent();
     expect(await list('Published claims')).toContain('A claim of Koloskova, Stich, Jaggi 2019, Theorem 2');
-    expect(await list('Common beliefs')).toContain(theorems[ERRATUM].says);
+    expect(await list('Common beliefs')).toContain(theorems[ERRATUM].summary);
   });
 });
 

@@ -1,20 +1,20 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** Gradients that grow by beta2/beta1 a step, and a weight that remembers the last update alone. */
 const growing = on({
   w: 0,
   lambda: 1,
-  g: times(40, (t) => (0.5 / 0.9) ** (39 - t)),
+  g: tabulate(40, (t) => (0.5 / 0.9) ** (39 - t)),
   beta1: 0.5,
   beta2: 0.9,
   eta: 1,
 });
-const steady = on({ w: 0, lambda: 1, g: times(40, () => 1), beta1: 0.5, beta2: 0.5, eta: 0.5 });
+const steady = on({ w: 0, lambda: 1, g: tabulate(40, () => 1), beta1: 0.5, beta2: 0.5, eta: 0.5 });
 
 export default theorem({
   title: 'AdamW stays in a box',
-  says: 'With short steps and beta1 <= beta2, AdamW’s weights end up within about 1/decay of 0',
-  about:
+  summary: 'With short steps and beta1 <= beta2, AdamW’s weights end up within about 1/decay of 0',
+  notes:
     'Whatever the gradients are, as long as 1 + C is small against (1 - beta2)/(eta lambda), with C the logarithm ' +
     'of the range of v. Single updates can be longer than 1: up to U, which is 7.3 for the betas 0.9 and 0.999, and ' +
     '1 for equal ones.',
@@ -57,13 +57,15 @@ export default theorem({
   claims: {
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
-      attained: steady,
-      wrong: { 'r*|x_0| + 1/lambda': { fails: growing, why: 'the box of sign steps, for long steps too' } },
+      attainedAt: steady,
+      mutants: {
+        'r*|x_0| + 1/lambda': { counterexample: growing, reason: 'the box of sign steps, for long steps too' },
+      },
     },
     any: {
       claim: '|x_T| <= r*|x_0| + (1 - r)*U/lambda',
-      says: 'a wider box holds for steps of any length',
-      attained: growing,
+      summary: 'a wider box holds for steps of any length',
+      attainedAt: growing,
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'AdamW weights under pure noise',
-  says: 'Under pure noise, AdamW’s weights settle at a size near sqrt(rate/(2 decay))',
-  about:
+  summary: 'Under pure noise, AdamW’s weights settle at a size near sqrt(rate/(2 decay))',
+  notes:
     'The source’s model: gradients are noise of mean 0 and variance 1, and their squares are remembered so long that AdamW divides ' +
     'by 1. Momentum makes steps shorter, but lets them point the same way for longer.',
   source: ['kosson2023', 'derived here: the exact form'],
@@ -15,16 +15,16 @@ export default theorem({
   claims: {
     exact: {
       claim: 'Var[x] = eta/(lambda*(2 - eta*lambda)) * (1 - beta1)/(1 + beta1) * (1 + a*beta1)/(1 - a*beta1)',
-      wrong: {
+      mutants: {
         'eta/lambda': 'twice as much',
         'eta/(2*lambda)*(1 - beta1)/(1 + beta1)': 'steps of Adam taken as independent',
       },
     },
     simple: {
       claim: 'abs(Var[x]/(eta/(2*lambda)) - 1) <= eta*lambda/(1 - beta1)',
-      says: 'so about half the rate over the decay, while momentum forgets sooner than decay',
-      wrong: { 'eta*lambda': 'momentum said to change nothing' },
+      summary: 'so about half the rate over the decay, while momentum forgets sooner than decay',
+      mutants: { 'eta*lambda': 'momentum said to change nothing' },
     },
   },
-  tried: on({ eta: 0.001, lambda: 0.1, beta1: 0.9 }),
+  examples: on({ eta: 0.001, lambda: 0.1, beta1: 0.9 }),
 });

@@ -4,8 +4,8 @@ const parabola = quadratic({ spectrum: [1], start: [1] });
 
 export default theorem({
   title: 'Decoupled weight decay is a constraint',
-  says: 'Short sign steps with decay lambda find stationary points of f on the box of radius 1/lambda',
-  about:
+  summary: 'Short sign steps with decay lambda find stationary points of f on the box of radius 1/lambda',
+  notes:
     'AdamW without its averages, on any smooth loss. Within the box |∇f(x)|_1 + lambda <∇f(x), x> is never negative, ' +
     'and is 0 exactly at the stationary points of f on it. If f is convex, it is at least lambda times the gap to ' +
     'the best point of the box. The source shows that AdamW with exact gradients ends at such a point, if it ' +
@@ -27,13 +27,13 @@ export default theorem({
   claims: {
     stationary: {
       claim: 'mean_{j<k} (|∇f(x_j)|_1 + lambda*<∇f(x_j), x_j>) <= Delta/(eta*k) + 2*eta*d*L when k >= 1 and inside',
-      near: { 0.95: on(parabola, { a: 0.0001, c: 0.01, T: 140 }) },
-      wrong: { 'Delta/(eta*k)': { fails: on(parabola, { a: 0.1, c: 0.7, T: 40 }), why: 'no floor' } },
+      tightness: { 0.95: on(parabola, { a: 0.0001, c: 0.01, T: 140 }) },
+      mutants: { 'Delta/(eta*k)': { counterexample: on(parabola, { a: 0.1, c: 0.7, T: 40 }), reason: 'no floor' } },
     },
     box: {
       claim: '|x|_inf <= 1/lambda when inside',
-      says: 'and no weight leaves the box',
-      wrong: { '1/(2*lambda)': 'half the box' },
+      summary: 'and no weight leaves the box',
+      mutants: { '1/(2*lambda)': 'half the box' },
     },
   },
 });

@@ -1,9 +1,9 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 export default theorem({
   title: 'How long AdamW remembers',
-  says: 'AdamW’s weights are a moving average of its updates over 1/(rate times decay) steps',
-  about:
+  summary: 'AdamW’s weights are a moving average of its updates over 1/(rate times decay) steps',
+  notes:
     'One weight, and any updates of size at most 1. With ten times the steps at one rate, decay has to fall to a ' +
     'tenth for the same share of the run.',
   source: ['wang2024', 'derived here: the bound'],
@@ -23,13 +23,13 @@ export default theorem({
     average: {
       claim: 'x_T = sum_t a*(1 - a)^(T - t)*(-u_t/lambda)',
       scale: 'eta',
-      wrong: { 'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)': 'a memory of 1/lambda steps' },
+      mutants: { 'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)': 'a memory of 1/lambda steps' },
     },
     memory: {
       claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
-      says: 'what all but the last m updates add falls exponentially with m',
-      near: { 0.9: on({ u: times(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
-      wrong: { 'exp(-lambda*m)/lambda': 'a memory of 1/lambda steps' },
+      summary: 'what all but the last m updates add falls exponentially with m',
+      tightness: { 0.9: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
+      mutants: { 'exp(-lambda*m)/lambda': 'a memory of 1/lambda steps' },
     },
   },
 });

@@ -6,8 +6,8 @@ const slope = on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
 // shrinks, from 1/eps, and stays above 1/(G + eps). So all that comes from its changes adds up to finite sums.
 export default theorem({
   title: 'AMSGrad, non-convex',
-  says: 'With bounded gradients, AMSGrad finds stationary points at the rate 1/sqrt(T) of SGD',
-  about:
+  summary: 'With bounded gradients, AMSGrad finds stationary points at the rate 1/sqrt(T) of SGD',
+  notes:
     'For a constant step of the order 1/sqrt(T); with steps that fade the first analysis has a logarithm more. The ' +
     'constants are ours; the published ones hide in them how epsilon and the gradients compare.',
   source: ['zhou2018', 'chen2019, for steps that fade', 'derived here: the constants'],
@@ -42,17 +42,17 @@ export default theorem({
   when: 'G > 0',
   claim: 'E[meanGradSquared] <= (G + eps)*(start + noise + changes) when k >= 1',
 
-  near: { 0.8: on(slope, { beta2: 0.5, beta1: 0, c: 0.06, s: 1, T: 3000 }) },
-  wrong: {
+  tightness: { 0.8: on(slope, { beta2: 0.5, beta1: 0, c: 0.06, s: 1, T: 3000 }) },
+  mutants: {
     '(G + eps)*(start/2 + noise + changes)': 'half of the first term',
     'G*(start + noise + changes)': 'epsilon forgotten',
   },
   without: {
     'surely-bounded-gradient': {
-      fails: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
         ...{ beta2: 0.9, beta1: 0, c: 1, s: 1, T: 20, G: 0.01 },
       }),
-      why: 'gradients far larger than told',
+      reason: 'gradients far larger than told',
     },
   },
 });

@@ -10,8 +10,8 @@ const corner = on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1,
 
 export default theorem({
   title: 'AMSGrad: regret',
-  says: 'With bounded gradients and beta1 < sqrt(beta2), AMSGrad’s regret is O(sqrt(k log k))',
-  about:
+  summary: 'With bounded gradients and beta1 < sqrt(beta2), AMSGrad’s regret is O(sqrt(k log k))',
+  notes:
     'Q sums over the coordinates the root of their summed squared gradients. ' +
     'Any momentum below sqrt(beta2) will do; the first analysis needs one that fades.',
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
@@ -34,25 +34,25 @@ export default theorem({
     momentum: {
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q when k >= 1 and Q > 0',
-      near: { 0.7: on(corner, { c: 0.7, beta2: 0.75 }) },
-      wrong: {
+      tightness: { 0.7: on(corner, { c: 0.7, beta2: 0.75 }) },
+      mutants: {
         'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'the second term dropped',
         'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q': 'the first term dropped',
       },
       without: {
         'the largest gradient': {
           method: amsGrad('s+'),
-          fails: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { c: 0.45, q: 0, beta2: 0.1, T: 1500 }),
-          why: 'Adam forgets it, and its regret grows with the rounds',
+          counterexample: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { c: 0.45, q: 0, beta2: 0.1, T: 1500 }),
+          reason: 'Adam forgets it, and its regret grows with the rounds',
         },
-        box: { fails: on(corner, { c: 1, beta2: 0.75, Dinf: 1 }), why: 'the half-width for the width' },
+        box: { counterexample: on(corner, { c: 1, beta2: 0.75, Dinf: 1 }), reason: 'the half-width for the width' },
       },
     },
     plain: {
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and q == 0',
-      says: 'without momentum, half of the second term is enough',
-      attained: on(corner, { c: 1, beta2: 0.75 }),
+      summary: 'without momentum, half of the second term is enough',
+      attainedAt: on(corner, { c: 1, beta2: 0.75 }),
     },
   },
 });

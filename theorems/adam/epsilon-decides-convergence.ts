@@ -4,8 +4,8 @@ const parabola = on(quadratic({ spectrum: [1], start: [1] }), { beta2: 0.9 });
 
 export default theorem({
   title: 'Adam’s epsilon decides convergence',
-  says: 'At a constant rate and without momentum, Adam converges if epsilon exceeds eta L/2',
-  about:
+  summary: 'At a constant rate and without momentum, Adam converges if epsilon exceeds eta L/2',
+  notes:
     'With exact gradients, on any smooth loss. The limit is sharp: near a minimum the average of squares vanishes, and ' +
     'Adam is gradient descent with the step eta/epsilon. Momentum widens it by (1 + beta1)/(1 - beta1) there, as ' +
     '`adam/frozen-threshold` says.',
@@ -25,16 +25,16 @@ export default theorem({
   },
   claim: 'meanGradSquared <= (G + eps)*Delta/(eta*(1 - eta*L/(2*eps))*k) when k >= 1',
 
-  near: { 0.98: on(parabola, { s: 100, h: 1, T: 1 }) },
-  wrong: {
+  tightness: { 0.98: on(parabola, { s: 100, h: 1, T: 1 }) },
+  mutants: {
     'eps*Delta/(eta*(1 - eta*L/(2*eps))*k)': 'the steps of gradient descent, even far from the minimum',
     '(G + eps)*Delta/(eta*k)': 'no price for a small epsilon',
   },
   without: {
     h: {
-      fails: on(parabola, { s: 1, h: 2.2, T: 4000 }),
-      instead: 'meanGradSquared <= 10*L*Delta/k when k >= 1',
-      why: 'a tenth beyond the limit, the run swings around the minimum for ever',
+      counterexample: on(parabola, { s: 1, h: 2.2, T: 4000 }),
+      claim: 'meanGradSquared <= 10*L*Delta/k when k >= 1',
+      reason: 'a tenth beyond the limit, the run swings around the minimum for ever',
     },
   },
 });

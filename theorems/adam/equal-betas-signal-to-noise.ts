@@ -4,7 +4,7 @@ const growing = on({ g: [0.1, 0.2, 0.4, 0.8], beta: 0.5 });
 
 export default theorem({
   title: 'Adam with equal betas',
-  says: 'With equal betas, the size of Adam’s step depends on the signal-to-noise ratio alone',
+  summary: 'With equal betas, the size of Adam’s step depends on the signal-to-noise ratio alone',
   source: 'orvieto2025',
 
   parameters: { k: '2..30', g: '[-1, 1]^k', beta: '[0.1, 0.999]', beta2: 'beta' },
@@ -26,20 +26,20 @@ export default theorem({
     ratio: {
       claim: '|m|/sqrt(v) = 1/sqrt(1 + variance/m^2) when m != 0',
       scale: '1',
-      wrong: { '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'a variance with equal weights' },
+      mutants: { '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'a variance with equal weights' },
     },
     bounded: {
       claim: '|m|/sqrt(v) <= 1',
-      says: 'so no step is longer than the learning rate',
-      attained: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }),
+      summary: 'so no step is longer than the learning rate',
+      attainedAt: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }),
       without: {
         beta2: {
           parameters: { beta2: '0.9999' },
-          fails: growing,
-          why: 'squares remembered longer: growing gradients make long steps',
+          counterexample: growing,
+          reason: 'squares remembered longer: growing gradients make long steps',
         },
       },
     },
   },
-  tried: growing,
+  examples: growing,
 });

@@ -4,8 +4,8 @@ const growing = on({ g: [0.1, -0.2, 0.4, 0.8], beta: 0.9, u: -0.27448 });
 
 export default theorem({
   title: 'Adam follows a regularized leader',
-  says: 'With beta_2 = beta_1^2, each Adam step minimizes past losses, discounted, plus a penalty',
-  about:
+  summary: 'With beta_2 = beta_1^2, each Adam step minimizes past losses, discounted, plus a penalty',
+  notes:
     'The leader minimizes the linear losses g_i s so far plus a penalty, whose weight is that of AdaGrad. One weight ' +
     'of the model, no epsilon and no corrections of the start.',
   source: ['ahn2024', 'derived here: the constant'],
@@ -30,9 +30,9 @@ export default theorem({
   },
   claim: 'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i beta^(k - i)*g_i*u + penalty*u^2/2',
 
-  tried: growing,
-  wrong: {
+  examples: growing,
+  mutants: {
     'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i g_i*u + penalty*u^2/2': 'old gradients as important as new ones',
   },
-  without: { beta2: { parameters: { beta2: 'beta' }, why: 'equal memories' } },
+  without: { beta2: { parameters: { beta2: 'beta' }, reason: 'equal memories' } },
 });

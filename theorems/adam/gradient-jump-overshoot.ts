@@ -4,8 +4,8 @@ const usual = on({ beta1: 0.9, beta2: 0.999, r: 0 });
 
 export default theorem({
   title: 'Adam after a jump of the gradient',
-  says: 'With the usual betas, a jump of the gradient can make Adam’s steps 6.57 times its rate',
-  about:
+  summary: 'With the usual betas, a jump of the gradient can make Adam’s steps 6.57 times its rate',
+  notes:
     'The gradient has long been r, and is now 1; steps are in units of the rate. With 0.9 and 0.999 the twelfth is the ' +
     'longest. With 0.9 and 0.95, which large models use, they exceed the rate by a tenth only.',
   source: 'derived here',
@@ -20,16 +20,18 @@ export default theorem({
   ],
   parameters: { beta1: '[0, 0.95]', beta2: '[0.9, 0.999]', r: '[0, 1]', x0: '0', T: '40' },
   symbols: { k: 'steps since the jump', r: 'the gradient before it' },
-  errata: { '|x+ - x| <= 2': 'folklore: a step of Adam is about as long as the learning rate' },
+  falseClaims: { '|x+ - x| <= 2': 'folklore: a step of Adam is about as long as the learning rate' },
   claims: {
     steps: {
       claim: '|x - x-| = (1 - (1 - r)*beta1^k)/sqrt(1 - (1 - r^2)*beta2^k) when k >= 1',
-      wrong: { '1': 'no overshoot', '(1 - beta1^k)/sqrt(1 - beta2^k)': 'whatever the size of the jump' },
+      mutants: { '1': 'no overshoot', '(1 - beta1^k)/sqrt(1 - beta2^k)': 'whatever the size of the jump' },
     },
     largest: {
       claim: '|x - x-| <= 6.572 when beta1 == 0.9 and r == 0',
-      attained: usual,
-      wrong: { '(1 - beta1)/sqrt(1 - beta2)': { fails: usual, why: 'the first step said to be the longest' } },
+      attainedAt: usual,
+      mutants: {
+        '(1 - beta1)/sqrt(1 - beta2)': { counterexample: usual, reason: 'the first step said to be the longest' },
+      },
     },
   },
 });

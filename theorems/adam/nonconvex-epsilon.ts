@@ -5,8 +5,8 @@ const exact = on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, s: 100, h: 1
 
 export default theorem({
   title: 'Adam with any epsilon, non-convex',
-  says: 'With bounded gradients and a fixed epsilon, tuned Adam has the rate 1/sqrt(T) of SGD',
-  about:
+  summary: 'With bounded gradients and a fixed epsilon, tuned Adam has the rate 1/sqrt(T) of SGD',
+  notes:
     'Averages start at the first gradient and its square. For any beta2, and steps up to (1 - beta1) epsilon/L. With ' +
     '1 - beta1 and eta of the order 1/sqrt(T) all three terms are of that order.',
   source: ['guo2021', 'li2023adam', 'derived here: the constants'],
@@ -43,16 +43,16 @@ export default theorem({
   when: 'G > 0',
   claim: 'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
 
-  near: { 0.98: on(exact, { beta1: 0, T: 1 }) },
-  wrong: {
+  tightness: { 0.98: on(exact, { beta1: 0, T: 1 }) },
+  mutants: {
     '(G + eps)*(2*Delta/(eta*k) + sigma2/(2*eps)*(1 - beta1 + 1/((1 - beta1)*k)))': {
-      fails: on(parabola(0.01), rademacher({ B: 0.3 }), { beta1: 0, beta2: 0.5, s: 100, h: 1, T: 10 }),
-      why: 'half the noise',
+      counterexample: on(parabola(0.01), rademacher({ B: 0.3 }), { beta1: 0, beta2: 0.5, s: 100, h: 1, T: 10 }),
+      reason: 'half the noise',
     },
     '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
-      fails: on(exact, { s: 0.01, beta1: 0, T: 20 }),
-      why: 'as if epsilon alone divided',
+      counterexample: on(exact, { s: 0.01, beta1: 0, T: 20 }),
+      reason: 'as if epsilon alone divided',
     },
   },
-  without: { h: { fails: on(exact, { beta1: 0, h: 3, T: 20 }), why: 'three times the longest step' } },
+  without: { h: { counterexample: on(exact, { beta1: 0, h: 3, T: 20 }), reason: 'three times the longest step' } },
 });

@@ -5,8 +5,8 @@ const slope = huber({ L: 1, kink: 0.1, start: 10 });
 
 export default theorem({
   title: 'Adam with momentum, non-convex',
-  says: 'With bounded gradients, Adam’s mean squared gradient falls like 1/T to a floor',
-  about:
+  summary: 'With bounded gradients, Adam’s mean squared gradient falls like 1/T to a floor',
+  notes:
     'Adam without the correction of the first average, and with its constant under the root. In the mean the last ' +
     'gradients count less, as momentum has not followed them yet. With beta2 = 1 - 1/T and steps of order 1/sqrt(T) ' +
     'the bound after T steps is of order log(T)/sqrt(T). The constants are generous, above all the 12.',
@@ -52,26 +52,26 @@ export default theorem({
   when: ['G > 0', 'beta1 < beta2'],
   claim: 'E[(sum_{j<k} (1 - beta1^(T - j))*|∇f(x_j)|^2)/N] <= (start + steps + noise + lag)/N when k == T',
 
-  near: { 0.1: on(slope, noNoise({ sigma2: 0 }), { beta2: 0.99, beta1: 0.495, c: 0.09, s: 0.1, T: 1000 }) },
-  wrong: {
+  tightness: { 0.1: on(slope, noNoise({ sigma2: 0 }), { beta2: 0.99, beta1: 0.495, c: 0.09, s: 0.1, T: 1000 }) },
+  mutants: {
     'start/N': {
-      fails: on(huber({ L: 1, kink: 1, start: 0.1 }), noNoise({ sigma2: 0 }), {
+      counterexample: on(huber({ L: 1, kink: 1, start: 0.1 }), noNoise({ sigma2: 0 }), {
         beta2: 0.5,
         beta1: 0,
         c: 1,
         s: 0.1,
         T: 20,
       }),
-      why: 'no floor',
+      reason: 'no floor',
     },
     '(start + steps + noise + lag)/(10*N)': 'a tenth',
   },
   without: {
     'surely-bounded-gradient': {
-      fails: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
         ...{ beta2: 0.9, beta1: 0, c: 1, s: 0.1, T: 20, G: 0.01 },
       }),
-      why: 'gradients far larger than told',
+      reason: 'gradients far larger than told',
     },
   },
 });

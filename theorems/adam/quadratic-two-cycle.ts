@@ -4,8 +4,8 @@ const at = (c: number) => on({ h: 3, x0: 0.01, beta1: 0.9, beta2: 0.9, eps: 0, c
 
 export default theorem({
   title: 'Adam’s cycle on a quadratic',
-  says: 'At a constant rate, Adam can cross the minimum of a parabola to and fro for ever',
-  about:
+  summary: 'At a constant rate, Adam can cross the minimum of a parabola to and fro for ever',
+  notes:
     'The cycle has the size A, if that is positive: eta/38 for beta1 = 0.9 and no epsilon, however steep the bowl is. ' +
     'No run from beside the minimum keeps within a smaller distance of it. The averages start as on a cycle ' +
     'through x0; the second claim also holds if they start at 0.',
@@ -37,19 +37,19 @@ export default theorem({
     c: 'the same over the distance of the start',
     R: 'largest distance before this step',
   },
-  errata: { '|x| <= |x0|/2 when k >= 20': 'folklore: without noise Adam converges, at a constant rate too' },
+  falseClaims: { '|x| <= |x0|/2 when k >= 20': 'folklore: without noise Adam converges, at a constant rate too' },
   claims: {
     cycle: {
       claim: 'x+ = -x when A == D',
       tolerance: 1e-9,
-      wrong: { 'x+ = x when A == D': 'a point that stays' },
-      without: { eta: { parameters: { eta: '2*(A + eps/h)' }, why: 'a cycle as large as without momentum' } },
+      mutants: { 'x+ = x when A == D': 'a point that stays' },
+      without: { eta: { parameters: { eta: '2*(A + eps/h)' }, reason: 'a cycle as large as without momentum' } },
     },
     repels: {
       claim: '|x| >= (1 + 2*(A - R)/(R + eps/h))^k*D when k >= 1 and R <= A',
-      says: 'inside of it, runs are driven out exponentially fast',
-      attained: on(at(2), { T: 1 }),
+      summary: 'inside of it, runs are driven out exponentially fast',
+      attainedAt: on(at(2), { T: 1 }),
     },
   },
-  tried: at(1),
+  examples: at(1),
 });

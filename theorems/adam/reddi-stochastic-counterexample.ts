@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Adam walks away from the minimum',
-  says: 'For every beta2 below 1, rare large gradients can make Adam climb a slope on average',
-  about:
+  summary: 'For every beta2 below 1, rare large gradients can make Adam climb a slope on average',
+  notes:
     'The loss is x. Once in m times its gradient is seen as 2 m - 1, and else as -1: that is right in the mean. Adam ' +
     'without momentum climbs by at least c a step, in units of its rate.',
   source: ['reddi2018, Theorem 3', 'derived here: the bound, by Jensen’s inequality'],
@@ -20,20 +20,20 @@ export default theorem({
   claims: {
     climbs: {
       claim: 'E[f(x)] >= c*k',
-      given: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
-      attained: on({ m: 5, beta2: 0, T: 3 }),
-      wrong: {
+      samplingBound: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
+      attainedAt: on({ m: 5, beta2: 0, T: 3 }),
+      mutants: {
         '(1 - 1/m - 1/(m*sqrt(1 - beta2)))*k': {
-          fails: on({ m: 3, beta2: 0.1, T: 3 }),
-          why: 'as if v forgot the large gradient at once',
+          counterexample: on({ m: 3, beta2: 0.1, T: 3 }),
+          reason: 'as if v forgot the large gradient at once',
         },
       },
     },
     rare: {
       claim: 'c >= 1/(12*sqrt(m)) when m >= 8/(1 - beta2)',
-      says: 'uphill, if the large gradient is rare enough',
-      wrong: { 'when m >= 2': 'however often it comes' },
+      summary: 'uphill, if the large gradient is rare enough',
+      mutants: { 'when m >= 2': 'however often it comes' },
     },
   },
-  tried: on({ m: 16, beta2: 0.5, T: 2 }),
+  examples: on({ m: 16, beta2: 0.5, T: 2 }),
 });

@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const steady = (k: number) => on({ g: times(k, () => 1), a: 1, b: 0, R: 1000, beta1: 0.9, beta2: 0.999 });
+const steady = (k: number) => on({ g: tabulate(k, () => 1), a: 1, b: 0, R: 1000, beta1: 0.9, beta2: 0.999 });
 
 export default theorem({
   title: 'Adam after one huge gradient',
-  says: 'After one huge gradient and a few long steps, Adam’s steps stay short until its square fades',
-  about:
+  summary: 'After one huge gradient and a few long steps, Adam’s steps stay short until its square fades',
+  notes:
     'Whatever the other gradients are. The first term fades soon, if beta1^2 < beta2. The second stays below 1 for ' +
     'log((1 - beta2) R^2)/log(1/beta2) steps: after a gradient 1000 times too large, for about 6900 with beta2 = 0.999, ' +
     'and for 210 with 0.95. Late in a run, and so without corrections of the start.',
@@ -34,13 +34,13 @@ export default theorem({
     v: 'that of their squares',
   },
   claim: '|m|/sqrt(v) <= ((1 - beta1)*beta1^k + 1/R)/sqrt((1 - beta2)*beta2^k)',
-  errata: {
+  falseClaims: {
     '|m|/sqrt(v) >= 1/2 when min_i g_i = 1 and k >= 100':
       'folklore: Adam does not see the scale of gradients, so clipping does nothing',
   },
 
-  near: { 0.999: [steady(1), steady(100)] },
-  wrong: {
+  tightness: { 0.999: [steady(1), steady(100)] },
+  mutants: {
     '1/(R*sqrt((1 - beta2)*beta2^k))': 'short steps at once',
     '((1 - beta1)*beta1^k + 1/R)/sqrt(1 - beta2)': 'a spike that is never forgotten',
   },

@@ -1,13 +1,13 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** Gradients that grow by beta2/beta1 a step. */
 const growing = (beta1: number, beta2: number, k: number) =>
-  on({ g: times(k, (s) => (beta1 / beta2) ** (k - 1 - s)), beta1, beta2 });
+  on({ g: tabulate(k, (s) => (beta1 / beta2) ** (k - 1 - s)), beta1, beta2 });
 
 export default theorem({
   title: 'The largest step of Adam',
-  says: 'With the usual betas, no step of Adam exceeds 7.3 times the learning rate',
-  about: 'Gradients that grow by the factor beta2/beta1 a step attain the bound. For 0.9 and 0.999 it tends to 7.2703.',
+  summary: 'With the usual betas, no step of Adam exceeds 7.3 times the learning rate',
+  notes: 'Gradients that grow by the factor beta2/beta1 a step attain the bound. For 0.9 and 0.999 it tends to 7.2703.',
   source: ['derived here: the inequality of Cauchy and Schwarz', 'kingma2015, Section 2.1'],
 
   parameters: { k: '1..30', g: '[-1, 1]^k', beta1: '{0.9, 0.5, 0.8}', beta2: '{0.999, 0.9, 0.95}' },
@@ -25,12 +25,12 @@ export default theorem({
     q: 'how memories of both kinds fade against each other',
   },
   claim: '|m|/sqrt(v) <= (1 - beta1)/sqrt(1 - beta2)*sqrt((1 - q^k)/(1 - q))*sqrt(1 - beta2^k)/(1 - beta1^k)',
-  attained: [growing(0.9, 0.999, 30), growing(0.5, 0.9, 10)],
-  wrong: {
-    '1': { fails: growing(0.5, 0.9, 10), why: 'never more than the learning rate' },
+  attainedAt: [growing(0.9, 0.999, 30), growing(0.5, 0.9, 10)],
+  mutants: {
+    '1': { counterexample: growing(0.5, 0.9, 10), reason: 'never more than the learning rate' },
     'max((1 - beta1)/sqrt(1 - beta2), 1)': {
-      fails: growing(0.9, 0.95, 30),
-      why: 'the estimate in Section 2.1 of Adam’s paper, taken for a bound',
+      counterexample: growing(0.9, 0.95, 30),
+      reason: 'the estimate in Section 2.1 of Adam’s paper, taken for a bound',
     },
   },
 });

@@ -11,8 +11,8 @@ const adadelta = (beside: string) => [
 
 export default theorem({
   title: 'Adadelta ignores the scale of the loss',
-  says: 'Adadelta sees the scale of the loss only through the epsilon beside its squared gradients',
-  about:
+  summary: 'Adadelta sees the scale of the loss only through the epsilon beside its squared gradients',
+  notes:
     'x is the run on f, y that on c times f. The source adds one epsilon in two places; here they are a^2, beside the ' +
     'squared steps, and b^2, beside the squared gradients. Where gradients are far above b, the scale of f does not ' +
     'matter. That of x does: a sets the length of the first steps.',
@@ -30,7 +30,9 @@ export default theorem({
   },
   claim: '|x - y| = 0',
   scale: 'D',
-  tried: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.001, rho: 0.9, q: 0.01, T: 5 }),
-  wrong: { '|y - x0| = c*|x - x0|': 'steps that grow with the loss' },
-  without: { 'an epsilon that is scaled': { method: adadelta('b^2'), why: 'on a small loss, it shortens the steps' } },
+  examples: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.001, rho: 0.9, q: 0.01, T: 5 }),
+  mutants: { '|y - x0| = c*|x - x0|': 'steps that grow with the loss' },
+  without: {
+    'an epsilon that is scaled': { method: adadelta('b^2'), reason: 'on a small loss, it shortens the steps' },
+  },
 });

@@ -1,9 +1,9 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Full-matrix AdaGrad: regret',
-  says: 'In bounded runs, full-matrix AdaGrad has a regret of O(trace of its preconditioner)',
-  about:
+  summary: 'In bounded runs, full-matrix AdaGrad has a regret of O(trace of its preconditioner)',
+  notes:
     'For any eta, and without a projection. If D were known, eta = D/sqrt(2) would give the published sqrt(2) D times the trace.',
   source: 'duchi2011, Theorem 7',
 
@@ -19,8 +19,8 @@ export default theorem({
   },
   claim: 'sum_t <g_t, x_t - u> <= (D^2/(2*eta) + eta)*tr(G_k^(1/2))',
 
-  near: { 0.7: on({ g: times(12, (t) => [(-1) ** t]), u: [-0.5], eta: 1 }) },
-  wrong: {
+  tightness: { 0.7: on({ g: tabulate(12, (t) => [(-1) ** t]), u: [-0.5], eta: 1 }) },
+  mutants: {
     '(D^2/(2*eta) + eta)*tr(G_k^(1/2))/2': 'half the bound',
     'D^2/(2*eta)*tr(G_k^(1/2))': 'no price for long steps',
   },

@@ -2,8 +2,8 @@ import { huber, noNoise, on, sumOfCosines, theorem } from 'boundlab';
 
 export default theorem({
   title: 'AdaGrad, stochastic non-convex',
-  says: 'With bounded gradients, untuned AdaGrad finds stationary points at the rate log(T)/sqrt(T)',
-  about: 'For any step size, and d coordinates with a step each. The constants are the paper’s, and generous.',
+  summary: 'With bounded gradients, untuned AdaGrad finds stationary points at the rate log(T)/sqrt(T)',
+  notes: 'For any step size, and d coordinates with a step each. The constants are the paper’s, and generous.',
   source: 'defossez2022, Theorem 1',
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
@@ -20,18 +20,23 @@ export default theorem({
   when: 'G > 0',
   claim: 'E[meanGradSquared] <= (2*R*Delta/alpha + (4*d*R^2 + alpha*d*R*L)*log(1 + k*R^2/eps))/sqrt(k) when k >= 1',
 
-  near: {
+  tightness: {
     0.02: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] }), noNoise({ sigma2: 0 }), {
       c: 0.01,
       s: 0.1,
       T: 400,
     }),
   },
-  wrong: { '2*R*Delta/(100*alpha*sqrt(k))': 'a hundredth of the first term' },
+  mutants: { '2*R*Delta/(100*alpha*sqrt(k))': 'a hundredth of the first term' },
   without: {
     'surely-bounded-gradient': {
-      fails: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), { c: 1, s: 0.1, T: 20, G: 0.01 }),
-      why: 'gradients far larger than told',
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
+        c: 1,
+        s: 0.1,
+        T: 20,
+        G: 0.01,
+      }),
+      reason: 'gradients far larger than told',
     },
   },
 });

@@ -3,8 +3,8 @@ import { adaGradNorm, on, quadratic, theorem } from 'boundlab';
 // <g, x - x*> >= |g|^2/L: a step leads away from x* only while the root is below eta L/2, and these steps add up to a logarithm.
 export default theorem({
   title: 'AdaGrad-Norm, smooth convex',
-  says: 'On smooth convex losses, AdaGrad-Norm has the rate 1/k without knowing the curvature',
-  about: 'The method knows neither L nor D, and needs no projection: its iterates stay within R of the minimizer.',
+  summary: 'On smooth convex losses, AdaGrad-Norm has the rate 1/k without knowing the curvature',
+  notes: 'The method knows neither L nor D, and needs no projection: its iterates stay within R of the minimizer.',
   source: ['levy2017', 'derived here: the constants, and the radius in the place of a bounded set'],
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: adaGradNorm,
@@ -22,16 +22,16 @@ export default theorem({
   claims: {
     rate: {
       claim: 'meanGap <= (2*L*w^2 + w*b0)/k when k >= 1',
-      near: { 0.2: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.4, s: 16, T: 35 }) },
-      wrong: { 'w*b0/k': 'no price for the curvature', '(2*L*w^2 + w*b0)/k^2': 'a rate 1/k^2' },
+      tightness: { 0.2: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.4, s: 16, T: 35 }) },
+      mutants: { 'w*b0/k': 'no price for the curvature', '(2*L*w^2 + w*b0)/k^2': 'a rate 1/k^2' },
     },
     bounded: {
       claim: 'dist <= R',
-      says: 'the iterates stay near',
-      wrong: {
+      summary: 'the iterates stay near',
+      mutants: {
         D: {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { c: 5, s: 0.1, T: 1 }),
-          why: 'no step said to lead away',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { c: 5, s: 0.1, T: 1 }),
+          reason: 'no step said to lead away',
         },
       },
     },

@@ -5,8 +5,8 @@ const parabola = on(quadratic({ spectrum: [1], start: [1] }), { c: 7, T: 30 });
 // While the root b is below eta L, f rises by eta^2 L log(eta L/b0) at most. After that each step gains eta |g|^2/(2 b).
 export default theorem({
   title: 'AdaGrad-Norm, non-convex, exact gradients',
-  says: 'With exact gradients and any step size, AdaGrad-Norm finds stationary points at the rate 1/k',
-  about:
+  summary: 'With exact gradients and any step size, AdaGrad-Norm finds stationary points at the rate 1/k',
+  notes:
     'A first step eta/b0 that is longer than 1/L costs a squared logarithm; gradient descent can diverge beyond 2/L.',
   source: ['ward2019, Theorem 2.2', 'derived here: the constants'],
   assumes: ['smooth(L)', 'bounded-below'],
@@ -23,10 +23,13 @@ export default theorem({
   when: 'Delta > 0',
   where: { b: 'max(b0, eta*L)', H: 'Delta + eta^2*L*log(b/b0)' },
   claim: 'meanGradSquared <= (4*H^2/eta^2 + 2*H*b/eta + b^2 - b0^2)/k when k >= 1',
-  near: { 0.95: on(parabola, { s: 1 }) },
-  wrong: {
+  tightness: { 0.95: on(parabola, { s: 1 }) },
+  mutants: {
     '(2*H*b/eta + b^2 - b0^2)/k': 'the first term dropped',
     '(4*H^2/eta^2 + b^2 - b0^2)/k': 'the second term dropped',
-    '(4*Delta^2/eta^2 + 2*Delta*b0/eta)/k': { fails: on(parabola, { s: 0.2 }), why: 'long first steps at no price' },
+    '(4*Delta^2/eta^2 + 2*Delta*b0/eta)/k': {
+      counterexample: on(parabola, { s: 0.2 }),
+      reason: 'long first steps at no price',
+    },
   },
 });

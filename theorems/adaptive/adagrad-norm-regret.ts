@@ -6,8 +6,8 @@ const corner = on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1 
 
 export default theorem({
   title: 'AdaGrad with one step size: regret',
-  says: 'AdaGrad-Norm’s regret bound is 1.41 times that of the best constant step in hindsight',
-  about:
+  summary: 'AdaGrad-Norm’s regret bound is 1.41 times that of the best constant step in hindsight',
+  notes:
     's is the sum of all squared gradients. With the best constant step, known only afterwards, the ' +
     'regret is at most R sqrt(s). Tuning on the way raises that bound by a factor sqrt(2).',
   source: 'streeter2010',
@@ -17,11 +17,11 @@ export default theorem({
   symbols: { R: 'diameter of the set [X]' },
   claim: 'regret <= sqrt(2)*R*sqrt(s) when s > 0',
 
-  near: { 0.7: corner, 0.73: short },
-  wrong: {
-    'R*sqrt(s)': { fails: short, why: 'as good as the best constant step' },
+  tightness: { 0.7: corner, 0.73: short },
+  mutants: {
+    'R*sqrt(s)': { counterexample: short, reason: 'as good as the best constant step' },
     '0.7*R*sqrt(s)': 'half the bound',
     'sqrt(2)*R*sqrt(s/k)': 'a regret that does not grow',
   },
-  without: { 'bounded-set': { fails: on(corner, { R: 0.2 }), why: 'a tenth of the diameter there is' } },
+  without: { 'bounded-set': { counterexample: on(corner, { R: 0.2 }), reason: 'a tenth of the diameter there is' } },
 });

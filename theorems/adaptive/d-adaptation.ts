@@ -6,8 +6,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 
 // And a <= r |v| makes |v| at most 3 r sqrt(s), as e <= 2 r^2 sqrt(s).
 export default theorem({
   title: 'D-adaptation',
-  says: 'On convex losses, D-Adaptation has the rate D G/sqrt(k) up to a logarithm, without knowing D',
-  about:
+  summary: 'On convex losses, D-Adaptation has the rate D G/sqrt(k) up to a logarithm, without knowing D',
+  notes:
     'Dual averaging with weights r, a guess of D. The guess only grows, but need not reach the distance. Sums of ' +
     'squares begin at G^2, as in the bound of the source for finitely many steps.',
   source: ['defazio2023', 'derived here: the constants'],
@@ -29,22 +29,22 @@ export default theorem({
   },
   when: 'Delta > 0',
   where: { N: 'k/(1 + log(D/d0)) - 1' },
-  tried: on(kink, { q: 0.2, T: 50 }),
+  examples: on(kink, { q: 0.2, T: 50 }),
   claims: {
     rate: {
       claim: 'bestGap <= 4*exp(1)*D*G*sqrt(k + 1)/N when N > 0',
-      wrong: { 'D*G/sqrt(k)': { fails: kink, why: 'a small first guess at no price' } },
+      mutants: { 'D*G/sqrt(k)': { counterexample: kink, reason: 'a small first guess at no price' } },
     },
     weighted: {
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= 4*D*r*sqrt(s)',
-      says: 'from which it follows',
-      wrong: { 'D*r*sqrt(s)/2': 'an eighth of it' },
+      summary: 'from which it follows',
+      mutants: { 'D*r*sqrt(s)/2': 'an eighth of it' },
     },
     estimate: {
       claim: 'r <= D',
-      says: 'the guess is never too large',
-      attained: on(kink, { q: 1 }),
-      wrong: {
+      summary: 'the guess is never too large',
+      attainedAt: on(kink, { q: 1 }),
+      mutants: {
         'D/2': 'half the distance',
         'r >= 0.9*D when k >= 50 and q >= 0.1': 'a guess that gets there in the end',
       },

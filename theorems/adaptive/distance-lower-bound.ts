@@ -4,8 +4,8 @@ const bowl = quadratic({ spectrum: [1], start: [1] });
 
 export default theorem({
   title: 'How far the minimum is, from gradients alone',
-  says: 'On convex losses, past gradients give a lower bound on the start’s distance to the minimum',
-  about:
+  summary: 'On convex losses, past gradients give a lower bound on the start’s distance to the minimum',
+  notes:
     'The left side over the length on the right is the estimate of Prodigy. It is at most D for any points and ' +
     'positive weights; here for those of gradient descent. With equal weights and short steps, it is at least nearly ' +
     'D/2 once the run has arrived.',
@@ -18,20 +18,24 @@ export default theorem({
   claims: {
     below: {
       claim: 'sum_{j<k} c^j*<∇f(x_j), x0 - x_j> <= D*|sum_{j<k} c^j*∇f(x_j)| when k >= 1',
-      near: { 0.95: on(bowl, { h: 0.9, c: 100, T: 3 }) },
-      wrong: { 'D/2*|sum_{j<k} c^j*∇f(x_j)|': 'half the distance' },
+      tightness: { 0.95: on(bowl, { h: 0.9, c: 100, T: 3 }) },
+      mutants: { 'D/2*|sum_{j<k} c^j*∇f(x_j)|': 'half the distance' },
       without: {
         convex: {
-          fails: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [1.5] }), { h: 6, c: 1, T: 2 }),
-          why: 'gradients behind a hill point away',
+          counterexample: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [1.5] }), {
+            h: 6,
+            c: 1,
+            T: 2,
+          }),
+          reason: 'gradients behind a hill point away',
         },
       },
     },
     close: {
       claim: 'sum_{j<k} <∇f(x_j), x0 - x_j> >= ((1 - h)*D - dist)/(2 - h)*|sum_{j<k} ∇f(x_j)| when k >= 1 and h < 1',
-      says: 'and not far below',
-      attained: on(bowl, { h: 0.3, c: 1, T: 12 }),
-      wrong: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'half of the way, for long steps too' },
+      summary: 'and not far below',
+      attainedAt: on(bowl, { h: 0.3, c: 1, T: 12 }),
+      mutants: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'half of the way, for long steps too' },
     },
   },
 });

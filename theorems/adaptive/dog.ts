@@ -4,8 +4,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 
 
 export default theorem({
   title: 'Distance over gradients (DoG)',
-  says: 'Kept in a ball that holds a minimizer, untuned DoG has the rate 1/sqrt(k) on convex losses',
-  about:
+  summary: 'Kept in a ball that holds a minimizer, untuned DoG has the rate 1/sqrt(k) on convex losses',
+  notes:
     'With exact subgradients. Steps are projected on the ball of radius R about x0; r is the largest distance from x0 so far.',
   source: ['ivgi2023', 'derived here: the constants'],
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
@@ -27,29 +27,29 @@ export default theorem({
   claims: {
     ball: {
       claim: 'bestGap <= 7/2*R*G*(1 + log2(R/d0))/sqrt(k) when k >= 1',
-      wrong: { '7/2*R*G/sqrt(k)': { fails: on(kink, { p: 1, T: 20 }), why: 'no logarithm' } },
+      mutants: { '7/2*R*G/sqrt(k)': { counterexample: on(kink, { p: 1, T: 20 }), reason: 'no logarithm' } },
     },
     rate: {
-      says: 'only the distance that the run has gone counts',
+      summary: 'only the distance that the run has gone counts',
       claim: 'bestGap <= (2*D + 3*r/2)*G*(1 + log2(r/d0))/sqrt(k) when k >= 1',
-      near: { 0.499: on(kink, { T: 1 }) },
-      wrong: {
-        '(2*D + 3*r/2)*G/sqrt(k)': { fails: on(kink, { T: 20 }), why: 'a short first step at no price' },
+      tightness: { 0.499: on(kink, { T: 1 }) },
+      mutants: {
+        '(2*D + 3*r/2)*G/sqrt(k)': { counterexample: on(kink, { T: 20 }), reason: 'a short first step at no price' },
         '(2*D + 3*r/2)*G*(1 + log2(r/d0))/k^2': {
-          fails: on(resistingMax({ n: 30, G: 1, s: 1 }), { q: 1, p: 9, T: 30 }),
-          why: 'a rate 1/k^2',
+          counterexample: on(resistingMax({ n: 30, G: 1, s: 1 }), { q: 1, p: 9, T: 30 }),
+          reason: 'a rate 1/k^2',
         },
       },
     },
     weighted: {
-      says: 'both follow from this',
+      summary: 'both follow from this',
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} |∇f(x_j)|^2) when k >= 1',
-      near: { 0.499: on(kink, { T: 1 }) },
-      wrong: { '3*r^2/2*sqrt(sum_{j<k} |∇f(x_j)|^2)': 'the distance of the minimizer forgotten' },
+      tightness: { 0.499: on(kink, { T: 1 }) },
+      mutants: { '3*r^2/2*sqrt(sum_{j<k} |∇f(x_j)|^2)': 'the distance of the minimizer forgotten' },
       without: {
         convex: {
-          fails: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),
-          why: 'far from the dip there is no slope',
+          counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),
+          reason: 'far from the dip there is no slope',
         },
       },
     },

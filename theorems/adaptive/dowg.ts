@@ -4,8 +4,8 @@ const kink = (T: number) => on(absoluteValues({ weights: [1], center: [0], start
 
 export default theorem({
   title: 'Distance over weighted gradients (DoWG)',
-  says: 'Kept in a ball with a minimizer, untuned DoWG has the convex rate 1/sqrt(k), 1/k if smooth',
-  about:
+  summary: 'Kept in a ball with a minimizer, untuned DoWG has the convex rate 1/sqrt(k), 1/k if smooth',
+  notes:
     'Like DoG, but gradients are weighted by r, the largest distance from the start so far. Steps are projected on the ball of radius R about x0.',
   source: ['khaled2023', 'derived here: the constants'],
   assumes: ['convex', 'minimizer'],
@@ -29,27 +29,27 @@ export default theorem({
     ball: {
       claim: 'bestGap <= 7/2*R*G*sqrt((1 + 3*log2(R/d0))/k) when k >= 1',
       assumes: ['lipschitz(G)'],
-      wrong: { '7/2*R*G/sqrt(k)': { fails: on(kink(20), { q: 1e-12, p: 1 }), why: 'no logarithm' } },
+      mutants: { '7/2*R*G/sqrt(k)': { counterexample: on(kink(20), { q: 1e-12, p: 1 }), reason: 'no logarithm' } },
     },
     smooth: {
       claim: 'bestGap <= 49/2*L*R^2*(1 + 3*log2(R/d0))/k when k >= 1',
       assumes: ['smooth(L)'],
-      says: 'the same steps profit from smoothness',
-      wrong: {
+      summary: 'the same steps profit from smoothness',
+      mutants: {
         '49/2*L*R^2/k': {
-          fails: on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { q: 1e-20, p: 1, T: 60 }),
-          why: 'a short first step at no price',
+          counterexample: on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { q: 1e-20, p: 1, T: 60 }),
+          reason: 'a short first step at no price',
         },
       },
     },
     weighted: {
-      says: 'both follow from this',
+      summary: 'both follow from this',
       claim: 'sum_{j<k} r_j^2*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} r_j^2*|∇f(x_j)|^2) when k >= 1',
-      near: { 0.499: kink(1) },
+      tightness: { 0.499: kink(1) },
       without: {
         convex: {
-          fails: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),
-          why: 'far from the dip there is no slope',
+          counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),
+          reason: 'far from the dip there is no slope',
         },
       },
     },

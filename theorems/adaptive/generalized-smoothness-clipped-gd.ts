@@ -5,8 +5,8 @@ const parabola = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
 
 export default theorem({
   title: 'Clipped steps on steep losses',
-  says: 'Where curvature grows with the gradient, clipped steps pay for that only in a term 1/k',
-  about:
+  summary: 'Where curvature grows with the gradient, clipped steps pay for that only in a term 1/k',
+  notes:
     '(L0, L1)-smooth: the curvature is at most L0 + L1 |∇f(x)|. The term in 1/sqrt(k) is that of gradient descent on L0-smooth losses. No step is longer than 2/(3 L1).',
   source: ['zhang2020', 'gorbunov2024', 'derived here: the constants'],
 
@@ -16,21 +16,21 @@ export default theorem({
   claims: {
     rate: {
       claim: 'min_{j<k} |∇f(x_j)| <= sqrt(2*L0*Delta/k) + 3*L1*Delta/k when k >= 1',
-      attained: parabola,
-      wrong: { 'sqrt(2*L0*Delta/k)': { fails: bowl(1), why: 'as if the gradient did not matter' } },
+      attainedAt: parabola,
+      mutants: { 'sqrt(2*L0*Delta/k)': { counterexample: bowl(1), reason: 'as if the gradient did not matter' } },
     },
     descent: {
       claim: 'f(x+) - f* + |∇f(x)|^2/(2*L0 + 3*L1*|∇f(x)|) <= f(x) - f*',
-      says: 'since every step gains',
-      attained: parabola,
-      wrong: { 'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'twice the gain' },
+      summary: 'since every step gains',
+      attainedAt: parabola,
+      mutants: { 'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'twice the gain' },
     },
   },
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
-      fails: bowl(2),
-      why: 'steps of one over L0 shoot up the other side',
+      counterexample: bowl(2),
+      reason: 'steps of one over L0 shoot up the other side',
     },
   },
 });

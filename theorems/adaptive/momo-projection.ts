@@ -4,8 +4,8 @@ const kink = on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }),
 
 export default theorem({
   title: 'Polyak step with momentum (MoMo)',
-  says: 'If one point fits all convex examples, MoMo has the rate 1/sqrt(k) without a step size',
-  about:
+  summary: 'If one point fits all convex examples, MoMo has the rate 1/sqrt(k) without a step size',
+  notes:
     'b + <d, y> is a moving average of tangent planes, less the least losses, which must be known. A step projects ' +
     'on the half-space where it is at most 0; it is not capped.',
   source: 'schaipp2023',
@@ -22,18 +22,21 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGap] <= G*D/(a*sqrt(k)) when k >= 1',
-      attained: kink,
-      wrong: {
+      attainedAt: kink,
+      mutants: {
         'G*D/(a*k)': {
-          fails: on(absoluteDeviations({ rows: rows('1 0; 0 1'), minimizer: [0, 0], start: [1, 1] }), { a: 1, T: 4 }),
-          why: 'a rate 1/k',
+          counterexample: on(absoluteDeviations({ rows: rows('1 0; 0 1'), minimizer: [0, 0], start: [1, 1] }), {
+            a: 1,
+            T: 4,
+          }),
+          reason: 'a rate 1/k',
         },
       },
     },
     closer: {
       claim: '|x+ - x*|^2 + |x+ - x|^2 <= |x - x*|^2',
-      says: 'no step of any run leads away from the minimizer',
-      attained: kink,
+      summary: 'no step of any run leads away from the minimizer',
+      attainedAt: kink,
     },
   },
 });

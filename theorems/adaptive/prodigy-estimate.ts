@@ -4,8 +4,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 
 
 export default theorem({
   title: 'Prodigy: rate and estimate of the distance',
-  says: 'On convex losses Prodigy never overestimates the distance D, and nearly has rate D G/sqrt(k)',
-  about:
+  summary: 'On convex losses Prodigy never overestimates the distance D, and nearly has rate D G/sqrt(k)',
+  notes:
     'r is its guess of D, which grows from d0. It need not reach D: on |x|, from a small d0, it stays near one half ' +
     'of it.',
   source: ['mishchenko2023, Theorem 1', 'derived here: the constant of the rate'],
@@ -29,21 +29,21 @@ export default theorem({
   claims: {
     rate: {
       claim: 'bestGap <= D*G*(2 + log(1 + k))*sqrt(2*exp(1)/N) when N > 0',
-      wrong: { 'D*G/sqrt(k)': { fails: kink, why: 'a small first guess at no price' } },
+      mutants: { 'D*G/sqrt(k)': { counterexample: kink, reason: 'a small first guess at no price' } },
     },
     weighted: {
-      says: 'from which it follows',
+      summary: 'from which it follows',
       claim: 'bestGap <= sqrt(2)*D*G*(2 + log(1 + k))*r/sqrt(sum_{j<k} r_j^2) when k >= 1',
-      wrong: { 'sqrt(2)*D*G*(2 + log(1 + k))/k': { fails: on(kink, { q: 0.001 }), why: 'a rate 1/k' } },
+      mutants: { 'sqrt(2)*D*G*(2 + log(1 + k))/k': { counterexample: on(kink, { q: 0.001 }), reason: 'a rate 1/k' } },
     },
     estimate: {
       claim: 'r <= D',
-      attained: on(kink, { q: 1 }),
-      wrong: {
+      attainedAt: on(kink, { q: 1 }),
+      mutants: {
         'r <= D/2 when r > d0': 'exactly half the distance at most',
         'r >= 0.9*D when k >= 50 and q >= 0.1': 'a guess that gets there in the end',
       },
     },
   },
-  tried: [kink, on(kink, { q: 0.1 }), on(kink, { q: 0.5, T: 3000 })],
+  examples: [kink, on(kink, { q: 0.1 }), on(kink, { q: 0.5, T: 3000 })],
 });

@@ -5,8 +5,8 @@ const exact = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'RMSProp, stochastic non-convex',
-  says: 'With bounded gradients, RMSProp gets stationary up to a floor set by its step and memory',
-  about:
+  summary: 'With bounded gradients, RMSProp gets stationary up to a floor set by its step and memory',
+  notes:
     'With the correction of the start in its step. With beta2 = 1 - 1/T and alpha of order 1/sqrt(T) the bound after T ' +
     'steps is of order log(T)/sqrt(T), as for AdaGrad. The constants are generous.',
   source: 'defossez2022, Theorem 2',
@@ -33,12 +33,12 @@ export default theorem({
   when: 'G > 0',
   claim: 'E[meanGradSquared] <= 2*R*Delta/(alpha*k) + C*(log(1 + R^2/((1 - beta2)*eps))/k - log(beta2)) when k >= 1',
 
-  near: { 0.02: on(hills, exact, { beta2: 0.5, c: 2, s: 0.1, T: 400 }) },
-  wrong: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'no floor' },
+  tightness: { 0.02: on(hills, exact, { beta2: 0.5, c: 2, s: 0.1, T: 400 }) },
+  mutants: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'no floor' },
   without: {
     'surely-bounded-gradient': {
-      fails: on(huber({ L: 1, kink: 10, start: 10 }), exact, { beta2: 0.9, c: 1, s: 0.1, T: 20, G: 0.01 }),
-      why: 'gradients far larger than told',
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exact, { beta2: 0.9, c: 1, s: 0.1, T: 20, G: 0.01 }),
+      reason: 'gradients far larger than told',
     },
   },
 });

@@ -1,12 +1,12 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** One weight, pushed up and down in turn. */
-const turns = on({ G: times(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });
+const turns = on({ G: tabulate(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });
 
 export default theorem({
   title: 'Shampoo: regret',
-  says: 'With bounded iterates and gradients, Shampoo’s regret grows at most like sqrt(k)',
-  about:
+  summary: 'With bounded iterates and gradients, Shampoo’s regret grows at most like sqrt(k)',
+  notes:
     'If no gradient has a spectral norm above 1, each trace is at most k^(1/4) times a side of the matrix. The best eta gives sqrt(2 r) D times their product.',
   source: 'gupta2018, Theorem 7',
 
@@ -31,8 +31,8 @@ export default theorem({
   },
   claim: 'sum_{t<=k} <G_t, W_t - U> <= (D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))',
 
-  near: { 0.8: turns },
-  wrong: {
+  tightness: { 0.8: turns },
+  mutants: {
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
     'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'no price for the steps',
   },

@@ -4,8 +4,8 @@ const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start]
 
 export default theorem({
   title: 'signSGD, non-convex',
-  says: 'With short steps and large batches, signSGD finds stationary points from gradient signs',
-  about:
+  summary: 'With short steps and large batches, signSGD finds stationary points from gradient signs',
+  notes:
     'Each step follows the signs of a mean of b gradients. Published with a curvature and a variance for each coordinate; ' +
     'here their largest and their sum. With eta of order 1/sqrt(T) and batches of T, ' +
     'the bound after T steps is of order 1/sqrt(T).',
@@ -23,22 +23,25 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(eta*k) + eta*d*L/2 + 2*sqrt(d*sigma2/b) when k >= 1',
 
-  near: { 0.95: on(parabola(1), { c: 0.02, T: 60 }) },
-  wrong: {
-    'Delta/(eta*k) + 2*sqrt(d*sigma2/b)': { fails: on(parabola(1), { c: 1, T: 40 }), why: 'the curvature forgotten' },
+  tightness: { 0.95: on(parabola(1), { c: 0.02, T: 60 }) },
+  mutants: {
+    'Delta/(eta*k) + 2*sqrt(d*sigma2/b)': {
+      counterexample: on(parabola(1), { c: 1, T: 40 }),
+      reason: 'the curvature forgotten',
+    },
     'Delta/(eta*k) + eta*d*L/2': {
-      fails: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
-      why: 'the noise forgotten',
+      counterexample: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
+      reason: 'the noise forgotten',
     },
     'Delta/(eta*k) + eta*d*L/2 + sqrt(d*sigma2/b)/2': {
-      fails: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
-      why: 'a quarter of the noise',
+      counterexample: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
+      reason: 'a quarter of the noise',
     },
   },
   without: {
     'bounded-variance': {
-      fails: on(parabola(1), spike({ m: 9, sigma2: 4 }), { c: 0.05, T: 300, sigma2: 0.01 }),
-      why: 'rare spikes turn most signs the wrong way, for ever',
+      counterexample: on(parabola(1), spike({ m: 9, sigma2: 4 }), { c: 0.05, T: 300, sigma2: 0.01 }),
+      reason: 'rare spikes turn most signs the wrong way, for ever',
     },
   },
 });

@@ -9,8 +9,8 @@ const two = (pull: number, c: number) =>
 
 export default theorem({
   title: 'Consensus ADMM: linear rate',
-  says: 'On smooth strongly convex losses, ADMM converges linearly with any penalty',
-  about:
+  summary: 'On smooth strongly convex losses, ADMM converges linearly with any penalty',
+  notes:
     'The scaled multipliers v_i start at zero, and end at -∇f_i(x*)/rho. The best penalty for q is sqrt(mu L): then ' +
     'q = 1 - 1/(1 + sqrt(kappa)). On quadratics of one curvature q is exact from the worst start, and 1/2 at best.',
   source: ['giselsson2017', 'boyd2011, for the method'],
@@ -26,8 +26,8 @@ export default theorem({
   },
   claim: '|x - x*|^2 + mean_i |v_i + ∇f_i(x*)/rho|^2 <= q^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)',
 
-  attained: [two(0, 4), two(1, 0.3)],
-  wrong: {
+  attainedAt: [two(0, 4), two(1, 0.3)],
+  mutants: {
     '(rho/(mu + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)': 'a weak penalty at no price',
     '(L/(L + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)': 'a strong one at no price',
     'q^(2*k)*D^2': 'multipliers that cost nothing',

@@ -5,8 +5,8 @@ const two = (c: number) =>
 
 export default theorem({
   title: 'Dual decomposition over a network',
-  says: 'With dual ascent, the condition numbers of the losses and of the network multiply',
-  about:
+  summary: 'With dual ascent, the condition numbers of the losses and of the network multiply',
+  notes:
     'The aim is the least f + mu/2 |x - x0|^2: any smooth, strongly convex loss can be written so. Node i adds a price ' +
     'v_i, which rises with its distance from its neighbours. The best step has q = (K - 1)/(K + 1).',
   source: ['boyd2011, Section 2.2 (the method)', 'scaman2017, for the dual', 'derived here: the bound'],
@@ -34,16 +34,16 @@ export default theorem({
   claims: {
     agree: {
       claim: 'sqrt(mean_i |x_i - x|^2) <= sqrt(chi)*q^(k - 1)*R when k >= 1',
-      near: { 0.9: on(two(0.5), { s: 10 }) },
-      wrong: {
-        'sqrt(chi)*abs(1 - c/chi)^(k - 1)*R': { fails: two(0.5), why: 'the curvature L forgotten' },
-        'sqrt(chi)*(1 - c/K)^(k - 1)*R': { fails: on(two(1.99), { s: 10 }), why: 'long steps at no price' },
+      tightness: { 0.9: on(two(0.5), { s: 10 }) },
+      mutants: {
+        'sqrt(chi)*abs(1 - c/chi)^(k - 1)*R': { counterexample: two(0.5), reason: 'the curvature L forgotten' },
+        'sqrt(chi)*(1 - c/K)^(k - 1)*R': { counterexample: on(two(1.99), { s: 10 }), reason: 'long steps at no price' },
       },
     },
     optimal: {
       claim: '|∇f(x)/mu + x - x0| <= L/mu*sqrt(chi)*q^(k - 1)*R when k >= 1',
-      says: 'the left side bounds the distance to the optimum',
-      wrong: { 'R/1000': 'there at once' },
+      summary: 'the left side bounds the distance to the optimum',
+      mutants: { 'R/1000': 'there at once' },
     },
   },
 });

@@ -7,8 +7,8 @@ const flat = on(balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => 
 
 export default theorem({
   title: 'ADMM: residual after k steps',
-  says: 'On convex losses, ADMM’s mean squared residual over k rounds falls at least like 1/k',
-  about:
+  summary: 'On convex losses, ADMM’s mean squared residual over k rounds falls at least like 1/k',
+  notes:
     'Consensus ADMM with any penalty. The scaled multipliers v_i start at zero, and end at -∇f_i(x*)/rho. Smoothness ' +
     'only gives the penalty a unit.',
   source: ['boyd2011, Appendix A', 'he2012'],
@@ -30,14 +30,14 @@ export default theorem({
         always: { v_i: 'v_i - mean_j v_j' },
         step: { 'each-convex x*, x_i+': '2/rho', 'each-convex x_i+, x*': '2/rho' },
       },
-      near: { 0.99: on(flat, { T: 1 }) },
-      wrong: { 'V+ + 2*R+ <= V': 'twice the decrease' },
+      tightness: { 0.99: on(flat, { T: 1 }) },
+      mutants: { 'V+ + 2*R+ <= V': 'twice the decrease' },
     },
     mean: {
       claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
-      says: 'so the squared primal residuals of all rounds add up to the start at most',
-      near: { 0.9: on(flat, { T: 2 }) },
-      wrong: { 'D^2': 'multipliers that cost nothing' },
+      summary: 'so the squared primal residuals of all rounds add up to the start at most',
+      tightness: { 0.9: on(flat, { T: 2 }) },
+      mutants: { 'D^2': 'multipliers that cost nothing' },
     },
   },
 });

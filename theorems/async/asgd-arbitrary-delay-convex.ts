@@ -8,8 +8,8 @@ const inTurns = { M: 6, o: 1865 / (6 ** 6 - 1) };
 
 export default theorem({
   title: 'Asynchronous SGD, any order of arrival',
-  says: 'Whatever the delays, asynchronous SGD of M workers has the rate sqrt(M/T) on convex losses',
-  about:
+  summary: 'Whatever the delays, asynchronous SGD of M workers has the rate sqrt(M/T) on convex losses',
+  notes:
     'In each step some worker m brings a gradient at the model z_m that it was last given, in any order that does ' +
     'not depend on the noise. The rate needs bounded gradients, and eta near D/(G sqrt(M T)).',
   source: ['mishchenko2022asgd', 'derived here: the constants'],
@@ -24,22 +24,22 @@ export default theorem({
     c: 'step in units of D/G',
   },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2 when k >= 1',
-  near: { 0.9: kink(1, 0.1, 10) },
-  wrong: {
+  tightness: { 0.9: kink(1, 0.1, 10) },
+  mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': {
-      fails: on(kink(0.5, 2, 18), inTurns),
-      why: 'as many workers as one likes, at no price',
+      counterexample: on(kink(0.5, 2, 18), inTurns),
+      reason: 'as many workers as one likes, at no price',
     },
     'D^2/(4*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2': 'half of the first term',
   },
   without: {
     convex: {
-      fails: on(kink(1, 0.03, 2000), gaussianDip({ start: 6 })),
-      why: 'far from the minimum the gradient vanishes, and the gap stays',
+      counterexample: on(kink(1, 0.03, 2000), gaussianDip({ start: 6 })),
+      reason: 'far from the minimum the gradient vanishes, and the gap stays',
     },
     'bounded-second-moment': {
-      fails: on(kink(0.5, 0.4, 4), rademacher({ B: 5 }), { G: 1.5 }),
-      why: 'noise five times the slope',
+      counterexample: on(kink(0.5, 0.4, 4), rademacher({ B: 5 }), { G: 1.5 }),
+      reason: 'noise five times the slope',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Asynchrony begets momentum',
-  says: 'Workers that answer at random and do not wait add the momentum 1 - 1/M on average',
-  about:
+  summary: 'Workers that answer at random and do not wait add the momentum 1 - 1/M on average',
+  notes:
     'On any loss, convex or not; on a quadratic the mean iterate follows the heavy ball. More workers call for less momentum of one’s own.',
   source: ['mitliagkas2016', 'derived here: workers that start together'],
 
@@ -31,13 +31,13 @@ export default theorem({
   claim: 'E[x_{k+1} - x_k] = (1 - 1/M)*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]',
   scale: '1',
 
-  tried: on({ M: 3, k: 3, h: 1, b: 0.5, eta: 0.5, z: 2 }),
-  wrong: {
+  examples: on({ M: 3, k: 3, h: 1, b: 0.5, eta: 0.5, z: 2 }),
+  mutants: {
     '(1 - 1/M)*E[x_k - x_{k-1}] - eta*E[∇f(x_k)]': 'the step of one worker',
     '(1 - 1/(M + 1))*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]': 'a worker too many',
     '-eta*E[∇f(x_k)]': 'no momentum',
   },
   without: {
-    'workers at random': { where: { i_t: '1 + mod(t, M)' }, why: 'workers in turns are a fixed delay' },
+    'workers at random': { where: { i_t: '1 + mod(t, M)' }, reason: 'workers in turns are a fixed delay' },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Rennala SGD: time of a round',
-  says: 'One formula tells, within a factor 2, how long workers of any speed need for a batch',
-  about:
+  summary: 'One formula tells, within a factor 2, how long workers of any speed need for a batch',
+  notes:
     'All work on gradients of one model: by the time s, worker i has sent floor(s/t_i). The source has 2 S, as its ' +
     'workers first finish what they began on an older model.',
   source: ['tyurin2023, for the upper bound', 'derived here: the lower one'],
@@ -21,21 +21,25 @@ export default theorem({
   claims: {
     above: {
       claim: 'sum_i floor(S/t_i) >= B',
-      says: 'by the time S the batch is full',
-      near: { 0.95: on({ t: [1], B: 20, c: 1 }) },
+      summary: 'by the time S the batch is full',
+      tightness: { 0.95: on({ t: [1], B: 20, c: 1 }) },
       without: {
         'time for rounding down': {
           where: { S: 'B/sum_i 1/t_i' },
-          fails: on({ t: [1, 1], B: 3, c: 1 }),
-          why: 'work that is shared perfectly',
+          counterexample: on({ t: [1, 1], B: 3, c: 1 }),
+          reason: 'work that is shared perfectly',
         },
       },
-      wrong: { 'sum_i floor(S/t_i) >= B + 2': { fails: on({ t: [1], B: 3, c: 1 }), why: 'two gradients to spare' } },
+      mutants: {
+        'sum_i floor(S/t_i) >= B + 2': { counterexample: on({ t: [1], B: 3, c: 1 }), reason: 'two gradients to spare' },
+      },
     },
     below: {
       claim: 'sum_i floor(c*S/t_i) <= B - 1 when c < 1/2',
-      says: 'and before S/2 it is not',
-      wrong: { 'when c <= 1/2': { fails: on({ t: [1], B: 1, c: 0.5 }), why: 'a single gradient is there at S/2' } },
+      summary: 'and before S/2 it is not',
+      mutants: {
+        'when c <= 1/2': { counterexample: on({ t: [1], B: 1, c: 0.5 }), reason: 'a single gradient is there at S/2' },
+      },
     },
   },
 });

@@ -4,8 +4,8 @@ const one = (tau: number, c: number, T: number) => on(isotropicQuadratic({ curva
 
 export default theorem({
   title: 'Delayed gradients, small steps: no loss',
-  says: 'On a quadratic, stale gradients do no harm while steps are short',
-  about:
+  summary: 'On a quadratic, stale gradients do no harm while steps are short',
+  notes:
     'The bound is the run without delay. Up to this step, about 1/(e tau h) for long delays, the run never passes the minimum: so an older gradient is a larger one of the same direction.',
   source: ['arjevani2020', 'derived here'],
 
@@ -21,14 +21,14 @@ export default theorem({
   claims: {
     rate: {
       claim: 'dist <= (1 - eta*h)^k*D',
-      attained: one(1, 1, 1),
-      wrong: { '(1 - 1.1*eta*h)^k*D': 'a tenth faster', '(1 - eta*h)^(k + 1)*D': 'one step ahead' },
+      attainedAt: one(1, 1, 1),
+      mutants: { '(1 - 1.1*eta*h)^k*D': 'a tenth faster', '(1 - eta*h)^(k + 1)*D': 'one step ahead' },
     },
     side: {
       claim: '<x - x*, x0 - x*> >= 0',
-      says: 'it never steps over the minimum',
-      wrong: { 'D^2/100': { fails: one(1, 1, 30), why: 'it never comes near' } },
+      summary: 'it never steps over the minimum',
+      mutants: { 'D^2/100': { counterexample: one(1, 1, 30), reason: 'it never comes near' } },
     },
   },
-  without: { c: { fails: one(1, 2.5, 60), why: 'longer steps oscillate' } },
+  without: { c: { counterexample: one(1, 2.5, 60), reason: 'longer steps oscillate' } },
 });

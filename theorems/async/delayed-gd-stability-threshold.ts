@@ -9,8 +9,8 @@ const best = (tau: number) =>
 
 export default theorem({
   title: 'Delayed gradients: exact stability limit',
-  says: 'On a quadratic, a delay of tau steps limits eta h to 2 sin(pi/(4 tau + 2))',
-  about: 'For every eigenvalue h of the Hessian separately; the largest decides.',
+  summary: 'On a quadratic, a delay of tau steps limits eta h to 2 sin(pi/(4 tau + 2))',
+  notes: 'For every eigenvalue h of the Hessian separately; the largest decides.',
   source: ['levin1976', 'arjevani2020', 'derived here'],
 
   assumes: ['isotropic(h)'],
@@ -25,8 +25,8 @@ export default theorem({
   claims: {
     stable: {
       claim: 'x -> x* <=> eta*h > 0 and eta*h < limit',
-      says: 'stable exactly for steps between 0 and the limit',
-      wrong: {
+      summary: 'stable exactly for steps between 0 and the limit',
+      mutants: {
         'eta*h > 0 and eta*h < 2': 'the limit without delay',
         'eta*h > 0 and eta*h < pi/(2*tau + 1)': 'the sine replaced by its argument',
         'eta*h > 0 and eta*h < 2/(tau + 1)': 'the limit divided by the number of delays',
@@ -38,16 +38,16 @@ export default theorem({
         'a fixed delay': {
           // Delays of 1, 2, 2 and 0 in turn: a step is one round of the four.
           method: ['u = x - eta*∇f(y)', 'v = u - eta*∇f(y)', 'w = v - eta*∇f(x)', 'x+ = w - eta*∇f(w)', 'y+ = w'],
-          why: 'delays that vary up to tau can be unstable below the limit of the longest',
+          reason: 'delays that vary up to tau can be unstable below the limit of the longest',
         },
       },
     },
     best: {
       claim: 'rate >= tau/(tau + 1) when tau >= 1',
-      says: 'no step size contracts faster: a factor e takes more than tau steps',
-      attained: [best(1), best(5)],
-      wrong: { '1.02*tau/(tau + 1)': 'two percent more', 'exp(-1/(tau + 1))': 'the rate of a flow' },
+      summary: 'no step size contracts faster: a factor e takes more than tau steps',
+      attainedAt: [best(1), best(5)],
+      mutants: { '1.02*tau/(tau + 1)': 'two percent more', 'exp(-1/(tau + 1))': 'the rate of a flow' },
     },
   },
-  tried: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => stepOf(tau, c))),
+  examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => stepOf(tau, c))),
 });

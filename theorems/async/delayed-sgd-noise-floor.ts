@@ -4,8 +4,8 @@ const at = (tau: number, a: number) => on(isotropicQuadratic({ curvature: 1, sta
 
 export default theorem({
   title: 'SGD with a delay: exact noise floor',
-  says: 'On a quadratic with gradient noise of variance 1, late gradients raise the noise floor',
-  about:
+  summary: 'On a quadratic with gradient noise of variance 1, late gradients raise the noise floor',
+  notes:
     'One direction of curvature h; noise of variance sigma^2 multiplies the floor by that. Every stable step has ' +
     'eta h = 2 sin(theta) with (2 tau + 1) theta < pi/2. Far below that limit the floor is near eta/(2 h); at it the ' +
     'floor becomes infinite.',
@@ -22,13 +22,13 @@ export default theorem({
   claims: {
     any: {
       claim: 'Var[x] = eta*(1 + sin((2*tau + 1)*theta))/(2*h*cos(theta)*cos((2*tau + 1)*theta))',
-      wrong: { 'eta/(h*(2 - eta*h))': 'the floor without delay', 'eta/(2*h)': 'that of short steps' },
+      mutants: { 'eta/(h*(2 - eta*h))': 'the floor without delay', 'eta/(2*h)': 'that of short steps' },
     },
     one: {
       claim: 'Var[x] = eta*(1 + eta*h)/(h*(1 - eta*h)*(2 + eta*h)) when tau == 1',
-      says: 'for a delay of one step',
-      wrong: { 'eta*(1 + eta*h)/(h*(2 + eta*h))': 'no limit of stability' },
+      summary: 'for a delay of one step',
+      mutants: { 'eta*(1 + eta*h)/(h*(2 + eta*h))': 'no limit of stability' },
     },
   },
-  tried: [at(1, 0.5), at(4, 0.9)],
+  examples: [at(1, 0.5), at(4, 0.9)],
 });

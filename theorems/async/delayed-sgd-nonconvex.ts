@@ -6,7 +6,7 @@ const exact = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'SGD with delayed gradients, non-convex',
-  says: 'For steps up to 1/(L (tau + 1)), a delay tau raises SGD’s noise floor only in second order',
+  summary: 'For steps up to 1/(L (tau + 1)), a delay tau raises SGD’s noise floor only in second order',
   source: ['agarwal2011', 'stich2020', 'derived here: the constants'],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
@@ -15,14 +15,16 @@ export default theorem({
   symbols: { tau: '$\\tau$ delay in steps' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau) when k >= 1',
 
-  attained: on(parabola(1, 0, 1, 1), exact),
-  wrong: {
+  attainedAt: on(parabola(1, 0, 1, 1), exact),
+  mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau)': 'half of the first term',
     '2*Delta/(eta*k) + eta*L*sigma2': {
-      fails: on(parabola(0.001, 6, 1, 300), gaussian({ sigma2: 1 })),
-      why: 'a delay that leaves the noise as it is',
+      counterexample: on(parabola(0.001, 6, 1, 300), gaussian({ sigma2: 1 })),
+      reason: 'a delay that leaves the noise as it is',
     },
-    '2*Delta/(eta*k)': { fails: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })), why: 'no floor' },
+    '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })), reason: 'no floor' },
   },
-  without: { h: { fails: on(parabola(1, 3, 1.9, 100), exact), why: 'a step near that of undelayed gradients' } },
+  without: {
+    h: { counterexample: on(parabola(1, 3, 1.9, 100), exact), reason: 'a step near that of undelayed gradients' },
+  },
 });

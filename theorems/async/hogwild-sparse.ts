@@ -4,8 +4,8 @@ const bowl = on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [
 
 export default theorem({
   title: 'Hogwild: sparse updates without locks',
-  says: 'If each update touches one of n weights, gradients n updates late only triple the bound',
-  about:
+  summary: 'If each update touches one of n weights, gradients n updates late only triple the bound',
+  notes:
     'The sparsest case of Hogwild: an update is the partial derivative in one weight, drawn at random, at the model of ' +
     'tau updates ago. On any smooth loss. Whole gradients need steps of the order 1/(L tau); here they are as long as ' +
     '1/(L (1 + sqrt(tau/n) + tau/n)).',
@@ -22,7 +22,7 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) when k >= 1',
 
-  near: { 0.99: on(bowl, { tau: 0, h: 1, T: 8 }) },
-  wrong: { '2*n*L*Delta/k': { fails: on(bowl, { tau: 6, h: 1, T: 8 }), why: 'delays at no price' } },
-  without: { h: { fails: on(bowl, { tau: 6, h: 5.7, T: 8 }), why: 'the step of fresh gradients' } },
+  tightness: { 0.99: on(bowl, { tau: 0, h: 1, T: 8 }) },
+  mutants: { '2*n*L*Delta/k': { counterexample: on(bowl, { tau: 6, h: 1, T: 8 }), reason: 'delays at no price' } },
+  without: { h: { counterexample: on(bowl, { tau: 6, h: 5.7, T: 8 }), reason: 'the step of fresh gradients' } },
 });

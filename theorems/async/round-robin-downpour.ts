@@ -6,8 +6,8 @@ const noisy = (M: number, T: number) => on(parabola(0, M, 1, T), gaussian({ sigm
 
 export default theorem({
   title: 'Downpour: workers in turns, under PL',
-  says: 'Under PL, M workers in turns keep the rate of SGD, for steps up to 1/((2 M - 1) L)',
-  about:
+  summary: 'Under PL, M workers in turns keep the rate of SGD, for steps up to 1/((2 M - 1) L)',
+  notes:
     'z_m is the model that worker m was last given: from the second round on, every gradient is M - 1 steps late. ' +
     'Against SGD with the same step, that raises the floor of the bound by less than a half. Steps of the order ' +
     '1/(M L) are needed.',
@@ -17,10 +17,10 @@ export default theorem({
   parameters: { T: '1..6', M: '1..4', h: '(0, 1]', eta: 'h/((2*M - 1)*L)' },
   symbols: { M: 'workers', h: 'step in units of the longest one' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)',
-  attained: noisy(1, 1),
-  wrong: {
+  attainedAt: noisy(1, 1),
+  mutants: {
     '(1 - eta*mu)^k*Delta': 'no floor',
     '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)': 'the rate of a single worker’s longest step',
   },
-  without: { h: { fails: parabola(1, 4, 7, 20), why: 'the step of a single worker' } },
+  without: { h: { counterexample: parabola(1, 4, 7, 20), reason: 'the step of a single worker' } },
 });

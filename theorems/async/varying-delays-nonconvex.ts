@@ -6,8 +6,8 @@ const parabola = (start: number, h: number, tau: number, T: number) =>
 
 export default theorem({
   title: 'Delays that vary, non-convex',
-  says: 'With any delays up to tau, SGD steps of order 1/(L tau) find stationary points up to noise',
-  about:
+  summary: 'With any delays up to tau, SGD steps of order 1/(L tau) find stationary points up to noise',
+  notes:
     'The steps are x_{k+1} = x_k - eta g(x_{k - tau_k}), for any delays tau_k <= tau fixed beforehand: ' +
     'z keeps the last iterates, and z_m is x_{k - tau_k}.',
   source: ['stich2020', 'derived here: the constants'],
@@ -20,10 +20,10 @@ export default theorem({
     h: 'step in units of the longest one',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*tau) when k >= 1',
-  attained: parabola(1, 1, 0, 1),
-  wrong: {
+  attainedAt: parabola(1, 1, 0, 1),
+  mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*tau)': 'half of the first term',
-    '2*Delta/(eta*k)': { fails: on(parabola(0.001, 1, 0, 18), gaussian({ sigma2: 1 })), why: 'no floor' },
+    '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 1, 0, 18), gaussian({ sigma2: 1 })), reason: 'no floor' },
   },
-  without: { h: { fails: parabola(1, 10, 5, 18), why: 'steps that fit undelayed gradients' } },
+  without: { h: { counterexample: parabola(1, 10, 5, 18), reason: 'steps that fit undelayed gradients' } },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Gradient accumulation, unequal batches',
-  says: 'A mean of batch means errs by up to the sizes’ relative spread times the gradients’ spread',
-  about:
+  summary: 'A mean of batch means errs by up to the sizes’ relative spread times the gradients’ spread',
+  notes:
     'If each micro-batch is divided by its own number of tokens, short ones count too much, and the step can point the ' +
     'wrong way. The error is the covariance of sizes and gradients, over the mean size. Divide by the number of all tokens.',
   source: 'derived here: the inequality of Cauchy and Schwarz',
@@ -26,8 +26,8 @@ export default theorem({
   claim: '|P - A| <= c*s',
   scale: '1',
 
-  attained: on({ t: [1, 99], g: rows('1; -0.1') }),
-  wrong: {
+  attainedAt: on({ t: [1, 99], g: rows('1; -0.1') }),
+  mutants: {
     '|P - A| = 0': 'accumulation said to equal the large batch',
     'c^2*s': 'an error of second order',
     '<P, A> >= 0': 'at least the same direction',

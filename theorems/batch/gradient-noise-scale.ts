@@ -5,8 +5,8 @@ const at = (B: number) => on({ A: [[1]], G: rows('0; 0; 3'), B, eta: 1 / (1 + 2 
 
 export default theorem({
   title: 'Critical batch size',
-  says: 'On a quadratic, the best step at the critical batch size gains half of the best exact one',
-  about:
+  summary: 'On a quadratic, the best step at the critical batch size gains half of the best exact one',
+  notes:
     'The critical batch size is the noise scale tr(H Sigma)/<g, H g>. Far below it twice the batch gains twice as ' +
     'much, far above it no more. The bound is the mean gain of the best step size.',
   source: 'mccandlish2018, Section 2.2',
@@ -36,21 +36,21 @@ export default theorem({
   claims: {
     best: {
       claim: "E[f(0_d) - f(x)] <= |g|^4/(2*g'*H*g)/(1 + tr(H*Sigma)/(B*g'*H*g))",
-      attained: [at(1), at(2), at(3)],
-      wrong: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'no gain from a larger batch' },
+      attainedAt: [at(1), at(2), at(3)],
+      mutants: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'no gain from a larger batch' },
     },
     any: {
       claim: "E[f(0_d) - f(x)] = eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B)",
-      says: 'the gain of any step size',
+      summary: 'the gain of any step size',
       scale: "eta*|g|^2 + eta^2*(g'*H*g + tr(H*Sigma))",
-      wrong: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'noise said to fall with the square of the batch' },
+      mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'noise said to fall with the square of the batch' },
     },
   },
   without: {
     'independent examples': {
       where: { x: '-eta*mean_{b=1}^{B} G_{1 + mod(i_1 + b, n)}' },
-      fails: at(3),
-      why: 'none drawn twice',
+      counterexample: at(3),
+      reason: 'none drawn twice',
     },
   },
 });

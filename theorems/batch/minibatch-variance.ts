@@ -2,7 +2,7 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Variance of a mini-batch',
-  says: 'Twice the batch leaves half the variance, or less if no example comes twice',
+  summary: 'Twice the batch leaves half the variance, or less if no example comes twice',
   source: 'cochran1977',
 
   parameters: { n: '2..4', d: '1..3', g: '[-3, 3]^(n x d)', B: '1..3' },
@@ -20,13 +20,13 @@ export default theorem({
   claims: {
     withReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{i_b} - mu|^2] = sigma2/B',
-      wrong: { 'sigma2/B^2': 'the batch size squared' },
-      without: { 'examples drawn alike': { where: { i_b: '1' }, why: 'always the first' } },
+      mutants: { 'sigma2/B^2': 'the batch size squared' },
+      without: { 'examples drawn alike': { where: { i_b: '1' }, reason: 'always the first' } },
     },
     withoutReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{p_b} - mu|^2] = sigma2/B*(n - B)/(n - 1)',
-      wrong: { 'sigma2/B*(1 - B/n)': 'n in place of n - 1', 'sigma2/B': 'as if examples came again' },
+      mutants: { 'sigma2/B*(1 - B/n)': 'n in place of n - 1', 'sigma2/B': 'as if examples came again' },
     },
   },
-  tried: on({ g: rows('3; 0; 1; -1'), B: 2 }),
+  examples: on({ g: rows('3; 0; 1; -1'), B: 2 }),
 });

@@ -5,8 +5,8 @@ const parabola = (start: number, q: number) =>
 
 export default theorem({
   title: 'Larger batches in place of a lower rate',
-  says: 'With short steps on convex quadratics, twice the batch is about as good as half the step',
-  about:
+  summary: 'With short steps on convex quadratics, twice the batch is about as good as half the step',
+  notes:
     'x takes the step gamma/c with each example, y the step gamma with each batch of c: after k examples their losses agree up ' +
     'to terms of the order q = gamma L. For the source’s model of Adam the rule is another: batch/ramp-normalized-sgd.',
   source: ['meterez2025', 'derived here: the differences'],
@@ -21,14 +21,16 @@ export default theorem({
   claims: {
     batch: {
       claim: 'E[f(y) - f*] <= E[f(x) - f*]/(1 - q) when q < 1 and mod(k, c) == 0',
-      says: 'the larger batch is hardly worse',
-      near: { 0.99: parabola(0, 0.01) },
-      wrong: { 'E[f(x) - f*]': { fails: parabola(0, 0.5), why: 'no difference' } },
+      summary: 'the larger batch is hardly worse',
+      tightness: { 0.99: parabola(0, 0.01) },
+      mutants: { 'E[f(x) - f*]': { counterexample: parabola(0, 0.5), reason: 'no difference' } },
     },
     rate: {
       claim: 'E[f(x) - f*] <= E[f(y) - f*] + q*Delta/exp(1) when mod(k, c) == 0',
-      says: 'nor is the lower rate',
-      wrong: { 'E[f(y) - f*] + q*Delta/10': { fails: parabola(10, 0.5), why: 'a quarter of the difference' } },
+      summary: 'nor is the lower rate',
+      mutants: {
+        'E[f(y) - f*] + q*Delta/10': { counterexample: parabola(10, 0.5), reason: 'a quarter of the difference' },
+      },
     },
   },
 });

@@ -4,8 +4,8 @@ const place = on({ h: 1, sigma: 1, B: 4, eta: 0.1, x0: 1 });
 
 export default theorem({
   title: 'Larger batches in a model of Adam',
-  says: 'In a model of Adam, twice the batch at rate/sqrt(2) is like half the rate, for short steps',
-  about:
+  summary: 'In a model of Adam, twice the batch at rate/sqrt(2) is like half the rate, for short steps',
+  notes:
     'Where noise rules, the source takes Adam for SGD divided by the noise of its batch, sigma/sqrt(B). On the parabola h x^2/2, ' +
     'x makes two steps at the rate eta/2 with batches of B, y one at eta/sqrt(2) with both together. As a tends to 0 they agree.',
   source: ['meterez2025', 'derived here: the differences'],
@@ -34,27 +34,29 @@ export default theorem({
   claims: {
     means: {
       claim: 'E[x2 - y] = (a/2)^2*x0',
-      says: 'the means agree to first order',
+      summary: 'the means agree to first order',
       scale: 'eta',
-      wrong: { '0': { fails: place, why: 'no difference' } },
+      mutants: { '0': { counterexample: place, reason: 'no difference' } },
       without: {
         'the factor 1/sqrt(2)': {
           where: { y: 'x0 - eta*sqrt(2*B)/sigma*(g_1(x0) + g_2(x0))/2' },
-          fails: place,
-          why: 'the rule of SGD, twice the batch at the same rate, goes sqrt(2) times as far',
+          counterexample: place,
+          reason: 'the rule of SGD, twice the batch at the same rate, goes sqrt(2) times as far',
         },
       },
     },
     rate: {
       claim: 'E[(x2 - (1 - a/2)^2*x0)^2] = eta^2/4*(1 + (1 - a/2)^2)',
-      says: 'the variance with half the rate',
-      wrong: { 'eta^2/2': { fails: place, why: 'noise of the first step that does not fade' } },
+      summary: 'the variance with half the rate',
+      mutants: { 'eta^2/2': { counterexample: place, reason: 'noise of the first step that does not fade' } },
     },
     batch: {
       claim: 'E[(y - (1 - a)*x0)^2] = eta^2/2',
-      says: 'that with twice the batch is nearly the same',
-      wrong: { 'eta^2/4': { fails: place, why: 'a larger batch said to shrink the noise of a normalized step' } },
+      summary: 'that with twice the batch is nearly the same',
+      mutants: {
+        'eta^2/4': { counterexample: place, reason: 'a larger batch said to shrink the noise of a normalized step' },
+      },
     },
   },
-  tried: place,
+  examples: place,
 });

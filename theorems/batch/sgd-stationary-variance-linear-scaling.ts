@@ -4,8 +4,8 @@ const at = on(isotropicQuadratic({ curvature: 1, start: [1] }), { q: 0.6, B: 1, 
 
 export default theorem({
   title: 'Linear scaling rule',
-  says: 'On a quadratic, twice the batch allows twice a short step at nearly the same noise',
-  about: 'Variances are those in the long run, where the gradient of one example has noise of variance 1.',
+  summary: 'On a quadratic, twice the batch allows twice a short step at nearly the same noise',
+  notes: 'Variances are those in the long run, where the gradient of one example has noise of variance 1.',
   source: ['goyal2017, for the rule', 'derived here'],
 
   assumes: ['isotropic(h)'],
@@ -21,14 +21,14 @@ export default theorem({
   claims: {
     floor: {
       claim: 'Var[x] = eta/(B*h*(2 - eta*h))',
-      wrong: {
+      mutants: {
         'eta/(2*h*B)': 'the formula of small steps',
         'eta/(B^2*h*(2 - eta*h))': 'noise said to fall with the square of the batch',
       },
     },
     scaling: {
       claim: 'Var[y] = Var[x]*(2 - eta*h)/(2 - c*eta*h)',
-      wrong: { 'Var[x]': 'the rule said to be exact' },
+      mutants: { 'Var[x]': 'the rule said to be exact' },
       without: {
         'steps as much longer as batches are larger': {
           method: [
@@ -38,11 +38,11 @@ export default theorem({
             'y+ = y - sqrt(c)*eta*mean_j g_j(y)',
             'y0 = x0',
           ],
-          fails: at,
-          why: 'the square root of it',
+          counterexample: at,
+          reason: 'the square root of it',
         },
       },
     },
   },
-  tried: at,
+  examples: at,
 });

@@ -4,8 +4,8 @@ const round = (B: number) => on(quadratic({ spectrum: [1], start: [1] }), multip
 
 export default theorem({
   title: 'Steps against examples',
-  says: 'With noise proportional to the gradient, SGD at the critical batch keeps half of GD’s rate',
-  about:
+  summary: 'With noise proportional to the gradient, SGD at the critical batch keeps half of GD’s rate',
+  notes:
     'The critical batch is the noise scale b, at which the noise of a batch is as large as the gradient. Under PL, a ' +
     'factor e in the mean gap takes at most kappa (1 + b/B) steps and kappa (B + b) examples: the hyperbola of the ' +
     'source. On a round bowl the bound is attained, and no other step does better.',
@@ -22,8 +22,8 @@ export default theorem({
   },
   claim: 'E[gap] <= (1 - mu/(L*(1 + b/B)))^k*Delta',
 
-  attained: [round(1), round(4)],
-  wrong: {
+  attainedAt: [round(1), round(4)],
+  mutants: {
     '(1 - mu/L)^k*Delta': 'a batch as good as all data',
     '(1 - mu/(L*(1 + b/B^2)))^k*Delta': 'noise that falls with the square of the batch',
   },

@@ -6,8 +6,8 @@ const saturated = on({ X: [[1]], Y: [[0]], S: [[[1]], [[1]], [[1]]], j: 1, eta: 
 
 export default theorem({
   title: 'Balanced layers stay balanced',
-  says: 'With short steps eta, linear layers drift from their balance by order eta over a whole run',
-  about:
+  summary: 'With short steps eta, linear layers drift from their balance by order eta over a whole run',
+  notes:
     'The same holds for any loss of the network’s output, so without weight decay. The condition is the descent ' +
     'lemma, which steps up to one over the curvature satisfy. Gradient flow conserves D.',
   source: ['arora2018', 'du2018, Theorem 2.2', 'derived here: the drift of steps'],
@@ -52,24 +52,24 @@ export default theorem({
   claims: {
     run: {
       claim: '|D_k - D_0|_F <= 2*eta*(L_0 - L_k)',
-      attained: first(0.499999),
-      wrong: { '2*eta^2*(L_0 - L_k)': 'the order of one step, for all of them' },
+      attainedAt: first(0.499999),
+      mutants: { '2*eta^2*(L_0 - L_k)': 'the order of one step, for all of them' },
       without: {
         'linear units': {
           where: {
             'H_{t,l+1}': 'tanh(W_{t,1}*X) if l = 0 else W_{t,l+1}*H_{t,l}',
             'G_{t,l}': "B_{t,l}*H_{t,l-1}'*(1 - |H_{t,1}|_F^2 if l = 1 else 1)",
           },
-          fails: saturated,
-          why: 'a tanh unit in the first layer',
+          counterexample: saturated,
+          reason: 'a tanh unit in the first layer',
         },
       },
     },
     steps: {
       claim: '|D_k - D_0|_F <= eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)',
-      says: 'as a step changes it only by its square',
-      attained: first(0.1),
-      wrong: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half of it' },
+      summary: 'as a step changes it only by its square',
+      attainedAt: first(0.1),
+      mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half of it' },
     },
   },
 });

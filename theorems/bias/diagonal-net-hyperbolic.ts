@@ -4,8 +4,8 @@ const at = on({ X: [[1, 0.5]], y: [1], alpha: 0.1, h: 0.04, k: 60, z: [0, 0.1] }
 
 export default theorem({
   title: 'Diagonal linear networks',
-  says: 'Of all fits, a diagonal linear network finds the least in a measure between l1 and l2',
-  about:
+  summary: 'Of all fits, a diagonal linear network finds the least in a measure between l1 and l2',
+  notes:
     'A step is the flow of u and v with the gradient g held fixed. The claim holds for any length and number of steps, and so for gradient flow. For a small alpha Q acts like the l1 norm, which favours sparsity; for a large one like the sum of squares.',
   source: 'woodworth2020, Theorem 1',
 
@@ -44,12 +44,12 @@ export default theorem({
   claim: 'Q(w_k) <= Q(b)',
   scale: 'alpha^2',
 
-  wrong: { '|w_k| <= |b|': { fails: at, why: 'the fit of least Euclidean norm' } },
+  mutants: { '|w_k| <= |b|': { counterexample: at, reason: 'the fit of least Euclidean norm' } },
   without: {
     'an equal start': {
       where: { u_0: '(alpha + 0.5)*1_d' },
-      fails: on(at, { X: [[1, 0]], alpha: 0.5, z: [0, -0.5] }),
-      why: 'u ahead of v',
+      counterexample: on(at, { X: [[1, 0]], alpha: 0.5, z: [0, -0.5] }),
+      reason: 'u ahead of v',
     },
   },
 });

@@ -5,7 +5,7 @@ const worst = on({ X: [[1]], b: [0], s: 1, t: 1.7932821 });
 
 export default theorem({
   title: 'Early stopping against ridge regression',
-  says: 'On least squares, early stopping has at most 1.69 times the risk of ridge regression',
+  summary: 'On least squares, early stopping has at most 1.69 times the risk of ridge regression',
   source: 'ali2019, Theorem 1',
 
   parameters: {
@@ -37,9 +37,9 @@ export default theorem({
   claims: {
     weights: {
       claim: 'R(F) <= 1.6862*R(G)',
-      says: 'for every truth',
-      attained: worst,
-      wrong: {
+      summary: 'for every truth',
+      attainedAt: worst,
+      mutants: {
         '1.6858*R(G)': 'just below the maximum 1.68591 of the ratio',
         '1.2986*R(G)': 'the ratio of the filters, not squared',
         'R(G)': 'early stopping called as good as ridge',
@@ -47,20 +47,20 @@ export default theorem({
     },
     predictions: {
       claim: 'S(F) <= 1.6862*S(G)',
-      says: 'the same for predictions on the training inputs',
-      attained: worst,
+      summary: 'the same for predictions on the training inputs',
+      attainedAt: worst,
     },
     bias: {
       claim: '|F*X*b - b| <= |G*X*b - b|',
-      says: 'the bias alone is never larger',
+      summary: 'the bias alone is never larger',
       scale: '|b|',
-      wrong: { '|F*X*b - b| >= |G*X*b - b|': 'the comparison reversed' },
+      mutants: { '|F*X*b - b| >= |G*X*b - b|': 'the comparison reversed' },
     },
   },
   without: {
     lambda: [
-      { parameters: { lambda: '2/t' }, fails: worst, why: 'penalty 2/t' },
-      { parameters: { lambda: '1/t^2' }, fails: on(worst, { t: 0.1 }), why: 'penalty 1/t^2' },
+      { parameters: { lambda: '2/t' }, counterexample: worst, reason: 'penalty 2/t' },
+      { parameters: { lambda: '1/t^2' }, counterexample: on(worst, { t: 0.1 }), reason: 'penalty 1/t^2' },
     ],
   },
 });

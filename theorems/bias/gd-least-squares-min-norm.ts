@@ -15,8 +15,8 @@ const steep = (h: number, T: number) => on(problem(1, [4, 0]), { h, T });
 
 export default theorem({
   title: 'Gradient descent: nearest interpolant',
-  says: 'On least squares, gradient descent finds the perfect fit nearest to its start',
-  about:
+  summary: 'On least squares, gradient descent finds the perfect fit nearest to its start',
+  notes:
     'With f = 1/2 ||Xw - y||^2, mu and L are the squares of the smallest and largest nonzero singular values of X, ' +
     'and x* = pinv(X) y + (I - pinv(X) X) x_0. From x_0 = 0 it is the interpolant of least norm. If no fit is ' +
     'perfect, x* is the nearest of the best ones.',
@@ -42,8 +42,8 @@ export default theorem({
           step: { 'x*, x': '2*eta*(eta*L - 1)', 'x, x*': '2*eta*(eta*L - 1)' },
         },
       ],
-      attained: [flat(0.5, 10), flat(1, 20), steep(1.9, 10)],
-      wrong: {
+      attainedAt: [flat(0.5, 10), flat(1, 20), steep(1.9, 10)],
+      mutants: {
         'max(abs(1 - 1.01*eta*mu), abs(1 - eta*L))^k*D': 'a singular value half a percent too large',
         'abs(1 - eta*mu)^k*D': 'short steps only',
         'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*D': 'the rate of the loss',
@@ -52,8 +52,8 @@ export default theorem({
     never: {
       claim: 'dist <= distPrev',
       proof: { step: { 'x*, x': '2*eta', 'x, x*': '2*eta' } },
-      says: 'no step leads away from it',
-      wrong: { 'distPrev/2': 'each one halves the way' },
+      summary: 'no step leads away from it',
+      mutants: { 'distPrev/2': 'each one halves the way' },
     },
 
     loss: {
@@ -62,16 +62,16 @@ export default theorem({
         potential: { gap: '1' },
         step: { 'x, x+': '1 - eta*mu', 'x*, x': 'eta*mu*(1 - eta*mu)', 'x*, x+': 'eta*mu' },
       },
-      attained: flat(0.5, 10),
-      wrong: { '(1 - eta*mu)^(3*k)*Delta': 'one factor too many' },
+      attainedAt: flat(0.5, 10),
+      mutants: { '(1 - eta*mu)^(3*k)*Delta': 'one factor too many' },
     },
   },
   without: {
     'nearest-minimizer': {
-      fails: on(singularLeastSquares({ rows: [[1, 0]], center: [0, 0], start: [1, 1] }), { h: 0.5, T: 20 }),
-      why: 'from a start with a part in the null space, which stays, to the interpolant of least norm',
+      counterexample: on(singularLeastSquares({ rows: [[1, 0]], center: [0, 0], start: [1, 1] }), { h: 0.5, T: 20 }),
+      reason: 'from a start with a part in the null space, which stays, to the interpolant of least norm',
     },
-    h: { fails: steep(2.1, 30), why: 'a step beyond 2/L diverges' },
+    h: { counterexample: steep(2.1, 30), reason: 'a step beyond 2/L diverges' },
     'gradient descent': {
       method: adam({
         alpha: 'eta',
@@ -81,7 +81,7 @@ export default theorem({
         c1: 1,
         c2: 1,
       }),
-      why: 'sign descent leaves the row space of X, and ends at another interpolant',
+      reason: 'sign descent leaves the row space of X, and ends at another interpolant',
     },
   },
 });

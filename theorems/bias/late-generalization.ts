@@ -4,8 +4,8 @@ const one = on({ X: [[1, 0]], w: [0, 0], a: [1, 1], k: 20, eta: 0.1, mu: 0.01 })
 
 export default theorem({
   title: 'Late generalization (grokking)',
-  says: 'From a large start, ridge regression fits fast, but generalizes at the pace of the decay',
-  about:
+  summary: 'From a large start, ridge regression fits fast, but generalizes at the pace of the decay',
+  notes:
     'On white inputs the test error is |x - w|. Short steps need about 1 + s/mu times as long for it as for the training error. It ends small if Q w and mu |w|/s are.',
   source: ['lyu2023, for the phenomenon', 'derived here: the linear case'],
 
@@ -34,19 +34,19 @@ export default theorem({
   claims: {
     training: {
       claim: '|X*(x_k - w)| <= (1 - eta*(s + mu))^k*|X*(a - w)| + mu*sqrt(n/s)*|w - Q*w|',
-      attained: one,
-      wrong: { '(1 - eta*(s + mu))^k*|X*(a - w)|': 'decay without a bias' },
+      attainedAt: one,
+      mutants: { '(1 - eta*(s + mu))^k*|X*(a - w)|': 'decay without a bias' },
     },
     test: {
       claim: '|x_k - w| >= (1 - eta*mu)^k*|Q*a| - |Q*w|',
-      says: 'while the test error stays',
-      attained: on(one, { a: [0, 1] }),
-      wrong: { '|x_k - w| <= (1 - eta*(s + mu))^k*|a - w + Q*w| + mu*|w - Q*w|/s + |Q*w|': 'the pace of training' },
+      summary: 'while the test error stays',
+      attainedAt: on(one, { a: [0, 1] }),
+      mutants: { '|x_k - w| <= (1 - eta*(s + mu))^k*|a - w + Q*w| + mu*|w - Q*w|/s + |Q*w|': 'the pace of training' },
     },
     late: {
       claim: '|x_k - w| <= (1 - eta*mu)^k*|a - w + Q*w| + mu*|w - Q*w|/s + |Q*w|',
-      says: 'until decay removes it',
-      attained: on(one, { a: [0, 1] }),
+      summary: 'until decay removes it',
+      attainedAt: on(one, { a: [0, 1] }),
     },
   },
 });

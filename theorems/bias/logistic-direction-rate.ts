@@ -5,8 +5,8 @@ const uneven = on({ r: rows('0.8 0.6; 0.8 0.6; 0.8 0.6; 0.8 0.6; 0.8 -0.6'), u: 
 
 export default theorem({
   title: 'Implicit bias towards the maximum margin',
-  says: 'On separable data, descent on the exponential loss nears the widest margin like 1/log(T)',
-  about:
+  summary: 'On separable data, descent on the exponential loss nears the widest margin like 1/log(T)',
+  notes:
     'Any examples of length at most 1 that a plane through 0 separates, and steps up to 1. The sources have the same ' +
     'order for the logistic loss, whose tail this is, and show that it can’t be improved.',
   source: ['soudry2018', 'ji2021', 'derived here: the constants'],
@@ -35,17 +35,17 @@ export default theorem({
     margin: {
       claim: 'gamma - min_i <z_i, w_T>/|w_T| <= (eta + log(n))/log(1 + eta*gamma^2*T/2)',
       scale: '1',
-      wrong: { '(eta + log(n))/(eta*gamma^2*T/2)': { fails: uneven, why: 'a rate 1/T' } },
+      mutants: { '(eta + log(n))/(eta*gamma^2*T/2)': { counterexample: uneven, reason: 'a rate 1/T' } },
     },
     size: {
       claim: '|w_T| >= log(1 + eta*gamma^2*T/2)',
-      says: 'the weights grow without bound',
-      wrong: { 'eta*gamma^2*T/2': { fails: uneven, why: 'at the pace of the first step' } },
+      summary: 'the weights grow without bound',
+      mutants: { 'eta*gamma^2*T/2': { counterexample: uneven, reason: 'at the pace of the first step' } },
       without: {
         'an exponential tail': {
           where: { 'f(x)': 'mean_i (<z_i, x> - 1)^2/2' },
-          fails: uneven,
-          why: 'least squares has a minimizer',
+          counterexample: uneven,
+          reason: 'least squares has a minimizer',
         },
       },
     },

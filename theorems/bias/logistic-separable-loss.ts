@@ -4,8 +4,8 @@ const one = (eta: number) => on({ r: [[1]], u: [1], T: 40, eta });
 
 export default theorem({
   title: 'Logistic regression on separable data',
-  says: 'On separable data, T gradient steps leave a logistic loss of order log(T)^2/T at most',
-  about: 'Any examples of length at most 1 that a plane through 0 separates. Descent starts at 0.',
+  summary: 'On separable data, T gradient steps leave a logistic loss of order log(T)^2/T at most',
+  notes: 'Any examples of length at most 1 that a plane through 0 separates. Descent starts at 0.',
   source: ['ji2019', 'derived here: the constants'],
 
   parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..40', eta: '[0.01, 4]' },
@@ -28,15 +28,15 @@ export default theorem({
     T: 'steps',
   },
   claim: 'f(w_T) <= 1/T + log(T)^2/(2*gamma^2*eta*T)',
-  near: { 0.68: on(one(0.01), { T: 1 }) },
-  wrong: {
+  tightness: { 0.68: on(one(0.01), { T: 1 }) },
+  mutants: {
     '1/T': 'the way to large weights forgotten',
-    'exp(-gamma^2*eta*T/4)': { fails: one(4), why: 'a linear rate' },
+    'exp(-gamma^2*eta*T/4)': { counterexample: one(4), reason: 'a linear rate' },
   },
   without: {
     eta: {
-      fails: on({ r: rows('0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 -0.8'), u: [1, 0], T: 1, eta: 200 }),
-      why: 'steps beyond 4',
+      counterexample: on({ r: rows('0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 -0.8'), u: [1, 0], T: 1, eta: 200 }),
+      reason: 'steps beyond 4',
     },
   },
 });

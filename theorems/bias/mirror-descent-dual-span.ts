@@ -4,8 +4,8 @@ const one = on({ X: [[1, 0.5]], y: [2], s: [0, 0], u: [0.005, -0.01], k: 8, eta:
 
 export default theorem({
   title: 'Implicit bias of mirror descent',
-  says: 'Of weights that predict alike, mirror descent’s are Bregman-nearest to its start',
-  about:
+  summary: 'Of weights that predict alike, mirror descent’s are Bregman-nearest to its start',
+  notes:
     'The potential is |w|_p^p/p. It holds after any number of steps, so a run from 0 that converges finds the fit of least p-norm.',
   source: 'gunasekar2018, Theorem 1',
 
@@ -36,8 +36,11 @@ export default theorem({
   },
   claim: 'D(w_k) <= D(v)',
 
-  attained: one,
-  wrong: {
-    '|w_k| <= |v| when |s| == 0': { fails: one, why: 'the nearest in the Euclidean norm, as for gradient descent' },
+  attainedAt: one,
+  mutants: {
+    '|w_k| <= |v| when |s| == 0': {
+      counterexample: one,
+      reason: 'the nearest in the Euclidean norm, as for gradient descent',
+    },
   },
 });

@@ -4,8 +4,8 @@ const at = on({ X: [[1, 0.5]], C: [[0]], Y: [[-1]], w: [1, 1], a: [0.5], s: 0, e
 
 export default theorem({
   title: 'Balance of a ReLU neuron',
-  says: 'A ReLU unit’s weights in and out grow alike, up to the squared step size in each step',
-  about:
+  summary: 'A ReLU unit’s weights in and out grow alike, up to the squared step size in each step',
+  notes:
     'It holds for any unit of a network of any depth, whatever follows it. Gradient flow keeps |w|^2 - |a|^2 as it is.',
   source: ['du2018, Theorem 2.1', 'derived here: the exact drift of steps'],
 
@@ -34,10 +34,10 @@ export default theorem({
   },
   claim: '|w - eta*g|^2 - |a - eta*h|^2 = |w|^2 - |a|^2 + eta^2*(|g|^2 - |h|^2)',
   scale: '1',
-  tried: at,
-  wrong: {
+  examples: at,
+  mutants: {
     '|w|^2 - |a|^2 + eta*(|g|^2 - |h|^2)': 'a drift of first order',
     '|w|^2 - |a|^2': 'no drift at all: true of gradient flow, not of steps',
   },
-  without: { 'a homogeneous unit': { where: { 'phi(z)': 'tanh(z)' }, fails: at, why: 'a tanh unit' } },
+  without: { 'a homogeneous unit': { where: { 'phi(z)': 'tanh(z)' }, counterexample: at, reason: 'a tanh unit' } },
 });

@@ -5,8 +5,8 @@ const two = on({ w: [3, 0], G: rows('1 1; 1 -0.5'), L: 1 });
 // log(1/l) is at most the least margin, and so at most their mean weighted by the losses, <w, v>/(L l).
 export default theorem({
   title: 'The smoothed margin never falls',
-  says: 'In a homogeneous network with loss below 1, gradient flow never lowers the smoothed margin',
-  about:
+  summary: 'In a homogeneous network with loss below 1, gradient flow never lowers the smoothed margin',
+  notes:
     'Any network whose answers grow with the power L of its weights w, at any moment: of it the flow knows only the ' +
     'gradients G_i of the margins, and by Euler’s identity the margins are <w, G_i>/L. The loss l sums exp(-margin). ' +
     'The smoothed margin is log(1/l)/|w|^L; it rises for as long as the direction of w turns.',
@@ -33,14 +33,14 @@ export default theorem({
     rises: {
       claim: 'rise >= L*|v - <w, v>/|w|^2*w|^2/<w, v>',
       scale: '1',
-      attained: on({ w: [3, 0], G: [[1, 1]], L: 2 }),
-      wrong: { 'rise <= 0': { fails: two, why: 'a margin that falls' } },
+      attainedAt: on({ w: [3, 0], G: [[1, 1]], L: 2 }),
+      mutants: { 'rise <= 0': { counterexample: two, reason: 'a margin that falls' } },
     },
     near: {
       claim: 'min_i q_i - log(n) <= log(1/l)',
-      says: 'the true margin is at most log(n)/|w|^L above the smoothed one',
-      attained: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }),
-      wrong: { 'min_i q_i <= log(1/l)': 'the sum of the losses said to be the worst of them' },
+      summary: 'the true margin is at most log(n)/|w|^L above the smoothed one',
+      attainedAt: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }),
+      mutants: { 'min_i q_i <= log(1/l)': 'the sum of the losses said to be the worst of them' },
     },
   },
 });

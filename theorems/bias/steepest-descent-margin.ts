@@ -5,8 +5,8 @@ const uneven = on({ z: rows('1 0; 1 0; 0 1'), u: [1, 1], p: 2, eta: 0.5, T: 7 })
 
 export default theorem({
   title: 'Implicit bias of steepest descent',
-  says: 'On separable data, normalized steepest descent nears the widest margin in its own norm',
-  about:
+  summary: 'On separable data, normalized steepest descent nears the widest margin in its own norm',
+  notes:
     'On the exponential loss, in the p-norm: normalized gradient descent is p = 2, and sign descent the limit of ' +
     'large p. With the best eta the margin is missed by R sqrt(2 log(n)/T). Muon does the same in the spectral norm.',
   source: ['fan2025', 'zhang2024adam', 'derived here: one bound for all norms'],
@@ -44,9 +44,9 @@ export default theorem({
   },
   claim: 'min_i <z_i, w_T>/|w_T|_p >= gamma - eps',
 
-  near: { 0.98: alone },
-  wrong: {
-    gamma: { fails: uneven, why: 'the widest margin after any number of steps' },
-    'min_i <z_i, w_T>/|w_T|_1 >= gamma - eps': { fails: alone, why: 'the margin measured in another norm' },
+  tightness: { 0.98: alone },
+  mutants: {
+    gamma: { counterexample: uneven, reason: 'the widest margin after any number of steps' },
+    'min_i <z_i, w_T>/|w_T|_1 >= gamma - eps': { counterexample: alone, reason: 'the margin measured in another norm' },
   },
 });

@@ -1,12 +1,13 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 /** (n + 1)/2 - f of the honest values at 1, the others at 0, attackers far out. */
-const worst = (n: number, f: number) => on({ x: times(n, (i) => [i < n - f ? Number(i < (n + 1) / 2 - f) : 20]), f });
+const worst = (n: number, f: number) =>
+  on({ x: tabulate(n, (i) => [i < n - f ? Number(i < (n + 1) / 2 - f) : 20]), f });
 
 export default theorem({
   title: 'Median against attackers',
-  says: 'A minority of attackers moves the median by a bounded multiple of the honest spread',
-  about: 'The median is taken in each coordinate. The dimension costs nothing.',
+  summary: 'A minority of attackers moves the median by a bounded multiple of the honest spread',
+  notes: 'The median is taken in each coordinate. The dimension costs nothing.',
   source: ['yin2018', 'derived here: one-sided Chebyshev on the honest values'],
 
   parameters: { d: '1..3', n: '1..23', f: '0..11', x: '[-20, 20]^(n x d)' },
@@ -34,8 +35,8 @@ export default theorem({
   claims: {
     odd: {
       claim: '|m - mu| <= sigma*sqrt((n - 1)/(n + 1 - 2*f)) when mod(n, 2) == 1',
-      attained: [worst(9, 2), worst(11, 5), worst(5, 1)],
-      wrong: {
+      attainedAt: [worst(9, 2), worst(11, 5), worst(5, 1)],
+      mutants: {
         sigma: 'no price of attackers',
         'sigma*sqrt(f/(n - 2*f))': 'attackers alone',
         'sigma*sqrt((n - 2)/(n + 1 - 2*f))': 'one worker too few',
@@ -43,15 +44,20 @@ export default theorem({
     },
     any: {
       claim: '|m - mu| <= sigma*sqrt(n/(n - 2*f))',
-      near: { 0.9: worst(11, 0) },
-      wrong: { 'sigma*sqrt(n/(n - f))': { fails: worst(11, 5), why: 'a tie with the honest ones would be harmless' } },
+      tightness: { 0.9: worst(11, 0) },
+      mutants: {
+        'sigma*sqrt(n/(n - f))': {
+          counterexample: worst(11, 5),
+          reason: 'a tie with the honest ones would be harmless',
+        },
+      },
     },
   },
   without: {
     'a minority': {
       where: { h: 'floor(n/2)' },
-      fails: on({ x: rows('0; 1; 20; 20; 20'), f: 1 }),
-      why: 'three attackers among five',
+      counterexample: on({ x: rows('0; 1; 20; 20; 20'), f: 1 }),
+      reason: 'three attackers among five',
     },
   },
 });

@@ -5,8 +5,8 @@ const tie = on({ g: rows('0; 0; 1'), b: rows('1'), m: [1], z: [0] });
 
 export default theorem({
   title: 'Geometric median against attackers',
-  says: 'A minority of attackers can move the geometric median only by a bounded distance',
-  about:
+  summary: 'A minority of attackers can move the geometric median only by a bounded distance',
+  notes:
     'The geometric median minimizes the sum of the distances from all vectors: for it eps = 0. With z the mean of the ' +
     'honest workers, it is within 2 h/(h - f) times their mean distance from that, whatever the attackers send.',
   source: ['minsker2015', 'pillutla2022', 'derived here: by the triangle inequality'],
@@ -33,13 +33,13 @@ export default theorem({
   },
   claim: '|m - z| <= (2*sum_i |g_i - z| + eps)/(h - f)',
 
-  attained: tie,
-  wrong: {
+  attainedAt: tie,
+  mutants: {
     '(sum_i |g_i - z| + eps)/(h - f)': 'half of it',
     '(2*sum_i |g_i - z| + eps)/h': 'no price of attackers',
     '2*(sum_i |g_i - z|)/(h - f)': {
-      fails: on({ g: rows('0; 0; 0'), b: rows('40'), m: [10], z: [0] }),
-      why: 'the mean in place of the median',
+      counterexample: on({ g: rows('0; 0; 0'), b: rows('40'), m: [10], z: [0] }),
+      reason: 'the mean in place of the median',
     },
   },
 });

@@ -6,8 +6,8 @@ const beyond = on({ x: [...identityMatrix(5), lie, lie], f: 2 });
 
 export default theorem({
   title: 'Krum: how far its pick can be off',
-  says: 'Krum can pick an attacker’s gradient, but only one that is near an honest one',
-  about: 'Krum takes the vector with the nearest neighbours. It needs at least two honest workers more than attackers.',
+  summary: 'Krum can pick an attacker’s gradient, but only one that is near an honest one',
+  notes: 'Krum takes the vector with the nearest neighbours. It needs at least two honest workers more than attackers.',
   source: ['blanchard2017', 'derived here: the bound for every attack'],
 
   parameters: { d: '1..5', n: '4..11', f: '1..3', x: '[-5, 5]^(n x d)' },
@@ -32,13 +32,13 @@ export default theorem({
   },
   claim: 'min_{i<=h} |x_p - x_i| <= D*sqrt((n - f - 2)/(n - 2*f - 1))',
 
-  attained: beyond,
-  wrong: { D: 'no farther than honest vectors are apart', '0': 'always an honest vector' },
+  attainedAt: beyond,
+  mutants: { D: 'no farther than honest vectors are apart', '0': 'always an honest vector' },
   without: {
     'enough honest workers': {
       where: { h: 'floor(n/2)' },
-      fails: on({ x: rows('0; 0.1; 0.3; 5; 5; 5; 5'), f: 1 }),
-      why: 'four attackers among seven',
+      counterexample: on({ x: rows('0; 0.1; 0.3; 5; 5; 5; 5'), f: 1 }),
+      reason: 'four attackers among seven',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'One attacker controls the mean',
-  says: 'A single attacker can move any weighted mean of the gradients wherever it likes',
-  about: 'For that it has to know what the others send. To move the mean far away, one broken machine is enough.',
+  summary: 'A single attacker can move any weighted mean of the gradients wherever it likes',
+  notes: 'For that it has to know what the others send. To move the mean far away, one broken machine is enough.',
   source: 'blanchard2017, Lemma 1',
 
   parameters: { n: '1..8', d: '1..4', g: '[-3, 3]^(n x d)', w: '[0.01, 1]^n', t: '[-1000, 1000]^d', a: '[0.01, 1]' },
@@ -19,7 +19,7 @@ export default theorem({
   },
   claim: 'a*b + sum_i w_i*g_i = t',
   scale: '1000',
-  tried: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
-  wrong: { '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'a lie that is outvoted' },
-  without: { 'knowledge of the others': { where: { b: 't/a' }, why: 'the honest gradients are still added' } },
+  examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
+  mutants: { '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'a lie that is outvoted' },
+  without: { 'knowledge of the others': { where: { b: 't/a' }, reason: 'the honest gradients are still added' } },
 });

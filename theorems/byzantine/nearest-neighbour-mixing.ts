@@ -4,8 +4,8 @@ const split = on({ x: rows('0.7; -3; -2.9; -3; -0.8; 3; -8.7'), f: 1 });
 
 export default theorem({
   title: 'Mixing with the nearest neighbours',
-  says: 'After mixing with neighbours, the median’s squared error is of order f/n of the variance',
-  about:
+  summary: 'After mixing with neighbours, the median’s squared error is of order f/n of the variance',
+  notes:
     'Any rule whose squared error is at most kappa times the variance has 8 f (kappa + 1)/(n - f) after mixing. For ' +
     'the median of each coordinate kappa is n/(n - 2f). The paper’s constant 8 is generous. The order is f/n while ' +
     'that stays away from 1/2.',
@@ -42,13 +42,13 @@ export default theorem({
   claims: {
     mixing: {
       claim: 'mean_{i<=h} |y_i - mu|^2 <= 8*f/(n - f)*V',
-      says: 'mixing alone leaves that much of the variance',
-      wrong: { 'f/(n - f)*V/2': { fails: split, why: 'a sixteenth of it' } },
+      summary: 'mixing alone leaves that much of the variance',
+      mutants: { 'f/(n - f)*V/2': { counterexample: split, reason: 'a sixteenth of it' } },
     },
     median: {
       claim: '|m - mu|^2 <= 8*f/(n - f)*(n/(n - 2*f) + 1)*V',
-      near: { 0.2: split },
-      wrong: { 'f/(n - f)*V/2': 'less than any rule can promise' },
+      tightness: { 0.2: split },
+      mutants: { 'f/(n - f)*V/2': 'less than any rule can promise' },
     },
   },
 });

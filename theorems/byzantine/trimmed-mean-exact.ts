@@ -1,12 +1,12 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 /** As many honest workers at 0 as there are attackers; the others are at 1, and the attackers beyond. */
-const worst = (n: number, f: number) => on({ x: times(n, (i) => [i < n - f ? Number(i >= f) : 10]), f });
+const worst = (n: number, f: number) => on({ x: tabulate(n, (i) => [i < n - f ? Number(i >= f) : 10]), f });
 
 export default theorem({
   title: 'Trimmed mean: exact robustness',
-  says: 'The trimmed mean’s squared error is at most f/(n - 2f) of the variance, which is optimal',
-  about:
+  summary: 'The trimmed mean’s squared error is at most f/(n - 2f) of the variance, which is optimal',
+  notes:
     'In each coordinate the f largest and the f smallest values are dropped. That no rule does better is in the ' +
     'source, with 6 f/(n - 2f) (1 + f/(n - 2f)) as upper bound.',
   source: ['allouah2023', 'derived here: the exact constant'],
@@ -27,16 +27,16 @@ export default theorem({
   },
   claim: '|m - mu|^2 <= f/(n - 2*f)*mean_{i<=h} |x_i - mu|^2',
 
-  attained: [worst(3, 1), worst(9, 3), worst(10, 2)],
-  wrong: {
+  attainedAt: [worst(3, 1), worst(9, 3), worst(10, 2)],
+  mutants: {
     'f/n*mean_{i<=h} |x_i - mu|^2': 'the share of attackers',
     'f/(n - f)*mean_{i<=h} |x_i - mu|^2': 'attackers for each honest worker',
   },
   without: {
     'no more than f': {
       where: { h: 'n - f - 1' },
-      fails: on({ x: rows('0; 1; 2; 10; 10'), f: 1 }),
-      why: 'one attacker more than is trimmed',
+      counterexample: on({ x: rows('0; 1; 2; 10; 10'), f: 1 }),
+      reason: 'one attacker more than is trimmed',
     },
   },
 });

@@ -1,11 +1,11 @@
-import { conjugateGradient, gradientDescent, on, quadratic, theorem, times } from 'boundlab';
+import { conjugateGradient, gradientDescent, on, quadratic, tabulate, theorem } from 'boundlab';
 
 /**
  * Greenbaum's worst start for k steps: the spectrum is where the Chebyshev polynomial of degree k on [mu, L] attains its
  * extrema, and the start weighs it so that no polynomial of degree k does better.
  */
 function extremal(mu: number, L: number, k: number) {
-  const spectrum = times(k + 1, (i) => (L + mu) / 2 + ((L - mu) / 2) * Math.cos((Math.PI * i) / k));
+  const spectrum = tabulate(k + 1, (i) => (L + mu) / 2 + ((L - mu) / 2) * Math.cos((Math.PI * i) / k));
   const spread = (one: number) =>
     spectrum.reduce((all, other) => (other === one ? all : all * Math.abs(one - other)), 1);
   const start = spectrum.map((one) => 1 / (one * Math.sqrt(spread(one))));
@@ -14,8 +14,8 @@ function extremal(mu: number, L: number, k: number) {
 
 export default theorem({
   title: 'Conjugate gradient: Chebyshev bound',
-  says: 'In the worst case, conjugate gradients need of the order sqrt(condition number) steps',
-  about: 'The energy norm of the error is the root of twice the gap.',
+  summary: 'In the worst case, conjugate gradients need of the order sqrt(condition number) steps',
+  notes: 'The energy norm of the error is the root of twice the gap.',
   source: ['hestenes1952', 'greenbaum1979'],
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -26,22 +26,25 @@ export default theorem({
   claims: {
     chebyshev: {
       claim: 'energy <= 2*q^k / (1 + q^(2*k)) * energy0',
-      says: 'attained at any one k',
-      attained: [extremal(1, 4, 3), extremal(0.5, 12.5, 5), extremal(0.1, 10, 7), extremal(0.05, 20, 2)],
-      wrong: { 'q^k * energy0': 'the factor 2 forgotten', '2*q^(2*k) * energy0': 'the rate of the values' },
+      summary: 'attained at any one k',
+      attainedAt: [extremal(1, 4, 3), extremal(0.5, 12.5, 5), extremal(0.1, 10, 7), extremal(0.05, 20, 2)],
+      mutants: { 'q^k * energy0': 'the factor 2 forgotten', '2*q^(2*k) * energy0': 'the rate of the values' },
       without: {
-        'strongly-convex': { fails: on(extremal(0.5, 12.5, 5), { mu: 2 }), why: 'four times the convexity there is' },
+        'strongly-convex': {
+          counterexample: on(extremal(0.5, 12.5, 5), { mu: 2 }),
+          reason: 'four times the convexity there is',
+        },
         'conjugate directions': {
           method: gradientDescent({ eta: '2/(mu + L)' }),
-          why: 'the same bound for the gradient method',
+          reason: 'the same bound for the gradient method',
         },
       },
     },
-    classic: { claim: 'energy <= 2*q^k * energy0', wrong: { '1.9*q^k * energy0': 'five percent less' } },
+    classic: { claim: 'energy <= 2*q^k * energy0', mutants: { '1.9*q^k * energy0': 'five percent less' } },
     distance: {
       claim: 'dist <= distPrev',
-      says: 'the Euclidean error decreases too',
-      wrong: { 'gradNorm <= gradNormPrev': 'the residual norm need not decrease' },
+      summary: 'the Euclidean error decreases too',
+      mutants: { 'gradNorm <= gradNormPrev': 'the residual norm need not decrease' },
     },
   },
 });

@@ -1,14 +1,14 @@
-import { conjugateGradient, gradientDescent, on, quadratic, theorem, times } from 'boundlab';
+import { conjugateGradient, gradientDescent, on, quadratic, tabulate, theorem } from 'boundlab';
 
 /** Eight weights with these curvatures in turn. */
 const turns = (curvatures: number[]) =>
-  on(quadratic({ spectrum: times(8, (i) => curvatures[i % curvatures.length]), start: times(8, () => 1) }), {
+  on(quadratic({ spectrum: tabulate(8, (i) => curvatures[i % curvatures.length]), start: tabulate(8, () => 1) }), {
     T: curvatures.length,
   });
 
 export default theorem({
   title: 'Conjugate gradient: finite termination',
-  says: 'On a quadratic, conjugate gradients need at most as many steps as it has distinct curvatures',
+  summary: 'On a quadratic, conjugate gradients need at most as many steps as it has distinct curvatures',
   source: ['hestenes1952', 'nocedal2006, Theorem 5.4'],
 
   assumes: ['strongly-convex(mu)', 'distinct-curvatures(m)', 'minimizer'],
@@ -18,9 +18,9 @@ export default theorem({
   claim: 'gradNorm = 0 when k >= m',
   scale: 'gradNorm0',
 
-  tried: [turns([1]), turns([1, 4]), turns([1, 4, 7, 10])],
-  wrong: { 'when k >= m - 1 and m > 1': 'a step less' },
+  examples: [turns([1]), turns([1, 4]), turns([1, 4, 7, 10])],
+  mutants: { 'when k >= m - 1 and m > 1': 'a step less' },
   without: {
-    'conjugate directions': { method: gradientDescent({ eta: '1/mu' }), why: 'steps along the gradient alone' },
+    'conjugate directions': { method: gradientDescent({ eta: '1/mu' }), reason: 'steps along the gradient alone' },
   },
 });

@@ -4,8 +4,8 @@ const round = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
 
 export default theorem({
   title: 'Fletcher-Reeves with exact searches',
-  says: 'On smooth convex losses, nonlinear CG’s least squared gradient falls at least like 1/log k',
-  about:
+  summary: 'On smooth convex losses, nonlinear CG’s least squared gradient falls at least like 1/log k',
+  notes:
     'On quadratics it is the linear method. Beyond them, after one small gradient the directions can be nearly at ' +
     'right angles to later ones. Convexity only makes the search one that can be computed.',
   source: ['nocedal2006, Section 5.2', 'albaali1985, for inexact searches', 'derived here: the rate in their proof'],
@@ -21,15 +21,15 @@ export default theorem({
   claims: {
     rate: {
       claim: 'min_{j<k} |∇f(x_j)|^2 <= 2*L*Delta/(sum_{j<k} 1/(j + 1)) when k >= 1',
-      attained: round,
+      attainedAt: round,
       without: {
-        smooth: { fails: on(round, { L: 0.5 }), why: 'twice the curvature that is claimed' },
+        smooth: { counterexample: on(round, { L: 0.5 }), reason: 'twice the curvature that is claimed' },
       },
     },
     gain: {
       claim: 'gap + 1/(2*L*sum_{j<k} 1/|∇f(x_j)|^2) <= gapPrev when k >= 1',
-      says: 'what a step gains at least',
-      attained: round,
+      summary: 'what a step gains at least',
+      attainedAt: round,
     },
   },
 });

@@ -4,8 +4,8 @@ const bowl = (steepness: number) => on(hyperbolicBowl({ steepness, start: 4 }), 
 
 export default theorem({
   title: 'Convex, (L0,L1)-smooth: soft clipping',
-  says: 'With clipping, curvature that grows with a convex loss’s slope adds at most (L1 D)^2 steps',
-  about: 'The curvature is at most L0 + L1 |∇f(x)|. Where L1 = 0 the second claim gives L0 D^2/(2 k).',
+  summary: 'With clipping, curvature that grows with a convex loss’s slope adds at most (L1 D)^2 steps',
+  notes: 'The curvature is at most L0 + L1 |∇f(x)|. Where L1 = 0 the second claim gives L0 D^2/(2 k).',
   source: ['zhang2020', 'gorbunov2024', 'derived here: the constants'],
 
   assumes: ['convex', 'generalized-smooth(L0, L1)', 'minimizer'],
@@ -14,19 +14,19 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= 2*L0*D^2/(3*k - 2*L1^2*D^2) when 3*k > 2*L1^2*D^2',
-      wrong: { '2*L0*D^2/(3*k) when k >= 1': { why: 'steep regions for nothing', fails: bowl(2) } },
+      mutants: { '2*L0*D^2/(3*k) when k >= 1': { reason: 'steep regions for nothing', counterexample: bowl(2) } },
     },
     step: {
       claim: '|x+ - x*|^2 + 2*(f(x) - f*)/(L0 + L1*|∇f(x)|/3) <= |x - x*|^2',
-      says: 'every step leads nearer to the minimizer',
-      attained: on(quadratic({ spectrum: [1], start: [1] }), { T: 1 }),
+      summary: 'every step leads nearer to the minimizer',
+      attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { T: 1 }),
     },
   },
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
-      fails: bowl(1),
-      why: 'the first step shoots far beyond the minimizer',
+      counterexample: bowl(1),
+      reason: 'the first step shoots far beyond the minimizer',
     },
   },
 });

@@ -5,8 +5,8 @@ const overlap = on({ z: [[1], [-1]], x: [0], u: [1] });
 
 export default theorem({
   title: 'When logistic regression is (0,L1)-smooth',
-  says: 'The logistic loss is curved at all finite weights, even where its gradient is zero',
-  about:
+  summary: 'The logistic loss is curved at all finite weights, even where its gradient is zero',
+  notes:
     'If classes overlap it has such a point. So clipping theorems for functions whose curvature vanishes with the ' +
     'gradient do not cover it. On separable data they do, with L1 = 1/margin.',
   source: ['derived here', 'gorbunov2024, for the class'],
@@ -24,19 +24,22 @@ export default theorem({
   claims: {
     curved: {
       claim: "u'*∇²f(x)*u >= mean_i <z_i, u>^2/(2*cosh(|x|/2))^2",
-      attained: overlap,
-      wrong: {
-        'lambdaMax(∇²f(x)) <= 1000*|∇f(x)|': { fails: overlap, why: 'a curvature that vanishes with the gradient' },
+      attainedAt: overlap,
+      mutants: {
+        'lambdaMax(∇²f(x)) <= 1000*|∇f(x)|': {
+          counterexample: overlap,
+          reason: 'a curvature that vanishes with the gradient',
+        },
       },
     },
     separable: {
       claim: 'lambdaMax(∇²f(x)) <= |∇f(x)|/gamma when gamma > 0',
-      says: 'only a margin bounds the curvature by the gradient',
-      near: { 0.95: on({ z: [[1]], x: [4], u: [1] }) },
-      wrong: {
+      summary: 'only a margin bounds the curvature by the gradient',
+      tightness: { 0.95: on({ z: [[1]], x: [4], u: [1] }) },
+      mutants: {
         '|∇f(x)|': {
-          fails: on({ z: rows('0.1 0.9; 0.1 -0.9'), x: [0, 0], u: [1, 0] }),
-          why: 'what is true of one example, said of a data set',
+          counterexample: on({ z: rows('0.1 0.9; 0.1 -0.9'), x: [0, 0], u: [1, 0] }),
+          reason: 'what is true of one example, said of a data set',
         },
       },
     },

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Normalized GD on separable data',
-  says: 'On separable data, short steps of fixed length lower the exponential loss at a linear rate',
-  about:
+  summary: 'On separable data, short steps of fixed length lower the exponential loss at a linear rate',
+  notes:
     'Any examples of length at most 1 that a plane through 0 separates. The best length has tanh(eta) = gamma, and gives the factor sqrt(1 - gamma^2) of AdaBoost. Plain gradient descent has the rate 1/k only.',
   source: ['freund1997', 'ji2021', 'derived here: steps of any length'],
 
@@ -27,12 +27,12 @@ export default theorem({
   },
   claim: 'f(x_k) <= (cosh(eta)*(1 - gamma*tanh(eta)))^k',
 
-  attained: on({ r: [[1]], u: [1], eta: 0.5, k: 5 }),
-  wrong: {
+  attainedAt: on({ r: [[1]], u: [1], eta: 0.5, k: 5 }),
+  mutants: {
     'exp(-gamma*eta*k)': {
-      fails: on({ r: rows('0.2 0.9; 0.2 0.9; 0.2 -0.9'), u: [1, 0], eta: 2, k: 1 }),
-      why: 'long steps that never overshoot',
+      counterexample: on({ r: rows('0.2 0.9; 0.2 0.9; 0.2 -0.9'), u: [1, 0], eta: 2, k: 1 }),
+      reason: 'long steps that never overshoot',
     },
   },
-  without: { 'steps of fixed length': { where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' }, why: 'plain gradient descent' } },
+  without: { 'steps of fixed length': { where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' }, reason: 'plain gradient descent' } },
 });

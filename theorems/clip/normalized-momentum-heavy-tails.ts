@@ -5,8 +5,8 @@ const parabola = (start: number, values: object) =>
 
 export default theorem({
   title: 'Normalized momentum under heavy tails',
-  says: 'Normalized momentum needs no clipping, even where the noise has no variance',
-  about:
+  summary: 'Normalized momentum needs no clipping, even where the noise has no variance',
+  notes:
     'The noise needs only a finite moment of an order 1 < p <= 2. No spike moves the weights by more than a step. ' +
     'Tuned, the bound is of the order T^(-(p - 1)/(3 p - 2)).',
   source: ['hubler2024', 'liu2024', 'derived here: the constants'],
@@ -30,12 +30,12 @@ export default theorem({
     lag: 'eta*L*(1 - a)/a',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|] <= way + 2*(floor + lag) when k >= 1',
-  near: { 0.85: parabola(1, { a: 1, c: 0.02 }) },
-  wrong: {
+  tightness: { 0.85: parabola(1, { a: 1, c: 0.02 }) },
+  mutants: {
     'way + 2*lag': {
-      why: 'the noise forgotten',
-      fails: on(parabola(0.5, { a: 1, c: 0.3 }), symmetricSpikes({ m: 2, size: 20, p: 2 })),
+      reason: 'the noise forgotten',
+      counterexample: on(parabola(0.5, { a: 1, c: 0.3 }), symmetricSpikes({ m: 2, size: 20, p: 2 })),
     },
-    'way + 2*floor': { why: 'the lag forgotten', fails: parabola(0.5, { a: 0.05, c: 1 }) },
+    'way + 2*floor': { reason: 'the lag forgotten', counterexample: parabola(0.5, { a: 0.05, c: 1 }) },
   },
 });

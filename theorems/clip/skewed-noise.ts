@@ -5,8 +5,8 @@ const stalled = on({ y: rows('-0.25; 2.25'), w: [0.8, 0.2], tau: 1 });
 
 export default theorem({
   title: 'Clipping skewed noise',
-  says: 'Clipped SGD can stall at gradients of size sigma^2/(4 tau), but at no larger ones',
-  about:
+  summary: 'Clipped SGD can stall at gradients of size sigma^2/(4 tau), but at no larger ones',
+  notes:
     'For noise of any law, in any dimension. Where the gradient is longer, the mean step goes downhill. Rare spikes of one ' +
     'sign attain the limit, if sigma <= 2 tau: a shorter step does not help then, only a higher threshold.',
   source: ['koloskova2023, for the order', 'derived here: the exact constant'],
@@ -29,9 +29,9 @@ export default theorem({
     c: 'mean of the clipped gradient',
   },
   claim: '|g| <= sigma2/(4*tau) + (1/|g| + 1/tau)*<c, g>',
-  errata: { '<c, g> >= 0': 'folklore: clipped SGD converges to a stationary point' },
+  falseClaims: { '<c, g> >= 0': 'folklore: clipped SGD converges to a stationary point' },
 
-  attained: stalled,
-  tried: on(stalled, { tau: 0.5 }),
-  wrong: { 'sigma2/(8*tau) + (1/|g| + 1/tau)*<c, g>': 'half the bias' },
+  attainedAt: stalled,
+  examples: on(stalled, { tau: 0.5 }),
+  mutants: { 'sigma2/(8*tau) + (1/|g| + 1/tau)*<c, g>': 'half the bias' },
 });

@@ -7,7 +7,7 @@ const steep = on(lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual
 
 export default theorem({
   title: 'FISTA with simple momentum: exact gap',
-  says: 'FISTA keeps its rate with the simple momentum (k - 1)/(k + 2)',
+  summary: 'FISTA keeps its rate with the simple momentum (k - 1)/(k + 2)',
   source: ['beck2009', 'taylor2017composite, Table 1'],
 
   assumes: ['convex', 'smooth(L)', 'composite'],
@@ -18,8 +18,8 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 2) when k >= 1',
       unproved: 'the exact constant, which is computed for each k',
-      attained: [slowest(1), slowest(2), slowest(10), slowest(40)],
-      wrong: {
+      attainedAt: [slowest(1), slowest(2), slowest(10), slowest(40)],
+      mutants: {
         '2*L*D^2 / (k^2 + 5*k + 6)': 'the exact constant without a proximal part',
         '2*L*D^2 / (k^2 + 6*k + 4)': 'one half step more than was made',
         '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
@@ -41,12 +41,12 @@ export default theorem({
         start: { 'x*, x0': '2', 'x0, x': '2', 'h x*, x': '2' },
         scale: 'L',
       },
-      near: { 0.9: slowest(40) },
-      wrong: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
+      tightness: { 0.9: slowest(40) },
+      mutants: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
     },
   },
   without: {
-    smooth: { fails: steep, why: 'five times the curvature that is claimed' },
-    momentum: { method: fistaWithMomentum({ beta: '0' }), why: 'no momentum at all' },
+    smooth: { counterexample: steep, reason: 'five times the curvature that is claimed' },
+    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'no momentum at all' },
   },
 });

@@ -23,7 +23,7 @@ const rest = '2*tk^2 - (k + 1)^2/2';
 
 export default theorem({
   title: 'FISTA: accelerated proximal gradient',
-  says: 'With any convex penalty, FISTA leaves a gap of at most 2 L D^2/(k + 1)^2',
+  summary: 'With any convex penalty, FISTA leaves a gap of at most 2 L D^2/(k + 1)^2',
   source: 'beck2009, Theorem 4.4',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
@@ -32,20 +32,20 @@ export default theorem({
   claims: {
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
-      near: { 0.8: slowest(40) },
-      wrong: { 'L*D^2 / (k + 1)^2': 'half the constant', '2*L*D^2 / (k + 4)^2': 'three steps more than were made' },
+      tightness: { 0.8: slowest(40) },
+      mutants: { 'L*D^2 / (k + 1)^2': 'half the constant', '2*L*D^2 / (k + 4)^2': 'three steps more than were made' },
       proof: { potential, step, start, end: { 'x, x*': rest, 'h x, x*': rest } },
     },
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
-      says: 'with t_k >= (k + 1)/2',
-      near: { 0.7: slowest(3), 0.8: slowest(10), 0.95: slowest(40) },
+      summary: 'with t_k >= (k + 1)/2',
+      tightness: { 0.7: slowest(3), 0.8: slowest(10), 0.95: slowest(40) },
       proof: { potential, step, start },
     },
   },
   without: {
-    smooth: { fails: steep, why: 'five times the curvature that is claimed' },
-    'the full step': { method: fista({ eta: '0.25/L' }), why: 'a quarter of the step' },
-    momentum: { method: fistaWithMomentum({ beta: '0' }), why: 'no momentum at all' },
+    smooth: { counterexample: steep, reason: 'five times the curvature that is claimed' },
+    'the full step': { method: fista({ eta: '0.25/L' }), reason: 'a quarter of the step' },
+    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'no momentum at all' },
   },
 });

@@ -12,8 +12,8 @@ const half = (T: number) => on(linearOnHalfLine({ slope: 1 / (last(T) ** 2 - 1),
 
 export default theorem({
   title: 'OptISTA',
-  says: 'With a convex penalty, OptISTA halves FISTA’s bound: no first-order method guarantees less',
-  about:
+  summary: 'With a convex penalty, OptISTA halves FISTA’s bound: no first-order method guarantees less',
+  notes:
     'The number of steps has to be planned. The source proves the lower bound, for as many gradients and proximal ' +
     'steps in high dimensions; here the bound of OptISTA is checked.',
   source: 'jang2023',
@@ -36,13 +36,13 @@ export default theorem({
   symbols: { theta: '$\\theta_N$ weight of the last step, from the momentum weights t of FISTA' },
   claim: 'gap <= L*D^2/(2*(theta^2 - 1)) when k == T',
 
-  attained: ({ T }) => half(T),
-  wrong: { 'L*D^2/(2*theta^2)': 'that of the optimized gradient method, without a penalty' },
+  attainedAt: ({ T }) => half(T),
+  mutants: { 'L*D^2/(2*theta^2)': 'that of the optimized gradient method, without a penalty' },
   without: {
     'this method': {
       method: fista({ eta: '1/L' }),
-      fails: half(8),
-      why: 'FISTA',
+      counterexample: half(8),
+      reason: 'FISTA',
     },
   },
 });

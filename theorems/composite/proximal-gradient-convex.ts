@@ -2,8 +2,8 @@ import { lasso, linearOnHalfLine, on, proximalGradient, theorem, wavyBowl } from
 
 export default theorem({
   title: 'Proximal gradient, convex: exact',
-  says: 'With any convex penalty, k proximal gradient steps leave a gap of at most L D^2/(4 k)',
-  about: 'Without a penalty the exact value is a little smaller, L D^2/(4k + 2).',
+  summary: 'With any convex penalty, k proximal gradient steps leave a gap of at most L D^2/(4 k)',
+  notes: 'Without a penalty the exact value is a little smaller, L D^2/(4k + 2).',
   source: ['beck2009, Theorem 3.1', 'taylor2017composite', 'teboulle2023'],
 
   assumes: ['convex', 'smooth(L)', 'composite'],
@@ -26,19 +26,22 @@ export default theorem({
   },
 
   // A slope along which k steps cover half of the way to the constraint.
-  attained: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
-  wrong: {
+  attainedAt: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
+  mutants: {
     'L*D^2 / (4*k + 2)': 'the exact value without constraints',
     '2*L*D^2 / (k + 1)^2': 'the rate of accelerated methods',
   },
   without: {
-    convex: { fails: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }), why: 'a trap on the side of the bowl' },
+    convex: {
+      counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }),
+      reason: 'a trap on the side of the bowl',
+    },
     smooth: {
-      fails: on(lasso({ rows: [[1]], weight: 0.1, support: [0], values: [1], dual: [0], start: [1] }), {
+      counterexample: on(lasso({ rows: [[1]], weight: 0.1, support: [0], values: [1], dual: [0], start: [1] }), {
         T: 1,
         L: 0.25,
       }),
-      why: 'with four times the curvature that is claimed the step overshoots',
+      reason: 'with four times the curvature that is claimed the step overshoots',
     },
   },
 });

@@ -16,7 +16,7 @@ const along = (offset: number[], h: number) =>
 
 export default theorem({
   title: 'Proximal gradient, strongly convex',
-  says: 'Adding a convex penalty does not slow the linear convergence of gradient descent',
+  summary: 'Adding a convex penalty does not slow the linear convergence of gradient descent',
   source: 'taylor2018, Theorem 3.1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
@@ -38,17 +38,17 @@ export default theorem({
     },
   ],
 
-  attained: [along([1, 0], 1), along([0, 1], 1.9)],
-  wrong: {
+  attainedAt: [along([1, 0], 1), along([0, 1], 1.9)],
+  mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * D': 'the rate of the gap',
     '((L - mu)/(L + mu))^k * D': 'the factor of the best step claimed for all',
     'abs(1 - eta*mu)^k * D': 'the steep direction forgotten at a long step',
   },
   without: {
     'strongly-convex': {
-      fails: on(linearOnHalfLine({ slope: 0.1, L: 1, start: 1 }), { h: 1, T: 5, mu: 0.5 }),
-      why: 'down a slope each step covers the same tenth',
+      counterexample: on(linearOnHalfLine({ slope: 0.1, L: 1, start: 1 }), { h: 1, T: 5, mu: 0.5 }),
+      reason: 'down a slope each step covers the same tenth',
     },
-    smooth: { fails: on(along([0, 1], 1.9), { L: 0.5 }), why: 'twice the curvature that is claimed' },
+    smooth: { counterexample: on(along([0, 1], 1.9), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
   },
 });

@@ -6,8 +6,8 @@ const turning = (n: number, eta = 1) =>
 
 export default theorem({
   title: 'Proximal point for monotone operators',
-  says: 'For monotone operators, the k-th proximal step is at most about D/sqrt(e k) long',
-  about: 'For gradients of convex functions it is at most D/k. The worst operator is a rotation around the zero.',
+  summary: 'For monotone operators, the k-th proximal step is at most about D/sqrt(e k) long',
+  notes: 'For gradients of convex functions it is at most D/k. The worst operator is a rotation around the zero.',
   source: 'gu2020',
 
   assumes: ['monotone@A', 'resolvable@A', 'zero'],
@@ -22,12 +22,15 @@ export default theorem({
     end: { 'x, x+': '2*eta*T', 'x*, x+': '2*eta*T/(T - 1)' },
   },
 
-  attained: [turning(2), turning(5), turning(10), turning(30, 0.3)],
-  wrong: { 'D*sqrt((1 - 1/k)^k / k)': 'an exponent one too large', 'D/k': 'a faster rate, which functions have' },
+  attainedAt: [turning(2), turning(5), turning(10), turning(30, 0.3)],
+  mutants: { 'D*sqrt((1 - 1/k)^k / k)': 'an exponent one too large', 'D/k': 'a faster rate, which functions have' },
   without: {
     monotone: {
-      fails: on(linearField({ planes: [{ real: -0.5, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), { eta: 1, T: 3 }),
-      why: 'the resolvent of -I/2 doubles the distance',
+      counterexample: on(linearField({ planes: [{ real: -0.5, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), {
+        eta: 1,
+        T: 3,
+      }),
+      reason: 'the resolvent of -I/2 doubles the distance',
     },
   },
 });

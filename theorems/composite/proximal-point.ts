@@ -2,7 +2,7 @@ import { absoluteValues, minimaxConcavePenalty, on, proximalPoint, theorem } fro
 
 export default theorem({
   title: 'Proximal point method: exact',
-  says: 'On convex losses, proximal steps of any length eta leave a gap of at most D^2/(4 eta k)',
+  summary: 'On convex losses, proximal steps of any length eta leave a gap of at most D^2/(4 eta k)',
   source: ['guler1991', 'taylor2017composite, Theorem 4.1'],
 
   assumes: ['convex', 'minimizer', 'proximable'],
@@ -19,15 +19,17 @@ export default theorem({
   },
 
   // A slope along which k steps cover half of the way.
-  attained: [1, 5, 20].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
-  wrong: {
+  attainedAt: [1, 5, 20].map((T) =>
+    on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T }),
+  ),
+  mutants: {
     'D^2 / (4*eta*(k + 0.1))': 'a constant just below the exact one',
     'D^2 / (4*eta*k^2)': 'an accelerated rate',
   },
   without: {
     convex: {
-      fails: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 0.2, T: 20 }),
-      why: 'on a plateau the nearest point is the best',
+      counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 0.2, T: 20 }),
+      reason: 'on a plateau the nearest point is the best',
     },
   },
 });

@@ -7,8 +7,8 @@ const half = (T: number) =>
 
 export default theorem({
   title: 'Proximal gradient with silver steps',
-  says: 'With a convex penalty or constraint, silver steps still have the rate k^-1.27',
-  about:
+  summary: 'With a convex penalty or constraint, silver steps still have the rate k^-1.27',
+  notes:
     'At the ends of whole patterns, k = 2^m - 1. S - 1 is the sum of the steps: with steps 1/L the same form is L D^2/(4 k).',
   source: ['bok2024silver', 'derived here: the second constant, from exact worst cases'],
 
@@ -20,18 +20,21 @@ export default theorem({
   claims: {
     published: {
       claim: 'gap <= (1 + sqrt(2))/(4*sqrt(2))*L*D^2/k^log2(1 + sqrt(2)) when end',
-      near: { 0.55: half(15) },
-      wrong: { 'L*D^2/(4*S - 2)': 'the value without a penalty' },
+      tightness: { 0.55: half(15) },
+      mutants: { 'L*D^2/(4*S - 2)': 'the value without a penalty' },
     },
     exact: {
       claim: 'gap <= L*D^2/(4*(S - 1)) when end',
-      says: 'what a straight slope down to a constraint leaves',
+      summary: 'what a straight slope down to a constraint leaves',
       unproved: 'k = 15 and 31; before them it is the exact worst case',
-      attained: [1, 3, 7, 15].map(half),
+      attainedAt: [1, 3, 7, 15].map(half),
     },
   },
   without: {
-    convex: { fails: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }), why: 'a trap on the side of the bowl' },
-    'long steps': { method: proximalGradient({ eta: '1/L' }), fails: half(15), why: 'all steps 1/L' },
+    convex: {
+      counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }),
+      reason: 'a trap on the side of the bowl',
+    },
+    'long steps': { method: proximalGradient({ eta: '1/L' }), counterexample: half(15), reason: 'all steps 1/L' },
   },
 });

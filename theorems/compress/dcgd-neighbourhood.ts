@@ -1,10 +1,19 @@
-import { compressedGradientDescent, on, rows, scaledRandomK, theorem, tiltedQuadratics, times, topK } from 'boundlab';
+import {
+  compressedGradientDescent,
+  on,
+  rows,
+  scaledRandomK,
+  tabulate,
+  theorem,
+  tiltedQuadratics,
+  topK,
+} from 'boundlab';
 import { apart } from './workers.js';
 
 const fromOptimum = on(apart(0), { h: 1, T: 12 });
 /** Three workers whose largest entries do not cancel at the optimum. */
 const three = tiltedQuadratics({
-  curvatures: times(3, () => [1, 1]),
+  curvatures: tabulate(3, () => [1, 1]),
   tilts: rows('3 0; 0 0; 1 3'),
   minimizer: [0, 0],
   start: [0, 0],
@@ -13,10 +22,10 @@ const three = tiltedQuadratics({
 const alike = (d: number, h: number, T: number) =>
   on(
     tiltedQuadratics({
-      curvatures: times(2, () => times(d, () => 1)),
-      tilts: times(2, () => times(d, () => 0)),
-      minimizer: times(d, () => 0),
-      start: times(d, () => 1),
+      curvatures: tabulate(2, () => tabulate(d, () => 1)),
+      tilts: tabulate(2, () => tabulate(d, () => 0)),
+      minimizer: tabulate(d, () => 0),
+      start: tabulate(d, () => 1),
     }),
     scaledRandomK({ kept: 1 }),
     { h, T },
@@ -24,8 +33,8 @@ const alike = (d: number, h: number, T: number) =>
 
 export default theorem({
   title: 'Compressed gradients stop at a floor',
-  says: 'On strongly convex losses, unbiased compressed gradients converge linearly up to a floor',
-  about:
+  summary: 'On strongly convex losses, unbiased compressed gradients converge linearly up to a floor',
+  notes:
     'At the optimum the gradients of the workers cancel, what compression adds to each does not. The floor is in ' +
     'proportion to the step.',
   source: ['khirirat2018', 'gorbunov2020', 'derived here: the constants'],
@@ -54,17 +63,17 @@ export default theorem({
     },
   },
 
-  near: { 0.3: fromOptimum },
-  wrong: {
+  tightness: { 0.3: fromOptimum },
+  mutants: {
     start: 'no floor',
     'start + floor/10': 'a tenth of the floor',
     '(1 - 4*eta*mu)^k*D^2 + floor': 'four times the rate',
   },
   without: {
-    h: { fails: alike(3, 2.7, 10), why: 'a step that exact gradients would allow' },
+    h: { counterexample: alike(3, 2.7, 10), reason: 'a step that exact gradients would allow' },
     'unbiased-compressor': {
-      fails: on(three, topK({ kept: 1 }), { h: 1, omega: 0.01, T: 12 }),
-      why: 'the largest entry alone: biased, and told to add little',
+      counterexample: on(three, topK({ kept: 1 }), { h: 1, omega: 0.01, T: 12 }),
+      reason: 'the largest entry alone: biased, and told to add little',
     },
   },
 });

@@ -5,8 +5,8 @@ const two = (T: number) => on(apart(1), { h: 1, a: 1, T });
 
 export default theorem({
   title: 'DIANA: compress what changed',
-  says: 'On strongly convex losses, DIANA compresses and still reaches the exact optimum linearly',
-  about:
+  summary: 'On strongly convex losses, DIANA compresses and still reaches the exact optimum linearly',
+  notes:
     'Worker i compresses its gradient less a shift v_i, which starts at zero and learns ∇f_i(x*). The error of the ' +
     'shifts is mean_i |v_i - ∇f_i(x*)|^2. A digit takes the order of omega + (1 + omega/n) L/mu rounds.',
   source: ['mishchenko2019', 'gorbunov2020', 'derived here: the constants'],
@@ -39,14 +39,14 @@ export default theorem({
     },
   },
 
-  near: { 0.9: two(1) },
-  wrong: {
+  tightness: { 0.9: two(1) },
+  mutants: {
     'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'twice the rate',
     'max(1 - 2*eta*mu, 1 - alpha)^k*start': 'twice both rates',
     'max(1 - eta*mu, 1 - alpha/2)^k*D^2': 'the error of the first estimates forgotten',
   },
   without: {
-    eta: { parameters: { eta: '1.9/L' }, why: 'a step that exact gradients would allow' },
-    a: { fails: on(two(12), { a: 2.2 }), why: 'estimates that overshoot' },
+    eta: { parameters: { eta: '1.9/L' }, reason: 'a step that exact gradients would allow' },
+    a: { counterexample: on(two(12), { a: 2.2 }), reason: 'estimates that overshoot' },
   },
 });

@@ -6,8 +6,8 @@ const steady = (lost: 0.5 | 0.75, T: number) =>
 
 export default theorem({
   title: 'Error feedback: the memory stays bounded',
-  says: 'With bounded gradients, the memory of error feedback stays bounded however long it runs',
-  about:
+  summary: 'With bounded gradients, the memory of error feedback stays bounded however long it runs',
+  notes:
     'The memory e is what the compressor has dropped so far. For all k the bound is at most the source’s, 4 (1 - ' +
     'delta) (eta G/delta)^2.',
   source: ['karimireddy2019', 'derived here: the sharp form'],
@@ -19,18 +19,23 @@ export default theorem({
   where: { r: 'sqrt(1 - delta)' },
   claim: 'E[memory^2] <= (eta*G*r*(1 - r^k)/(1 - r))^2 when k >= 1',
 
-  attained: [steady(0.5, 1), steady(0.5, 8), steady(0.75, 20)],
-  wrong: {
+  attainedAt: [steady(0.5, 1), steady(0.5, 8), steady(0.75, 20)],
+  mutants: {
     '(eta*G*r/delta)^2': 'delta in place of 1 - r',
     '(eta*G*r)^2': 'the memory of one step',
     '(eta*G*r*(1 - r^(k - 1))/(1 - r))^2': 'one step late',
   },
   without: {
     contraction: {
-      fails: on(steady(0.75, 10), topK({ kept: 1 }), slope({ slope: [1, 1, 1, 1], L: 1, start: [0, 0, 0, 0] }), {
-        delta: 0.75,
-      }),
-      why: 'one entry of four, told to keep three quarters',
+      counterexample: on(
+        steady(0.75, 10),
+        topK({ kept: 1 }),
+        slope({ slope: [1, 1, 1, 1], L: 1, start: [0, 0, 0, 0] }),
+        {
+          delta: 0.75,
+        },
+      ),
+      reason: 'one entry of four, told to keep three quarters',
     },
   },
 });

@@ -5,8 +5,8 @@ const parabola = on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
 
 export default theorem({
   title: 'SGD with error feedback, non-convex',
-  says: 'With error feedback, compression costs SGD only a term of second order in the step size',
-  about:
+  summary: 'With error feedback, compression costs SGD only a term of second order in the step size',
+  notes:
     'What the compressor C drops is kept in a memory e, and added to the next message. With steps of the order ' +
     '1/sqrt(T) the rate is that of SGD, and the compressor enters only a term 1/T.',
   source: ['karimireddy2019', 'derived here: the sharper bound, see docs/derivations.md'],
@@ -24,28 +24,34 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*G^2 + 4*(eta*L*G)^2*(1 - delta)/delta^2 when k >= 1',
-      near: { 0.49: on(parabola, identity({}), { c: 1, T: 1 }) },
-      wrong: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
+      tightness: { 0.49: on(parabola, identity({}), { c: 1, T: 1 }) },
+      mutants: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
-      says: 'which follows from this sharper bound',
-      attained: on(parabola, identity({}), { c: 1, T: 1 }),
-      near: { 0.9: on(parabola, shrink({ lost: 0.75 }), { c: 0.018, T: 99 }) },
-      wrong: {
-        plain: { fails: on(parabola, shrink({ lost: 0.875 }), { c: 0.25, T: 7 }), why: 'compression said to be free' },
+      summary: 'which follows from this sharper bound',
+      attainedAt: on(parabola, identity({}), { c: 1, T: 1 }),
+      tightness: { 0.9: on(parabola, shrink({ lost: 0.75 }), { c: 0.018, T: 99 }) },
+      mutants: {
+        plain: {
+          counterexample: on(parabola, shrink({ lost: 0.875 }), { c: 0.25, T: 7 }),
+          reason: 'compression said to be free',
+        },
         '(late/2 + sqrt(plain/2 + late^2/4))^2': 'half the bound of SGD',
         '(late/2 + sqrt(Delta/(eta*k) + late^2/4))^2': {
-          fails: on(huber({ L: 1, kink: 1, start: 0.01 }), rademacher({ B: 0.5 }), identity({}), { c: 1, T: 6 }),
-          why: 'no floor',
+          counterexample: on(huber({ L: 1, kink: 1, start: 0.01 }), rademacher({ B: 0.5 }), identity({}), {
+            c: 1,
+            T: 6,
+          }),
+          reason: 'no floor',
         },
       },
     },
   },
   without: {
     'bounded-second-moment': {
-      fails: on(parabola, identity({}), { c: 1, T: 1, G: 0.5 }),
-      why: 'gradients twice as long as was told',
+      counterexample: on(parabola, identity({}), { c: 1, T: 1, G: 0.5 }),
+      reason: 'gradients twice as long as was told',
     },
   },
 });

@@ -5,8 +5,8 @@ const uncompressed = on(single([1]), identity({}), { h: 1, T: 3 });
 
 export default theorem({
   title: 'EF21 under the PL condition',
-  says: 'Under PL, EF21 converges linearly although only a part of each gradient is sent',
-  about:
+  summary: 'Under PL, EF21 converges linearly although only a part of each gradient is sent',
+  notes:
     'Worker i sends compressed corrections of an estimate v_i of its gradient. The error of the estimates is mean_i ' +
     '|v_i - ∇f_i(x)|^2; they start at zero.',
   source: 'richtarik2021',
@@ -30,8 +30,8 @@ export default theorem({
     },
   },
 
-  attained: uncompressed,
-  wrong: {
+  attainedAt: uncompressed,
+  mutants: {
     '(1 - eta*mu)^k*Delta': 'the error of the first estimates forgotten',
     '(1 - 2*eta*mu)^k*start': 'twice the rate',
     '(1 - eta*mu)^(k + 1)*start': 'one step more',
@@ -39,8 +39,11 @@ export default theorem({
   without: {
     eta: {
       parameters: { eta: 'h/L' },
-      why: 'with the step of gradient descent, estimates refreshed every fourth step overshoot and diverge',
+      reason: 'with the step of gradient descent, estimates refreshed every fourth step overshoot and diverge',
     },
-    pl: { fails: on(single([0.1]), identity({}), { h: 1, mu: 1, T: 10 }), why: 'a flatter bowl than was told' },
+    pl: {
+      counterexample: on(single([0.1]), identity({}), { h: 1, mu: 1, T: 10 }),
+      reason: 'a flatter bowl than was told',
+    },
   },
 });

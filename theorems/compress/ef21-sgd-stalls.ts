@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Idealized EF21 stalls under noise',
-  says: 'Even with the exact gradient for its memory, EF21 can stall in noise, at any step size',
-  about:
+  summary: 'Even with the exact gradient for its memory, EF21 can stall in noise, at any step size',
+  notes:
     'The idealized method of the source: C compresses only the noise of the gradient. What it keeps has a mean, which is taken for a gradient: the first term does not vanish with the step size. For EF21 itself the source shows the like by experiments, and that momentum cures it.',
   source: ['fatkhullin2023', 'derived here: the exact law'],
 
@@ -30,10 +30,10 @@ export default theorem({
   },
   claim: 'E[|∇f(x_k)|^2] = sigma^2/30*((1 - q)^2 + 26*gamma*(1 - q^2)/(2 - gamma))',
 
-  tried: on({ gamma: 0.3, sigma: 1, k: 5 }),
-  wrong: {
+  examples: on({ gamma: 0.3, sigma: 1, k: 5 }),
+  mutants: {
     'sigma^2/30*26*gamma*(1 - q^2)/(2 - gamma)': 'an error that vanishes with the steps',
     'sigma^2/30*(1 - q)^2': 'the bias alone',
   },
-  without: { 'the larger entry sent': { where: { 'C(v)': 'v' }, why: 'both entries sent' } },
+  without: { 'the larger entry sent': { where: { 'C(v)': 'v' }, reason: 'both entries sent' } },
 });

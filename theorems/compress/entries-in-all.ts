@@ -2,8 +2,8 @@ import { coordinateQuadratic, on, quadratic, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Random entries: how many are sent in all',
-  says: 'On a diagonal quadratic with a single worker, random sparsification saves nothing in total',
-  about:
+  summary: 'On a diagonal quadratic with a single worker, random sparsification saves nothing in total',
+  notes:
     'x sends one random entry of its gradient in each round, y all n entries in every n-th. Whatever the step size of x, ' +
     'y does at least as well with the same. Where entries share their curvature x can do better: as in coordinate ' +
     'descent, the diagonal of the Hessian limits its step, not the largest eigenvalue.',
@@ -15,15 +15,15 @@ export default theorem({
   symbols: { n: 'entries' },
   claim: 'E[|x - x*|^2] >= |y - x*|^2 when mod(k, n) == 0',
 
-  near: { 0.99: on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { h: 0.05, T: 4 }) },
-  wrong: { 'when k >= 1': 'before y has sent as much' },
+  tightness: { 0.99: on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { h: 0.05, T: 4 }) },
+  mutants: { 'when k >= 1': 'before y has sent as much' },
   without: {
     'diagonal-quadratic': {
-      fails: on(
+      counterexample: on(
         coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
         { h: 3, T: 4 },
       ),
-      why: 'one steep direction that four entries share',
+      reason: 'one steep direction that four entries share',
     },
   },
 });

@@ -4,8 +4,8 @@ const flat = on({ G: identityMatrix(4), U: rows('1 0; 0 1; 0 0; 0 0'), V: rows('
 
 export default theorem({
   title: 'Compression to the best matrix of low rank',
-  says: 'A tenth of the rank keeps at least a tenth of a gradient’s squared norm',
-  about:
+  summary: 'A tenth of the rank keeps at least a tenth of a gradient’s squared norm',
+  notes:
     'The singular value decomposition, cut after r terms, has this error. PowerSGD only approaches it. Sent are r (m + n) numbers in place of m n.',
   source: ['vogels2019', 'eckart1936'],
 
@@ -24,8 +24,8 @@ export default theorem({
   claims: {
     contraction: {
       claim: 'e <= (1 - r/min(m, n))*|G|_F^2',
-      attained: flat,
-      wrong: {
+      attainedAt: flat,
+      mutants: {
         '(1 - (r + 1)/min(m, n))*|G|_F^2': 'one direction more',
         '(1 - r/min(m, n))^2*|G|_F^2': 'the square of a lost share',
         '(1 - r*(m + n)/(m*n))*|G|_F^2': 'the share of numbers sent',
@@ -33,17 +33,17 @@ export default theorem({
       without: {
         'the best directions': {
           where: { e: 'sum_{i<=min(m, n)-r} sigma_i(G)^2' },
-          fails: on({ G: diagonal([3, 0.3]), U: rows('0; 1'), V: rows('0; 0.3') }),
-          why: 'the weakest direction in place of the strongest',
+          counterexample: on({ G: diagonal([3, 0.3]), U: rows('0; 1'), V: rows('0; 0.3') }),
+          reason: 'the weakest direction in place of the strongest',
         },
       },
     },
     best: {
       claim: "|G - U*V'|_F^2 >= e",
       scale: '|G|_F^2',
-      says: 'no matrix of rank r does better (Eckart and Young)',
-      attained: flat,
-      wrong: { 'e + sigma_r(G)^2': 'one direction fewer' },
+      summary: 'no matrix of rank r does better (Eckart and Young)',
+      attainedAt: flat,
+      mutants: { 'e + sigma_r(G)^2': 'one direction fewer' },
     },
   },
 });

@@ -5,8 +5,8 @@ const parabola = (start: number, T: number) =>
 
 export default theorem({
   title: 'Sign descent with majority vote',
-  says: 'In symmetric unimodal noise, M workers who vote on signs cut the noise term by sqrt(M)',
-  about:
+  summary: 'In symmetric unimodal noise, M workers who vote on signs cut the noise term by sqrt(M)',
+  notes:
     'Sent are d bits for each worker and step, and d bits back. Where curvature and noise differ between coordinates, their sums take the ' +
     'place of d L and d sigma.',
   source: ['bernstein2018', 'bernstein2019', 'derived here: the constants'],
@@ -22,19 +22,22 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'E[meanGradNorm1] <= Delta/(eta*k) + 2*d*sigma/sqrt(M) + d*eta*L/2 when k >= 1',
 
-  near: { 0.99: on(parabola(0.05, 150), noNoise({ sigma2: 0 })) },
-  wrong: {
-    'Delta/(eta*k) + d*eta*L/2': { fails: on(parabola(0.05, 60), gaussian({ sigma2: 25 })), why: 'no noise floor' },
+  tightness: { 0.99: on(parabola(0.05, 150), noNoise({ sigma2: 0 })) },
+  mutants: {
+    'Delta/(eta*k) + d*eta*L/2': {
+      counterexample: on(parabola(0.05, 60), gaussian({ sigma2: 25 })),
+      reason: 'no noise floor',
+    },
     'Delta/(eta*k) + 2*d*sigma/sqrt(M) + d*eta*L/4': 'half the curvature',
     'Delta/(2*eta*k) + 2*d*sigma/sqrt(M) + d*eta*L/2': {
-      fails: on(parabola(2.05, 21), noNoise({ sigma2: 0 })),
-      why: 'half the start',
+      counterexample: on(parabola(2.05, 21), noNoise({ sigma2: 0 })),
+      reason: 'half the start',
     },
   },
   without: {
     'unimodal-noise': {
-      fails: on(parabola(1, 100), spike({ m: 3, sigma2: 2 }), { M: 15, sigma: Math.SQRT2 }),
-      why: 'rare spikes on one side: the majority is wrong nearly always',
+      counterexample: on(parabola(1, 100), spike({ m: 3, sigma2: 2 }), { M: 15, sigma: Math.SQRT2 }),
+      reason: 'rare spikes on one side: the majority is wrong nearly always',
     },
   },
 });

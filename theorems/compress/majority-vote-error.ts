@@ -4,8 +4,8 @@ const uniform = (g: number, m: number) => on({ a: [Math.sqrt(3)], w: [1], g, m }
 
 export default theorem({
   title: 'Majority vote: chance of a wrong sign',
-  says: 'In symmetric unimodal noise, a vote of M errs with a chance of at most 1/(sqrt(M) S)',
-  about:
+  summary: 'In symmetric unimodal noise, a vote of M errs with a chance of at most 1/(sqrt(M) S)',
+  notes:
     'Every symmetric unimodal law is a mixture of uniform ones, here on [-a_i, a_i]. Workers err independently. ' +
     'The bounds for one worker are Gauss’s inequality.',
   source: ['bernstein2018', 'bernstein2019'],
@@ -32,20 +32,20 @@ export default theorem({
   claims: {
     majority: {
       claim: 'P <= 1/(sqrt(M)*S)',
-      near: { 0.28: uniform(0.129, 50) },
-      wrong: { '1/(M*S)': 'errors that fall with the number of workers', '1/(5*sqrt(M)*S)': 'a fifth' },
+      tightness: { 0.28: uniform(0.129, 50) },
+      mutants: { '1/(M*S)': 'errors that fall with the number of workers', '1/(5*sqrt(M)*S)': 'a fifth' },
       without: {
         'symmetric noise': {
           where: { p: '3/4' },
-          why: 'with rare spikes on one side most signs are wrong, and the vote makes that certain',
+          reason: 'with rare spikes on one side most signs are wrong, and the vote makes that certain',
         },
       },
     },
     one: {
       claim: 'p <= (2/(9*S^2) if S > 2/sqrt(3) else 1/2 - S/(2*sqrt(3)))',
-      says: 'since one worker errs with a chance below 1/2',
-      attained: [uniform(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
-      wrong: { '1/(9*S^2) when S > 2/sqrt(3)': 'half of it', '1/2 - S/3 when S <= 2/sqrt(3)': 'a steeper line' },
+      summary: 'since one worker errs with a chance below 1/2',
+      attainedAt: [uniform(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
+      mutants: { '1/(9*S^2) when S > 2/sqrt(3)': 'half of it', '1/2 - S/3 when S <= 2/sqrt(3)': 'a steeper line' },
     },
   },
 });

@@ -3,8 +3,8 @@ import { single } from './workers.js';
 
 export default theorem({
   title: 'MARINA',
-  says: 'Without convexity, MARINA sends compressed changes of gradients and has no noise floor',
-  about:
+  summary: 'Without convexity, MARINA sends compressed changes of gradients and has no noise floor',
+  notes:
     'With m near 1 + omega, a mean squared gradient of epsilon takes the order of (1 + omega/sqrt(n)) L ' +
     'Delta/epsilon rounds: up to omega = sqrt(n), as many as without compression.',
   source: 'gorbunov2021',
@@ -34,12 +34,12 @@ export default theorem({
     },
     end: { 'least x': '2/eta' },
   },
-  wrong: {
+  mutants: {
     'Delta/(eta*k)': 'half of it',
     '2*L*Delta/k': {
-      why: 'compression for free',
-      fails: on(single([1, 1]), scaledRandomK({ kept: 1 }), { h: 1, m: 4, T: 4 }),
+      reason: 'compression for free',
+      counterexample: on(single([1, 1]), scaledRandomK({ kept: 1 }), { h: 1, m: 4, T: 4 }),
     },
   },
-  attained: on(single([1]), identity({}), { h: 1, m: 1, T: 6 }),
+  attainedAt: on(single([1]), identity({}), { h: 1, m: 1, T: 6 }),
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Natural compression',
-  says: 'Random rounding to powers of two has no bias, and a variance of at most |x|^2/8',
-  about: 'Only sign and exponent are sent: 9 bits of a 32-bit number.',
+  summary: 'Random rounding to powers of two has no bias, and a variance of at most |x|^2/8',
+  notes: 'Only sign and exponent are sent: 9 bits of a 32-bit number.',
   source: 'horvath2019',
 
   parameters: { d: '1..8', x: '[-10, 10]^d' },
@@ -17,6 +17,6 @@ export default theorem({
   },
   claim: 'sum_i (p_i*(2*b_i - |x_i|)^2 + (1 - p_i)*(|x_i| - b_i)^2) <= |x|^2/8',
 
-  attained: on({ x: [4 / 3, -8 / 3] }),
-  wrong: { '|x|^2/9': 'the error of rounding to the nearest power' },
+  attainedAt: on({ x: [4 / 3, -8 / 3] }),
+  mutants: { '|x|^2/9': 'the error of rounding to the nearest power' },
 });

@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const ones = (d: number, s: number) => on({ x: times(d, () => 1), s });
+const ones = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
 
 export default theorem({
   title: 'QSGD: how many entries are sent',
-  says: 'At its coarsest, QSGD sends on average at most a thousand of a million entries',
-  about:
+  summary: 'At its coarsest, QSGD sends on average at most a thousand of a million entries',
+  notes:
     'Each |x_i|/|x| is rounded to a multiple of 1/s, with the chances that keep its mean. The left side is the ' +
     'expected number of entries that do not become zero.',
   source: ['alistarh2017', 'derived here: without the published s^2'],
@@ -14,8 +14,8 @@ export default theorem({
   when: '|x| > 0',
   symbols: { d: 'number of entries', x: 'any vector', s: 'levels' },
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',
-  attained: [ones(16, 2), ones(100, 1), ones(4, 5)],
-  wrong: {
+  attainedAt: [ones(16, 2), ones(100, 1), ones(4, 5)],
+  mutants: {
     's*sqrt(d - 1)': 'one entry too few',
     'sqrt(s*d)': 'the root of the levels as well',
     'sqrt(d)': 'as many for every number of levels',

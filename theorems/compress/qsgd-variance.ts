@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const ones = (d: number, s: number) => on({ x: times(d, () => 1), s });
+const ones = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
 
 export default theorem({
   title: 'QSGD: unbiased rounding',
-  says: 'Rounding a million entries of x to a thousand levels adds a variance of at most |x|^2/4',
-  about:
+  summary: 'Rounding a million entries of x to a thousand levels adds a variance of at most |x|^2/4',
+  notes:
     'Each |x_i|/|x| is rounded to one of the two nearest multiples of 1/s, with the chances that keep its mean. The source has ' +
     'd/s^2 for the first term.',
   source: ['alistarh2017', 'derived here: d/(4 s^2), from p (1 - p) <= 1/4'],
@@ -22,8 +22,8 @@ export default theorem({
   },
   claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
 
-  attained: ones(4, 1),
-  near: { 0.92: ones(200, 1) },
-  wrong: { 'min(d/(8*s^2), sqrt(d)/s)': 'p (1 - p) <= 1/8', 'sqrt(d)/s^2': 'the square on the wrong factor' },
-  tried: ones(9, 6),
+  attainedAt: ones(4, 1),
+  tightness: { 0.92: ones(200, 1) },
+  mutants: { 'min(d/(8*s^2), sqrt(d)/s)': 'p (1 - p) <= 1/8', 'sqrt(d)/s^2': 'the square on the wrong factor' },
+  examples: ones(9, 6),
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Random-k sparsification',
-  says: 'Sending a random tenth without bias adds noise of nine times the squared norm',
-  about:
+  summary: 'Sending a random tenth without bias adds noise of nine times the squared norm',
+  notes:
     'Enlarged by d/k the message is unbiased, and its noise is larger than the signal as soon as less than half is sent.',
   source: ['stich2018', 'wangni2018'],
 
@@ -21,7 +21,7 @@ export default theorem({
     enlarged: {
       claim: 'E[|d/k*y - x|^2] = (d/k - 1)*|x|^2',
       scale: 'd/k*|x|^2',
-      wrong: {
+      mutants: {
         'd/k*|x|^2': 'the second moment',
         '(d - 1)/k*|x|^2': 'one entry too few',
         '(1 - k/d)*|x|^2': 'the error of plain entries',
@@ -30,15 +30,15 @@ export default theorem({
     plain: {
       claim: 'E[|y - x|^2] = (1 - k/d)*|x|^2',
       scale: '|x|^2',
-      says: 'not enlarged, it is a contraction',
-      wrong: { '(1 - k/d)^2*|x|^2': 'the square of a lost share' },
+      summary: 'not enlarged, it is a contraction',
+      mutants: { '(1 - k/d)^2*|x|^2': 'the square of a lost share' },
       without: {
         'sets as likely as each other': {
           where: { y_i: 'x_i if i <= k else 0' },
-          why: 'always the first ones, which may hold nothing',
+          reason: 'always the first ones, which may hold nothing',
         },
       },
     },
   },
-  tried: on({ x: [0, 0, 1, 1, 1], k: 2 }),
+  examples: on({ x: [0, 0, 1, 1, 1], k: 2 }),
 });

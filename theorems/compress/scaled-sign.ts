@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Scaled sign: one bit per entry',
-  says: 'Signs with one common scale lose nothing if all entries are equally large',
-  about: 'Of a long vector of normal entries they keep the share 2/pi of the squared norm, 64 percent.',
+  summary: 'Signs with one common scale lose nothing if all entries are equally large',
+  notes: 'Of a long vector of normal entries they keep the share 2/pi of the squared norm, 64 percent.',
   source: ['karimireddy2019', 'rastegari2016, Section 3.1'],
 
   parameters: { d: '1..8', x: '[-3, 3]^d', c: '[0, 3]', s: '{-1, 1}^d' },
@@ -14,7 +14,7 @@ export default theorem({
     error: {
       claim: '|x - q|^2 = |x|^2 - |x|_1^2/d',
       scale: '|x|^2',
-      wrong: {
+      mutants: {
         '|x|^2 - |x|_1^2/d^2': 'one more factor 1/d',
         '|x|^2*(1 - 1/d)': 'the worst case called the value',
         '|x - q/2|^2 = |x|^2 - |x|_1^2/d': 'half the scale',
@@ -22,15 +22,15 @@ export default theorem({
     },
     worst: {
       claim: '|x - q|^2 <= (1 - 1/d)*|x|^2',
-      says: 'so error feedback can take it for any vector',
-      near: { 0.99: on({ x: [3, 0.002, 0.002, 0.002], c: 1, s: [1, 1, 1, 1] }) },
-      wrong: { '|x|^2/2': 'half of the signal, whatever it is' },
+      summary: 'so error feedback can take it for any vector',
+      tightness: { 0.99: on({ x: [3, 0.002, 0.002, 0.002], c: 1, s: [1, 1, 1, 1] }) },
+      mutants: { '|x|^2/2': 'half of the signal, whatever it is' },
     },
     best: {
       claim: '|x - q|^2 <= |x - c*s|^2',
-      says: 'no other signs and no other scale do better',
-      attained: on({ x: [3, 1], c: 2, s: [1, 1] }),
-      wrong: { '0.9*|x - c*s|^2': 'something that does better' },
+      summary: 'no other signs and no other scale do better',
+      attainedAt: on({ x: [3, 1], c: 2, s: [1, 1] }),
+      mutants: { '0.9*|x - c*s|^2': 'something that does better' },
     },
   },
 });

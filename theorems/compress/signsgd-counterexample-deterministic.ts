@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Sign descent can get stuck',
-  says: 'Even with exact gradients, sign descent can miss the minimum of a convex loss for ever',
-  about:
+  summary: 'Even with exact gradients, sign descent can miss the minimum of a convex loss for ever',
+  notes:
     'The minimum 0 lies at the origin, and every step moves along a line x_1 + x_2 = c. For any start with c > 0 and ' +
     'any step, unless the run lands exactly on the kink x_1 = x_2, where it depends on the subgradient.',
   source: 'karimireddy2019',
@@ -16,17 +16,17 @@ export default theorem({
   claims: {
     loss: {
       claim: 'f(x) >= eps*(x0_1 + x0_2) when min_{j<=k} abs(x_1 - x_2) > 0',
-      near: { 0.98: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
+      tightness: { 0.98: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
       without: {
         'eps < 1': {
-          fails: on({ eps: 1.5, gamma: 0.013, x0: [2, 1], T: 200 }),
-          why: 'a slope that wins in both coordinates leads to the origin',
+          counterexample: on({ eps: 1.5, gamma: 0.013, x0: [2, 1], T: 200 }),
+          reason: 'a slope that wins in both coordinates leads to the origin',
         },
       },
     },
     line: {
       claim: 'x_1 + x_2 = x0_1 + x0_2 when min_{j<=k} abs(x_1 - x_2) > 0',
-      wrong: { 'x0_1 + x0_2 - 2*gamma*k': 'both coordinates fall' },
+      mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'both coordinates fall' },
     },
   },
 });

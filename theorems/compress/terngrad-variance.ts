@@ -1,12 +1,12 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** The hardest vector: one large entry, the others 1/(1 + sqrt(d)) of it. */
-const hardest = (d: number) => on({ x: times(d, (i) => (i === 0 ? 1 : 1 / (1 + Math.sqrt(d)))) });
+const hardest = (d: number) => on({ x: tabulate(d, (i) => (i === 0 ? 1 : 1 / (1 + Math.sqrt(d)))) });
 
 export default theorem({
   title: 'TernGrad: exact variance',
-  says: 'Three values per entry add noise of less than sqrt(d)/2 times the squared norm',
-  about: 'Each entry is sent as M times its sign with the chance p_i, and else as 0: that keeps its mean.',
+  summary: 'Three values per entry add noise of less than sqrt(d)/2 times the squared norm',
+  notes: 'Each entry is sent as M times its sign with the chance p_i, and else as 0: that keeps its mean.',
   source: ['wen2017', 'derived here: the exact variance'],
 
   parameters: { d: '1..12', x: '[-3, 3]^d' },
@@ -23,13 +23,13 @@ export default theorem({
     error: {
       claim: 'error = M*|x|_1 - |x|^2',
       scale: '|x|^2',
-      wrong: { 'M*|x|_1': 'the second moment', 'd*M^2 - |x|^2': 'every entry sent' },
+      mutants: { 'M*|x|_1': 'the second moment', 'd*M^2 - |x|^2': 'every entry sent' },
     },
     worst: {
       claim: 'error <= (sqrt(d) - 1)/2*|x|^2',
       scale: '|x|^2',
-      attained: [hardest(4), hardest(9)],
-      wrong: { '(sqrt(d) - 1)/4*|x|^2': 'half of it' },
+      attainedAt: [hardest(4), hardest(9)],
+      mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half of it' },
     },
   },
 });

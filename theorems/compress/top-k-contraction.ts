@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const ones = (d: number, k: number) => on({ x: times(d, () => 1), k });
+const ones = (d: number, k: number) => on({ x: tabulate(d, () => 1), k });
 
 export default theorem({
   title: 'Top-k sparsification',
-  says: 'The largest tenth of the entries carries at least a tenth of the squared norm',
-  about: 'So top-k is a contraction with delta = k/d, as error feedback needs it.',
+  summary: 'The largest tenth of the entries carries at least a tenth of the squared norm',
+  notes: 'So top-k is a contraction with delta = k/d, as error feedback needs it.',
   source: 'stich2018',
 
   parameters: { d: '1..12', x: '[-3, 3]^d', k: '1..12' },
@@ -14,8 +14,8 @@ export default theorem({
   symbols: { x: 'any vector', k: 'entries that are kept', r: 'ranks of the entries by size', y: 'what is sent' },
   claim: '|x - y|^2 <= (1 - k/d)*|x|^2',
 
-  attained: [ones(10, 3), ones(4, 1)],
-  wrong: {
+  attainedAt: [ones(10, 3), ones(4, 1)],
+  mutants: {
     '(1 - k/(d - 1))*|x|^2': 'one entry too few',
     '(1 - k/d)^2*|x|^2': 'the square of a lost share',
     '(1 - sqrt(k/d))*|x|^2': 'a share of the norm, not of its square',
@@ -23,8 +23,8 @@ export default theorem({
   without: {
     'the largest entries': {
       where: { r_i: 'i' },
-      fails: on({ x: [0, 0, 0, 1], k: 1 }),
-      why: 'the first ones may hold nothing',
+      counterexample: on({ x: [0, 0, 0, 1], k: 1 }),
+      reason: 'the first ones may hold nothing',
     },
   },
 });

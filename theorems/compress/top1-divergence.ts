@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Top-1 without memory diverges',
-  says: 'Without memory, sending only the largest entry of each gradient can diverge, at any step',
-  about:
+  summary: 'Without memory, sending only the largest entry of each gradient can diverge, at any step',
+  notes:
     'Three workers have strongly convex losses, all least at 0. However small the step, each sends the one entry of its gradient that leads away from 0.',
   source: 'beznosikov2020',
 
@@ -26,10 +26,10 @@ export default theorem({
   },
   claim: 'x_k = (1 + 11*gamma/6)^k*x_0',
 
-  tried: on({ s: 1, gamma: 0.02, k: 5 }),
-  wrong: { '(1 - 7*gamma/6)^k*x_0': 'what plain gradients do', '(1 + 2*gamma)^k*x_0': 'a little more' },
+  examples: on({ s: 1, gamma: 0.02, k: 5 }),
+  mutants: { '(1 - 7*gamma/6)^k*x_0': 'what plain gradients do', '(1 + 2*gamma)^k*x_0': 'a little more' },
   without: {
-    compression: { where: { 'C(v)': 'v' }, why: 'plain gradients converge' },
+    compression: { where: { 'C(v)': 'v' }, reason: 'plain gradients converge' },
     'no memory': {
       where: {
         'e_{0,i}': '0_3',
@@ -37,7 +37,7 @@ export default theorem({
         'e_{t+1,i}': 'p_{t,i} - C(p_{t,i})',
         'x_{t+1}': 'x_t - gamma*mean_{i<=3} C(p_{t,i})',
       },
-      why: 'with error feedback, what is held back comes later',
+      reason: 'with error feedback, what is held back comes later',
     },
   },
 });

@@ -1,10 +1,10 @@
-import { on, pulledQuadratics, scaledRandomK, tiltedQuadratics, times } from 'boundlab';
+import { on, pulledQuadratics, scaledRandomK, tabulate, tiltedQuadratics } from 'boundlab';
 
 /** Two workers pulled apart by functions of curvature 1, who each send one of two entries. */
 export const apart = (start: number) =>
   on(
     tiltedQuadratics({
-      curvatures: times(2, () => [1, 1]),
+      curvatures: tabulate(2, () => [1, 1]),
       tilts: [1, 0].map((tilt) => [tilt, tilt]),
       minimizer: [0, 0],
       start: [start, start],

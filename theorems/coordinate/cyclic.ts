@@ -6,8 +6,8 @@ const coupled = (mu: number, start: number[], T = 1) =>
 
 export default theorem({
   title: 'Cyclic coordinate descent',
-  says: 'On smooth convex f, cyclic coordinate descent has the rate 1/k; linear if strongly convex',
-  about:
+  summary: 'On smooth convex f, cyclic coordinate descent has the rate 1/k; linear if strongly convex',
+  notes:
     'k counts whole sweeps. Each has the guarantee of a gradient step on a loss of curvature C, which is of the ' +
     'order n L. The first source has C = 2 Lc (1 + n L^2/Lc^2).',
   source: ['beck2013, Theorems 3.6 and 3.9', 'sun2021', 'derived here: the constants, see docs/derivations.md'],
@@ -25,27 +25,30 @@ export default theorem({
     convex: {
       claim: 'gap <= 2*C*R^2/(k + 4)',
       assumes: ['sublevel-radius(R)'],
-      wrong: {
-        'Lc*R^2/(2*(k + 1)^2)': { fails: coupled(0.05, [1, 0.392, -0.432, -1.011], 12), why: 'an accelerated rate' },
+      mutants: {
+        'Lc*R^2/(2*(k + 1)^2)': {
+          counterexample: coupled(0.05, [1, 0.392, -0.432, -1.011], 12),
+          reason: 'an accelerated rate',
+        },
       },
     },
     linear: {
       claim: 'gap <= (1 - mu/C)^k*Delta',
       assumes: ['strongly-convex(mu)'],
-      near: { 0.95: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
+      tightness: { 0.95: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
         'taking turns': {
           method: gradientDescent,
-          fails: coupled(0.05, [1, 1, 1, 1]),
-          why: 'all coordinates at once overshoot together',
+          counterexample: coupled(0.05, [1, 1, 1, 1]),
+          reason: 'all coordinates at once overshoot together',
         },
       },
     },
     quadratic: {
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
       assumes: ['quadratic', 'strongly-convex(mu)'],
-      near: { 0.96: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
-      wrong: {
+      tightness: { 0.96: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
+      mutants: {
         '(1 - mu/(n*Lc))^(n*k) * Delta': 'as many steps on coordinates picked at random',
         '(1 - mu/Lc)^k * Delta': 'the condition number read off the coordinates',
       },

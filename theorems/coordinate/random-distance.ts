@@ -8,8 +8,8 @@ const steep = along([0, 1], 1.95, 4);
 
 export default theorem({
   title: 'Random coordinate descent: exact contraction',
-  says: 'On average a random step in one of n coordinates contracts an n-th as much as a full step',
-  about: 'A step moves one coordinate as gradient descent would. The contraction is that of the squared distance.',
+  summary: 'On average a random step in one of n coordinates contracts an n-th as much as a full step',
+  notes: 'A step moves one coordinate as gradient descent would. The contraction is that of the squared distance.',
   source: ['taylor2019', 'wright2015'],
 
   assumes: ['coordinates(n)', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -30,14 +30,17 @@ export default theorem({
     },
   ],
 
-  attained: [flat, steep],
-  wrong: {
+  attainedAt: [flat, steep],
+  mutants: {
     'r^k*D^2': 'the rate of gradient descent: all coordinates at once',
     '(1 - (1 - (1 - eta*mu)^2)/n)^k*D^2': 'long steps forgotten',
     '(1 - 1.1*(1 - r)/n)^k*D^2': 'a rate larger by a tenth',
   },
   without: {
-    smooth: { fails: on(steep, { L: 0.5 }), why: 'with twice the curvature that is claimed the step diverges' },
-    'strongly-convex': { fails: on(flat, { mu: 0.5 }), why: 'five times the convexity there is' },
+    smooth: {
+      counterexample: on(steep, { L: 0.5 }),
+      reason: 'with twice the curvature that is claimed the step diverges',
+    },
+    'strongly-convex': { counterexample: on(flat, { mu: 0.5 }), reason: 'five times the convexity there is' },
   },
 });

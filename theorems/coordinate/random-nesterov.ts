@@ -13,8 +13,8 @@ const together = on(
 
 export default theorem({
   title: 'Random coordinate descent',
-  says: 'On convex losses, n random coordinate steps have about the guarantee of one gradient step',
-  about: 'With constants L_i of each coordinate, apply it to the variables sqrt(L_i) x_i.',
+  summary: 'On convex losses, n random coordinate steps have about the guarantee of one gradient step',
+  notes: 'With constants L_i of each coordinate, apply it to the variables sqrt(L_i) x_i.',
   source: ['nesterov2012', 'taylor2019', 'lu2015'],
 
   assumes: ['convex', 'coordinate-smooth(L, n)', 'minimizer'],
@@ -25,11 +25,14 @@ export default theorem({
       claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',
       proof: { potential: { gap: '1' }, step: { 'along x+': '1', 'x*, x': 'mu/(n*L)' } },
       assumes: ['strongly-convex(mu)'],
-      attained: diagonal,
-      wrong: { '(1 - 0.9*mu/L)^k*Delta': 'the number of coordinates forgotten' },
+      attainedAt: diagonal,
+      mutants: { '(1 - 0.9*mu/L)^k*Delta': 'the number of coordinates forgotten' },
       without: {
-        'strongly-convex': { fails: on(diagonal, { mu: 0.5 }), why: 'five times the convexity there is' },
-        'coordinate-smooth': { fails: on(separable, { L: 0.4 }), why: 'every step overshoots and diverges' },
+        'strongly-convex': { counterexample: on(diagonal, { mu: 0.5 }), reason: 'five times the convexity there is' },
+        'coordinate-smooth': {
+          counterexample: on(separable, { L: 0.4 }),
+          reason: 'every step overshoots and diverges',
+        },
       },
     },
     convex: {
@@ -38,14 +41,14 @@ export default theorem({
         potential: { gap: '1 + k/n', x: 'L/2' },
         step: { 'along x+': '1 + (k + 1)/n', 'x*, x': '1/n', coordinate: '1/(2*L)' },
       },
-      near: { 0.75: together },
-      wrong: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
+      tightness: { 0.75: together },
+      mutants: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
     },
     level: {
       claim: 'E[gap] <= 2*n*L*R^2/(k + 4)',
       assumes: ['sublevel-radius(R)'],
-      says: 'the same rate from the level of the start',
-      near: { 0.49: on(separable, { T: 6 }) },
+      summary: 'the same rate from the level of the start',
+      tightness: { 0.49: on(separable, { T: 6 }) },
     },
   },
 });

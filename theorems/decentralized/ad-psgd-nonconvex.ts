@@ -8,8 +8,8 @@ const slope = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pa
 
 export default theorem({
   title: 'AD-PSGD without delays, non-convex',
-  says: 'On any connected network, nodes that step and mix one at a time keep SGD’s rate 1/sqrt(T)',
-  about:
+  summary: 'On any connected network, nodes that step and mix one at a time keep SGD’s rate 1/sqrt(T)',
+  notes:
     'A random node wakes, mixes with its neighbours, and takes a step. k counts single steps: n of them cost what one ' +
     'round costs elsewhere. With steps of the order 1/sqrt(T) the network enters only a term 1/T. The published theorem ' +
     'has any random mixing and late gradients, and larger constants.',
@@ -27,11 +27,11 @@ export default theorem({
   symbols: { c: 'step in units of 1/L' },
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2 when k >= 1',
 
-  near: { 0.4: slope },
-  wrong: {
+  tightness: { 0.4: slope },
+  mutants: {
     '2*Delta/(3*eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2': {
-      fails: slope,
-      why: 'a single step as good as a round',
+      counterexample: slope,
+      reason: 'a single step as good as a round',
     },
   },
 });

@@ -8,8 +8,8 @@ const slope = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [1.5] }), wh
 
 export default theorem({
   title: 'CHOCO-SGD, non-convex',
-  says: 'With compressed gossip, network and compressor cost SGD only the square of the step size',
-  about:
+  summary: 'With compressed gossip, network and compressor cost SGD only the square of the step size',
+  notes:
     'The noise falls with the number of nodes, as if they agreed. All start from one model, x is their mean, and z_i ' +
     'what the others know of node i.',
   source: ['koloskova2019, for the method', 'derived here: the bounds without convexity'],
@@ -51,14 +51,16 @@ export default theorem({
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + L^2*V when k >= 1',
       assumes: ['bounded-below'],
-      near: { 0.3: slope },
-      wrong: { 'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': { fails: slope, why: 'an eighth of the first term' } },
+      tightness: { 0.3: slope },
+      mutants: {
+        'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': { counterexample: slope, reason: 'an eighth of the first term' },
+      },
     },
     disagreement: {
       claim: 'E[mean_i (|x_i - x|^2 + |x_i - z_i|^2)] <= (1 - q^k)^2*V',
-      says: 'since the nodes stay together',
-      near: { 0.4: apart(1) },
-      wrong: { '2*eta^2*(G^2 + sigma2)': { why: 'no price of agreeing slowly', fails: apart(30) } },
+      summary: 'since the nodes stay together',
+      tightness: { 0.4: apart(1) },
+      mutants: { '2*eta^2*(G^2 + sigma2)': { reason: 'no price of agreeing slowly', counterexample: apart(30) } },
     },
   },
 });

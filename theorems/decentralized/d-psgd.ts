@@ -1,11 +1,15 @@
-import { decentralizedSgd, gaussian, noNoise, on, pair, theorem, tiltedCopies, times } from 'boundlab';
+import { decentralizedSgd, gaussian, noNoise, on, pair, tabulate, theorem, tiltedCopies } from 'boundlab';
 
 /** Two nodes with one parabola, who agree after every round. */
 const two = (start: number, a: number, T: number) =>
-  on(tiltedCopies({ shape: 'bowl', curvature: 1, start: [start], pulls: times(2, () => [0]) }), pair({ weight: 0.5 }), {
-    a,
-    T,
-  });
+  on(
+    tiltedCopies({ shape: 'bowl', curvature: 1, start: [start], pulls: tabulate(2, () => [0]) }),
+    pair({ weight: 0.5 }),
+    {
+      a,
+      T,
+    },
+  );
 const quiet = on(two(3, 0.25, 80), noNoise({ sigma2: 0 }));
 /** Halfway up a wave the nodes are pulled apart until their slopes cancel: the mean model stays where it is. */
 const split = (weight: number) =>
@@ -23,8 +27,8 @@ const split = (weight: number) =>
 
 export default theorem({
   title: 'D-PSGD, smooth non-convex',
-  says: 'With short steps, the shape of the network hardly matters to decentralized SGD',
-  about:
+  summary: 'With short steps, the shape of the network hardly matters to decentralized SGD',
+  notes:
     'The network enters with the square of the step size, the speedup by n workers with its first power. Steps may ' +
     'be as long as the network allows, however many workers there are. The published theorem shortens them by 6 ' +
     'sqrt(n), and where they are short charges 18 n times as much for different data as the second claim.',
@@ -53,29 +57,32 @@ export default theorem({
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2) when k >= 1 and eta*L <= (1 - rho)/2',
-      wrong: {
+      mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2)': {
-          fails: quiet,
-          why: 'a quarter of the first term',
+          counterexample: quiet,
+          reason: 'a quarter of the first term',
         },
-        '2*Delta/(eta*k) + eta*L*sigma2/n': { fails: split(0.5), why: 'different data said to cost nothing' },
+        '2*Delta/(eta*k) + eta*L*sigma2/n': {
+          counterexample: split(0.5),
+          reason: 'different data said to cost nothing',
+        },
       },
     },
     sharp: {
       claim:
         'E[meanGradSquared + (1 - eta*L)*mean_{j<k} nodeGradSquared_j] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
-      says: 'which follows from this, for steps up to twice as long',
-      attained: quiet,
-      near: { 0.3: split(0.5) },
-      wrong: {
+      summary: 'which follows from this, for steps up to twice as long',
+      attainedAt: quiet,
+      tightness: { 0.3: split(0.5) },
+      mutants: {
         'Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2': 'half of the first term',
         '2*Delta/(eta*k^2) + eta*L*sigma2/n + (L*R)^2': 'a rate of 1/k^2',
         '2*Delta/(eta*k) + eta*L*sigma2/(2*n) + (L*R)^2': {
-          fails: on(two(0, 0.1, 100), gaussian({ sigma2: 1 })),
-          why: 'half the noise',
+          counterexample: on(two(0, 0.1, 100), gaussian({ sigma2: 1 })),
+          reason: 'half the noise',
         },
       },
     },
   },
-  without: { mixing: { fails: on(split(0.1), { rho: 0 }), why: 'a network said to agree in one round' } },
+  without: { mixing: { counterexample: on(split(0.1), { rho: 0 }), reason: 'a network said to agree in one round' } },
 });

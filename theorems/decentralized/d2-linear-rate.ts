@@ -10,8 +10,8 @@ const nodes = (pull: number, weight: number, c: number, T: number) =>
 // As for NIDS, with B = I - W.
 export default theorem({
   title: 'D2, strongly convex: linear rate',
-  says: 'Without negative eigenvalues, D2 has the rate of descent or half that of gossip, if slower',
-  about:
+  summary: 'Without negative eigenvalues, D2 has the rate of descent or half that of gossip, if slower',
+  notes:
     'No eigenvalue of the network is negative, as with (I + W)/2 for any W. Without that D2 can diverge. Squared ' +
     'errors fall by rho, in gossip by rho^2.',
   source: ['li2019nids', 'tang2018, for the method', 'derived here: the constants'],
@@ -37,13 +37,15 @@ export default theorem({
   where: { rate: 'max((1 - eta*mu)^2, rho)' },
   claim: 'mean_i |x_i - x*|^2 <= rate^k*(D^2 + eta^2*rho/(1 - rho)*sigma2)',
 
-  attained: nodes(0, 0.4, 0.1, 20),
-  wrong: {
+  attainedAt: nodes(0, 0.4, 0.1, 20),
+  mutants: {
     '(1 - eta*mu)^(2*k)*(D^2 + eta^2*rho/(1 - rho)*sigma2)': {
-      fails: nodes(1, 0.05, 0.9, 10),
-      why: 'the rate of a single node',
+      counterexample: nodes(1, 0.05, 0.9, 10),
+      reason: 'the rate of a single node',
     },
-    'rate^k*D^2': { fails: nodes(1, 0.1, 0.5, 4), why: 'different data said to cost nothing' },
+    'rate^k*D^2': { counterexample: nodes(1, 0.1, 0.5, 4), reason: 'different data said to cost nothing' },
   },
-  without: { 'lambdaMin >= 0': { fails: nodes(1, 0.9, 0.1, 40), why: 'weights that swap more than they average' } },
+  without: {
+    'lambdaMin >= 0': { counterexample: nodes(1, 0.9, 0.1, 40), reason: 'weights that swap more than they average' },
+  },
 });

@@ -1,7 +1,7 @@
-import { decentralizedGradientDescent, on, ring, theorem, tiltedCopies, times } from 'boundlab';
+import { decentralizedGradientDescent, on, ring, tabulate, theorem, tiltedCopies } from 'boundlab';
 
 /** Nodes on a ring whose gradients hardly change, and differ by one cosine wave around it. */
-const pulls = times(8, (i) => [Math.cos((2 * Math.PI * i) / 8)]);
+const pulls = tabulate(8, (i) => [Math.cos((2 * Math.PI * i) / 8)]);
 const wave = (T: number) =>
   on(tiltedCopies({ shape: 'bowl', curvature: 1, start: [0], pulls }), ring({ nodes: 8, self: 1 / 3 }), {
     a: 0.001,
@@ -10,8 +10,8 @@ const wave = (T: number) =>
 
 export default theorem({
   title: 'DGD: how far the nodes disagree',
-  says: 'With short steps, nodes disagree by about eta zeta/(1 - rho) at most, on any smooth losses',
-  about: 'All nodes start from the same model, and x is their mean. The source bounds the gradients themselves.',
+  summary: 'With short steps, nodes disagree by about eta zeta/(1 - rho) at most, on any smooth losses',
+  notes: 'All nodes start from the same model, and x is their mean. The source bounds the gradients themselves.',
   source: ['yuan2016', 'derived here: by how gradients differ'],
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)', 'doubly-stochastic', 'mixing(rho)'],
@@ -26,11 +26,11 @@ export default theorem({
   where: { q: 'rho + eta*L' },
   claim: 'sqrt(mean_i |x_i - x|^2) <= eta*sqrt(zeta2)*(1 - q^k)/(1 - q)',
 
-  attained: wave(1),
-  near: { 0.99: wave(30) },
-  wrong: {
+  attainedAt: wave(1),
+  tightness: { 0.99: wave(30) },
+  mutants: {
     'eta*sqrt(zeta2)': 'no price of a poor network',
     'eta*sqrt(zeta2)*(1 - q^k)/(1 - q^2)': 'the squared rate below',
   },
-  without: { mixing: { fails: on(wave(30), { rho: 0.5 }), why: 'a slower network than was told' } },
+  without: { mixing: { counterexample: on(wave(30), { rho: 0.5 }), reason: 'a slower network than was told' } },
 });

@@ -8,8 +8,8 @@ const slope = (T: number) =>
 // it, which is at most eta*G/(1 - rho).
 export default theorem({
   title: 'Decentralized subgradient method, convex',
-  says: 'On convex losses, decentralized descent keeps the rate 1/sqrt(T) on any connected network',
-  about:
+  summary: 'On convex losses, decentralized descent keeps the rate 1/sqrt(T) on any connected network',
+  notes:
     'With the best step, the bound is divided by the root of the spectral gap 1 - rho. On average over the steps, for the ' +
     'mean of the nodes; each node is within eta G sqrt(n)/(1 - rho) of it.',
   source: ['nedic2009', 'derived here: the constants'],
@@ -33,12 +33,12 @@ export default theorem({
     },
   },
 
-  near: { 0.3: slope(20) },
-  wrong: {
+  tightness: { 0.3: slope(20) },
+  mutants: {
     'D^2/(8*eta*k) + eta*G^2/2 + network': 'a quarter of the first term',
     'D^2/(2*eta*k) + eta*G^2/2': {
-      fails: on(tugOfWar({ points: [5], start: 0.5 }), pair({ weight: 0.01 }), { c: 3, T: 400 }),
-      why: 'a network said to cost nothing',
+      counterexample: on(tugOfWar({ points: [5], start: 0.5 }), pair({ weight: 0.01 }), { c: 3, T: 400 }),
+      reason: 'a network said to cost nothing',
     },
   },
 });

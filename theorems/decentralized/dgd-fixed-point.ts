@@ -10,8 +10,8 @@ const two = (pull: number, c: number, T: number) =>
 
 export default theorem({
   title: 'DGD: where it settles',
-  says: 'On strongly convex losses, DGD converges linearly to within O(eta/(1 - rho)) of the optimum',
-  about:
+  summary: 'On strongly convex losses, DGD converges linearly to within O(eta/(1 - rho)) of the optimum',
+  notes:
     'Its steps are gradient descent on the losses plus a penalty for disagreement, of weight 1/eta. The minimizer of ' +
     'that is not x*, unless all nodes have their own minimum there.',
   source: ['yuan2016', 'derived here: the constants'],
@@ -37,11 +37,11 @@ export default theorem({
   where: { b: 'eta*sqrt(kappa*sigma2)/(1 - rho)' },
   claim: 'sqrt(mean_i |x_i - x*|^2) <= (1 - eta*mu)^k*(D + b) + b',
 
-  attained: two(0, 0.5, 10),
-  near: { 0.9: two(1, 0.05, 200) },
-  wrong: {
+  attainedAt: two(0, 0.5, 10),
+  tightness: { 0.9: two(1, 0.05, 200) },
+  mutants: {
     '(1 - eta*mu)^k*(D + b)': 'the optimum itself',
     '(1 - 2*eta*mu)^k*(D + b) + b': 'twice the rate',
   },
-  without: { c: { fails: two(1, 2.2, 40), why: 'a step that a single node would bear' } },
+  without: { c: { counterexample: two(1, 2.2, 40), reason: 'a step that a single node would bear' } },
 });

@@ -10,8 +10,8 @@ const shaken = on(two(0, 0.25), rademacher({ B: 1 }), { T: 4 });
 
 export default theorem({
   title: 'Decentralized SGD: disagreement',
-  says: 'With short steps, data part nodes like eta/(1 - rho), noise only like eta/sqrt(1 - rho)',
-  about:
+  summary: 'With short steps, data part nodes like eta/(1 - rho), noise only like eta/sqrt(1 - rho)',
+  notes:
     'On any smooth losses, from one start; x is the mean of the nodes, and g_i - ∇f the noise of node i. They mix ' +
     'after their step, which gives both terms a factor rho: where all nodes are linked with equal weights they agree ' +
     'exactly.',
@@ -37,13 +37,15 @@ export default theorem({
   where: { q: 'rho*(1 + eta*L)' },
   claim: 'E[mean_i |x_i - x|^2] <= (eta*rho)^2*(sqrt(zeta2)/(1 - q) + sqrt(sigma2/(1 - q^2)))^2',
 
-  near: { 0.99: pulled, 0.49: shaken },
-  wrong: {
+  tightness: { 0.99: pulled, 0.49: shaken },
+  mutants: {
     '(eta*rho)^2*(sqrt(zeta2) + sqrt(sigma2))^2/(1 - q^2)': {
-      fails: pulled,
-      why: 'different data that cancel like noise',
+      counterexample: pulled,
+      reason: 'different data that cancel like noise',
     },
-    '(eta*rho)^2*zeta2/(1 - q)^2': { fails: shaken, why: 'noise said to cost nothing' },
+    '(eta*rho)^2*zeta2/(1 - q)^2': { counterexample: shaken, reason: 'noise said to cost nothing' },
   },
-  without: { 'mixing after the step': { method: decentralizedSgd, fails: pulled, why: 'mixing before it' } },
+  without: {
+    'mixing after the step': { method: decentralizedSgd, counterexample: pulled, reason: 'mixing before it' },
+  },
 });

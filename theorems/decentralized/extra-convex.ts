@@ -15,8 +15,8 @@ const apart = on(
 // |x|^2 + |y|^2_(1/B) falls by |x|^2_B + 2*<q, x> - |q|^2_(1/(I - B)).
 export default theorem({
   title: 'EXTRA, convex: rate 1/k',
-  says: 'On smooth convex losses, EXTRA with a constant step closes the gap at the rate 1/k',
-  about:
+  summary: 'On smooth convex losses, EXTRA with a constant step closes the gap at the rate 1/k',
+  notes:
     'However different the data are. x is the mean of the nodes, and both bounds are on average over the steps. The ' +
     'limit on the step is the paper’s, which has this rate for the squared residuals of optimality.',
   source: ['shi2015', 'derived here: the constants'],
@@ -43,14 +43,17 @@ export default theorem({
   claims: {
     gap: {
       claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1',
-      near: { 0.47: on(slope, { c: 0.05, T: 80 }) },
-      wrong: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'an accelerated rate' },
+      tightness: { 0.47: on(slope, { c: 0.05, T: 80 }) },
+      mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'an accelerated rate' },
     },
     disagreement: {
       claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1',
-      says: 'and the nodes come to agree',
-      wrong: {
-        '2*D^2/((1 - rho)*k)': { fails: on(apart, { c: 0.5, T: 4 }), why: 'different data said to cost nothing' },
+      summary: 'and the nodes come to agree',
+      mutants: {
+        '2*D^2/((1 - rho)*k)': {
+          counterexample: on(apart, { c: 0.5, T: 4 }),
+          reason: 'different data said to cost nothing',
+        },
       },
     },
   },

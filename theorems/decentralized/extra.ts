@@ -11,8 +11,8 @@ const apart = (weight: number, c: number, T: number) =>
 // |x+ - x|^2_(I - 3B/4) + 2 <q, x+> at least, and so by 2 (1/(eta L) - 1/limit) |q|^2.
 export default theorem({
   title: 'EXTRA: exact optimum, longest step',
-  says: 'On smooth convex losses and connected networks, EXTRA converges with steps up to 1/(2 L)',
-  about:
+  summary: 'On smooth convex losses and connected networks, EXTRA converges with steps up to 1/(2 L)',
+  notes:
     'The limit (5 + 3 lambda_n)/(4 L) is above the first published one, and cannot be raised: beyond it nodes with ' +
     'parabolas of curvature L swing apart.',
   source: ['shi2015', 'li2021extra', 'derived here: the constants'],
@@ -37,24 +37,24 @@ export default theorem({
   },
   where: { limit: '(5 + 3*lambdaMin)/4', errors: 'mean_{j<k} mean_i |∇f_i(x_{i,j}) - ∇f_i(x*)|^2' },
   claim: 'errors <= L*(D^2 + 2*eta^2*sigma2/(1 - rho))/(2*eta*(1 - c)*k) when k >= 1',
-  near: {
+  tightness: {
     0.9: on(
       apart(0.1, 0.02, 400),
       tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], minimizer: [0], start: [1] }),
     ),
   },
-  wrong: {
-    'L*D^2/(2*eta*(1 - c)*k)': { fails: apart(0.1, 0.5, 4), why: 'different data said to cost nothing' },
+  mutants: {
+    'L*D^2/(2*eta*(1 - c)*k)': { counterexample: apart(0.1, 0.5, 4), reason: 'different data said to cost nothing' },
     'L*(D^2 + 2*eta^2*sigma2/(1 - rho))/(2*eta*(1 - eta*L/2)*k)': {
-      fails: apart(0.5, 0.99, 40),
-      why: 'the limit of a single node',
+      counterexample: apart(0.5, 0.99, 40),
+      reason: 'the limit of a single node',
     },
   },
   without: {
     c: {
-      fails: apart(0.5, 1.02, 200),
-      instead: 'errors <= 100*sigma2 when k >= 1',
-      why: 'two percent beyond the limit it diverges',
+      counterexample: apart(0.5, 1.02, 200),
+      claim: 'errors <= 100*sigma2 when k >= 1',
+      reason: 'two percent beyond the limit it diverges',
     },
   },
 });

@@ -5,8 +5,8 @@ import { gradientTracking, on, pair, theorem, tiltedQuadratics } from 'boundlab'
 // For these steps d + p*X + q*Y with q = mu/(2*L^2) and p = 5/4*(mu/L + eta*L)/(1 - rho) shrinks by 1 - eta*mu/2.
 export default theorem({
   title: 'Gradient tracking: linear rate',
-  says: 'On strongly convex losses, gradient tracking converges linearly to the exact optimum',
-  about:
+  summary: 'On strongly convex losses, gradient tracking converges linearly to the exact optimum',
+  notes:
     'However different the data. Steps this short are enough, not needed: a square of the spectral gap, as published, and ' +
     'the root of the condition number.',
   source: ['qu2018', 'nedic2017', 'derived here: the constants'],
@@ -22,14 +22,14 @@ export default theorem({
   },
   claim: 'dist <= (1 - eta*mu/2)^k*(D + mu*zeta/(2*L^2))',
 
-  near: {
+  tightness: {
     0.85: on(
       tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], minimizer: [0], start: [1] }),
       pair({ weight: 0.5 }),
       { c: 1, T: 1 },
     ),
   },
-  wrong: {
+  mutants: {
     '(1 - 2*eta*mu)^k*(D + mu*zeta/(2*L^2))': 'four times the rate',
   },
 });

@@ -3,8 +3,8 @@ import { six } from './nodes.js';
 
 export default theorem({
   title: 'Gradient tracking: longest step',
-  says: 'On quadratics of one curvature, gradient tracking needs shorter steps than a single node',
-  about:
+  summary: 'On quadratics of one curvature, gradient tracking needs shorter steps than a single node',
+  notes:
     'A single node bears eta h < 2. Where all nodes are linked with equal weights the limit is a quarter of that, and on an even ring with weights 1/3 a ninth.',
   source: ['nedic2017, for the method', 'qu2018, likewise', 'derived here: the limit'],
 
@@ -20,8 +20,8 @@ export default theorem({
   where: { limit: '(1 + lambdaMin)^2/2' },
   claim: 'x -> x* <=> eta*h < limit',
 
-  tried: [six(0.99), six(1.01)],
-  wrong: {
+  examples: [six(0.99), six(1.01)],
+  mutants: {
     'eta*h < 1 + lambdaMin': 'the limit of decentralized gradient descent',
     'eta*h < (1 + lambdaMin)^2': 'twice the limit',
     'eta*h < 2': 'that of a single node',

@@ -23,8 +23,8 @@ const quiet = on(
 
 export default theorem({
   title: 'Decentralized SGD, random rounds',
-  says: 'Talking in one random step of m changes only the second-order term of decentralized SGD',
-  about:
+  summary: 'Talking in one random step of m changes only the second-order term of decentralized SGD',
+  notes:
     'MATCHA’s theorem needs of its random matchings only by how much they bring vectors closer in the mean square; ' +
     'here all links are up at once. The bounds follow from those of D-PSGD with q for rho: spectral gap and longest ' +
     'step are about m times smaller. g_i - ∇f is the noise of node i.',
@@ -69,13 +69,18 @@ export default theorem({
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/p + 4*zeta2/p^2) when k >= 1 and eta*L <= p/4',
-      wrong: { '2*Delta/(eta*k) + eta*L*sigma2/n': { fails: split(0.5), why: 'different data said to cost nothing' } },
+      mutants: {
+        '2*Delta/(eta*k) + eta*L*sigma2/n': {
+          counterexample: split(0.5),
+          reason: 'different data said to cost nothing',
+        },
+      },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
-      says: 'which follows from this, for longer steps too',
-      near: { 0.5: quiet },
-      wrong: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
+      summary: 'which follows from this, for longer steps too',
+      tightness: { 0.5: quiet },
+      mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
   },
 });

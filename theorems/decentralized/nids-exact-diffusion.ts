@@ -9,8 +9,8 @@ const apart = on(
 // The potential of `nids-linear-rate` falls by eta (2/L - eta) times the squared errors of the gradients.
 export default theorem({
   title: 'NIDS: a step that ignores the network',
-  says: 'On smooth convex losses, NIDS has the rate 1/k with any step below 2/L, whatever the network',
-  about:
+  summary: 'On smooth convex losses, NIDS has the rate 1/k with any step below 2/L, whatever the network',
+  notes:
     'As for a single node. The rate is that of the squared errors of the gradients, on average over the steps. The ' +
     'network has to be connected, and enters only the constant.',
   source: ['li2019nids', 'yuan2018', 'derived here: the constants'],
@@ -33,21 +33,24 @@ export default theorem({
   },
   where: { errors: 'mean_{j<k} mean_i |∇f_i(x_{i,j}) - ∇f_i(x*)|^2' },
   claim: 'errors <= (D^2 + eta^2*sigma2*(1 + rho)/(1 - rho))/(eta*(2/L - eta)*k) when k >= 1',
-  near: {
+  tightness: {
     0.9: on(apart, tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], minimizer: [0], start: [1] }), {
       c: 1.9,
       T: 40,
     }),
   },
-  wrong: {
-    'D^2/(eta*(2/L - eta)*k)': { fails: on(apart, { c: 1, T: 4 }), why: 'different data said to cost nothing' },
+  mutants: {
+    'D^2/(eta*(2/L - eta)*k)': {
+      counterexample: on(apart, { c: 1, T: 4 }),
+      reason: 'different data said to cost nothing',
+    },
     '(D^2 + eta^2*sigma2*(1 + rho)/(1 - rho))/(2*eta/L*k)': 'long steps at no price',
   },
   without: {
     'lazy weights': {
       method: dSquared,
-      fails: on(apart, pair({ weight: 0.9 }), { c: 0.05, T: 40 }),
-      why: 'W in place of (I + W)/2',
+      counterexample: on(apart, pair({ weight: 0.9 }), { c: 0.05, T: 40 }),
+      reason: 'W in place of (I + W)/2',
     },
   },
 });

@@ -16,8 +16,8 @@ const apart = on(
 // u+ = B w + (I - B) u. Where B is b, |x|^2 + (1 - b)/b*|u|^2 becomes (1 - b)*(|w|^2 + (1 - b)/b*|u|^2).
 export default theorem({
   title: 'NIDS, strongly convex: linear rate',
-  says: 'On strongly convex losses, NIDS has the rate of descent or, if slower, half of lazy gossip’s',
-  about: 'Condition number and network don’t multiply. Nodes may hold any strongly convex functions.',
+  summary: 'On strongly convex losses, NIDS has the rate of descent or, if slower, half of lazy gossip’s',
+  notes: 'Condition number and network don’t multiply. Nodes may hold any strongly convex functions.',
   source: ['li2019nids', 'derived here: the constants'],
 
   assumes: [
@@ -40,9 +40,12 @@ export default theorem({
   where: { rate: 'max((1 - eta*mu)^2, (1 + rho)/2)' },
   claim: 'mean_i |x_i - x*|^2 <= rate^k*(D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2)',
 
-  attained: alike,
-  wrong: {
-    '(1 - eta*mu)^(2*k)*(D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2)': { fails: apart, why: 'the rate of a single node' },
+  attainedAt: alike,
+  mutants: {
+    '(1 - eta*mu)^(2*k)*(D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2)': {
+      counterexample: apart,
+      reason: 'the rate of a single node',
+    },
     'rate^k*D^2': 'different data said to cost nothing',
     '((1 + rho)/2)^k*(D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2)': 'the rate of gossip alone',
   },

@@ -1,4 +1,4 @@
-import { experiment, meanSquare, meanVector, norm, plus, product, type Rows, theorem, times } from 'boundlab';
+import { addScaled, experiment, meanSquare, meanVector, norm, product, type Rows, tabulate, theorem } from 'boundlab';
 import { circulant, directed, NETWORK, pushed } from './push.js';
 
 /** Gradient push from 0 with any gradients, which repeat after three steps. */
@@ -7,17 +7,17 @@ const steps = experiment({
   variant: { divides: true },
   run({ n, g, eta, ...network }, { variant: { divides } }) {
     const { P, w, rho, delta } = pushed(network, n, 12);
-    const gradients = (k: number): Rows => times(n, (i) => g[4 * (k % 3) + i]);
-    const G = Math.max(...times(3, (k) => Math.sqrt(meanSquare(gradients(k).map(norm)))));
-    let x: Rows = times(n, () => [0, 0]);
+    const gradients = (k: number): Rows => tabulate(n, (i) => g[4 * (k % 3) + i]);
+    const G = Math.max(...tabulate(3, (k) => Math.sqrt(meanSquare(gradients(k).map(norm)))));
+    let x: Rows = tabulate(n, () => [0, 0]);
     let central = [0, 0];
-    return times(12, (k) => {
+    return tabulate(12, (k) => {
       x = product(
         P(k),
-        x.map((xi, i) => plus(xi, -eta, gradients(k)[i])),
+        x.map((xi, i) => addScaled(xi, -eta, gradients(k)[i])),
       );
-      central = plus(central, -eta, meanVector(gradients(k)));
-      const away = x.map((xi, i) => norm(plus(central, divides ? -1 / w[k + 1][i] : -1, xi)));
+      central = addScaled(central, -eta, meanVector(gradients(k)));
+      const away = x.map((xi, i) => norm(addScaled(central, divides ? -1 / w[k + 1][i] : -1, xi)));
       return { k: k + 1, rho, delta, G, apart: Math.sqrt(meanSquare(away)) };
     });
   },
@@ -25,19 +25,19 @@ const steps = experiment({
 
 /** Four nodes whose gradients never change. */
 const steady = (slopes: readonly number[], network: ReturnType<typeof circulant>) =>
-  steps({ ...network, n: 4, g: times(12, (i) => [slopes[i % 4], 0]), eta: 1 });
+  steps({ ...network, n: 4, g: tabulate(12, (i) => [slopes[i % 4], 0]), eta: 1 });
 /** A ring in both directions, on which the slowest vector is a wave. */
 const wave = steady([1, 0, -1, 0], circulant(1, [0, 3, 0]));
 /** All send to all, and most to the first. */
 const uneven = steady([1, 1, 1, 1], {
   ...circulant(1, [0, 0, 0]),
-  strengths: times(4, (i) => times(4, () => (i === 0 ? 1 : 0.2))),
+  strengths: tabulate(4, (i) => tabulate(4, () => (i === 0 ? 1 : 0.2))),
 });
 
 export default theorem({
   title: 'Gradient push follows the mean step',
-  says: 'Over one-way links, gradient push stays within order eta of descent on the mean gradient',
-  about:
+  summary: 'Over one-way links, gradient push stays within order eta of descent on the mean gradient',
+  notes:
     'Nodes step, x+ = P (x - eta g), and share out their weights likewise, w+ = P w from w = 1; their models are z = ' +
     'x/w. Each round has a column-stochastic P of its own. That keeps the sum, so the mean of x moves by the mean ' +
     'gradient alone.',
@@ -56,7 +56,13 @@ export default theorem({
   claim: 'apart <= eta*G/delta*(B/(1 - rho) - 1)',
   scale: 'eta*G',
 
-  attained: wave,
-  wrong: { 'eta*G*rho/delta': 'the last step alone', 'eta*G*(B/(1 - rho) - 1)': 'weights that stay 1' },
-  without: { 'division by the weights': { but: { divides: false }, fails: uneven, why: 'one node piles up too much' } },
+  attainedAt: wave,
+  mutants: { 'eta*G*rho/delta': 'the last step alone', 'eta*G*(B/(1 - rho) - 1)': 'weights that stay 1' },
+  without: {
+    'division by the weights': {
+      variant: { divides: false },
+      counterexample: uneven,
+      reason: 'one node piles up too much',
+    },
+  },
 });

@@ -1,15 +1,15 @@
 import {
+  addScaled,
   contradictingLabels,
   cosines,
   dot,
   experiment,
   meanVector,
   on,
-  plus,
   product,
   type Rows,
+  tabulate,
   theorem,
-  times,
 } from 'boundlab';
 import { examplesOf } from '../stability/examples.js';
 import { circulant, directed, NETWORK, pushed } from './push.js';
@@ -21,14 +21,14 @@ const push = experiment({
     const { count: n, slope } = examplesOf(machine);
     const [T, eta, sigma] = ['T', 'eta', 'sigma'].map(number);
     const { P, w, rho, delta } = pushed(network, n, T);
-    let x: Rows = times(n, () => world.objective!.start);
+    let x: Rows = tabulate(n, () => world.objective!.start);
     let squared = 0;
     for (let k = 0; k < T; k++) {
-      const gradient = meanVector(times(n, (i) => slope(i, meanVector(x))));
+      const gradient = meanVector(tabulate(n, (i) => slope(i, meanVector(x))));
       squared += dot(gradient, gradient) / T;
       const stepped = x.map((xi, i) => {
         const z = xi.map((entry) => entry / w[k][i]);
-        const next = plus(xi, -eta, slope(i, z));
+        const next = addScaled(xi, -eta, slope(i, z));
         return sigma > 0 ? next.with(0, next[0] - eta * sigma * random.sign()) : next;
       });
       x = product(P(k), stepped);
@@ -43,14 +43,17 @@ const wave = (start: number, h: number, r: number, T: number) =>
 /** Two nodes that are pulled apart from the optimum, of which the first hears more. */
 const split = on(
   contradictingLabels({ rows: [[2]], minimizer: [0], start: [0] }),
-  push({ ...circulant(1, [0, 0, 0]), strengths: times(4, (i) => times(4, (j) => (i === 1 && j === 0 ? 0.1 : 1))) }),
+  push({
+    ...circulant(1, [0, 0, 0]),
+    strengths: tabulate(4, (i) => tabulate(4, (j) => (i === 1 && j === 0 ? 0.1 : 1))),
+  }),
   { h: 1, r: 0, T: 4 },
 );
 
 export default theorem({
   title: 'Stochastic gradient push, non-convex',
-  says: 'Over one-way links that change, gradient push keeps SGD’s rate 1/sqrt(n T)',
-  about:
+  summary: 'Over one-way links that change, gradient push keeps SGD’s rate 1/sqrt(n T)',
+  notes:
     'Nodes take the steps x+ = P (x - eta g(x/w)) and w+ = P w, with column-stochastic P. With eta of the order ' +
     'sqrt(n/T) the network enters only a term 1/T. On the exponential graph of the source, with n = 2^B nodes, ' +
     'delta = 1 and rho = 0: then S = log2(n) - 1. In place of G, the source bounds how the nodes’ gradients differ.',
@@ -69,11 +72,11 @@ export default theorem({
       '$\\frac{1}{T} \\sum_{j<T} \\|\\nabla f(\\bar x_j)\\|^2$ mean squared gradient at the mean of the nodes [F^2/X^2]',
   },
   claim: 'E[squared] <= 2*Delta/(eta*T) + eta*L*sigma^2/n + (eta*L*S/delta)^2*(G^2 + sigma^2)',
-  given: '0 <= squared <= G^2',
-  near: { 0.4: wave(1.5, 0.2, 0, 10) },
-  wrong: {
+  samplingBound: '0 <= squared <= G^2',
+  tightness: { 0.4: wave(1.5, 0.2, 0, 10) },
+  mutants: {
     'Delta/(2*eta*T) + eta*L*sigma^2/n + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
-    '2*Delta/(eta*T) + (eta*L*S/delta)^2*(G^2 + sigma^2)': { fails: wave(0, 1, 1, 4), why: 'no floor' },
-    '2*Delta/(eta*T) + eta*L*sigma^2/n': { fails: split, why: 'different data said to cost nothing' },
+    '2*Delta/(eta*T) + (eta*L*S/delta)^2*(G^2 + sigma^2)': { counterexample: wave(0, 1, 1, 4), reason: 'no floor' },
+    '2*Delta/(eta*T) + eta*L*sigma^2/n': { counterexample: split, reason: 'different data said to cost nothing' },
   },
 });

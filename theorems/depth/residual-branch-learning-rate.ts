@@ -7,8 +7,8 @@ import {
   product,
   type Rows,
   singularValues,
+  tabulate,
   theorem,
-  times,
   transpose,
 } from 'boundlab';
 
@@ -17,7 +17,7 @@ const minimum = experiment({
   instance: { N: '1..8', d: '1..2', entries: '[-1, 1]^(16 x d)', a: '[0.03, 1]' },
   run({ N, entries, a }) {
     const d = entries[0].length;
-    const W = times(N, (l) => plusRows(identityMatrix(d), a, entries.slice(l * d, (l + 1) * d)));
+    const W = tabulate(N, (l) => plusRows(identityMatrix(d), a, entries.slice(l * d, (l + 1) * d)));
     const all = (some: Rows[]): Rows => some.reduce((before, one) => product(one, before), identityMatrix(d));
     // How the product moves with each weight of each layer, over a.
     const J = W.flatMap((_, l) =>
@@ -29,12 +29,12 @@ const minimum = experiment({
     return { sharpness, s, R: norm(entries.slice(0, N * d).flat()) };
   },
 });
-const equal = (w: number) => minimum({ N: 8, entries: times(16, () => [w]), a: 0.03 });
+const equal = (w: number) => minimum({ N: 8, entries: tabulate(16, () => [w]), a: 0.03 });
 
 export default theorem({
   title: 'Learning rate of deep residual networks',
-  says: 'With branches over sqrt(depth), linear ResNets of bounded norm have bounded sharpness',
-  about:
+  summary: 'With branches over sqrt(depth), linear ResNets of bounded norm have bounded sharpness',
+  notes:
     'N layers I + a W_l of any width, at any minimum of the squared error on white inputs. It is stable for rates ' +
     'below 2 over the sharpness. With a = 1 these fall like 1/N or faster. With a = 1/sqrt(N) the sharpness is at ' +
     'most exp(2 R) at any depth, for the norm R of all weights; and R = log(s) is about enough for a gain s in one ' +
@@ -56,13 +56,13 @@ export default theorem({
   claims: {
     above: {
       claim: 'sharpness <= a^2*N*exp(2*a*sqrt(N)*R)',
-      attained: equal(0),
-      wrong: { 'a^2*N*exp(a*sqrt(N)*R)': { fails: equal(1), why: 'half the exponent' } },
+      attainedAt: equal(0),
+      mutants: { 'a^2*N*exp(a*sqrt(N)*R)': { counterexample: equal(1), reason: 'half the exponent' } },
     },
     below: {
       claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
-      attained: equal(1),
-      wrong: { 'a*N*s^(2 - 2/N)': 'the factor of the branches not squared' },
+      attainedAt: equal(1),
+      mutants: { 'a*N*s^(2 - 2/N)': 'the factor of the branches not squared' },
     },
   },
 });

@@ -1,16 +1,16 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** A hundred more classes, of which the teacher is sure one way or the other, and the student knows nothing. */
 const many = on({
-  z: [5, 0, ...times(100, () => 0)],
-  v: [0, 0, ...times(100, (i) => (i % 2 === 0 ? 5 : -5))],
+  z: [5, 0, ...tabulate(100, () => 0)],
+  v: [0, 0, ...tabulate(100, (i) => (i % 2 === 0 ? 5 : -5))],
   tau: 200,
 });
 
 export default theorem({
   title: 'Distillation at high temperature',
-  says: 'At high temperature, distillation approaches least squares on the centred logits',
-  about:
+  summary: 'At high temperature, distillation approaches least squares on the centred logits',
+  notes:
     '(p - q)/tau is the gradient of the cross-entropy of the student to the teacher in its logits, and (a - b)/N that of half ' +
     'the mean squared difference of the centred logits. So the loss is multiplied by tau^2 in practice; what is left is of the order 1/tau.',
   source: ['hinton2015, Section 2.1', 'derived here: the remainder'],
@@ -37,12 +37,12 @@ export default theorem({
   claim: '|tau*(p - q) - (a - b)/N|_inf <= M^2*exp(M/tau)/(N*tau)',
   scale: '1',
 
-  near: { 0.9: many },
-  wrong: {
-    'M^3*exp(M/tau)/(N*tau^2)': { fails: many, why: 'one order smaller' },
+  tightness: { 0.9: many },
+  mutants: {
+    'M^3*exp(M/tau)/(N*tau^2)': { counterexample: many, reason: 'one order smaller' },
     '|tau*(p - q) - (z - v)/N|_inf <= M^2*exp(M/tau)/(N*tau)': {
-      fails: on({ z: [5, 4.5], v: [0, 0], tau: 10 }),
-      why: 'logits that are not centred: a constant added to all changes no answer',
+      counterexample: on({ z: [5, 4.5], v: [0, 0], tau: 10 }),
+      reason: 'logits that are not centred: a constant added to all changes no answer',
     },
   },
 });

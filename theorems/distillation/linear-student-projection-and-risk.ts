@@ -5,8 +5,8 @@ const sides = on({ X: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], n: 1, b
 
 export default theorem({
   title: 'The risk of a distilled linear student',
-  says: 'A student’s risk falls exponentially if inputs lie near the teacher’s direction',
-  about:
+  summary: 'A student’s risk falls exponentially if inputs lie near the teacher’s direction',
+  notes:
     'The student is the teacher’s projection on the span of n random inputs, as in ' +
     'distillation/linear-student-projection. Its risk is the chance that the two disagree.',
   source: 'phuong2019',
@@ -33,6 +33,6 @@ export default theorem({
   },
   claim: 'E[mean_{i<=m} (1 if <w, X_i>*<v, X_i> <= 0 else 0)] <= p(beta) + p(pi/2 - beta)^n',
 
-  near: { 0.49: sides },
-  wrong: { 'p(beta)*p(pi/2 - beta)^n': 'both events asked for at once' },
+  tightness: { 0.49: sides },
+  mutants: { 'p(beta)*p(pi/2 - beta)^n': 'both events asked for at once' },
 });

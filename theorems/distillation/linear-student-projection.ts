@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Distillation of a linear teacher',
-  says: 'From 0, a linear student learns the teacher’s projection on the span of its inputs',
-  about:
+  summary: 'From 0, a linear student learns the teacher’s projection on the span of its inputs',
+  notes:
     'Gradient descent on the cross-entropy to the teacher’s probabilities. The source has the limit of gradient flow.',
   source: ['phuong2019', 'derived here: the rate'],
 
@@ -32,10 +32,10 @@ export default theorem({
   claim: '|w_k - pinv(X)*X*v| <= (1 - mu/cosh(|v|)^2)^k*|v|',
   scale: '1',
 
-  near: { 0.8: on({ U: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], k: 4 }) },
-  wrong: { '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'twice the rate' },
+  tightness: { 0.8: on({ U: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], k: 4 }) },
+  mutants: { '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'twice the rate' },
   without: {
-    'soft labels': { where: { y_i: '1 if <X_i, v> > 0 else 0' }, why: 'answers only: the weights grow for ever' },
-    'a start at 0': { where: { w_0: '1_d' }, why: 'what no input shows stays as it was at the start' },
+    'soft labels': { where: { y_i: '1 if <X_i, v> > 0 else 0' }, reason: 'answers only: the weights grow for ever' },
+    'a start at 0': { where: { w_0: '1_d' }, reason: 'what no input shows stays as it was at the start' },
   },
 });

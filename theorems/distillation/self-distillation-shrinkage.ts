@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Self-distillation',
-  says: 'Self-distillation makes weak patterns of a kernel fade exponentially against strong ones',
-  about:
+  summary: 'Self-distillation makes weak patterns of a kernel fade exponentially against strong ones',
+  notes:
     'Kernel ridge regression is fitted to the labels, and then to its own predictions. The least penalty sets the ' +
     'rate; the source picks one anew in each round, by a tolerance on the loss. A single fit, however large its ' +
     'penalty, leaves at least the share d_1/d_2 of the ratio.',
@@ -39,8 +39,8 @@ export default theorem({
   },
   claim: '|<V_1, y_T>/<V_2, y_T>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>/<V_2, z>|',
 
-  attained: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }),
-  wrong: {
+  attainedAt: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }),
+  mutants: {
     '|<V_1, y_T>/<V_2, y_T>| >= d_1/d_2*|<V_1, z>/<V_2, z>|': 'no more than one fit with a larger penalty can do',
     '((1 + (max_t lambda_t)/d_2)/(1 + (max_t lambda_t)/d_1))^T*|<V_1, z>/<V_2, z>|':
       'the largest penalty for all rounds',

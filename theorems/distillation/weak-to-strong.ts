@@ -4,8 +4,8 @@ const line = on({ p: [1, 0], q: [2, 0], b: 0, w: [1.5, 1] });
 
 export default theorem({
   title: 'Weak-to-strong generalization',
-  says: 'A student whose convex class has the truth beats its teacher by their squared distance',
-  about:
+  summary: 'A student whose convex class has the truth beats its teacher by their squared distance',
+  notes:
     'The student is the least-squares fit of the teacher’s answers within its class. A convex class contains the ' +
     'segment between that fit and the truth: so classes that are segments are the general case.',
   source: 'charikar2024, Theorem 1',
@@ -28,7 +28,7 @@ export default theorem({
   },
   claim: '|s - y|^2 <= |w - y|^2 - |w - s|^2',
   scale: '|w - y|^2',
-  attained: line,
-  wrong: { '|w - y|^2 - 2*|w - s|^2': 'twice the gain' },
-  without: { b: { fails: on(line, { b: -1, w: [0, 0] }), why: 'a truth that the student can’t express' } },
+  attainedAt: line,
+  mutants: { '|w - y|^2 - 2*|w - s|^2': 'twice the gain' },
+  without: { b: { counterexample: on(line, { b: -1, w: [0, 0] }), reason: 'a truth that the student can’t express' } },
 });

@@ -1,18 +1,18 @@
-import { easgdInTurns, isotropicQuadratic, linearizedAdmmInTurns, on, theorem } from 'boundlab';
+import { isotropicQuadratic, on, roundRobinEasgd, roundRobinLinearizedAdmm, theorem } from 'boundlab';
 
 const at = (p: number, c: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, c, s: 2.5 });
 
 export default theorem({
   title: 'ADMM in turns diverges',
-  says: 'With three or more workers in turns, ADMM diverges on a quadratic if steps are short',
-  about:
+  summary: 'With three or more workers in turns, ADMM diverges on a quadratic if steps are short',
+  notes:
     'Linearized ADMM, with exact gradients. The bound is above 1 for all eta < rho/(16 (h + rho))^2, where elastic ' +
     'averaging with the same pull is stable. The root is the first term of an expansion in eta; that the last term ' +
     'covers the others is computed for a few p, not derived.',
   source: ['zhang2015, for examples', 'derived here: the law of short steps'],
 
   assumes: ['isotropic(h)'],
-  method: linearizedAdmmInTurns,
+  method: roundRobinLinearizedAdmm,
   parameters: { p: '3..6', c: '[0.00001, 0.01]', s: '[0.1, 10]', eta: 'c/h', rho: 's*h' },
   symbols: {
     p: 'workers',
@@ -22,18 +22,18 @@ export default theorem({
   },
   claim: 'rate >= 1 + sqrt(eta*rho)/16 - eta*(h + rho)',
 
-  tried: [at(3, 0.00001), at(8, 0.001)],
-  wrong: {
+  examples: [at(3, 0.00001), at(8, 0.001)],
+  mutants: {
     'rate <= 1': 'stable in turns as it is in rounds',
     '1 + sqrt(eta*rho)/15 - eta*(h + rho)': 'more than three workers have',
   },
   without: {
-    p: { instead: 'rate >= 1', fails: at(2, 0.0001), why: 'two workers are stable' },
+    p: { claim: 'rate >= 1', counterexample: at(2, 0.0001), reason: 'two workers are stable' },
     multipliers: {
-      method: easgdInTurns({ al: 'eta*rho' }),
-      instead: 'rate >= 1',
-      fails: at(3, 0.0001),
-      why: 'elastic averaging with the same pull is stable',
+      method: roundRobinEasgd({ al: 'eta*rho' }),
+      claim: 'rate >= 1',
+      counterexample: at(3, 0.0001),
+      reason: 'elastic averaging with the same pull is stable',
     },
   },
 });

@@ -4,8 +4,8 @@ const bowl = isotropicQuadratic({ curvature: 1, start: [1] });
 
 export default theorem({
   title: 'EASGD: noise of the center',
-  says: 'On a quadratic and at fixed pulls, the variance of EASGD’s center is in proportion to 1/p',
-  about:
+  summary: 'On a quadratic and at fixed pulls, the variance of EASGD’s center is in proportion to 1/p',
+  notes:
     'Each direction of curvature h by itself, with noise of variance 1 at each worker. As beta tends to 0, so does the ' +
     'variance: a slow center averages over time.',
   source: ['zhang2015', 'derived here: this form'],
@@ -25,21 +25,21 @@ export default theorem({
   claims: {
     center: {
       claim: 'Var[x] = beta*eta*(1 + r)/(p*h*(1 - r)*(2 + 2*r - c*beta))',
-      wrong: {
+      mutants: {
         'beta*eta*(1 + r)/(h*(1 - r)*(2 + 2*r - c*beta))': 'no gain from more workers',
         'eta/(p*h*(2 - c))': 'SGD on the joint batch',
       },
     },
     steadier: {
       claim: 'Var[x] <= Var[x_i] when beta <= 1',
-      says: 'a center that does not overshoot is less noisy than its workers',
-      wrong: {
+      summary: 'a center that does not overshoot is less noisy than its workers',
+      mutants: {
         'Var[x_i]/p': {
-          fails: on(bowl, { p: 6, c: 0.05, alpha: 0.4, beta: 1 }),
-          why: 'as steady as the mean of independent workers',
+          counterexample: on(bowl, { p: 6, c: 0.05, alpha: 0.4, beta: 1 }),
+          reason: 'as steady as the mean of independent workers',
         },
       },
     },
   },
-  tried: on(bowl, { p: 4, c: 0.2, alpha: 0.05, beta: 0.2 }),
+  examples: on(bowl, { p: 4, c: 0.2, alpha: 0.05, beta: 0.2 }),
 });

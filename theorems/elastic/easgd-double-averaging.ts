@@ -10,8 +10,8 @@ const long = on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }
 
 export default theorem({
   title: 'EASGD: center averaged over time',
-  says: 'On quadratics, EASGD’s time-averaged center becomes as good as the mean of all p k samples',
-  about:
+  summary: 'On quadratics, EASGD’s time-averaged center becomes as good as the mean of all p k samples',
+  notes:
     'Up to a term of higher order, for any pulls below 1 and steps up to (1 - alpha)/L. With normal noise no ' +
     'unbiased estimate from as many samples has less than sigma^2/(p k). The source has the limit.',
   source: ['zhang2015', 'polyak1992', 'derived here: the bound for every k'],
@@ -30,9 +30,9 @@ export default theorem({
   where: { R: 'sqrt(D^2 + eta*sigma2/(p*mu))', C: '(1 + (alpha + eta*L)/beta)*R/eta' },
   claim: 'E[|∇f(mean_{j<k} x_j)|^2] <= (sqrt(sigma2/(p*k)) + C/k)^2 when k >= 1',
 
-  near: { 0.7: long },
-  wrong: {
-    '(sqrt(sigma2/k)/p + C/k)^2': { fails: long, why: 'noise that falls with the square of the workers' },
+  tightness: { 0.7: long },
+  mutants: {
+    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long, reason: 'noise that falls with the square of the workers' },
     'sigma2/(p*k)': 'a start at no price',
   },
 });

@@ -11,8 +11,8 @@ const alike = on(tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], m
 
 export default theorem({
   title: 'EASGD on different data: where it settles',
-  says: 'On different data, elastic averaging with the pull rho settles within O(1/rho) of x*',
-  about:
+  summary: 'On different data, elastic averaging with the pull rho settles within O(1/rho) of x*',
+  notes:
     'It is gradient descent on the losses plus springs to the center x. So the center ends at the minimizer of the mean ' +
     'of the Moreau envelopes, as FedProx does.',
   source: ['zhang2015, for the method', 'derived here: the bound'],
@@ -42,9 +42,9 @@ export default theorem({
   },
   claim: 'dist <= q^k*start + bias',
 
-  near: { 0.94: apart(10, 800) },
-  wrong: {
-    'q^k*start': { fails: apart(10, 400), why: 'the optimum itself' },
-    '(1 - eta*mu)^k*start + bias': { fails: alike, why: 'the rate of a worker that is alone' },
+  tightness: { 0.94: apart(10, 800) },
+  mutants: {
+    'q^k*start': { counterexample: apart(10, 400), reason: 'the optimum itself' },
+    '(1 - eta*mu)^k*start + bias': { counterexample: alike, reason: 'the rate of a worker that is alone' },
   },
 });

@@ -1,14 +1,14 @@
-import { easgdInTurns, isotropicQuadratic, on, theorem } from 'boundlab';
+import { isotropicQuadratic, on, roundRobinEasgd, theorem } from 'boundlab';
 
 const at = (p: number, c: number, a: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, c, a });
 
 export default theorem({
   title: 'EASGD in turns: stability',
-  says: 'On a quadratic, EASGD in turns is stable for pulls below (4 - 2 eta h)/(4 - eta h)',
+  summary: 'On a quadratic, EASGD in turns is stable for pulls below (4 - 2 eta h)/(4 - eta h)',
   source: ['zhang2015', 'derived here: which numbers of workers need the limit'],
 
   assumes: ['isotropic(h)'],
-  method: easgdInTurns({ al: 'alpha' }),
+  method: roundRobinEasgd({ al: 'alpha' }),
   parameters: { p: '1..9', c: '(0, 2)', eta: 'c/h', a: '[0.01, 2]', alpha: 'a*limit' },
   symbols: {
     p: 'workers',
@@ -21,17 +21,17 @@ export default theorem({
   claims: {
     safe: {
       claim: 'rate <= 1 when alpha <= limit',
-      attained: [at(3, 1, 1), at(5, 0.1, 1)],
-      wrong: {
+      attainedAt: [at(3, 1, 1), at(5, 0.1, 1)],
+      mutants: {
         'when alpha < 1': 'a pull that does not overshoot by itself',
         'when alpha < 2 - eta*h': 'that of one worker',
       },
     },
     needed: {
       claim: 'x -> x* <=> alpha < limit when mod(p, 2) == 1',
-      says: 'needed for odd numbers of workers',
-      wrong: { 'when mod(p, 2) == 0': { fails: at(2, 1, 1.02), why: 'even numbers bear a little more' } },
+      summary: 'needed for odd numbers of workers',
+      mutants: { 'when mod(p, 2) == 0': { counterexample: at(2, 1, 1.02), reason: 'even numbers bear a little more' } },
     },
   },
-  tried: [at(3, 1, 0.999), at(3, 1, 1.003)],
+  examples: [at(3, 1, 0.999), at(3, 1, 1.003)],
 });

@@ -6,8 +6,8 @@ const noisy = on(parabola(0), gaussian({ sigma2: 1 }), { p: 1, alpha: 0.01, beta
 
 export default theorem({
   title: 'EASGD, strongly convex',
-  says: 'On strongly convex losses, elastic averaging converges linearly to at most SGD’s noise floor',
-  about: 'With short steps the rate is beta/(alpha + beta) times eta mu: the center holds the workers back.',
+  summary: 'On strongly convex losses, elastic averaging converges linearly to at most SGD’s noise floor',
+  notes: 'With short steps the rate is beta/(alpha + beta) times eta mu: the center holds the workers back.',
   source: ['zhang2015', 'derived here: the constants'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -34,12 +34,12 @@ export default theorem({
   },
   claim: 'E[distSquared] <= start + floor',
 
-  near: { 0.98: on(exact, { alpha: 0.1, beta: 0.5, h: 0.005, T: 1 }), 0.95: noisy },
-  wrong: {
+  tightness: { 0.98: on(exact, { alpha: 0.1, beta: 0.5, h: 0.005, T: 1 }), 0.95: noisy },
+  mutants: {
     '(1 - eta*mu)^k*D^2 + floor': {
-      fails: on(exact, { alpha: 0.1, beta: 0.1, h: 0.5, T: 10 }),
-      why: 'the center said to be as fast as a worker alone',
+      counterexample: on(exact, { alpha: 0.1, beta: 0.1, h: 0.5, T: 10 }),
+      reason: 'the center said to be as fast as a worker alone',
     },
-    'start + floor/2': { fails: noisy, why: 'half the floor' },
+    'start + floor/2': { counterexample: noisy, reason: 'half the floor' },
   },
 });

@@ -6,8 +6,8 @@ const noisy = on(parabola, rademacher({ B: 0.3 }));
 
 export default theorem({
   title: 'GRAWA: averaging by gradient norms',
-  says: 'On quadratics, GRAWA’s center converges at the rate of SGD, down to a noise floor',
-  about:
+  summary: 'On quadratics, GRAWA’s center converges at the rate of SGD, down to a noise floor',
+  notes:
     'The center weighs each worker by one over the length of its gradient. So one worker near the minimum is enough to ' +
     'bring it near. The bound promises no gain from several.',
   source: ['dimlioglu2024, for the method', 'derived here: both bounds'],
@@ -27,18 +27,18 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[gradSquared] <= (1 - eta*mu)^(2*k)*gradSquared0 + eta*L^2*sigma2/(mu*(2 - eta*mu))',
-      attained: together,
-      wrong: { '(1 - eta*mu)^(2*k)*gradSquared0': { fails: on(noisy, { p: 1 }), why: 'no floor' } },
+      attainedAt: together,
+      mutants: { '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy, { p: 1 }), reason: 'no floor' } },
     },
     center: {
       claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
-      says: 'since its gradient is at most the harmonic mean of the workers’',
-      attained: together,
-      wrong: { 'min_i |∇f(x_i)|': { fails: noisy, why: 'as flat as the flattest worker' } },
+      summary: 'since its gradient is at most the harmonic mean of the workers’',
+      attainedAt: together,
+      mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy, reason: 'as flat as the flattest worker' } },
       without: {
         quadratic: {
-          fails: on(parabola, ridgedHuber({ kink: 0.1, L: 1, mu: 0.05, start: 1 }), rademacher({ B: 1.8 })),
-          why: 'far away the gradient says little of the distance',
+          counterexample: on(parabola, ridgedHuber({ kink: 0.1, L: 1, mu: 0.05, start: 1 }), rademacher({ B: 1.8 })),
+          reason: 'far away the gradient says little of the distance',
         },
       },
     },

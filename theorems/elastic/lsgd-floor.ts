@@ -5,8 +5,8 @@ const alone = (h: number, T: number, start = 0) =>
 
 export default theorem({
   title: 'Leader SGD: floor',
-  says: 'On strongly convex losses, following the best worker keeps SGD’s rate and noise floor',
-  about: 'For pulls up to 1/(2 kappa eta). The bound holds of each worker, whoever leads.',
+  summary: 'On strongly convex losses, following the best worker keeps SGD’s rate and noise floor',
+  notes: 'For pulls up to 1/(2 kappa eta). The bound holds of each worker, whoever leads.',
   source: ['teng2019', 'derived here: from the inequality of one step'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -19,7 +19,7 @@ export default theorem({
   },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*kappa*sigma2/2',
 
-  near: { 0.6: alone(1, 12) },
-  wrong: { '(1 - eta*mu)^k*Delta': 'no floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half of it' },
-  without: { h: { fails: alone(3.9, 12, 1), why: 'steps near 2/L' } },
+  tightness: { 0.6: alone(1, 12) },
+  mutants: { '(1 - eta*mu)^k*Delta': 'no floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half of it' },
+  without: { h: { counterexample: alone(3.9, 12, 1), reason: 'steps near 2/L' } },
 });

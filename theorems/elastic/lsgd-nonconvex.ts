@@ -4,8 +4,8 @@ const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] })
 
 export default theorem({
   title: 'Leader SGD, non-convex',
-  says: 'Whatever the pull on the others, Leader SGD’s best worker finds stationary points like SGD',
-  about: 'Any number of workers x_i. The bound holds of the leader’s gradient, and so of the smallest.',
+  summary: 'Whatever the pull on the others, Leader SGD’s best worker finds stationary points like SGD',
+  notes: 'Any number of workers x_i. The bound holds of the leader’s gradient, and so of the smallest.',
   source: ['teng2019', 'derived here'],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
@@ -14,11 +14,11 @@ export default theorem({
   symbols: { p: 'workers', c: 'pull in units of L', lambda: '$\\lambda$ pull towards the best worker [F/X^2]' },
   claim: 'E[mean_{j<k} min_i |∇f(x_{i,j})|^2] <= 2*Delta/(eta*k) + eta*L*sigma2 when k >= 1',
 
-  attained: on(parabola(1), noNoise({ sigma2: 0 }), { p: 3, h: 1, c: 1, T: 1 }),
-  wrong: {
+  attainedAt: on(parabola(1), noNoise({ sigma2: 0 }), { p: 3, h: 1, c: 1, T: 1 }),
+  mutants: {
     '2*Delta/(eta*k)': {
-      fails: on(parabola(0), gaussian({ sigma2: 1 }), { p: 2, h: 1, c: 0, T: 20 }),
-      why: 'no floor',
+      counterexample: on(parabola(0), gaussian({ sigma2: 1 }), { p: 2, h: 1, c: 0, T: 20 }),
+      reason: 'no floor',
     },
   },
 });

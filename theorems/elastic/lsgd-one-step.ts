@@ -5,8 +5,8 @@ const parabola = (b: number, h: number, c: number) =>
 
 export default theorem({
   title: 'Leader SGD: what a leader adds',
-  says: 'On strongly convex losses, a leader’s pull adds to SGD’s rate, and its gap to the floor',
-  about:
+  summary: 'On strongly convex losses, a leader’s pull adds to SGD’s rate, and its gap to the floor',
+  notes:
     'The leader z stands still; the proof takes any point. For k = 1 this is the source’s inequality. Two leaders, ' +
     'as on a network, pull like one at their weighted mean, whose loss is at most the same mean of theirs.',
   source: ['teng2019', 'he2024, for two leaders', 'derived here: k steps'],
@@ -24,16 +24,16 @@ export default theorem({
   },
   claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
 
-  near: { 0.97: parabola(0, 0.02, 1) },
-  wrong: {
+  tightness: { 0.97: parabola(0, 0.02, 1) },
+  mutants: {
     'q^k*Delta + (1 - q^k)*eta*L*sigma2/(2*(mu + lambda))': {
-      fails: parabola(-1, 1, 1),
-      why: 'the faster rate all the way, whoever leads',
+      counterexample: parabola(-1, 1, 1),
+      reason: 'the faster rate all the way, whoever leads',
     },
     'q^k*Delta + (1 - q^k)*lambda*(f(z) - f*)/(mu + lambda)': {
-      fails: on(parabola(1, 1, 1), rademacher({ B: 3 })),
-      why: 'no noise floor',
+      counterexample: on(parabola(1, 1, 1), rademacher({ B: 3 })),
+      reason: 'no noise floor',
     },
   },
-  without: { c: { fails: parabola(1, 0.2, 4), why: 'a pull that throws the worker past its leader' } },
+  without: { c: { counterexample: parabola(1, 0.2, 4), reason: 'a pull that throws the worker past its leader' } },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'The catapult',
-  says: 'On (u v)^2/2, rates of 2 to 4 over the sharpness can raise the loss, and lower the sharpness',
-  about:
+  summary: 'On (u v)^2/2, rates of 2 to 4 over the sharpness can raise the loss, and lower the sharpness',
+  notes:
     'Between 2 and 4 over the sharpness the loss can grow by any factor before it falls to 0. Sharpness is u^2 + v^2 here, the largest curvature where the loss is 0, and ' +
     'each step lowers it. This is the source’s network of any width: u and v act through |u + v| and |u - v| alone, as two numbers do.',
   source: ['lewkowycz2020', 'derived here: the sum of all losses'],
@@ -13,28 +13,28 @@ export default theorem({
   parameters: { x0: '[0.1, 3], [0.1, 3]', eta: '[0.01, 20]', T: '100' },
   when: 'q < 4',
   symbols: { q: 'step size times the sharpness at the start' },
-  errata: {
+  falseClaims: {
     'f(x+) <= f(x) when q >= 2': 'folklore: a rate that works lowers the loss in every step',
     'f(x) >= 0.001 when q >= 2.1 and k == 100': 'folklore: beyond 2 over the sharpness training fails',
   },
   claims: {
     sharpness: {
       claim: '|x+|^2 = |x|^2 + 2*eta*f(x)*(eta*|x|^2 - 4)',
-      wrong: { '|x|^2 + 2*eta*f(x)*(eta*|x|^2 - 2)': 'a limit at 2' },
+      mutants: { '|x|^2 + 2*eta*f(x)*(eta*|x|^2 - 2)': 'a limit at 2' },
     },
     flatter: {
       claim: '|x+|^2 <= |x|^2',
-      attained: on({ x0: [3, 0.1], eta: 0.38 }),
+      attainedAt: on({ x0: [3, 0.1], eta: 0.38 }),
       without: {
-        'eta*|x0|^2 < 4': { fails: on({ x0: [3, 0.1], eta: 0.5 }), why: 'beyond 4 it explodes for good' },
+        'eta*|x0|^2 < 4': { counterexample: on({ x0: [3, 0.1], eta: 0.5 }), reason: 'beyond 4 it explodes for good' },
       },
     },
     total: {
       claim: 'sum_{j<k} f(x_j) <= |x0|^2/(2*eta*(4 - q))',
-      says: 'so the loss goes to 0',
-      near: { 0.8: on({ x0: [1, 1], eta: 0.05 }) },
-      wrong: { '|x0|^2/(4*eta*(4 - q))': 'half of it' },
+      summary: 'so the loss goes to 0',
+      tightness: { 0.8: on({ x0: [1, 1], eta: 0.05 }) },
+      mutants: { '|x0|^2/(4*eta*(4 - q))': 'half of it' },
     },
   },
-  tried: on({ x0: [3, 0.1], eta: 0.38 }),
+  examples: on({ x0: [3, 0.1], eta: 0.38 }),
 });

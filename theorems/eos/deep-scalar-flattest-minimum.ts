@@ -5,8 +5,8 @@ import {
   product,
   type Rows,
   singularValues,
+  tabulate,
   theorem,
-  times,
   transpose,
 } from 'boundlab';
 
@@ -17,7 +17,7 @@ const minimum = experiment({
   instance: { N: '1..4', d: '1..3', entries: '[-2, 2]^(12 x d)' },
   run({ N, entries }) {
     const d = entries[0].length;
-    const W = times(N, (l) => entries.slice(l * d, (l + 1) * d));
+    const W = tabulate(N, (l) => entries.slice(l * d, (l + 1) * d));
     const all = (some: Rows[]): Rows => some.reduce((before, one) => product(one, before), identityMatrix(d));
     // How the product moves with each weight of each layer.
     const J = W.flatMap((_, l) =>
@@ -30,12 +30,13 @@ const minimum = experiment({
 });
 
 /** All layers alike. */
-const balanced = (N: number, w: number) => minimum({ N, entries: times(12, (i) => (i % 2 === 0 ? [w, 0] : [0, 0.5])) });
+const balanced = (N: number, w: number) =>
+  minimum({ N, entries: tabulate(12, (i) => (i % 2 === 0 ? [w, 0] : [0, 0.5])) });
 
 export default theorem({
   title: 'Flattest minimum of a deep linear network',
-  says: 'With N linear layers and a target of norm s, no minimum is flatter than N s^(2 - 2/N)',
-  about:
+  summary: 'With N linear layers and a target of norm s, no minimum is flatter than N s^(2 - 2/N)',
+  notes:
     'Half the squared error on white inputs. No minimum is stable for rates above 2 over this sharpness. Targets below 1/2 are ' +
     'milder: there the sharpness first falls with the depth, and then grows.',
   source: 'mulayoff2020, Theorem 1',
@@ -46,6 +47,6 @@ export default theorem({
     sharpness: '$\\lambda_{\\max}$ largest curvature at the minimum',
   },
   claim: 'sharpness >= N*s^(2 - 2/N)',
-  attained: [balanced(2, 1.5), balanced(3, 1.5), balanced(4, 1)],
-  wrong: { 'N*s^2': 'the same for all depths but for the factor', 'N^2*s^(2 - 2/N)': 'a square too much' },
+  attainedAt: [balanced(2, 1.5), balanced(3, 1.5), balanced(4, 1)],
+  mutants: { 'N*s^2': 'the same for all depths but for the factor', 'N^2*s^(2 - 2/N)': 'a square too much' },
 });

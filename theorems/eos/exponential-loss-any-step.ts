@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Descent on the logarithm of the loss',
-  says: 'On separable data, 1/margin^2 long steps on the log of the loss make it as low as wished',
-  about: 'Any examples of length at most 1 that a plane through 0 separates, and any step size.',
+  summary: 'On separable data, 1/margin^2 long steps on the log of the loss make it as low as wished',
+  notes: 'Any examples of length at most 1 that a plane through 0 separates, and any step size.',
   source: ['zhang2025', 'derived here: the constant'],
 
   parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..20', eta: '[0.1, 30]' },
@@ -26,9 +26,12 @@ export default theorem({
     T: 'their number',
   },
   claim: 'f(mean_{t=0}^{T-1} x_t) <= exp(-eta/2*(gamma^2*T - 1))',
-  attained: on({ r: [[1]], u: [1], eta: 1, T: 5 }),
-  wrong: { 'exp(-eta*(gamma^2*T - 1))': 'twice the exponent' },
+  attainedAt: on({ r: [[1]], u: [1], eta: 1, T: 5 }),
+  mutants: { 'exp(-eta*(gamma^2*T - 1))': 'twice the exponent' },
   without: {
-    'the division by the loss': { where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' }, why: 'plain steps shrink with the loss' },
+    'the division by the loss': {
+      where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' },
+      reason: 'plain steps shrink with the loss',
+    },
   },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Logistic regression with huge steps',
-  says: 'On separable data, logistic regression learns with steps of any length',
-  about: 'Any examples of length at most 1 that a plane through 0 separates. The loss need not fall in each step.',
+  summary: 'On separable data, logistic regression learns with steps of any length',
+  notes: 'Any examples of length at most 1 that a plane through 0 separates. The loss need not fall in each step.',
   source: ['wu2024, Theorem 1', 'derived here: the constants'],
 
   parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..40', eta: '[0.1, 100]' },
@@ -28,12 +28,12 @@ export default theorem({
     a: 'steps times step size times squared margin',
   },
   claim: 'mean_{t=0}^{T-1} f(x_t) <= (2 + (log(a) + eta/2)^2)/(2*a) when a >= 1',
-  near: { 0.8: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
-  wrong: {
-    '(2 + log(a)^2)/(2*a)': { why: 'long steps for free', fails: on({ r: [[1]], u: [1], eta: 100, T: 1 }) },
+  tightness: { 0.8: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
+  mutants: {
+    '(2 + log(a)^2)/(2*a)': { reason: 'long steps for free', counterexample: on({ r: [[1]], u: [1], eta: 100, T: 1 }) },
     'f(x_{T-1}) <= f(x_0) when a >= 1': {
-      why: 'a loss that never rises',
-      fails: on({ r: rows('0.2 0.9; 0.2 0.9; 0.2 -0.9'), u: [1, 0], eta: 70, T: 2 }),
+      reason: 'a loss that never rises',
+      counterexample: on({ r: rows('0.2 0.9; 0.2 0.9; 0.2 -0.9'), u: [1, 0], eta: 70, T: 2 }),
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Two-cycle beyond the edge of stability',
-  says: 'On a quartic, descent has an attracting cycle for rates up to 1.236 times the stable one',
-  about:
+  summary: 'On a quartic, descent has an attracting cycle for rates up to 1.236 times the stable one',
+  notes:
     'The sharpness at the minima is 2 y, and the largest stable rate 1/y. Beyond it there is a ' +
     'cycle of two points p and q around a minimum, with p q = 1/eta and p^2 + q^2 = y + 1/eta.',
   source: ['chen2022', 'derived here: the closed form'],
@@ -27,14 +27,14 @@ export default theorem({
   claims: {
     attracts: {
       claim: 'abs(∇G(p)*∇G(q)) < 1 <=> eta*y < sqrt(5) - 1',
-      wrong: { 'eta*y < 1.24': 'a little farther' },
+      mutants: { 'eta*y < 1.24': 'a little farther' },
     },
     down: {
       claim: 'G(p) = q',
-      says: 'a step leads from p to q',
-      wrong: { '2*sqrt(y) - p': 'the mirror image' },
+      summary: 'a step leads from p to q',
+      mutants: { '2*sqrt(y) - p': 'the mirror image' },
     },
-    up: { claim: 'G(q) = p', says: 'and back', wrong: { 'sqrt(y)': 'into the minimum' } },
+    up: { claim: 'G(q) = p', summary: 'and back', mutants: { 'sqrt(y)': 'into the minimum' } },
   },
-  tried: [1.1, 1.235, 1.237].map((a) => on({ y: 2, a })),
+  examples: [1.1, 1.235, 1.237].map((a) => on({ y: 2, a })),
 });

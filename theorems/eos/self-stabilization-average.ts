@@ -16,8 +16,8 @@ const quarter = small(0.95, 0, Math.PI / 2);
 
 export default theorem({
   title: 'Self-stabilization at the edge',
-  says: 'In a model of the edge of stability, a swing holds the sharpness at 2/eta on average',
-  about:
+  summary: 'In a model of the edge of stability, a swing holds the sharpness at 2/eta on average',
+  notes:
     'The source’s model for short steps: X is the swing in the sharpest direction, and Y the sharpness less 2/eta. X grows ' +
     'at the rate X Y, and Y at alpha - beta X^2/2: training sharpens, and the swing flattens by the cubic term of the loss.',
   source: ['damian2023, for the model and its potential', 'derived here: the means'],
@@ -39,21 +39,27 @@ export default theorem({
   claims: {
     sharpness: {
       claim: 'abs(meanExcess) <= (sqrt(2*V) + V/2)/t',
-      near: { 0.95: small(0.95, 0, Math.PI) },
-      wrong: { 'sqrt(V)/t': 'less by the root of 2' },
+      tightness: { 0.95: small(0.95, 0, Math.PI) },
+      mutants: { 'sqrt(V)/t': 'less by the root of 2' },
     },
     bounded: {
       claim: 'abs(excess) <= sqrt(alpha*V)',
-      says: 'and it never strays far from there',
-      near: { 0.99: quarter },
-      wrong: { 'sqrt(alpha*V)*exp(-t/10)': 'a swing that dies down' },
-      without: { 'the cubic term': { but: { cubic: 0 }, fails: small(1, 0, 2), why: 'the sharpness grows for ever' } },
+      summary: 'and it never strays far from there',
+      tightness: { 0.99: quarter },
+      mutants: { 'sqrt(alpha*V)*exp(-t/10)': 'a swing that dies down' },
+      without: {
+        'the cubic term': {
+          variant: { cubic: 0 },
+          counterexample: small(1, 0, 2),
+          reason: 'the sharpness grows for ever',
+        },
+      },
     },
     swing: {
       claim: 'abs(meanSwing - 2*alpha/beta) <= 4*sqrt(alpha*V)/(beta*t)',
-      says: 'the swing balances the sharpening',
-      near: { 0.95: small(1, 0.05, Math.PI) },
-      wrong: { '2*sqrt(alpha*V)/(beta*t)': 'half of it' },
+      summary: 'the swing balances the sharpening',
+      tightness: { 0.95: small(1, 0.05, Math.PI) },
+      mutants: { '2*sqrt(alpha*V)/(beta*t)': 'half of it' },
     },
   },
 });

@@ -4,8 +4,8 @@ const sharp = on({ x0: [1, 0.1], eta: 2.5, T: 100 });
 
 export default theorem({
   title: 'Warmup on a product of two weights',
-  says: 'On (u v)^2/2, a rate of up to 3 over the sharpness presses the sharpness to 2/rate or less',
-  about:
+  summary: 'On (u v)^2/2, a rate of up to 3 over the sharpness presses the sharpness to 2/rate or less',
+  notes:
     'One stage of a warmup. The sharpness is u^2 + v^2 here, the largest curvature where the loss is 0. The bound tends ' +
     'to 2/eta, the sooner the more loss there is at the start. So a rate that grows by less than half in each stage, and ' +
     'waits, takes the sharpness down with it. Set at once beyond 4 over the sharpness, it only raises the sharpness.',
@@ -17,7 +17,7 @@ export default theorem({
   when: 'eta*|x0|^2 <= 3',
   claim: 'eta*|x|^2 <= 1 + (|x0|^2/(2*x0_1*x0_2))^(1/k) when k >= 1',
 
-  near: { 0.98: on(sharp, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
-  wrong: { '2': { fails: sharp, why: 'at the edge after one step' } },
-  without: { 'eta*|x0|^2 <= 3': { fails: on(sharp, { eta: 4.5, T: 5 }), why: 'the peak rate at once' } },
+  tightness: { 0.98: on(sharp, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
+  mutants: { '2': { counterexample: sharp, reason: 'at the edge after one step' } },
+  without: { 'eta*|x0|^2 <= 3': { counterexample: on(sharp, { eta: 4.5, T: 5 }), reason: 'the peak rate at once' } },
 });

@@ -4,8 +4,8 @@ const one = (q: number, k: number) => on({ A: [[1]], z: [1], q, k });
 
 export default theorem({
   title: 'Gradient descent beside its flow',
-  says: 'On a convex quadratic, short steps keep gradient descent near its flow for ever',
-  about:
+  summary: 'On a convex quadratic, short steps keep gradient descent near its flow for ever',
+  notes:
     'For any positive semidefinite Hessian, with the minimizer 0. On general smooth losses the distance can grow exponentially in time.',
   source: 'derived here: the largest |(1 - s)^k - exp(-s k)| over k',
 
@@ -26,7 +26,10 @@ export default theorem({
   claim: '|x_k - y(eta*k)| <= q*|z|/exp(1)',
   scale: '|z|/100',
 
-  attained: one(1, 1),
-  wrong: { 'q*|z|/6': 'less than half of it', 'q^2*|z|': { fails: one(0.1, 10), why: 'an error of second order' } },
-  without: { q: { fails: one(2.1, 10), why: 'longer steps diverge' } },
+  attainedAt: one(1, 1),
+  mutants: {
+    'q*|z|/6': 'less than half of it',
+    'q^2*|z|': { counterexample: one(0.1, 10), reason: 'an error of second order' },
+  },
+  without: { q: { counterexample: one(2.1, 10), reason: 'longer steps diverge' } },
 });

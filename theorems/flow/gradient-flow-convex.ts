@@ -2,8 +2,8 @@ import { absoluteValues, gradientFlow, minimaxConcavePenalty, on, theorem } from
 
 export default theorem({
   title: 'Gradient flow, convex',
-  says: 'On convex losses, gradient flow leaves a gap of at most D^2/(4 t) at time t',
-  about: 'The classic constant is twice as large.',
+  summary: 'On convex losses, gradient flow leaves a gap of at most D^2/(4 t) at time t',
+  notes: 'The classic constant is twice as large.',
   source: ['su2016', 'derived here: the exact constant, as the limit of proximal steps'],
 
   assumes: ['convex', 'minimizer', 'flowing'],
@@ -15,12 +15,12 @@ export default theorem({
   claim: 'gap <= D^2 / (4*t) when k >= 1',
 
   // A slope on which half of the way is done at that time.
-  attained: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
-  wrong: { 'D^2 / (8*t)': 'half the exact constant', 'D^2 / (4.2*t)': 'five percent less' },
+  attainedAt: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
+  mutants: { 'D^2 / (8*t)': 'half the exact constant', 'D^2 / (4.2*t)': 'five percent less' },
   without: {
     convex: {
-      fails: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 10 }),
-      why: 'on a plateau nothing moves',
+      counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 10 }),
+      reason: 'on a plateau nothing moves',
     },
   },
 });

@@ -4,7 +4,7 @@ const flat = (h: number) => on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }),
 
 export default theorem({
   title: 'Gradient flow under PL',
-  says: 'Under PL, gradient flow closes the gap exponentially fast, at a rate of at least 2 mu',
+  summary: 'Under PL, gradient flow closes the gap exponentially fast, at a rate of at least 2 mu',
   source: ['polyak1963', 'scieur2017, Proposition 11'],
 
   assumes: ['pl(mu)', 'minimizer', 'flowing'],
@@ -15,20 +15,20 @@ export default theorem({
   claims: {
     gap: {
       claim: 'gap <= Delta*exp(-2*mu*t)',
-      attained: [flat(0.2), flat(1)],
-      wrong: { 'Delta*exp(-2.02*mu*t)': 'one percent faster', 'Delta*exp(-4*mu*t)': 'twice as fast' },
+      attainedAt: [flat(0.2), flat(1)],
+      mutants: { 'Delta*exp(-2.02*mu*t)': 'one percent faster', 'Delta*exp(-4*mu*t)': 'twice as fast' },
       without: {
         pl: {
-          fails: on(flatBottom({ power: 4, weight: 0.25, start: [1] }), { h: 1, T: 5, mu: 0.5 }),
-          why: 'a bottom that is too flat',
+          counterexample: on(flatBottom({ power: 4, weight: 0.25, start: [1] }), { h: 1, T: 5, mu: 0.5 }),
+          reason: 'a bottom that is too flat',
         },
       },
     },
     distance: {
       claim: 'dist <= D*exp(-mu*t)',
       assumes: ['strongly-convex(mu)'],
-      attained: flat(0.2),
-      wrong: { 'D*exp(-2*mu*t)': 'the rate of the gap' },
+      attainedAt: flat(0.2),
+      mutants: { 'D*exp(-2*mu*t)': 'the rate of the gap' },
     },
   },
 });

@@ -4,8 +4,8 @@ const quartic = on(flatBottom({ power: 4, weight: 1, start: [1] }), { h: 5, T: 1
 
 export default theorem({
   title: 'Gradient flow under a KL inequality',
-  says: 'Under KL with exponent theta, the gap of the flow is O(t^(-1/(2 theta - 1)))',
-  about:
+  summary: 'Under KL with exponent theta, the gap of the flow is O(t^(-1/(2 theta - 1)))',
+  notes:
     'The Kurdyka-Lojasiewicz inequality asks for |∇f| >= g (gap/Delta)^theta below the level of the start. |x|^p ' +
     'has theta = 1 - 1/p: the flatter the minimum, the slower the rate.',
   source: ['lojasiewicz1963', 'derived here: by comparison with one variable'],
@@ -24,11 +24,11 @@ export default theorem({
   where: { t: 'k*tau' },
   claim: 'gap <= Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))',
 
-  attained: quartic,
-  wrong: {
+  attainedAt: quartic,
+  mutants: {
     'Delta*(1 + 1.02*(2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))': 'two percent faster',
     'Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-2/(2*theta - 1))': 'twice the exponent',
     'Delta*exp(-g^2*t/Delta)': 'an exponential decay',
   },
-  without: { kl: { fails: on(quartic, { g: 8 }), why: 'twice the slope there is' } },
+  without: { kl: { counterexample: on(quartic, { g: 8 }), reason: 'twice the slope there is' } },
 });

@@ -20,8 +20,8 @@ const motion = experiment({
 
 export default theorem({
   title: "Nesterov's accelerated flow",
-  says: 'On convex losses, accelerated flow leaves a gap of at most 2 D^2/t^2 at time t',
-  about:
+  summary: 'On convex losses, accelerated flow leaves a gap of at most 2 D^2/t^2 at time t',
+  notes:
     'The motion x″ + 3 x′/t + ∇f(x) = 0 from rest: accelerated gradient with infinitely short steps. Smoothness only ' +
     'makes it unique.',
   source: ['su2016', 'derived here: the constant is exact'],
@@ -38,13 +38,13 @@ export default theorem({
   claim: 'gap <= 2*D^2/t^2',
 
   // A slope down which half of the way is done at that time.
-  near: { 0.98: on(huber({ L: 1, kink: 0.01, start: 1 }), { s: 20 }) },
-  wrong: { 'D^2/t^2': 'half the constant' },
+  tightness: { 0.98: on(huber({ L: 1, kink: 0.01, start: 1 }), { s: 20 }) },
+  mutants: { 'D^2/t^2': 'half the constant' },
   without: {
     'damping 3/t': {
-      but: { r: 1 },
-      fails: on(quadratic({ spectrum: [1], start: [1] }), { s: 10 }),
-      why: 'damping 1/t lets it swing on',
+      variant: { r: 1 },
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { s: 10 }),
+      reason: 'damping 1/t lets it swing on',
     },
   },
 });

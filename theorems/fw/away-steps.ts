@@ -1,13 +1,13 @@
-import { diagonal, on, theorem, times } from 'boundlab';
+import { diagonal, on, tabulate, theorem } from 'boundlab';
 
 /** A round bowl whose solution is the middle of the first m of n corners. */
 const round = (n: number, m: number, k: number) =>
-  on({ w: times(n, () => 1), p: times(n, () => 0.3), A: diagonal(times(n, () => 0)), b: 0, m, k });
+  on({ w: tabulate(n, () => 1), p: tabulate(n, () => 0.3), A: diagonal(tabulate(n, () => 0)), b: 0, m, k });
 
 export default theorem({
   title: 'Frank-Wolfe with away steps',
-  says: 'With away steps, Frank-Wolfe converges linearly on strongly convex losses over a simplex',
-  about:
+  summary: 'With away steps, Frank-Wolfe converges linearly on strongly convex losses over a simplex',
+  notes:
     'For smooth losses, with the step that minimizes the parabola of curvature L. On any polytope the paper has the ' +
     'factor 1 - mu w^2/(4 L M^2) in at least half of the steps, for the pyramidal width w and the diameter M. The ' +
     'simplex of n corners has w^2 >= 4/n and M^2 = 2.',
@@ -53,7 +53,14 @@ export default theorem({
   },
   claim: 'f(x_k) <= (1 - mu/(2*n*L))^(k/2)*f(x_0)',
 
-  tried: round(3, 2, 100),
-  wrong: { '(1/4)^k*f(x_0)': { fails: round(8, 8, 5), why: 'a rate that does not depend on the number of corners' } },
-  without: { 'away steps': { where: { a_t: '0' }, fails: round(3, 2, 100), why: 'plain Frank-Wolfe zigzags' } },
+  examples: round(3, 2, 100),
+  mutants: {
+    '(1/4)^k*f(x_0)': {
+      counterexample: round(8, 8, 5),
+      reason: 'a rate that does not depend on the number of corners',
+    },
+  },
+  without: {
+    'away steps': { where: { a_t: '0' }, counterexample: round(3, 2, 100), reason: 'plain Frank-Wolfe zigzags' },
+  },
 });

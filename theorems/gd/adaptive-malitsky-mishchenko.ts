@@ -4,8 +4,8 @@ const slope = (h: number, T: number) => on(huber({ L: 1, kink: 0.01, start: 1 })
 
 export default theorem({
   title: 'Malitsky-Mishchenko adaptive steps',
-  says: 'On convex losses, steps measured from past gradients give the rate 1/k without knowing L',
-  about:
+  summary: 'On convex losses, steps measured from past gradients give the rate 1/k without knowing L',
+  notes:
     'Only the first step eta is chosen, and any will do. Its growth r starts at 0, as in the second source, so that ' +
     'the bound is known beforehand. The second claim has no L: the flatter the way, the longer the steps.',
   source: ['malitsky2020, Theorem 1', 'malitsky2023, for the start', 'derived here: the constant'],
@@ -18,21 +18,24 @@ export default theorem({
   claims: {
     rate: {
       claim: 'bestGap <= R/(k*min(2*eta, 1/L)) when k >= 1',
-      wrong: {
+      mutants: {
         'R/(4*k*min(2*eta, 1/L))': {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { h: 0.5, T: 1 }),
-          why: 'a quarter of it',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 0.5, T: 1 }),
+          reason: 'a quarter of it',
         },
       },
     },
     steps: {
       claim: 'bestGap <= R/(2*sum_{j<k} s_{j+1}) when k >= 1',
-      says: 'by the sum of the steps taken',
-      near: { 0.8: slope(81, 1) },
-      wrong: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
+      summary: 'by the sum of the steps taken',
+      tightness: { 0.8: slope(81, 1) },
+      mutants: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }), why: 'far from the dip there is no slope' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }),
+      reason: 'far from the dip there is no slope',
+    },
   },
 });

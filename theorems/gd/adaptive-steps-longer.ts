@@ -6,8 +6,8 @@ const slope = (h: number, T: number) => on(huber({ L: 1, kink: 0.01, start: 1 })
 // |x - x*|^2 + |x - x-|^2 + 2 s (1 + r) (f(x-) - f*).
 export default theorem({
   title: 'Adaptive gradient descent, longer steps',
-  says: 'Malitsky and Mishchenko’s steps may be sqrt(2) times as long, and keep the rate 1/k',
-  about:
+  summary: 'Malitsky and Mishchenko’s steps may be sqrt(2) times as long, and keep the rate 1/k',
+  notes:
     'A step is at most 1/(sqrt(2) c) for the curvature c just met, in place of 1/(2 c). Only the first, eta, is ' +
     'chosen, and any will do; the growth r starts at 0.',
   source: ['malitsky2023, Algorithm 1', 'derived here: the constant'],
@@ -25,21 +25,24 @@ export default theorem({
   claims: {
     rate: {
       claim: 'bestGap <= R/(k*min(2*eta, sqrt(2)/L)) when k >= 1',
-      wrong: {
+      mutants: {
         'R/(3*k*min(2*eta, sqrt(2)/L))': {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { h: 0.7, T: 1 }),
-          why: 'a third of it',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 0.7, T: 1 }),
+          reason: 'a third of it',
         },
       },
     },
     steps: {
       claim: 'bestGap <= R/(2*sum_{j<k} s_{j+1}) when k >= 1',
-      says: 'by the sum of the steps taken',
-      near: { 0.7: slope(70, 1) },
-      wrong: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
+      summary: 'by the sum of the steps taken',
+      tightness: { 0.7: slope(70, 1) },
+      mutants: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }), why: 'far from the dip there is no slope' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }),
+      reason: 'far from the dip there is no slope',
+    },
   },
 });

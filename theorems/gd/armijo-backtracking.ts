@@ -8,8 +8,8 @@ const straight = on(huber({ L: 1, kink: 0.01, start: 0.01 * (1 + 200 * 0.09) }),
 
 export default theorem({
   title: 'Backtracking line search',
-  says: 'From a long first trial, backtracking finds steps of at least order 1/L without knowing L',
-  about: 'Smoothness is needed only below the level of the start: short enough trials never leave that set.',
+  summary: 'From a long first trial, backtracking finds steps of at least order 1/L without knowing L',
+  notes: 'Smoothness is needed only below the level of the start: short enough trials never leave that set.',
   source: ['armijo1966', 'nocedal2006', 'nesterov2018'],
 
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
@@ -25,9 +25,9 @@ export default theorem({
   claims: {
     accepted: {
       claim: 'step >= shortest when k >= 1 and stepGradSquared > 0',
-      says: 'accepted steps are not short',
-      attained: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight],
-      wrong: {
+      summary: 'accepted steps are not short',
+      attainedAt: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight],
+      mutants: {
         'min(s, 2*(1 - c)/L)': 'the last reduction by b forgotten',
         'min(s, 2*b*c/L)': 'c in the place of 1 - c',
         '2*b*(1 - c)/L': 'the first trial forgotten, which no step exceeds',
@@ -36,19 +36,22 @@ export default theorem({
     },
     gradient: {
       claim: 'meanGradSquared <= Delta / (c*shortest*k) when k >= 1',
-      says: 'the mean squared gradient, hence the smallest, falls',
-      near: { 0.9: straight },
-      wrong: { 'Delta / (c*s*k)': 'the first trial for the accepted step', 'Delta / (c*shortest*k^2)': 'a rate 1/k^2' },
+      summary: 'the mean squared gradient, hence the smallest, falls',
+      tightness: { 0.9: straight },
+      mutants: {
+        'Delta / (c*s*k)': 'the first trial for the accepted step',
+        'Delta / (c*shortest*k^2)': 'a rate 1/k^2',
+      },
     },
   },
   without: {
     'sublevel-smooth': {
-      fails: on(power({ power: 1.5, start: 1e-8 }), { s: 1, b: 0.5, c: 0.5, T: 1, L: 1 }),
-      why: 'near 0 the curvature of |x|^1.5 has no bound, and accepted steps shrink',
+      counterexample: on(power({ power: 1.5, start: 1e-8 }), { s: 1, b: 0.5, c: 0.5, T: 1, L: 1 }),
+      reason: 'near 0 the curvature of |x|^1.5 has no bound, and accepted steps shrink',
     },
     'bounded-below': {
-      fails: on(slope({ slope: [-1], L: 1, start: [0] }), { s: 1, b: 0.5, c: 0.5, T: 20, Delta: 1 }),
-      why: 'on -x the gradient is 1 for ever',
+      counterexample: on(slope({ slope: [-1], L: 1, start: [0] }), { s: 1, b: 0.5, c: 0.5, T: 20, Delta: 1 }),
+      reason: 'on -x the gradient is 1 for ever',
     },
   },
 });

@@ -4,8 +4,8 @@ const four = (k: number) => on({ a: [1, 0.7, 0.3, 0.05], z: [1, 1, 1, 1], c: 0, 
 
 export default theorem({
   title: 'Barzilai-Borwein steps',
-  says: 'On a quadratic, Barzilai-Borwein steps converge at least at the rate 1 - 1/kappa',
-  about:
+  summary: 'On a quadratic, Barzilai-Borwein steps converge at least at the rate 1 - 1/kappa',
+  notes:
     'In the eigenvectors of the Hessian, with the minimizer 0. The gradient may rise in some steps: hence the factor ' +
     'before the rate, which is generous. The second claim is that of Li and Sun.',
   source: ['barzilai1988', 'dai2002', 'li2021', 'derived here: one factor for all directions'],
@@ -42,23 +42,23 @@ export default theorem({
   claims: {
     rate: {
       claim: '|g_k| <= kappa*(1 + kappa^4)^((d - 1)/2)*(1 - 1/kappa)^k*|g_0|',
-      wrong: {
-        '(1 - 1/kappa)^k*|g_0|': { fails: on(four(1), { c: 1 }), why: 'no factor' },
-        'max_{t<=k+1} (|g_t| - |g_{t-1}|) <= 0': { fails: four(20), why: 'gradients that never grow' },
+      mutants: {
+        '(1 - 1/kappa)^k*|g_0|': { counterexample: on(four(1), { c: 1 }), reason: 'no factor' },
+        'max_{t<=k+1} (|g_t| - |g_{t-1}|) <= 0': { counterexample: four(20), reason: 'gradients that never grow' },
       },
     },
     directions: {
       claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
-      says: 'each direction has a factor of its own',
-      attained: four(1),
-      wrong: { 'theta^(2*k)': { fails: four(1), why: 'twice the rate' } },
+      summary: 'each direction has a factor of its own',
+      attainedAt: four(1),
+      mutants: { 'theta^(2*k)': { counterexample: four(1), reason: 'twice the rate' } },
     },
   },
   without: {
     'a quadratic': {
       where: { g_t: 'h_1*x_t + (h_d - h_1)*max(min(x_t, 1), -1)' },
-      fails: on({ a: [0.1, 1], z: [2, 2], c: 0, k: 20 }),
-      why: 'less curvature far away: the steps run in circles',
+      counterexample: on({ a: [0.1, 1], z: [2, 2], c: 0, k: 20 }),
+      reason: 'less curvature far away: the steps run in circles',
     },
   },
 });

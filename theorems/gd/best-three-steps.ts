@@ -6,8 +6,8 @@ const slope = huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 });
 
 export default theorem({
   title: 'The best three steps known',
-  says: 'In the worst case, the best three steps found, 1.41, 2.41 and 1.5 over L, beat equal ones',
-  about:
+  summary: 'In the worst case, the best three steps found, 1.41, 2.41 and 1.5 over L, beat equal ones',
+  notes:
     'They guarantee L D^2/23.3, the best equal steps L D^2/22.0, and steps 1/L only L D^2/14. A parabola and a straight ' +
     'slope are equally bad for them. That no three steps do better is the finding of a numerical search in the first source.',
   source: ['dasgupta2022', 'grimmer2024composing'],
@@ -17,9 +17,9 @@ export default theorem({
   parameters: { T: '3..3' },
   claim: 'gap <= L*D^2/(12 + 8*sqrt(2)) when k == 3',
 
-  attained: [on(bowl, { T: 3 }), on(slope, { T: 3 })],
-  wrong: { 'when k >= 2': 'the same a step earlier' },
+  attainedAt: [on(bowl, { T: 3 }), on(slope, { T: 3 })],
+  mutants: { 'when k >= 2': 'the same a step earlier' },
   without: {
-    'unequal steps': { method: gradientDescent({ eta: '1.67/L' }), why: 'the best equal steps' },
+    'unequal steps': { method: gradientDescent({ eta: '1.67/L' }), reason: 'the best equal steps' },
   },
 });

@@ -6,8 +6,8 @@ const slope = (sum: number) => on(huber({ L: 1, kink: 1 / (2 * sum + 1), start: 
 
 export default theorem({
   title: 'The best two steps known',
-  says: 'In the worst case, the best two steps found, 1.41 and 1.88 over L, beat equal ones',
-  about:
+  summary: 'In the worst case, the best two steps found, 1.41 and 1.88 over L, beat equal ones',
+  notes:
     'On smooth convex losses they guarantee L D^2/15.16, the best equal steps L D^2/14.8, and steps 1/L only ' +
     'L D^2/10. That no two steps do better is the finding of a numerical search in the first source.',
   source: ['dasgupta2022', 'grimmer2024composing'],
@@ -18,14 +18,18 @@ export default theorem({
   symbols: { h: 'second step, times L: it makes a parabola and a straight slope equally bad' },
   claim: 'gap <= L*D^2/(4*(sqrt(2) + h) + 2) when k == 2',
 
-  attained: [bowl, slope(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)],
-  wrong: { 'when k >= 1': { fails: bowl, why: 'the same a step earlier' } },
+  attainedAt: [bowl, slope(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)],
+  mutants: { 'when k >= 1': { counterexample: bowl, reason: 'the same a step earlier' } },
   without: {
-    'unequal steps': { method: gradientDescent({ eta: '1.606/L' }), fails: slope(3.212), why: 'the best equal steps' },
+    'unequal steps': {
+      method: gradientDescent({ eta: '1.606/L' }),
+      counterexample: slope(3.212),
+      reason: 'the best equal steps',
+    },
     'this order': {
       method: gradientDescent({ eta: '(h if k = 0 else sqrt(2))/L' }),
-      fails: on(smoothConvexInterpolant({ L: 1, anchors: [[-1]], heights: [0.23], start: [1] }), { T: 2 }),
-      why: 'the long step first, from a steep side to a flat one',
+      counterexample: on(smoothConvexInterpolant({ L: 1, anchors: [[-1]], heights: [0.23], start: [1] }), { T: 2 }),
+      reason: 'the long step first, from a steep side to a flat one',
     },
   },
 });

@@ -8,8 +8,8 @@ const kinked = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * h +
 
 export default theorem({
   title: 'Gradient descent: exact for every step size',
-  says: 'In long runs on smooth convex losses, the best constant step in the worst case is near 2/L',
-  about:
+  summary: 'In long runs on smooth convex losses, the best constant step in the worst case is near 2/L',
+  notes:
     'Two functions compete: one nearly flat, for which steps are too short, and a quadratic of curvature L, for which they ' +
     'are too long. The best step for T steps makes both equally bad. Conjectured in 2014 and 2017, proved in 2024.',
   source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
@@ -22,8 +22,8 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gap <= L*D^2/2 * max(short, long)',
-      attained: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
-      wrong: {
+      attainedAt: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
+      mutants: {
         'L*D^2/2 * short': 'the first term alone, for long steps',
         'L*D^2/2 * long': 'the second term alone',
         'L*D^2/2 * max(short, (1 - h)^(2*k + 2))': 'the second term one step ahead',
@@ -32,25 +32,25 @@ export default theorem({
     },
     moderate: {
       claim: 'gap <= L*D^2 / (4*k*h + 2) when h <= 7/5',
-      says: 'there the first term is the larger one',
+      summary: 'there the first term is the larger one',
       proof: {
         potential: { x: 'L', gap: '2*h*k', g: 'h*k*(1 + h*k)/L' },
         step: { 'x*, x': '2*h', 'x, x+': '2*(k + 1)*(h*k + 1 + h)', 'x+, x': '2*(k + 1)*(h*k + 1)' },
         end: { 'x*, x': '2*h*k + 2' },
       },
-      attained: kinked(1.4, 10),
-      wrong: {
+      attainedAt: kinked(1.4, 10),
+      mutants: {
         'L*D^2 / (4*k*h + 3)': 'constant just below the exact one',
-        'when k >= 0': { fails: steep(5, 1.9), why: 'the same for long steps' },
+        'when k >= 0': { counterexample: steep(5, 1.9), reason: 'the same for long steps' },
       },
     },
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),
-      why: 'the gradient vanishes far from the minimum, and the gap stays',
+      counterexample: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),
+      reason: 'the gradient vanishes far from the minimum, and the gap stays',
     },
-    smooth: { fails: on(steep(5, 1.9), { L: 0.5 }), why: 'twice the curvature that is claimed' },
-    h: { fails: steep(30, 2.1), instead: 'L*D^2/2', why: 'steps beyond 2/L diverge' },
+    smooth: { counterexample: on(steep(5, 1.9), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
+    h: { counterexample: steep(30, 2.1), claim: 'L*D^2/2', reason: 'steps beyond 2/L diverge' },
   },
 });

@@ -6,7 +6,7 @@ const landing = (at: ReturnType<typeof on>) =>
 
 export default theorem({
   title: 'Gradient norm from the starting distance',
-  says: 'On smooth convex losses, twice the steps guarantee about half the gradient',
+  summary: 'On smooth convex losses, twice the steps guarantee about half the gradient',
   source: ['taylor2017', 'teboulle2023'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -22,23 +22,23 @@ export default theorem({
         start: { 'x*, x': '1' },
         scale: 'L/(2*h)',
       },
-      says: 'for short steps',
+      summary: 'for short steps',
       // The Huber function on whose kink the last step lands.
-      attained: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(landing),
-      wrong: { 'L*D/(k*h + 2)': 'constant just below the exact one', 'L*D/(k*h + 1)^2': 'an accelerated rate' },
+      attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(landing),
+      mutants: { 'L*D/(k*h + 2)': 'constant just below the exact one', 'L*D/(k*h + 1)^2': 'an accelerated rate' },
     },
     any: {
       claim: 'gradNorm <= L*D*max(1/(k*h + 1), abs(1 - h)^k)',
-      says: 'for all: long ones may jump to and fro across a bowl',
-      attained: [landing(on({ h: 1.5, T: 10 })), steep],
-      wrong: { 'L*D/(k*h + 1)': 'the form of short steps' },
+      summary: 'for all: long ones may jump to and fro across a bowl',
+      attainedAt: [landing(on({ h: 1.5, T: 10 })), steep],
+      mutants: { 'L*D/(k*h + 1)': 'the form of short steps' },
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }), why: 'first the way gets steeper' },
+    convex: { counterexample: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }), reason: 'first the way gets steeper' },
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
-      why: 'the slope of |x| is 1 for ever',
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
+      reason: 'the slope of |x| is 1 for ever',
     },
   },
 });

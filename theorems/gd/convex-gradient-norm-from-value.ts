@@ -6,7 +6,7 @@ const landing = (at: ReturnType<typeof on>) =>
 
 export default theorem({
   title: 'Gradient norm from the starting gap',
-  says: 'From a known gap on a convex loss, the squared gradient of descent falls at least like 1/k',
+  summary: 'From a known gap on a convex loss, the squared gradient of descent falls at least like 1/k',
   source: ['taylor2017', 'teboulle2023', 'rotaru2024'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -21,10 +21,10 @@ export default theorem({
         end: { 'x, x*': '1/2' },
         scale: '1/2',
       },
-      says: 'for short steps',
+      summary: 'for short steps',
       // The Huber function on whose kink the last step lands.
-      attained: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(landing),
-      wrong: {
+      attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(landing),
+      mutants: {
         '2*L*Delta/(2*k*h + 2)': 'constant just below the exact one',
         'L*Delta/(2*k*h + 1)': 'the factor 2 forgotten',
         '2*L*Delta/(k*h + 1)^2': 'an accelerated rate',
@@ -32,19 +32,19 @@ export default theorem({
     },
     any: {
       claim: 'gradSquared <= 2*L*Delta*max(1/(2*k*h + 1), (1 - h)^(2*k))',
-      says: 'for all: long ones may jump to and fro across a bowl',
-      attained: [landing(on({ h: 1.5, T: 10 })), steep],
-      wrong: { '2*L*Delta/(2*k*h + 1)': 'the form of short steps' },
+      summary: 'for all: long ones may jump to and fro across a bowl',
+      attainedAt: [landing(on({ h: 1.5, T: 10 })), steep],
+      mutants: { '2*L*Delta/(2*k*h + 1)': 'the form of short steps' },
     },
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }),
-      why: 'only the smallest gradient so far is small',
+      counterexample: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }),
+      reason: 'only the smallest gradient so far is small',
     },
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
-      why: 'the slope of |x| is 1 for ever',
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
+      reason: 'the slope of |x| is 1 for ever',
     },
   },
 });

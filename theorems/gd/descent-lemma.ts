@@ -4,8 +4,8 @@ const bowl = quadratic({ spectrum: [1], start: [1] });
 
 export default theorem({
   title: 'Descent lemma',
-  says: 'On an L-smooth loss, every gradient step shorter than 2/L goes down',
-  about: 'The first claim holds for every step; it is a decrease below 2/L.',
+  summary: 'On an L-smooth loss, every gradient step shorter than 2/L goes down',
+  notes: 'The first claim holds for every step; it is a decrease below 2/L.',
   source: 'nesterov2018, Section 1.2.3',
 
   assumes: ['smooth(L)', 'bounded-below'],
@@ -15,9 +15,9 @@ export default theorem({
     step: {
       claim: 'gap + eta*gradNormPrev^2 <= gapPrev + eta^2*L/2*gradNormPrev^2 when k >= 1',
       proof: { step: { 'x, x+': '1' } },
-      says: 'what a step gains at least',
-      attained: [on(bowl, { h: 1, T: 1 }), on(bowl, { h: 3, T: 2 })],
-      wrong: {
+      summary: 'what a step gains at least',
+      attainedAt: [on(bowl, { h: 1, T: 1 }), on(bowl, { h: 3, T: 2 })],
+      mutants: {
         'gap + eta*gradNormPrev^2 <= gapPrev + eta^2*L/4*gradNormPrev^2': 'half the curvature',
         'gap + eta*gradNormPrev^2 <= gapPrev + 0.98*eta^2*L/2*gradNormPrev^2': 'two percent less of it',
         'gap + eta*gradNormPrev^2 <= gapPrev': 'no curvature at all: the step promises what the slope does',
@@ -26,11 +26,19 @@ export default theorem({
     decrease: {
       claim: 'gap <= gapPrev when k >= 1 and h <= 2',
       proof: { step: { 'x, x+': '1' } },
-      attained: on(bowl, { h: 2, T: 3 }),
-      wrong: { 'when k >= 1 and h <= 2.05': { fails: on(bowl, { h: 2.05, T: 1 }), why: 'a step a little too long' } },
+      attainedAt: on(bowl, { h: 2, T: 3 }),
+      mutants: {
+        'when k >= 1 and h <= 2.05': {
+          counterexample: on(bowl, { h: 2.05, T: 1 }),
+          reason: 'a step a little too long',
+        },
+      },
     },
   },
   without: {
-    smooth: { fails: on(power({ power: 1.5, start: 0.1 }), { h: 1, T: 1, L: 1 }), why: 'a kink in the slope at 0' },
+    smooth: {
+      counterexample: on(power({ power: 1.5, start: 0.1 }), { h: 1, T: 1, L: 1 }),
+      reason: 'a kink in the slope at 0',
+    },
   },
 });

@@ -5,8 +5,8 @@ const zigzag = (T: number) => on(quadratic({ spectrum: [1, 0.1], start: [0.1, 1]
 
 export default theorem({
   title: 'Exact line search, strongly convex',
-  says: 'In the worst case, exact line search is no faster than the best constant step',
-  about: 'On quadratics this is the classic bound of steepest descent, attained at every step from the worst start.',
+  summary: 'In the worst case, exact line search is no faster than the best constant step',
+  notes: 'On quadratics this is the classic bound of steepest descent, attained at every step from the worst start.',
   source: ['deklerk2017, Theorem 1.2', 'kantorovich1948'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -26,14 +26,14 @@ export default theorem({
     },
   },
 
-  attained: [zigzag(1), zigzag(10)],
-  wrong: {
+  attainedAt: [zigzag(1), zigzag(10)],
+  mutants: {
     'q^(2*k) * Delta': 'the factor squared once more',
     '((sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu)))^(2*k) * Delta': 'an accelerated rate',
   },
   without: {
-    'strongly-convex': { fails: on(zigzag(5), { mu: 0.5 }), why: 'five times the convexity there is' },
-    smooth: { fails: on(zigzag(5), { L: 0.5 }), why: 'twice the curvature that is claimed' },
-    'the exact search': { method: gradientDescent({ eta: '0.1/L' }), why: 'short steps' },
+    'strongly-convex': { counterexample: on(zigzag(5), { mu: 0.5 }), reason: 'five times the convexity there is' },
+    smooth: { counterexample: on(zigzag(5), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
+    'the exact search': { method: gradientDescent({ eta: '0.1/L' }), reason: 'short steps' },
   },
 });

@@ -6,8 +6,8 @@ const short = (delta: number, h: number, T = 5) =>
 
 export default theorem({
   title: 'Gradient descent with absolute errors',
-  says: 'With short steps, errors in the gradient move the end by at most error over least curvature',
-  about:
+  summary: 'With short steps, errors in the gradient move the end by at most error over least curvature',
+  notes:
     'For steps up to 2/(mu + L) the ball tends to the radius delta/mu: that far out an error can cancel the ' +
     'gradient.',
   source: ['polyak1987, Chapter 4', 'derived here: each step contracts by r and adds eta delta'],
@@ -19,18 +19,24 @@ export default theorem({
   where: { ball: 'eta*delta*(1 - r^k)/(1 - r)' },
   claim: 'dist <= r^k * D + ball',
 
-  attained: [
+  attainedAt: [
     short(0.05, 1),
     short(0.01, 0.5),
     on(quadratic({ spectrum: [1], start: [1] }), absoluteError({ delta: 0.3, kind: 'long' }), { h: 1.7, T: 4 }),
   ],
-  wrong: {
+  mutants: {
     'r^k * D': 'the error ignored',
     'r^k * D + eta*delta': 'the error of the last step only',
     'max(r^k * D, ball)': 'the larger of the terms',
   },
   without: {
-    'absolute-error': { fails: on(short(0.05, 1, 20), { delta: 0.01 }), why: 'five times the error that is claimed' },
-    'strongly-convex': { fails: on(short(0.05, 1, 20), { mu: 0.5 }), why: 'five times the convexity there is' },
+    'absolute-error': {
+      counterexample: on(short(0.05, 1, 20), { delta: 0.01 }),
+      reason: 'five times the error that is claimed',
+    },
+    'strongly-convex': {
+      counterexample: on(short(0.05, 1, 20), { mu: 0.5 }),
+      reason: 'five times the convexity there is',
+    },
   },
 });

@@ -10,8 +10,8 @@ const balanced = (eps: number) => 2 / (1 + eps + 0.1 * (1 - eps));
 
 export default theorem({
   title: 'Gradient descent with relative errors',
-  says: 'On strongly convex losses, short steps converge linearly under any relative error below 1',
-  about:
+  summary: 'On strongly convex losses, short steps converge linearly under any relative error below 1',
+  notes:
     'An error of relative size eps acts as if the curvatures lay between me and Le. At eta = 2/(Le + me) the factor is ' +
     '((Le - me)/(Le + me))^2, as with exact line search. The distance need not contract like that: errors turn the step.',
   source: ['deklerk2020, Theorem 5.3', 'gannot2021', 'derived here: other steps, checked as exact worst cases'],
@@ -52,23 +52,30 @@ export default theorem({
     },
   ],
 
-  attained: [0.1, 0.6].flatMap((eps) => [flat(eps), steep(eps), flat(eps, 0.5)]),
-  wrong: {
+  attainedAt: [0.1, 0.6].flatMap((eps) => [flat(eps), steep(eps), flat(eps, 0.5)]),
+  mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * Delta': 'the error ignored',
     'r^(4*k) * Delta': 'the factor squared once more',
     '((Le - me)/(Le + me))^(2*k) * Delta': 'the factor of the best step claimed for all',
     'dist <= r^k * D': {
-      fails: on(quadratic({ spectrum: [0.1, 1], start: [1, 1] }), relativeError({ eps: 0.5, kind: 'turned' }), {
-        eta: balanced(0.5),
-        T: 1,
-      }),
-      why: 'the distance claimed to contract by the same factor',
+      counterexample: on(
+        quadratic({ spectrum: [0.1, 1], start: [1, 1] }),
+        relativeError({ eps: 0.5, kind: 'turned' }),
+        {
+          eta: balanced(0.5),
+          T: 1,
+        },
+      ),
+      reason: 'the distance claimed to contract by the same factor',
     },
   },
   without: {
-    'strongly-convex': { fails: on(flat(0.3, 0.5), { mu: 0.5 }), why: 'five times the convexity there is' },
-    smooth: { fails: on(steep(0.3, 1.6), { L: 0.5 }), why: 'twice the curvature that is claimed' },
-    'relative-error': { fails: on(flat(0.9, 0.9, 20), { eps: 0.1 }), why: 'nine times the error: hardly any progress' },
-    eta: { fails: steep(0.3, 2 / 1.1), instead: 'Delta', why: 'the best step of exact gradients diverges' },
+    'strongly-convex': { counterexample: on(flat(0.3, 0.5), { mu: 0.5 }), reason: 'five times the convexity there is' },
+    smooth: { counterexample: on(steep(0.3, 1.6), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
+    'relative-error': {
+      counterexample: on(flat(0.9, 0.9, 20), { eps: 0.1 }),
+      reason: 'nine times the error: hardly any progress',
+    },
+    eta: { counterexample: steep(0.3, 2 / 1.1), claim: 'Delta', reason: 'the best step of exact gradients diverges' },
   },
 });

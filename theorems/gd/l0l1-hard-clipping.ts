@@ -4,8 +4,8 @@ const steep = on(hyperbolicBowl({ steepness: 4, start: 4 }), { s: 0.1, T: 5 });
 
 export default theorem({
   title: 'Clipped gradient descent',
-  says: 'With clipping, steep regions cost a fixed number of steps, whatever the accuracy',
-  about:
+  summary: 'With clipping, steep regions cost a fixed number of steps, whatever the accuracy',
+  notes:
     'After the order of Delta L1^2/L0 steps the rate is that of an L0-smooth loss. The source takes s = 1/10, ' +
     'where 1/c = 11.2; its count of steps mixes L1^2 with a pure number, and so depends on the unit of length.',
   source: ['zhang2020, Theorem 3', 'derived here: the consistent form, for every s'],
@@ -18,20 +18,20 @@ export default theorem({
   claim: 'leastGradSquared <= L0*Delta/(c*(k + 1)) when k + 1 > Delta*L1^2/(c*L0)',
 
   // Down a long straight slope.
-  near: { 0.84: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },
-  wrong: {
+  tightness: { 0.84: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },
+  mutants: {
     '0.8*L0*Delta/(c*(k + 1))': 'a fifth less',
-    'when k >= 0': { fails: steep, why: 'the steep part forgotten' },
+    'when k >= 0': { counterexample: steep, reason: 'the steep part forgotten' },
   },
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
-      fails: on(hyperbolicBowl({ steepness: 1, start: 2.3 }), { s: 0.1, T: 80 }),
-      why: 'fixed steps shoot up the other side',
+      counterexample: on(hyperbolicBowl({ steepness: 1, start: 2.3 }), { s: 0.1, T: 80 }),
+      reason: 'fixed steps shoot up the other side',
     },
     'generalized-smooth': {
-      fails: on(power({ power: 1.5, start: 0.01 }), { s: 0.1, T: 80, L0: 1, L1: 0 }),
-      why: 'near the minimum the curvature has no bound, and the steps go to and fro',
+      counterexample: on(power({ power: 1.5, start: 0.01 }), { s: 0.1, T: 80, L0: 1, L1: 0 }),
+      reason: 'near the minimum the curvature has no bound, and the steps go to and fro',
     },
   },
 });

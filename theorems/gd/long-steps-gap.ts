@@ -7,8 +7,8 @@ const slope = on(huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 }), { T:
 
 export default theorem({
   title: 'Long steps made for the gap',
-  says: 'On convex losses, a pattern of T = 2^n - 1 long steps gives the gap the rate T^-1.27',
-  about:
+  summary: 'On convex losses, a pattern of T = 2^n - 1 long steps gives the gap the rate T^-1.27',
+  notes:
     'The steps of gd/reversed-schedule from the last to the first: ..., 4.60, sqrt(2), 1 + sqrt(2), 3/2. The worst ' +
     'gap/(L D^2/2) here and the worst |grad f|^2/(2 L Delta) there are the same number, 1/r, of the order T^-1.27. ' +
     'Where T - k is a power of 2, R is the r of the steps that follow.',
@@ -34,6 +34,6 @@ export default theorem({
   },
   claim: 'gap <= L*D^2/(2*r) when k == T and end',
 
-  attained: [...[1, 3, 7, 15].map(bowl), slope],
-  wrong: { 'when k == T': { fails: bowl(4), why: 'the same for any number of steps' } },
+  attainedAt: [...[1, 3, 7, 15].map(bowl), slope],
+  mutants: { 'when k == T': { counterexample: bowl(4), reason: 'the same for any number of steps' } },
 });

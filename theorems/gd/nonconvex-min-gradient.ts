@@ -10,8 +10,8 @@ const teeth = [on({ h: 1, T: 1 }), on({ h: 1, T: 30 }), on({ h: 0.5, T: 10 }), o
 
 export default theorem({
   title: 'Gradient descent: smallest gradient',
-  says: 'On smooth losses bounded below, descent’s least squared gradient falls at least like 1/k',
-  about: 'The classic bound needs smoothness only below the level of the start, for the iterates never leave it.',
+  summary: 'On smooth losses bounded below, descent’s least squared gradient falls at least like 1/k',
+  notes: 'The classic bound needs smoothness only below the level of the start, for the iterates never leave it.',
   source: ['nesterov2018, Section 1.2.3', 'abbaszadehpeivasti2022'],
 
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
@@ -20,47 +20,50 @@ export default theorem({
   claims: {
     classic: {
       claim: 'leastGradSquared <= 2*L*Delta / (h*(2 - h)*(k + 1))',
-      says: 'with the k + 1 gradients up to x_k',
+      summary: 'with the k + 1 gradients up to x_k',
       proof: {
         potential: { gap: '2*L/(h*(2 - h))' },
         scale: '1',
         step: { 'x+, x': '2*L/(h*(2 - h))' },
         end: { 'below x': '2*L/(h*(2 - h))' },
       },
-      wrong: {
+      mutants: {
         'L*Delta / (h*(2 - h)*(k + 1))': 'the factor 2 forgotten',
         '2*L*Delta / (k + 1)': 'the constant of h = 1',
       },
       without: {
-        'bounded-below': { fails: endless, why: 'on -x the gradient is 1 for ever' },
-        'sublevel-smooth': { fails: on(bowl, { h: 1.1, T: 10, L: 0.5 }), why: 'twice the curvature that is claimed' },
+        'bounded-below': { counterexample: endless, reason: 'on -x the gradient is 1 for ever' },
+        'sublevel-smooth': {
+          counterexample: on(bowl, { h: 1.1, T: 10, L: 0.5 }),
+          reason: 'twice the curvature that is claimed',
+        },
       },
     },
     short: {
       claim: 'leastGradSquared <= 4*L*Delta / (h*(4 - h)*k + 2) when h <= 1',
-      says: 'every gradient counts, the last one more',
+      summary: 'every gradient counts, the last one more',
       assumes: ['smooth(L)'],
       proof: {
         potential: { gap: '4*L', 1: 'h*(4 - h)*k*least' },
         step: { 'x, x+': '4*L', 'least x': 'h*(3 - h)', 'least x+': 'h' },
         end: { 'below x': '4*L', 'least x': '2' },
       },
-      attained: teeth,
-      wrong: {
+      attainedAt: teeth,
+      mutants: {
         '4*L*Delta / (h*(4 - h)*k + 3)': 'constant just below the exact one',
-        'when k >= 0': { fails: on(bowl, { h: 1.9, T: 1 }), why: 'the same for long steps' },
+        'when k >= 0': { counterexample: on(bowl, { h: 1.9, T: 1 }), reason: 'the same for long steps' },
       },
     },
     exact: {
       claim: 'leastGradSquared <= 4*L*Delta / (h*(4 - max(h, h^2))*k + 2) when h <= sqrt(3)',
-      says: 'exact up to h = 1',
+      summary: 'exact up to h = 1',
       assumes: ['smooth(L)'],
-      attained: teeth,
-      wrong: {
+      attainedAt: teeth,
+      mutants: {
         '4*L*Delta / (h*(4 - h)*k + 3)': 'constant just below the exact one',
         '4*L*Delta / (4*h*k + 2)': 'the denominator of convex functions',
         '2*L*Delta / (k + 1)^2': 'a rate 1/k^2',
-        'when k >= 0': { fails: on(bowl, { h: 1.9, T: 1 }), why: 'the form of short steps for long ones' },
+        'when k >= 0': { counterexample: on(bowl, { h: 1.9, T: 1 }), reason: 'the form of short steps for long ones' },
       },
     },
   },

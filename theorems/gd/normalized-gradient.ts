@@ -13,8 +13,8 @@ const swinging = on(quadratic({ spectrum: [1], start: [1] }), { h: 2 * Math.sqrt
 
 export default theorem({
   title: 'Normalized gradient descent',
-  says: 'On convex losses, the directions of the gradients are enough for the usual rates',
-  about:
+  summary: 'On convex losses, the directions of the gradients are enough for the usual rates',
+  notes:
     'k counts the points x_0, ..., x_{k-1}. At h = 1 the bounds are G D/sqrt(T) and L D^2/(2 T), without knowing G or L.',
   source: ['nesterov2018, Theorem 3.2.2', 'levy2017, for the smooth case', 'derived here: its constant'],
 
@@ -32,24 +32,24 @@ export default theorem({
     lipschitz: {
       claim: 'bestGap <= G*r when k >= 1',
       assumes: ['lipschitz(G)'],
-      attained: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })),
-      wrong: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'no floor for long steps' },
+      attainedAt: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })),
+      mutants: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'no floor for long steps' },
       without: {
         convex: {
-          fails: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
-          why: 'on a plateau there is no direction',
+          counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
+          reason: 'on a plateau there is no direction',
         },
       },
     },
     smooth: {
       claim: 'bestGap <= L/2*r^2 when k >= 1',
       assumes: ['smooth(L)'],
-      near: { 0.95: swinging },
-      wrong: { 'L/2*(r/2)^2': 'half the distance' },
+      tightness: { 0.95: swinging },
+      mutants: { 'L/2*(r/2)^2': 'half the distance' },
       without: {
         convex: {
-          fails: on(wavyBowl({ weight: 1, start: 3 }), { h: 1, T: 500 }),
-          why: 'a trap on the side of the bowl',
+          counterexample: on(wavyBowl({ weight: 1, start: 3 }), { h: 1, T: 500 }),
+          reason: 'a trap on the side of the bowl',
         },
       },
     },

@@ -4,8 +4,8 @@ const run = on({ L: 1, e: 1, x0: 7, T: 12 });
 
 export default theorem({
   title: 'Polyak’s step in chaos',
-  says: 'On a parabola, Polyak’s steps are chaotic if the least loss is guessed too low',
-  about:
+  summary: 'On a parabola, Polyak’s steps are chaotic if the least loss is guessed too low',
+  notes:
     'The steps are Newton’s for x^2 + c = 0, which has no solution. Each doubles the angle t: from almost all starts ' +
     'the iterates come near the minimum and go far away, again and again. For the best of them see gd/polyak-step-wrong-minimum.',
   source: ['orabona2025, that the steps do not converge', 'derived here: the formula'],
@@ -22,12 +22,12 @@ export default theorem({
   claim: 'x = sqrt(c)*cos(2^k*t)/sin(2^k*t) when |sin(2^k*t)| > 0.01',
   scale: 'sqrt(c)',
 
-  tried: run,
-  wrong: {
-    'x0/2^k': { fails: run, why: 'halved by each step, as with the right guess' },
+  examples: run,
+  mutants: {
+    'x0/2^k': { counterexample: run, reason: 'halved by each step, as with the right guess' },
     '|x| <= 10*sqrt(c) when k >= 5': {
-      fails: on(run, { x0: 4.65 }),
-      why: 'the last point said to stay near the minimum',
+      counterexample: on(run, { x0: 4.65 }),
+      reason: 'the last point said to stay near the minimum',
     },
   },
 });

@@ -7,8 +7,8 @@ const weight = '(taken^2/((L + mu)*taken - 1))';
 
 export default theorem({
   title: 'Gradient descent with doubled Polyak steps',
-  says: 'On strongly convex losses, doubled Polyak steps have the guarantee of the best constant step',
-  about: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
+  summary: 'On strongly convex losses, doubled Polyak steps have the guarantee of the best constant step',
+  notes: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
   source: 'barre2020, Proposition 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -31,21 +31,21 @@ export default theorem({
           polyak: `2*taken - (L + mu)*${weight}`,
         },
       },
-      attained: [balanced(0.1, 10), balanced(0.5, 5)],
-      wrong: { 'q^(2*k)*D^2': 'the factor squared once more' },
+      attainedAt: [balanced(0.1, 10), balanced(0.5, 5)],
+      mutants: { 'q^(2*k)*D^2': 'the factor squared once more' },
       without: {
         'strongly-convex': {
-          fails: on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 20, mu: 0.5 }),
-          why: 'on the straight part the step jumps to the other side, almost as far away',
+          counterexample: on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 20, mu: 0.5 }),
+          reason: 'on the straight part the step jumps to the other side, almost as far away',
         },
-        'the doubled step': { parameters: { c: '1' }, why: 'the plain step halves the distance, this one arrives' },
+        'the doubled step': { parameters: { c: '1' }, reason: 'the plain step halves the distance, this one arrives' },
       },
     },
     oneStep: {
       claim: 'distSquared <= factor*distSquaredPrev when k == 1',
-      says: 'the first step, of the length taken, from any start: so every step',
-      attained: balanced(0.1, 1),
-      wrong: { '(taken*L - 1)*(1 - taken*mu)*distSquaredPrev': 'the denominator forgotten' },
+      summary: 'the first step, of the length taken, from any start: so every step',
+      attainedAt: balanced(0.1, 1),
+      mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquaredPrev': 'the denominator forgotten' },
     },
   },
 });

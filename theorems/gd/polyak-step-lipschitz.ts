@@ -4,8 +4,8 @@ const resisting = (n: number) => on(resistingMax({ n, G: 1, s: 1 }), { T: n });
 
 export default theorem({
   title: 'Polyak steps, Lipschitz convex',
-  says: 'On convex Lipschitz losses, Polyak’s steps reach D G/sqrt(k), knowing only the least loss',
-  about: 'k counts the points x_0, ..., x_{k-1} that were asked about.',
+  summary: 'On convex Lipschitz losses, Polyak’s steps reach D G/sqrt(k), knowing only the least loss',
+  notes: 'k counts the points x_0, ..., x_{k-1} that were asked about.',
   source: ['polyak1969', 'hazan2019'],
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
@@ -21,20 +21,26 @@ export default theorem({
         start: { distSquared: 'G*sqrt(T)/(2*D)' },
         step: { 'x*, x': 'taken*G*sqrt(T)/D', polyak: 'taken*G*sqrt(T)/D - 1', 'lipschitz x': 'D/(2*G*sqrt(T))' },
       },
-      attained: [resisting(4), resisting(16), resisting(25)],
-      wrong: { 'G*D / sqrt(k + 1)': 'one point more than were asked about', 'G*D / k': 'the rate of smooth functions' },
+      attainedAt: [resisting(4), resisting(16), resisting(25)],
+      mutants: {
+        'G*D / sqrt(k + 1)': 'one point more than were asked about',
+        'G*D / k': 'the rate of smooth functions',
+      },
     },
     distance: {
       claim: 'distSquared <= distSquaredPrev - taken*gapPrev when k >= 1',
-      says: 'no step leads away',
-      wrong: { 'distSquaredPrev - 2*taken*gapPrev': 'twice the gain' },
+      summary: 'no step leads away',
+      mutants: { 'distSquaredPrev - 2*taken*gapPrev': 'twice the gain' },
     },
   },
   without: {
     convex: {
-      fails: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [5.5] }), { T: 100 }),
-      why: 'on a plateau there is no slope to follow',
+      counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [5.5] }), { T: 100 }),
+      reason: 'on a plateau there is no slope to follow',
     },
-    lipschitz: { fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 1, G: 0.1 }), why: 'a slope that grows' },
+    lipschitz: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 1, G: 0.1 }),
+      reason: 'a slope that grows',
+    },
   },
 });

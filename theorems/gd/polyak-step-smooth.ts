@@ -9,8 +9,8 @@ const step = { 'x*, x': '2*taken', polyak: '2*taken - 1/(2*L)' };
 
 export default theorem({
   title: 'Gradient descent with Polyak steps',
-  says: 'On smooth convex losses, Polyak’s steps need the least loss, not L, for the usual rate',
-  about: 'The step is (f(x) - f*)/||grad f(x)||^2, at least 1/(2 L).',
+  summary: 'On smooth convex losses, Polyak’s steps need the least loss, not L, for the usual rate',
+  notes: 'The step is (f(x) - f*)/||grad f(x)||^2, at least 1/(2 L).',
   source: ['polyak1969', 'hazan2019', 'derived here: the inequality of one step'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -20,29 +20,29 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= 2*L*D^2/k when k >= 1',
-      says: 'the best of x_0, ..., x_{k-1}',
+      summary: 'the best of x_0, ..., x_{k-1}',
       proof: { potential: { x: '1' }, scale: '1/(2*L)', step },
-      wrong: { 'L*D^2/(3*k)': 'a sixth of the bound' },
+      mutants: { 'L*D^2/(3*k)': 'a sixth of the bound' },
     },
     oneStep: {
       claim: 'distSquared <= distSquaredPrev - (taken + 1/L)*gapPrev when k == 1',
-      says: 'the first step, from any start: so every step',
-      attained: [bowl, kinked],
-      wrong: { 'distSquaredPrev - (2*taken + 1/L)*gapPrev': 'twice the length of the step' },
-      without: { 'the plain step': { parameters: { c: '2' }, why: 'the doubled step gains less' } },
+      summary: 'the first step, from any start: so every step',
+      attainedAt: [bowl, kinked],
+      mutants: { 'distSquaredPrev - (2*taken + 1/L)*gapPrev': 'twice the length of the step' },
+      without: { 'the plain step': { parameters: { c: '2' }, reason: 'the doubled step gains less' } },
     },
     linear: {
       claim: 'distSquared <= (1 - mu/(4*L))^k*D^2',
       assumes: ['strongly-convex(mu)'],
       proof: { potential: { x: '1' }, step: { ...step, 'x, x*': '1/(2*L)' } },
-      wrong: { '(1 - mu/L)^(2*k)*D^2': 'eight times the rate' },
+      mutants: { '(1 - mu/L)^(2*k)*D^2': 'eight times the rate' },
       without: {
         'strongly-convex': {
-          fails: on(quadratic({ spectrum: [1, 0.05], start: [Math.sqrt(0.05), 1] }), { T: 3, mu: 0.9 }),
-          why: 'eighteen times the convexity there is',
+          counterexample: on(quadratic({ spectrum: [1, 0.05], start: [Math.sqrt(0.05), 1] }), { T: 3, mu: 0.9 }),
+          reason: 'eighteen times the convexity there is',
         },
       },
     },
   },
-  without: { smooth: { fails: on(bowl, { L: 0.1 }), why: 'ten times the curvature that is claimed' } },
+  without: { smooth: { counterexample: on(bowl, { L: 0.1 }), reason: 'ten times the curvature that is claimed' } },
 });

@@ -5,8 +5,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { c: 
 
 export default theorem({
   title: 'Polyak’s step, minimum guessed too low',
-  says: 'With a convex loss’s minimum guessed too low by e, Polyak’s best gap gets down to about e',
-  about:
+  summary: 'With a convex loss’s minimum guessed too low by e, Polyak’s best gap gets down to about e',
+  notes:
     'The last point need not. On a parabola the steps are Newton’s for an equation without a solution, and from ' +
     'almost all starts they come near the minimum and go far away, again and again: gd/polyak-step-chaos.',
   source: ['polyak1969', 'orabona2025, for the last point', 'derived here: the constant'],
@@ -18,12 +18,12 @@ export default theorem({
   symbols: { e: 'by how much the least loss is guessed too low [F]', c: 'the same in units of G D' },
   claim: 'bestGap <= sqrt(e^2 + G^2*D^2/k) when k >= 1',
 
-  attained: [kink, on(resistingMax({ n: 16, G: 1, s: 1 }), { c: 0.001, T: 16 })],
-  wrong: {
+  attainedAt: [kink, on(resistingMax({ n: 16, G: 1, s: 1 }), { c: 0.001, T: 16 })],
+  mutants: {
     'G*D/sqrt(k)': 'the bound with the right guess',
     'gap <= 10*sqrt(e^2 + G^2*D^2/k) when k >= 1': {
-      fails: on(huber({ L: 1, kink: 1, start: 1 }), { c: 0.49, T: 5 }),
-      why: 'the last point said to stay near the minimum, as the best one does',
+      counterexample: on(huber({ L: 1, kink: 1, start: 1 }), { c: 0.49, T: 5 }),
+      reason: 'the last point said to stay near the minimum, as the best one does',
     },
   },
 });

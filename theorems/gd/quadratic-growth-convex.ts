@@ -2,8 +2,8 @@ import { gradientDescent, huber, on, quadratic, singularLeastSquares, theorem, w
 
 export default theorem({
   title: 'Quadratic growth, convex',
-  says: 'Smooth convex losses that grow quadratically from their minima still give a linear rate',
-  about: 'Growth gives the PL inequality with mu/4: f(x) - f* <= ||grad f|| dist, and dist^2 <= 2 (f(x) - f*)/mu.',
+  summary: 'Smooth convex losses that grow quadratically from their minima still give a linear rate',
+  notes: 'Growth gives the PL inequality with mu/4: f(x) - f* <= ||grad f|| dist, and dist^2 <= 2 (f(x) - f*)/mu.',
   source: 'karimi2016, Theorem 2',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'quadratic-growth(mu)'],
@@ -13,25 +13,28 @@ export default theorem({
     gap: {
       claim: 'gap <= (1 - mu/(4*L))^k * Delta',
       proof: { potential: { gap: '1' }, step: { 'x, x+': '1', 'x*, x': 'mu/(2*L)', 'growth x': 'mu/(4*L)' } },
-      wrong: { '(1 - mu/L)^k * Delta': 'the rate of strongly convex functions' },
+      mutants: { '(1 - mu/L)^k * Delta': 'the rate of strongly convex functions' },
       without: {
-        convex: { fails: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }), why: 'a trap on the side of the bowl' },
+        convex: {
+          counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }),
+          reason: 'a trap on the side of the bowl',
+        },
         'quadratic-growth': {
-          fails: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 9, mu: 0.5 }),
-          why: 'a valley with straight sides',
+          counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 9, mu: 0.5 }),
+          reason: 'a valley with straight sides',
         },
         smooth: {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 5, L: 0.4 }),
-          why: 'steps too long for the curvature there is',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 5, L: 0.4 }),
+          reason: 'steps too long for the curvature there is',
         },
       },
     },
     gradient: {
       claim: 'gradSquared >= mu/2*gap',
-      says: 'the PL inequality, with a quarter of the constant',
-      near: { 0.95: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
-      wrong: { '2*mu*gap': 'the constant of strongly convex functions' },
+      summary: 'the PL inequality, with a quarter of the constant',
+      tightness: { 0.95: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
+      mutants: { '2*mu*gap': 'the constant of strongly convex functions' },
     },
   },
-  tried: on(singularLeastSquares({ rows: [[1, 1]], center: [0, 0], start: [1, 3] }), { T: 20 }),
+  examples: on(singularLeastSquares({ rows: [[1, 1]], center: [0, 0], start: [1, 3] }), { T: 20 }),
 });

@@ -7,8 +7,8 @@ const long = '1 + (sqrt(r*(r + 8*(1 + sqrt(2))^nu2(k + 1))) - r)/4';
 
 export default theorem({
   title: 'A schedule read backwards',
-  says: 'On convex losses, reversed long steps give |grad f|^2 the rate k^-1.27 at k = 2^n - 1',
-  about:
+  summary: 'On convex losses, reversed long steps give |grad f|^2 the rate k^-1.27 at k = 2^n - 1',
+  notes:
     'Silver steps, with a longer one at each power of 2: 3/2, 1 + sqrt(2), sqrt(2), 4.60, ... In the opposite order ' +
     'the same steps give gap <= L D^2/(2 r): that is gd/long-steps-gap.',
   source: ['grimmer2024', 'kim2023, for reversal in other methods'],
@@ -21,18 +21,18 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gradSquared <= 2*L*Delta/r when end',
-      attained: [1, 3, 7, 15].map(bowl),
-      wrong: { 'when k >= 1': { fails: bowl(4), why: 'the same in the middle of a pattern' } },
+      attainedAt: [1, 3, 7, 15].map(bowl),
+      mutants: { 'when k >= 1': { counterexample: bowl(4), reason: 'the same in the middle of a pattern' } },
     },
     rate: {
       claim: 'r >= 1.65*(k + 1)^log2(1 + sqrt(2)) when end',
-      says: 'so that is a rate k^-1.27',
-      near: { 0.99: bowl(1) },
-      wrong: { '(k + 1)^2': 'an accelerated rate' },
+      summary: 'so that is a rate k^-1.27',
+      tightness: { 0.99: bowl(1) },
+      mutants: { '(k + 1)^2': 'an accelerated rate' },
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 2.88 }), { T: 7 }), why: 'a slope that steepens on the way' },
+    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'a slope that steepens on the way' },
     'the reverse order': {
       method: [
         'r0 = 1',
@@ -40,8 +40,10 @@ export default theorem({
         'x+ = x - h/L*∇f(x)',
         'r+ = r + 2*h',
       ],
-      fails: on(smoothConvexInterpolant({ L: 1, anchors: [[1.022]], heights: [0.739], start: [1.745] }), { T: 3 }),
-      why: 'three steps in the order made for the gap: half as much again',
+      counterexample: on(smoothConvexInterpolant({ L: 1, anchors: [[1.022]], heights: [0.739], start: [1.745] }), {
+        T: 3,
+      }),
+      reason: 'three steps in the order made for the gap: half as much again',
     },
   },
 });

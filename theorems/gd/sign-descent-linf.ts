@@ -6,8 +6,8 @@ const uneven = on(distanceToMatrix({ norm: 'entries', target: rows('3 0.1; 0.1 0
 
 export default theorem({
   title: 'Steepest descent in any norm',
-  says: 'Steepest descent, as with signs or Muon, has the rates of gradient descent in its norm',
-  about:
+  summary: 'Steepest descent, as with signs or Muon, has the rates of gradient descent in its norm',
+  notes:
     'A step minimizes <∇f(x), s> + C/2 |s|^2 over s, in a norm in which f is C-smooth; gradients are measured in its ' +
     'dual. For the largest entry the step is |∇f|_1 sign(∇f)/C; for the spectral norm it has the direction of Muon ' +
     'without momentum, and the dual is the sum of the singular values.',
@@ -19,23 +19,28 @@ export default theorem({
   claims: {
     step: {
       claim: 'gap + dualNormPrev^2/(2*C) <= gapPrev when k >= 1',
-      says: 'what a step gains at least',
-      wrong: {
+      summary: 'what a step gains at least',
+      mutants: {
         'gap + dualNormPrev^2/C <= gapPrev': 'twice as much',
         'gap + 1.02*dualNormPrev^2/(2*C) <= gapPrev': 'two percent more',
       },
     },
     gradient: {
       claim: 'meanDualNorm^2 <= 2*C*Delta/k when k >= 1',
-      attained: even,
-      wrong: { 'C*Delta/k': 'half the constant', '2*C*Delta/k^2': { fails: on(uneven, { T: 5 }), why: 'a rate 1/k' } },
+      attainedAt: even,
+      mutants: {
+        'C*Delta/k': 'half the constant',
+        '2*C*Delta/k^2': { counterexample: on(uneven, { T: 5 }), reason: 'a rate 1/k' },
+      },
     },
     convex: {
       claim: 'gap <= 2*C*R^2/(k + 4)',
       assumes: ['convex', 'sublevel-radius(R)'],
-      says: 'convex: the last gap, too',
-      wrong: { 'C*R^2/(8*(k + 4))': 'a sixteenth of the bound' },
+      summary: 'convex: the last gap, too',
+      mutants: { 'C*R^2/(8*(k + 4))': 'a sixteenth of the bound' },
     },
   },
-  without: { curvature: { fails: on(even, { C: 1 }), why: 'the largest eigenvalue of the Hessian in its place' } },
+  without: {
+    curvature: { counterexample: on(even, { C: 1 }), reason: 'the largest eigenvalue of the Hessian in its place' },
+  },
 });

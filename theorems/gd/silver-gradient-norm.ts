@@ -6,8 +6,8 @@ const slope = (T: number) => on(huber({ L: 1, kink: (1 + Math.SQRT2) ** -Math.lo
 
 export default theorem({
   title: 'Silver steps: gradient norm',
-  says: 'With silver steps the squared gradient, too, falls like k^-1.27 instead of 1/k',
-  about:
+  summary: 'With silver steps the squared gradient, too, falls like k^-1.27 instead of 1/k',
+  notes:
     'At the ends of whole patterns, k = 2^m - 1. The steps add up to S - 1, and no function is worse than a straight slope.',
   source: ['grimmer2024composing', 'grimmer2024, for steps that are slightly different'],
 
@@ -18,24 +18,24 @@ export default theorem({
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claim: 'gradSquared <= 2*L*Delta/(2*S - 1) when end',
 
-  attained: [1, 3, 7, 15].map(slope),
-  wrong: {
+  attainedAt: [1, 3, 7, 15].map(slope),
+  mutants: {
     '2*L*Delta/(2*S)': 'the one forgotten',
     '2*L*Delta/(2*S - 1) when k >= 1': {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 4 }),
-      why: 'the same in the middle of a pattern',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 4 }),
+      reason: 'the same in the middle of a pattern',
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 2.88 }), { T: 7 }), why: 'a slope that steepens on the way' },
+    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'a slope that steepens on the way' },
     smooth: {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
-      why: 'with twice the curvature that is claimed the long steps overshoot',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
+      reason: 'with twice the curvature that is claimed the long steps overshoot',
     },
     'long steps': {
       method: gradientDescent({ eta: '1/L' }),
-      fails: on(huber({ L: 1, kink: 1 / 16, start: 1 }), { T: 15 }),
-      why: 'all steps 1/L',
+      counterexample: on(huber({ L: 1, kink: 1 / 16, start: 1 }), { T: 15 }),
+      reason: 'all steps 1/L',
     },
   },
 });

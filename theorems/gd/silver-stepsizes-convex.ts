@@ -3,8 +3,8 @@ import { end, silver } from './silverSteps.js';
 
 export default theorem({
   title: 'Gradient descent with silver steps',
-  says: 'On smooth convex losses, some steps far beyond 2/L give descent the rate k^-1.27, not 1/k',
-  about:
+  summary: 'On smooth convex losses, some steps far beyond 2/L give descent the rate k^-1.27, not 1/k',
+  notes:
     'Step t = 1, 2, ... is 1 + (1 + sqrt(2))^(nu2(t) - 1) over L, with nu2 the exponent of 2 in t: sqrt(2), 2, sqrt(2), ' +
     '2 + sqrt(2), ... The claims are about the ends of whole patterns, k = 2^m - 1; in between values may rise.',
   source: ['altschuler2023, Theorem 1.1', 'grimmer2024composing, for the exact value'],
@@ -17,39 +17,39 @@ export default theorem({
   claims: {
     published: {
       claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
-      says: 'faster than 1/k without momentum: k^-1.27',
-      wrong: {
+      summary: 'faster than 1/k without momentum: k^-1.27',
+      mutants: {
         'L*D^2 / (2*k^2)': 'an accelerated rate that these steps do not have',
         'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'the bound after the next doubling',
         'when k == 4': {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 4 }),
-          why: 'the same in the middle of a pattern, where the last step overshoots',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 4 }),
+          reason: 'the same in the middle of a pattern, where the last step overshoots',
         },
       },
       without: {
         convex: {
-          fails: on(gaussianDip({ start: 6 }), { T: 31 }),
-          why: 'the gradient vanishes far from the minimum, and the gap stays',
+          counterexample: on(gaussianDip({ start: 6 }), { T: 31 }),
+          reason: 'the gradient vanishes far from the minimum, and the gap stays',
         },
         smooth: {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
-          why: 'with twice the curvature that is claimed the long steps overshoot',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
+          reason: 'with twice the curvature that is claimed the long steps overshoot',
         },
         'these steps': {
           method: gradientDescent({ eta: `1.3*${silver}/L` }),
-          fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 31 }),
-          why: 'all steps a third longer',
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31 }),
+          reason: 'all steps a third longer',
         },
       },
     },
     exact: {
       claim: 'gap <= L*D^2 / (4*S - 2) when end',
-      says: 'exact',
+      summary: 'exact',
       // The Huber function whose kink sits where the last step lands.
-      attained: [1, 3, 7, 15].map((T) =>
+      attainedAt: [1, 3, 7, 15].map((T) =>
         on(huber({ L: 1, kink: 1 / (2 * (1 + Math.SQRT2) ** Math.log2(T + 1) - 1), start: 1 }), { T }),
       ),
-      wrong: { 'L*D^2 / (4*S)': 'the 2 in it forgotten' },
+      mutants: { 'L*D^2 / (4*S)': 'the 2 in it forgotten' },
     },
   },
 });

@@ -10,8 +10,8 @@ const steep = on(quadratic({ spectrum: [0.1, 1], start: [0, 1] }), { h: 1.9, T: 
 
 export default theorem({
   title: 'Strongly convex: gap from the distance',
-  says: 'On strongly convex losses, the worst gap falls like max(1 - eta mu, eta L - 1)^(2 k)',
-  about: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
+  summary: 'On strongly convex losses, the worst gap falls like max(1 - eta mu, eta L - 1)^(2 k)',
+  notes: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
   source: ['taylor2017', 'kim2024'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -21,17 +21,17 @@ export default theorem({
   symbols: { q: 'inverse condition number' },
   claim: 'gap <= L*D^2/2*max(q/(q - 1 + (1 - q*h)^(-2*k)), (1 - h)^(2*k)) when k >= 1',
 
-  attained: [ridged(0.1, 1, 3), ridged(0.3, 0.5, 10), steep],
-  wrong: {
+  attainedAt: [ridged(0.1, 1, 3), ridged(0.3, 0.5, 10), steep],
+  mutants: {
     'mu*D^2/2*(1 - q*h)^(2*k)': 'as on the flattest parabola',
     'L*D^2/2*(1 - q*h)^(2*k)': 'the bound on the distance, and the descent from it',
     'L*D^2/2*q/(q - 1 + (1 - q*h)^(-2*k))': 'the steep direction forgotten at a long step',
   },
   without: {
     'strongly-convex': {
-      fails: on(huber({ L: 1, kink: 0.05, start: 1 }), { h: 1, T: 10, mu: 0.5 }),
-      why: 'down a slope each step covers the same way',
+      counterexample: on(huber({ L: 1, kink: 0.05, start: 1 }), { h: 1, T: 10, mu: 0.5 }),
+      reason: 'down a slope each step covers the same way',
     },
-    smooth: { fails: on(steep, { L: 0.5 }), why: 'twice the curvature that is claimed' },
+    smooth: { counterexample: on(steep, { L: 0.5 }), reason: 'twice the curvature that is claimed' },
   },
 });

@@ -8,8 +8,8 @@ const flat = on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { T: 2 });
 
 export default theorem({
   title: 'Two steps that hedge',
-  says: 'In the strongly convex worst case, a short and a long step in turn beat every constant step',
-  about: 'A pair leaves 0.633 of the distance for a condition number of 10, where the best constant step leaves 0.669.',
+  summary: 'In the strongly convex worst case, a short and a long step in turn beat every constant step',
+  notes: 'A pair leaves 0.633 of the distance for a condition number of 10, where the best constant step leaves 0.669.',
   source: 'altschuler2023hedging',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -19,14 +19,18 @@ export default theorem({
   when: 'mu < L',
   claim: 'dist <= ((R - L)/(R - L + 2*mu))^(k/2)*D when mod(k, 2) == 0',
 
-  attained: flat,
-  wrong: { '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'a fifth faster than with constant steps' },
+  attainedAt: flat,
+  mutants: { '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'a fifth faster than with constant steps' },
   without: {
     'this order': {
       method: alternate(long, short),
-      fails: on(lopsidedSquare({ curvature: 1, low: 0.1, start: [1] }), { T: 2 }),
-      why: 'the long step first, from the steep side to the flat one',
+      counterexample: on(lopsidedSquare({ curvature: 1, low: 0.1, start: [1] }), { T: 2 }),
+      reason: 'the long step first, from the steep side to the flat one',
     },
-    'two steps': { method: gradientDescent({ eta: '2/(mu + L)' }), fails: flat, why: 'the best constant step' },
+    'two steps': {
+      method: gradientDescent({ eta: '2/(mu + L)' }),
+      counterexample: flat,
+      reason: 'the best constant step',
+    },
   },
 });

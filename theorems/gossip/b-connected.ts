@@ -1,18 +1,18 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** A path, whose even and odd links are the two permutations, with its slowest vector. */
 const path = (n: number, share: number) =>
   on({
-    z: times(n, (i) => Math.cos((Math.PI * (i + 0.5)) / n)),
+    z: tabulate(n, (i) => Math.cos((Math.PI * (i + 0.5)) / n)),
     B: 1,
-    u: times(6, (row) => times(n, (i) => ((i + row) % 2 ? i : i + 2))),
-    s: times(6, () => share),
+    u: tabulate(6, (row) => tabulate(n, (i) => ((i + row) % 2 ? i : i + 2))),
+    s: tabulate(6, () => share),
   });
 
 export default theorem({
   title: 'Gossip on changing networks',
-  says: 'On networks that change, nodes agree at a linear rate if each window connects them all',
-  about:
+  summary: 'On networks that change, nodes agree at a linear rate if each window connects them all',
+  notes:
     'The rounds W_t are doubly stochastic, written as mixtures of permutations; the rank says that together they ' +
     'connect all nodes. For many nodes and small weights a window takes at least about the share 2 pi^2 a/n^2, which ' +
     'is sharp on a path. The source has a/(2 n^2).',
@@ -45,17 +45,17 @@ export default theorem({
   claim: 'V(x_B) <= (1 - 4*a*(1 - a)*(1 - cos(pi/n)))*V(x_0)',
   scale: '|z|^2',
 
-  attained: path(2, 0.2),
-  near: { 0.99: path(4, 0.02) },
-  wrong: {
+  attainedAt: path(2, 0.2),
+  tightness: { 0.99: path(4, 0.02) },
+  mutants: {
     '(1 - 4*a*(1 - cos(pi/n)))*V(x_0) when a <= 1/4': 'the factor of small weights, for all',
     '(1 - 4*a*(1 - a)*(1 - cos(2*pi/n)))*V(x_0) when n >= 4': 'the rate of a ring',
   },
   without: {
     'weight for a node’s own value': {
       where: { W_t: 'R_{2*t-1}' },
-      fails: path(2, 0.2),
-      why: 'two nodes that swap their values',
+      counterexample: path(2, 0.2),
+      reason: 'two nodes that swap their values',
     },
   },
 });

@@ -1,17 +1,17 @@
-import { chebyshevGossip, on, ring, sameCurvature, theorem, times } from 'boundlab';
+import { chebyshevGossip, on, ring, sameCurvature, tabulate, theorem } from 'boundlab';
 
 /** The slowest vector of a ring: one cosine wave around it. */
 const wave = (nodes: number, T: number) =>
   on(
-    sameCurvature({ curvature: 1, start: [0], centers: times(nodes, (i) => [Math.cos((2 * Math.PI * i) / nodes)]) }),
+    sameCurvature({ curvature: 1, start: [0], centers: tabulate(nodes, (i) => [Math.cos((2 * Math.PI * i) / nodes)]) }),
     ring({ nodes, self: 1 / 3 }),
     { T },
   );
 
 export default theorem({
   title: 'Chebyshev-accelerated gossip',
-  says: 'With Chebyshev’s momentum, gossip needs about the square root of the rounds',
-  about: 'The network has to be known: its rate rho, or a bound on it.',
+  summary: 'With Chebyshev’s momentum, gossip needs about the square root of the rounds',
+  notes: 'The network has to be known: its rate rho, or a bound on it.',
   source: ['arioli2014', 'scaman2017', 'derived here: the form for an interval around zero'],
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
@@ -22,11 +22,11 @@ export default theorem({
   where: { q: 'rho/(1 + sqrt(1 - rho^2))' },
   claim: 'consensus <= 2*q^k/(1 + q^(2*k))*consensus0',
 
-  attained: [wave(8, 3), wave(9, 20)],
-  wrong: {
+  attainedAt: [wave(8, 3), wave(9, 20)],
+  mutants: {
     'q^k*consensus0': 'no factor two',
     '2*q^k/(1 + q^k)*consensus0': 'the wrong power below',
     'rho^(2*k)*consensus0': 'as if each round did twice the work',
   },
-  without: { mixing: { fails: on(wave(9, 12), { rho: 0.7 }), why: 'a slower network than was told' } },
+  without: { mixing: { counterexample: on(wave(9, 12), { rho: 0.7 }), reason: 'a slower network than was told' } },
 });

@@ -1,16 +1,20 @@
-import { chocoGossip, on, ring, sameCurvature, theorem, times, topK } from 'boundlab';
+import { chocoGossip, on, ring, sameCurvature, tabulate, theorem, topK } from 'boundlab';
 
 /** Nodes on a ring who send one of three entries a round. */
 const six = on(
-  sameCurvature({ curvature: 1, start: [0, 0, 0], centers: times(6, (i) => times(3, (j) => Math.cos(i + 2 * j))) }),
+  sameCurvature({
+    curvature: 1,
+    start: [0, 0, 0],
+    centers: tabulate(6, (i) => tabulate(3, (j) => Math.cos(i + 2 * j))),
+  }),
   ring({ nodes: 6, self: 1 / 3 }),
   topK({ kept: 1 }),
 );
 
 export default theorem({
   title: 'CHOCO: gossip with compressed messages',
-  says: 'Nodes that send compressed messages still reach the exact average, at a linear rate',
-  about:
+  summary: 'Nodes that send compressed messages still reach the exact average, at a linear rate',
+  notes:
     'Node i starts at the minimizer of its parabola, and sends compressed corrections of its public copy z_i. The ' +
     'step gamma is that of the source’s proof; the published one is too small for the rate, see ' +
     '`gossip/choco-published-step`.',
@@ -30,10 +34,10 @@ export default theorem({
   },
   claim: 'E[V] <= (1 - s^2*delta/82)^k*V0',
 
-  near: { 0.5: on(six, { T: 1 }) },
-  wrong: {
-    '(1 - s*delta/2)^k*V0': { fails: on(six, { T: 60 }), why: 'the rate of exact gossip, in part' },
-    '(1 - s^2*delta)^k*V0': { fails: on(six, { T: 200 }), why: 'no constant' },
+  tightness: { 0.5: on(six, { T: 1 }) },
+  mutants: {
+    '(1 - s*delta/2)^k*V0': { counterexample: on(six, { T: 60 }), reason: 'the rate of exact gossip, in part' },
+    '(1 - s^2*delta)^k*V0': { counterexample: on(six, { T: 200 }), reason: 'no constant' },
   },
-  without: { gamma: { parameters: { gamma: '1' }, why: 'the whole way towards what is known too late' } },
+  without: { gamma: { parameters: { gamma: '1' }, reason: 'the whole way towards what is known too late' } },
 });

@@ -1,14 +1,14 @@
-import { on, path, sameCurvature, theorem, times } from 'boundlab';
+import { on, path, sameCurvature, tabulate, theorem } from 'boundlab';
 
 const line = on(
-  sameCurvature({ curvature: 1, start: [0], centers: times(9, (i) => [i - 4]) }),
+  sameCurvature({ curvature: 1, start: [0], centers: tabulate(9, (i) => [i - 4]) }),
   path({ nodes: 9, laziness: 0 }),
 );
 
 export default theorem({
   title: 'CHOCO: the published step is too small',
-  says: 'CHOCO’s published step size is too small for the published rate',
-  about:
+  summary: 'CHOCO’s published step size is too small for the published rate',
+  notes:
     'What fails is the step size in the statement of the theorem, not the rate: it has the square of the spectral gap ' +
     'in its numerator, where the proof needs the gap itself. So even with whole messages, as here, the rate has the cube ' +
     'of the gap. On a line of nine nodes the published one is missed already, though only after many rounds.',
@@ -28,8 +28,8 @@ export default theorem({
     lambdaMin: '$\\lambda_n$ its smallest',
   },
   claim: 'rate = 1 - gamma*(1 - lambda2)',
-  errata: { 'rate^2 <= 1 - s^2/82': 'koloskova2019, Theorem 2' },
+  falseClaims: { 'rate^2 <= 1 - s^2/82': 'koloskova2019, Theorem 2' },
 
-  tried: line,
-  wrong: { '1 - gamma': 'a network that agrees at once' },
+  examples: line,
+  mutants: { '1 - gamma': 'a network that agrees at once' },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Exact agreement in pairs',
-  says: 'Any n nodes that talk to one other a round can agree exactly in 2 log2(n) + 1 rounds',
-  about:
+  summary: 'Any n nodes that talk to one other a round can agree exactly in 2 log2(n) + 1 rounds',
+  notes:
     'Three nodes take three rounds, with the weights 1/2, 2/3 and 1/2. With plain means alone no number is enough ' +
     'for them: all denominators are then powers of two.',
   source: 'takezawa2023, the simple base-2 graph, with its rounds in another order',
@@ -31,7 +31,7 @@ export default theorem({
   claim: 'x_{2*m+1} = (mean_i z_i)*1_n',
   scale: '1',
 
-  tried: on({ z: [0, 0, 1] }),
-  wrong: { 'x_{2*m} = (mean_i z_i)*1_n': 'one round fewer' },
-  without: { 'these weights': { where: { w_ti: '1/2' }, why: 'plain means in all exchanges' } },
+  examples: on({ z: [0, 0, 1] }),
+  mutants: { 'x_{2*m} = (mean_i z_i)*1_n': 'one round fewer' },
+  without: { 'these weights': { where: { w_ti: '1/2' }, reason: 'plain means in all exchanges' } },
 });

@@ -5,8 +5,8 @@ const five = (p: number) => on({ p: [p, p, p], alpha: 0.5, u: rows('1 1 2 2 3; 3
 
 export default theorem({
   title: 'MATCHA: random matchings',
-  says: 'With matchings up at random, gossip has the rate of the mean network, up to order alpha^2',
-  about:
+  summary: 'With matchings up at random, gossip has the rate of the mean network, up to order alpha^2',
+  notes:
     'A round is W = I - alpha sum_l B_l L_l, with independent coins B_l, and M is the mean of W^2. In a matching ' +
     'every node talks to one other at most, so that its links are up at the same time. With small weights alpha the ' +
     'nodes agree, if the mean network is connected.',
@@ -38,21 +38,21 @@ export default theorem({
   claims: {
     bound: {
       claim: '|M - J|_2 <= r^2 + 2*alpha^2*|V|_2',
-      attained: five(1),
-      wrong: { 'r^2': 'nothing added by chance' },
+      attainedAt: five(1),
+      mutants: { 'r^2': 'nothing added by chance' },
     },
     exact: {
       claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
-      says: 'from which it follows',
-      wrong: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half of what chance adds' },
+      summary: 'from which it follows',
+      mutants: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half of what chance adds' },
       without: {
         'independent matchings': {
           where: { M: '(1 - p_1)*I + p_1*(I - alpha*(L_1 + L_2 + L_3))^2' },
-          fails: five(0.5),
-          why: 'all links up, or none',
+          counterexample: five(0.5),
+          reason: 'all links up, or none',
         },
       },
     },
   },
-  tried: [five(0.5), five(0.2)],
+  examples: [five(0.5), five(0.2)],
 });

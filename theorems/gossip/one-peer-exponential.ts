@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const one = (n: number, m: number) => on({ m, z: times(n, (i) => Number(i === 0)), s: 0 });
+const one = (n: number, m: number) => on({ m, z: tabulate(n, (i) => Number(i === 0)), s: 0 });
 
 export default theorem({
   title: 'One-peer exponential graph: exact average',
-  says: 'With one message each a round, 2^m nodes reach their exact average in m rounds',
-  about:
+  summary: 'With one message each a round, 2^m nodes reach their exact average in m rounds',
+  notes:
     'Nodes stand on a ring, and average with the one that is 1, 2, 4, ..., n/2 places ahead, in turns. Averaging ' +
     'in one round takes n - 1 messages of each node.',
   source: ['assran2019', 'ying2021'],
@@ -23,10 +23,10 @@ export default theorem({
   claim: 'x_m = (mean_i z_i)*1_n when n == 2^m',
   scale: '10',
 
-  tried: [one(2, 1), one(8, 3), one(16, 4)],
-  wrong: {
+  examples: [one(2, 1), one(8, 3), one(16, 4)],
+  mutants: {
     'x_{m-1} = (mean_i z_i)*1_n when n == 2^m': 'one round fewer',
-    'when n <= 2^m': { fails: one(7, 3), why: 'seven nodes only come near' },
+    'when n <= 2^m': { counterexample: one(7, 3), reason: 'seven nodes only come near' },
   },
-  without: { 'changing peers': { where: { h_t: '1' }, why: 'always the next node of the ring' } },
+  without: { 'changing peers': { where: { h_t: '1' }, reason: 'always the next node of the ring' } },
 });

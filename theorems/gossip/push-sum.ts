@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Push-sum: averaging by one-way messages',
-  says: 'If each node pushes half to a random one, a round more than halves the mean squared error',
-  about:
+  summary: 'If each node pushes half to a random one, a round more than halves the mean squared error',
+  notes:
     'Besides its value y_i every node sends on a weight w_i, at first 1. Their sums never change, and the quotients y_i/w_i find the mean m of the first values. log2(1/epsilon) rounds leave at most the share epsilon of the squared error on average, however many nodes there are.',
   source: ['kempe2003', 'derived here: the exact factor'],
 
@@ -28,7 +28,7 @@ export default theorem({
   claim: 'E[|u - m*v|^2] = (1/2 - 1/(4*n))*|y - m*w|^2',
   scale: '1',
 
-  tried: on({ y: [3, 0, 0], w: [1, 1, 1] }),
-  wrong: { '|y - m*w|^2/2': 'the limit of many nodes', '(1/2 - 1/(2*n))*|y - m*w|^2': 'twice the correction' },
-  without: { weights: { where: { v: 'w' }, why: 'nodes that hear from many pile up too much' } },
+  examples: on({ y: [3, 0, 0], w: [1, 1, 1] }),
+  mutants: { '|y - m*w|^2/2': 'the limit of many nodes', '(1/2 - 1/(2*n))*|y - m*w|^2': 'twice the correction' },
+  without: { weights: { where: { v: 'w' }, reason: 'nodes that hear from many pile up too much' } },
 });

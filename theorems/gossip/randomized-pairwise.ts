@@ -1,16 +1,16 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** One wave around the nodes: on the complete graph, or on a ring. */
 const wave = (n: number, all: boolean) =>
   on({
-    x: times(n, (i) => Math.cos((2 * Math.PI * i) / n)),
-    c: times(n, (i) => times(n, (j) => Number(all || [1, n - 1].includes(Math.abs(i - j))))),
+    x: tabulate(n, (i) => Math.cos((2 * Math.PI * i) / n)),
+    c: tabulate(n, (i) => tabulate(n, (j) => Number(all || [1, n - 1].includes(Math.abs(i - j))))),
   });
 
 export default theorem({
   title: 'Random pairwise averaging',
-  says: 'On any network, averaging a random pair leaves on average at most lambda_2 of the variance',
-  about:
+  summary: 'On any network, averaging a random pair leaves on average at most lambda_2 of the variance',
+  notes:
     'So k exchanges leave at most lambda_2^k of it; n/2 of them send as much as a round in which all talk in pairs. On a ring lambda_2 is 1 - (1 - cos(2 pi/n))/n.',
   source: 'boyd2006',
 
@@ -37,22 +37,22 @@ export default theorem({
     any: {
       claim: 'sum_{i<=n} sum_{j<=n} p_ij*|W_ij*x - m|^2 <= lambda_2(M)*|x - m|^2',
       scale: '|x|^2',
-      attained: wave(6, true),
-      wrong: { 'lambda_2(M)^2*|x - m|^2': 'the rate of the distance, squared' },
+      attainedAt: wave(6, true),
+      mutants: { 'lambda_2(M)^2*|x - m|^2': 'the rate of the distance, squared' },
     },
     best: {
       claim: 'lambda_2(M) >= 1 - 1/(n - 1)',
-      says: 'no network beats the complete one',
-      attained: wave(6, true),
-      wrong: { '1 - 1/n': 'a slower rate' },
+      summary: 'no network beats the complete one',
+      attainedAt: wave(6, true),
+      mutants: { '1 - 1/n': 'a slower rate' },
     },
   },
-  tried: [wave(4, false), wave(7, false), wave(3, true)],
+  examples: [wave(4, false), wave(7, false), wave(3, true)],
   without: {
     'means of two': {
       where: { W_ij: "I - 0.9*(e_i - e_j)*(e_i - e_j)'" },
-      fails: wave(6, true),
-      why: 'nodes that nearly swap their values',
+      counterexample: wave(6, true),
+      reason: 'nodes that nearly swap their values',
     },
   },
 });

@@ -1,4 +1,4 @@
-import { experiment, links, localDegreeWeights, mixingRate, theorem } from 'boundlab';
+import { experiment, graphEdges, localDegreeWeights, mixingRate, theorem } from 'boundlab';
 
 /** How fast networks of a^D nodes mix, with weights by local degrees. */
 const networks = experiment({
@@ -6,15 +6,20 @@ const networks = experiment({
   only: { 'few nodes': ({ a, D }) => a ** D <= 27 },
   run({ a, D }) {
     const n = a ** D;
-    const rate = (edges: ReturnType<typeof links.star>): number => mixingRate(localDegreeWeights(n, edges));
-    return { n, torus: rate(links.torus(a, D)), hamming: rate(links.hamming(a, D)), star: rate(links.star(n)) };
+    const rate = (edges: ReturnType<typeof graphEdges.star>): number => mixingRate(localDegreeWeights(n, edges));
+    return {
+      n,
+      torus: rate(graphEdges.torus(a, D)),
+      hamming: rate(graphEdges.hamming(a, D)),
+      star: rate(graphEdges.star(n)),
+    };
   },
 });
 
 export default theorem({
   title: 'How fast standard networks mix',
-  says: 'A ring or a torus of twice the side takes about four times as long to mix',
-  about:
+  summary: 'A ring or a torus of twice the side takes about four times as long to mix',
+  notes:
     'A link has the weight 1/(1 + d), for the larger degree d of its ends; the rate is the second largest eigenvalue ' +
     'in size. A torus of dimension 1 is a ring, and a path of n > 2 nodes has the rate of a ring of 2 n. In a ' +
     'Hamming graph nodes are linked if they differ in one digit: D = 1 is the complete graph, a = 2 the hypercube.',
@@ -33,7 +38,7 @@ export default theorem({
     torus: {
       claim: 'torus = 1 - 2*(1 - cos(2*pi/a))/(2*D + 1) when a >= 3',
       scale: '1',
-      wrong: {
+      mutants: {
         '1 - 2*D*(1 - cos(2*pi/a))/(2*D + 1)': 'waves along all sides',
         '1 - 4*pi^2/((2*D + 1)*a^2)': 'the limit of long sides',
       },
@@ -41,14 +46,14 @@ export default theorem({
     hamming: {
       claim: 'hamming = 1 - a/(D*(a - 1) + 1)',
       scale: '1',
-      says: 'a hypercube takes of the order log(n) rounds, a complete graph one',
-      wrong: { '1 - 1/D': 'the rate of one digit a round' },
+      summary: 'a hypercube takes of the order log(n) rounds, a complete graph one',
+      mutants: { '1 - 1/D': 'the rate of one digit a round' },
     },
     star: {
       claim: 'star = 1 - 1/n when n >= 3',
-      says: 'a star takes of the order n rounds',
-      wrong: { '1/n': 'the gap called the rate' },
+      summary: 'a star takes of the order n rounds',
+      mutants: { '1/n': 'the gap called the rate' },
     },
   },
-  tried: [networks({ a: 4, D: 2 }), networks({ a: 3, D: 3 }), networks({ a: 2, D: 4 })],
+  examples: [networks({ a: 4, D: 2 }), networks({ a: 3, D: 3 }), networks({ a: 2, D: 4 })],
 });

@@ -23,8 +23,8 @@ const equal = (t: number) => choice({ means: [0, 0, 0, 0], sigma: 1, t });
 
 export default theorem({
   title: 'Noise against the winner’s curse',
-  says: 'Chosen under noise t, the best of m normal estimates has a bias of order 1/t at most',
-  about:
+  summary: 'Chosen under noise t, the best of m normal estimates has a bias of order 1/t at most',
+  notes:
     'The estimates may be independent scores of m models, with any true means. Without noise the bound is sigma ' +
     'sqrt(2 H), and H is at most log(m). Only the choice sees the noise; what is reported is the plain estimate.',
   source: ['russo2016, for the bound by information', 'derived here: the factor of the noise'],
@@ -41,15 +41,19 @@ export default theorem({
   claims: {
     information: {
       claim: 'bias <= sigma^2*sqrt(2*H/(sigma^2 + t^2))',
-      near: { 0.6: equal(1) },
-      wrong: { 'sigma^3*sqrt(2*H)/(sigma^2 + t^2)': { fails: equal(3), why: 'the gain of the noise squared' } },
-      without: { noise: { but: { noisy: 0 }, fails: equal(3), why: 'the largest plain estimate is chosen' } },
+      tightness: { 0.6: equal(1) },
+      mutants: {
+        'sigma^3*sqrt(2*H)/(sigma^2 + t^2)': { counterexample: equal(3), reason: 'the gain of the noise squared' },
+      },
+      without: {
+        noise: { variant: { noisy: 0 }, counterexample: equal(3), reason: 'the largest plain estimate is chosen' },
+      },
     },
     exact: {
       claim: 'bias = sigma^2/(sigma^2 + t^2)*seen',
-      says: 'of the winner’s luck, the estimate has exactly its share of the variance',
+      summary: 'of the winner’s luck, the estimate has exactly its share of the variance',
       tolerance: 1e-6,
-      wrong: { 'sigma/(sigma + t)*seen': 'shares of the deviations' },
+      mutants: { 'sigma/(sigma + t)*seen': 'shares of the deviations' },
     },
   },
 });

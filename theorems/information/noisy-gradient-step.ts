@@ -1,4 +1,4 @@
-import { dot, experiment, mean, norm, on, outcomes, plus, rows, sum, theorem } from 'boundlab';
+import { addScaled, dot, experiment, mean, norm, on, outcomes, rows, sum, theorem } from 'boundlab';
 
 /**
  * Noisy SGD on n examples, each one of two points, with the gradient w - z clipped to length 1: how far the odds of all training sets,
@@ -13,9 +13,9 @@ const run = experiment({
     const taken = sets[Math.floor(random.uniform() * sets.length)];
     let [w, odds] = [points[0].map(() => 0), sets.map(() => 1 / sets.length)];
     for (let k = 0; k < number('K'); k++) {
-      const ends = points.map((z) => plus(w, -eta / Math.max(1, norm(plus(w, -1, z))), plus(w, -1, z)));
+      const ends = points.map((z) => addScaled(w, -eta / Math.max(1, norm(addScaled(w, -1, z))), addScaled(w, -1, z)));
       w = ends[taken[Math.floor(random.uniform() * n)]].map((wi) => wi + s * random.normal());
-      const density = ends.map((end) => plus(w, -1, end)).map((off) => Math.exp(-dot(off, off) / (2 * s * s)));
+      const density = ends.map((end) => addScaled(w, -1, end)).map((off) => Math.exp(-dot(off, off) / (2 * s * s)));
       const joint = sets.map((set, i) => odds[i] * mean(set.map((z) => density[z])));
       odds = joint.map((p) => p / sum(joint));
     }
@@ -27,8 +27,8 @@ const opposite = (K: number, s: number) => on(run({ n: 1, points: rows('3; -3') 
 
 export default theorem({
   title: 'Information in noisy gradient steps',
-  says: 'A noisy step tells of the data at most half the squared ratio of step to noise, in nats',
-  about:
+  summary: 'A noisy step tells of the data at most half the squared ratio of step to noise, in nats',
+  notes:
     'For any loss with gradients of length at most G, in d dimensions. The left side is the mutual information of the ' +
     'training set and the whole path; the last weights tell no more. With information/xu-raginsky-selection this ' +
     'bounds the generalization gap of Langevin dynamics.',
@@ -46,9 +46,11 @@ export default theorem({
     told: '$I$ what the path W tells of the training set S: the KL divergence of S given W from S, in nats',
   },
   claim: 'E[told] <= K*d/2*log(1 + eta^2*G^2/(d*s^2))',
-  given: '0 <= told <= n*log(2)',
+  samplingBound: '0 <= told <= n*log(2)',
 
-  near: { 0.9: opposite(1, 0.15) },
-  wrong: { 'd/2*log(1 + eta^2*G^2/(d*s^2))': { fails: opposite(6, 0.3), why: 'one step for all' } },
-  without: { 'that much noise': { but: { quiet: 1 / 3 }, fails: opposite(1, 0.15), why: 'a third of it' } },
+  tightness: { 0.9: opposite(1, 0.15) },
+  mutants: { 'd/2*log(1 + eta^2*G^2/(d*s^2))': { counterexample: opposite(6, 0.3), reason: 'one step for all' } },
+  without: {
+    'that much noise': { variant: { quiet: 1 / 3 }, counterexample: opposite(1, 0.15), reason: 'a third of it' },
+  },
 });

@@ -1,12 +1,12 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 /** Two models that each fit one of the examples, and a slight liking for the better one. */
-const slight = on({ n: 4, p: 0.5, l: rows('0 1; 1 0'), a: times(9, (j) => [j / 100, -j / 100]) });
+const slight = on({ n: 4, p: 0.5, l: rows('0 1; 1 0'), a: tabulate(9, (j) => [j / 100, -j / 100]) });
 
 export default theorem({
   title: 'Information bound on overfitting',
-  says: 'For losses in [0, 1], the mean generalization gap is below sqrt(information kept/examples)',
-  about:
+  summary: 'For losses in [0, 1], the mean generalization gap is below sqrt(information kept/examples)',
+  notes:
     'For any learning rule, random or not. Here an example is a coin, and the rule sees the number j of heads: to see their order would add information, and no gap.',
   source: 'xu2017, Theorem 1',
 
@@ -35,13 +35,13 @@ export default theorem({
   claim: 'G^2 <= 2*sigma^2*I/n',
   scale: '1e-3',
 
-  attained: slight,
-  wrong: { 'sigma^2*I/n': 'half of it', '2*sigma^2*I/n^2': 'a rate 1/n' },
+  attainedAt: slight,
+  mutants: { 'sigma^2*I/n': 'half of it', '2*sigma^2*I/n^2': 'a rate 1/n' },
   without: {
-    'losses in [0, 1]': { where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" }, why: 'losses up to 2' },
+    'losses in [0, 1]': { where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" }, reason: 'losses up to 2' },
     'independent examples': {
       where: { b_0: '1 - p', 'b_{j+1}': 'p if j + 1 = n else 0' },
-      why: 'copies of one example',
+      reason: 'copies of one example',
     },
   },
 });

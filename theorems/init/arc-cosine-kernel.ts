@@ -4,7 +4,7 @@ const at = on({ x: [1, 0.5], y: [-0.3, 1] });
 
 export default theorem({
   title: 'Arc-cosine kernel',
-  says: 'ReLU units with random normal weights compare two inputs, on average, by lengths and angle',
+  summary: 'ReLU units with random normal weights compare two inputs, on average, by lengths and angle',
   source: 'cho2009',
 
   parameters: { d: '1..3', x: '[-1, 1]^d', y: '[-1, 1]^d' },
@@ -26,23 +26,25 @@ export default theorem({
   claims: {
     product: {
       claim: 'E[K] = |x|*|y|*(sin(theta) + (pi - theta)*cos(theta))/(2*pi)',
-      given: 'Var[K] <= 3*|x|^2*|y|^2/16',
-      wrong: {
-        '|x|*|y|*(sin(theta) + pi - theta)/(2*pi)': { fails: at, why: 'the cosine forgotten' },
-        '<x, y>/2': { fails: at, why: 'the product of the inputs, halved' },
+      samplingBound: 'Var[K] <= 3*|x|^2*|y|^2/16',
+      mutants: {
+        '|x|*|y|*(sin(theta) + pi - theta)/(2*pi)': { counterexample: at, reason: 'the cosine forgotten' },
+        '<x, y>/2': { counterexample: at, reason: 'the product of the inputs, halved' },
       },
       without: {
         'normal weights of mean zero': {
           where: { K: '<max((W + 1_{16,d}/2)*x, 0), max((W + 1_{16,d}/2)*y, 0)>/16' },
-          fails: at,
-          why: 'weights of mean 1/2',
+          counterexample: at,
+          reason: 'weights of mean 1/2',
         },
       },
     },
     share: {
       claim: 'E[S] = (pi - theta)/(2*pi)',
-      given: '0 <= S <= 1',
-      wrong: { '(1 + cos(theta))/4': { fails: on({ x: [1, 0], y: [0.5, 0.86] }), why: 'linear in the cosine' } },
+      samplingBound: '0 <= S <= 1',
+      mutants: {
+        '(1 + cos(theta))/4': { counterexample: on({ x: [1, 0], y: [0.5, 0.86] }), reason: 'linear in the cosine' },
+      },
     },
   },
 });

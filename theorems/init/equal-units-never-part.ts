@@ -6,8 +6,8 @@ const equal = on(small, { U: [[0.001], [0.001]], v: [0.001, 0.001] });
 
 export default theorem({
   title: 'Equal units never part',
-  says: 'Under SGD, hidden units part at most in proportion to how they differ at first: 0 stays 0',
-  about: 'So a layer of equal units can express no more than one: this is why weights start at random.',
+  summary: 'Under SGD, hidden units part at most in proportion to how they differ at first: 0 stays 0',
+  notes: 'So a layer of equal units can express no more than one: this is why weights start at random.',
   source: ['folklore', 'derived here: the bound'],
 
   parameters: {
@@ -37,14 +37,14 @@ export default theorem({
   claim: 'D_T <= exp((1 + |v_1|)*eta*T + (eta*T)^2/2)*D_0',
   scale: '1e-3',
 
-  attained: small,
-  tried: equal,
-  wrong: { D_0: { fails: small, why: 'units that differ said not to part either' } },
+  attainedAt: small,
+  examples: equal,
+  mutants: { D_0: { counterexample: small, reason: 'units that differ said not to part either' } },
   without: {
     'the same rule for both': {
       where: { 'f_t(A, b)': 'b_1*tanh(<A_1, r_t>)' },
-      fails: equal,
-      why: 'dropout parts them',
+      counterexample: equal,
+      reason: 'dropout parts them',
     },
   },
 });

@@ -4,7 +4,7 @@ const tall = on({ N: 40, n: 6 });
 
 export default theorem({
   title: 'Singular values of a random matrix',
-  says: 'A random normal matrix with many more rows than columns stretches all vectors almost alike',
+  summary: 'A random normal matrix with many more rows than columns stretches all vectors almost alike',
   source: 'davidson2001, Theorem II.13',
 
   parameters: { n: '1..6', N: '1..40', delta: '0.1' },
@@ -14,20 +14,20 @@ export default theorem({
   claims: {
     largest: {
       claim: 'E[sigmaMax(A)] <= sqrt(N) + sqrt(n)',
-      given: 'Var[sigmaMax(A)] <= 1',
-      near: { 0.9: tall },
-      wrong: { 'sqrt(N + n)': { fails: tall, why: 'the root of the sum' } },
-      without: { 'independent entries': { where: { A: '1_{N,n}' }, fails: tall, why: 'equal entries' } },
+      samplingBound: 'Var[sigmaMax(A)] <= 1',
+      tightness: { 0.9: tall },
+      mutants: { 'sqrt(N + n)': { counterexample: tall, reason: 'the root of the sum' } },
+      without: { 'independent entries': { where: { A: '1_{N,n}' }, counterexample: tall, reason: 'equal entries' } },
     },
     tail: {
       claim: 'P[sigmaMax(A) <= sqrt(N) + sqrt(n) + sqrt(2*log(1/delta))] >= 1 - delta',
-      says: 'and it hardly ever is much larger',
-      wrong: { 'sqrt(N) + sqrt(n)/2': { fails: tall, why: 'half of what the columns add' } },
+      summary: 'and it hardly ever is much larger',
+      mutants: { 'sqrt(N) + sqrt(n)/2': { counterexample: tall, reason: 'half of what the columns add' } },
     },
     smallest: {
       claim: 'E[sigmaMin(A)] >= sqrt(N) - sqrt(n)',
-      given: 'Var[sigmaMin(A)] <= 1',
-      wrong: { 'sqrt(N)': { fails: tall, why: 'an isometry' } },
+      samplingBound: 'Var[sigmaMin(A)] <= 1',
+      mutants: { 'sqrt(N)': { counterexample: tall, reason: 'an isometry' } },
     },
   },
 });

@@ -5,8 +5,8 @@ const given = 'Var[r] <= N*(9 + 2*log(n))/(4*n^2)';
 
 export default theorem({
   title: 'Singular values of a random Jacobian',
-  says: 'At any width, N normal layers have singular values of expected mean logarithm below -N/2',
-  about:
+  summary: 'At any width, N normal layers have singular values of expected mean logarithm below -N/2',
+  notes:
     'The layers are linear, with weights of variance 1/n. A given vector keeps its mean squared length, as a few ' +
     'singular values grow; but volume shrinks, and width is no cure. In wide networks both bounds meet, at the ' +
     'geometric mean exp(-1/2) = 0.61 a layer.',
@@ -24,23 +24,23 @@ export default theorem({
   claims: {
     fades: {
       claim: 'E[r] >= N/2',
-      given,
-      near: { 0.75: at },
-      wrong: { N: { fails: at, why: 'the pace of the squares' } },
+      samplingBound: given,
+      tightness: { 0.75: at },
+      mutants: { N: { counterexample: at, reason: 'the pace of the squares' } },
       without: {
         'independent weights': {
           where: { 'J_{l+1}': "W_l*(W_l'*W_l)^(-1/2)*J_l" },
-          fails: at,
-          why: 'rotations keep volume',
+          counterexample: at,
+          reason: 'rotations keep volume',
         },
       },
     },
     wide: {
       claim: 'E[r] <= N/2*(1 + (1 + log(n))/(2*n))',
-      says: 'and in wide networks they decay hardly more',
-      given,
-      near: { 0.85: at },
-      wrong: { 'N/2': { fails: at, why: 'the limit, at any width' } },
+      summary: 'and in wide networks they decay hardly more',
+      samplingBound: given,
+      tightness: { 0.85: at },
+      mutants: { 'N/2': { counterexample: at, reason: 'the limit, at any width' } },
     },
   },
 });

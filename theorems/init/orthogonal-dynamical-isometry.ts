@@ -1,10 +1,10 @@
-import { dot, experiment, identityMatrix, norm, on, plus, product, theorem, times, transpose } from 'boundlab';
+import { addScaled, dot, experiment, identityMatrix, norm, on, product, tabulate, theorem, transpose } from 'boundlab';
 
 /** Gram-Schmidt: of normal rows it makes a uniformly random orthogonal matrix. */
 function orthonormal(rows: readonly number[][]): number[][] {
   const done: number[][] = [];
   for (const row of rows) {
-    const rest = done.reduce((left, u) => plus(left, -dot(left, u), u), row);
+    const rest = done.reduce((left, u) => addScaled(left, -dot(left, u), u), row);
     done.push(rest.map((entry) => entry / norm(rest)));
   }
   return done;
@@ -15,12 +15,12 @@ const jacobian = experiment({
   variant: { orthogonal: true },
   run(_, { random, number, variant: { orthogonal } }) {
     const [n, p] = [number('n'), number('p')];
-    const J = times(number('N'), () => {
-      const drawn = times(n, () => times(n, () => random.normal() / Math.sqrt(n)));
-      const slopes = times(n, () => Number(random.uniform() < p) / Math.sqrt(p));
+    const J = tabulate(number('N'), () => {
+      const drawn = tabulate(n, () => tabulate(n, () => random.normal() / Math.sqrt(n)));
+      const slopes = tabulate(n, () => Number(random.uniform() < p) / Math.sqrt(p));
       return (orthogonal ? orthonormal(drawn) : drawn).map((row, i) => row.map((w) => slopes[i] * w));
     }).reduce(product);
-    const off = plus(product(J, transpose(J)).flat(), -1, identityMatrix(n).flat());
+    const off = addScaled(product(J, transpose(J)).flat(), -1, identityMatrix(n).flat());
     return { spread: dot(off, off) / n };
   },
 });
@@ -28,8 +28,8 @@ const at = (N: number, p: number) => on(jacobian({}), { n: 2, N, p });
 
 export default theorem({
   title: 'Dynamical isometry',
-  says: 'Orthogonal layers keep all singular values near 1 only while nearly all units are on',
-  about:
+  summary: 'Orthogonal layers keep all singular values near 1 only while nearly all units are on',
+  notes:
     'The Jacobian is a product of N layers D Q/sqrt(p): Q is a random rotation, and D keeps each unit with the ' +
     'chance p. In wide networks the spread is N (1 - p)/p, as in the source. It is 0 for linear units, and N for ' +
     'ReLU units, where p = 1/2. It stays bounded at any depth if 1 - p is of the order 1/N.',
@@ -46,19 +46,31 @@ export default theorem({
   claims: {
     spread: {
       claim: 'E[spread] = (n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1) when p < 1',
-      given: 'E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
-      wrong: {
-        'N*(1 - p)/p': { fails: at(3, 0.5), why: 'the law of wide networks' },
-        '(1 - p)/p': { fails: at(2, 0.5), why: 'the same at any depth' },
+      samplingBound: 'E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
+      mutants: {
+        'N*(1 - p)/p': { counterexample: at(3, 0.5), reason: 'the law of wide networks' },
+        '(1 - p)/p': { counterexample: at(2, 0.5), reason: 'the same at any depth' },
       },
-      without: { orthogonality: { but: { orthogonal: false }, fails: at(1, 0.9), why: 'independent normal weights' } },
+      without: {
+        orthogonality: {
+          variant: { orthogonal: false },
+          counterexample: at(1, 0.9),
+          reason: 'independent normal weights',
+        },
+      },
     },
     linear: {
       claim: 'spread = 0 when p == 1',
-      says: 'with linear units all of them are 1, at any depth',
+      summary: 'with linear units all of them are 1, at any depth',
       scale: '1',
-      without: { orthogonality: { but: { orthogonal: false }, fails: at(1, 1), why: 'independent normal weights' } },
+      without: {
+        orthogonality: {
+          variant: { orthogonal: false },
+          counterexample: at(1, 1),
+          reason: 'independent normal weights',
+        },
+      },
     },
   },
-  tried: [at(2, 0.5), at(3, 1)],
+  examples: [at(2, 0.5), at(3, 1)],
 });

@@ -4,8 +4,8 @@ const scalar = (y: number, m: number) => on({ Y: [[y]], Z: [[0]], N: 12, m, h: 0
 
 export default theorem({
   title: 'Orthogonal start of deep linear networks',
-  says: 'From an orthogonal start, linear networks learn at a rate and width that ignore the depth',
-  about:
+  summary: 'From an orthogonal start, linear networks learn at a rate and width that ignore the depth',
+  notes:
     'For any target Y, on whitened data. Only 2 d of the m directions of a layer ever move: W is the layer in these. ' +
     'With d inputs and outputs, a random orthogonal start has the mean squared error |Y|^2 + d^2, whatever the depth ' +
     'and the width. With normal weights the width must grow with the depth, the source shows.',
@@ -45,9 +45,9 @@ export default theorem({
   },
   claim: '|R_k|_F <= (1 - h/2)^k*|R_0|_F when m >= 100*|R_0|_F^2',
 
-  tried: scalar(3, 900),
-  wrong: {
+  examples: scalar(3, 900),
+  mutants: {
     '(1 - 3*h/2)^k*|R_0|_F': 'three times the rate',
-    'when m >= 4': { fails: scalar(6, 4), why: 'any width' },
+    'when m >= 4': { counterexample: scalar(6, 4), reason: 'any width' },
   },
 });

@@ -1,13 +1,13 @@
-import { chiSquare, dot, experiment, norm, on, theorem, times } from 'boundlab';
+import { chiSquare, dot, experiment, norm, on, tabulate, theorem } from 'boundlab';
 
 /** A signal of length 1 through linear layers with independent normal weights of variance 1/n. */
 const signal = experiment({
   variant: { gain: 1 },
   run(_, { random, number, variant: { gain } }) {
     const n = number('n');
-    const row = (): number[] => times(n, () => (gain * random.normal()) / Math.sqrt(n));
-    let h = times(n, (i) => Number(i === 0));
-    for (let l = 0; l < number('N'); l++) h = times(n, () => dot(row(), h));
+    const row = (): number[] => tabulate(n, () => (gain * random.normal()) / Math.sqrt(n));
+    let h = tabulate(n, (i) => Number(i === 0));
+    for (let l = 0; l < number('N'); l++) h = tabulate(n, () => dot(row(), h));
     return { h: norm(h), psi: chiSquare(n).meanLog - Math.log(2) };
   },
 });
@@ -15,8 +15,8 @@ const at = (n: number, N: number) => on(signal({}), { n, N });
 
 export default theorem({
   title: 'Deep products of random matrices',
-  says: 'Random linear layers that keep the mean square lose a typical signal, by depth over width',
-  about:
+  summary: 'Random linear layers that keep the mean square lose a typical signal, by depth over width',
+  notes:
     'h is the length of W_N ... W_1 x, for |x| = 1 and independent normal weights of variance 1/n. ' +
     'The mean of h^2 is 1 at any depth, yet once N is far above n nearly every network loses the signal: that mean ' +
     'comes from a few lucky ones. In wide networks the logarithm has a mean near -N/n, and a variance near 2 N/n.',
@@ -33,21 +33,23 @@ export default theorem({
   claims: {
     typical: {
       claim: 'E[-log(h^2)] >= N/n',
-      given: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
-      near: { 0.85: at(4, 6) },
-      wrong: { '2*N/n': { fails: at(4, 6), why: 'twice the pace' } },
-      without: { 'the variance 1/n': { but: { gain: 1.2 }, fails: at(4, 6), why: 'larger weights' } },
+      samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
+      tightness: { 0.85: at(4, 6) },
+      mutants: { '2*N/n': { counterexample: at(4, 6), reason: 'twice the pace' } },
+      without: { 'the variance 1/n': { variant: { gain: 1.2 }, counterexample: at(4, 6), reason: 'larger weights' } },
     },
     length: {
       claim: 'E[h] <= (1 + 1/(2*n))^(-N/2)',
-      says: 'even the mean length falls exponentially',
-      near: { 0.9: at(4, 6) },
-      wrong: { '(1 + 1/n)^(-N/2)': { fails: at(4, 6), why: 'nearly twice the pace' } },
+      summary: 'even the mean length falls exponentially',
+      tightness: { 0.9: at(4, 6) },
+      mutants: { '(1 + 1/n)^(-N/2)': { counterexample: at(4, 6), reason: 'nearly twice the pace' } },
     },
     exact: {
       claim: 'E[log(h^2)] = N*(psi + log(2/n))',
-      given: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
-      wrong: { '0': { fails: at(2, 4), why: 'the logarithm of the mean in place of the mean logarithm' } },
+      samplingBound: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
+      mutants: {
+        '0': { counterexample: at(2, 4), reason: 'the logarithm of the mean in place of the mean logarithm' },
+      },
     },
   },
 });

@@ -1,12 +1,12 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
-const sizes = times(3, () => rows('1 0.3 0.7; 0.2 0.9 0.4; 0.6 0.5 1.1'));
+const sizes = tabulate(3, () => rows('1 0.3 0.7; 0.2 0.9 0.4; 0.6 0.5 1.1'));
 const at = (N: number, w: number[]) => on({ N, w, x: [0.6, -0.8, 0.3], a: sizes, sigma: Math.SQRT2 });
 
 export default theorem({
   title: 'He initialization, backwards',
-  says: 'With He’s weights, the mean squared gradient survives any depth, as the signal does',
-  about:
+  summary: 'With He’s weights, the mean squared gradient survives any depth, as the signal does',
+  notes:
     'For ReLU layers of any widths without biases, and weights with independent fair signs. The left side is the mean squared ' +
     'gradient of one output in the input. He’s variance, 2 over fan-in, is sigma^2 = 2.',
   source: ['he2015, Section 2.2', 'derived here: equality for every width, by the symmetry of signs'],
@@ -42,8 +42,8 @@ export default theorem({
   },
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
 
-  tried: [at(1, [3, 2, 1, 1]), at(2, [2, 2, 1, 1]), at(2, [1, 2, 1, 1]), at(3, [1, 1, 2, 1])],
-  wrong: {
+  examples: [at(1, [3, 2, 1, 1]), at(2, [2, 2, 1, 1]), at(2, [1, 2, 1, 1]), at(3, [1, 1, 2, 1])],
+  mutants: {
     'sigma^(2*N)': 'the factor of linear networks',
     '1': 'weights of variance 1/fan-in said to keep gradients',
     '(sigma^2/2)^(N - 1)': 'the last layer not counted',
@@ -51,11 +51,11 @@ export default theorem({
   without: {
     'variance by fan-in': {
       where: { 'c_{l,i}': 'sigma*sqrt(n_l/n_{l+1})/sqrt(sum_{j<=n_l} a_{l,i,j}^2)' },
-      why: 'by fan-out',
+      reason: 'by fan-out',
     },
     'a ReLU in every layer': {
       where: { J_l: '(I_3 if l = N else D_l)*W_l*J_{l-1}' },
-      why: 'a linear last layer',
+      reason: 'a linear last layer',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Inputs merge in deep ReLU networks',
-  says: 'In infinitely wide ReLU networks, the angle between two inputs falls at least like 1/depth',
-  about:
+  summary: 'In infinitely wide ReLU networks, the angle between two inputs falls at least like 1/depth',
+  notes:
     'x is the correlation of two inputs after k layers with He’s weights: a layer applies the arc-cosine kernel. For ' +
     'signals of length 1 the squared distance is 2 (1 - x).',
   source: ['daniely2016', 'cho2009', 'derived here: the constant of the limit holds for every depth'],
@@ -11,12 +11,12 @@ export default theorem({
   parameters: { x0: '[-1, 0.99]', T: '300' },
   symbols: { x: 'correlation of the inputs', k: 'number of layers' },
   claims: {
-    merge: { claim: 'x+ >= x', wrong: { 'x+ <= x': 'layers said to tell inputs apart' } },
+    merge: { claim: 'x+ >= x', mutants: { 'x+ <= x': 'layers said to tell inputs apart' } },
     rate: {
       claim: '1 - x <= 9*pi^2/(2*k^2) when k >= 1',
-      near: { 0.92: on({ x0: -1 }) },
-      wrong: { '9*pi^2/(4*k^2)': 'half of it', '9*pi^2/(2*k^2.2)': 'a faster merge' },
-      without: { 'ReLU units': { method: 'x+ = x', why: 'linear units' } },
+      tightness: { 0.92: on({ x0: -1 }) },
+      mutants: { '9*pi^2/(4*k^2)': 'half of it', '9*pi^2/(2*k^2.2)': 'a faster merge' },
+      without: { 'ReLU units': { method: 'x+ = x', reason: 'linear units' } },
     },
   },
 });

@@ -4,8 +4,8 @@ const four = on({ x: [1, 1, 1, 1], N: 4, s: 1 });
 
 export default theorem({
   title: 'Residual networks at initialization',
-  says: 'Residual branches of variance one over the depth keep the signal bounded in mean square',
-  about:
+  summary: 'Residual branches of variance one over the depth keep the signal bounded in mean square',
+  notes:
     'Each block multiplies the mean squared signal by 1 + a: with a = 1/N it stays below e times its size, with a = 1 it doubles.',
   source: ['hanin2018', 'derived here: equality for every width'],
 
@@ -28,18 +28,18 @@ export default theorem({
     h: 'the signal',
   },
   claim: 'E[|h_N|^2] = (1 + a)^N*|x|^2',
-  given: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
+  samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
 
-  tried: four,
-  wrong: {
-    '2^N*|x|^2': { fails: four, why: 'a branch as loud as the signal' },
-    '|x|^2': { fails: four, why: 'branches said to cancel' },
+  examples: four,
+  mutants: {
+    '2^N*|x|^2': { counterexample: four, reason: 'a branch as loud as the signal' },
+    '|x|^2': { counterexample: four, reason: 'branches said to cancel' },
   },
   without: {
     'branches of mean zero': {
       where: { 'h_{l+1}': 'h_l + sqrt(2*a/n)*max(W_l*h_l, 0)' },
-      fails: four,
-      why: 'a ReLU at the end of the branch, which only adds',
+      counterexample: four,
+      reason: 'a ReLU at the end of the branch, which only adds',
     },
   },
 });

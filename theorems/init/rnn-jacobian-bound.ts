@@ -1,12 +1,12 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 const at = (a: number, b: number, T: number) =>
-  on({ W: rows(`${a} ${b}; 0 ${a}`), u: times(T, () => [0, 0]), gamma: 1 });
+  on({ W: rows(`${a} ${b}; 0 ${a}`), u: tabulate(T, () => [0, 0]), gamma: 1 });
 
 export default theorem({
   title: 'Vanishing gradients over time',
-  says: 'With small weights, a recurrent network forgets an input exponentially fast',
-  about: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
+  summary: 'With small weights, a recurrent network forgets an input exponentially fast',
+  notes: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
   source: 'pascanu2013, Section 2.1',
 
   parameters: { n: '1..4', T: '1..12', W: '[-2, 2]^(n x n)', u: '[-1, 1]^(T x n)', gamma: '[0.25, 1]' },
@@ -29,15 +29,18 @@ export default theorem({
   },
   claim: '|J_T|_2 <= (gamma*|W|_2)^T',
 
-  attained: at(0.95, 0, 12),
-  wrong: {
+  attainedAt: at(0.95, 0, 12),
+  mutants: {
     '(gamma*rho(W))^T': {
-      fails: at(0.9, 1, 5),
-      why: 'eigenvalues for norms: gradients may explode before they vanish',
+      counterexample: at(0.9, 1, 5),
+      reason: 'eigenvalues for norms: gradients may explode before they vanish',
     },
     '(gamma*|W|_2)^(T + 1)': 'one step more',
   },
   without: {
-    'the slope of the units': { where: { 'J_{t+1}': 'diag(2*gamma/cosh(z_t)^2)*W*J_t' }, why: 'units twice as steep' },
+    'the slope of the units': {
+      where: { 'J_{t+1}': 'diag(2*gamma/cosh(z_t)^2)*W*J_t' },
+      reason: 'units twice as steep',
+    },
   },
 });

@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** Every unit is where it is steepest. */
-const centred = (N: number) => on({ x: [0.5], W: times(N, () => [[4]]), b: times(N, () => [-2]) });
+const centred = (N: number) => on({ x: [0.5], W: tabulate(N, () => [[4]]), b: tabulate(N, () => [-2]) });
 
 export default theorem({
   title: 'Vanishing gradients of sigmoid networks',
-  says: 'Each sigmoid layer multiplies the gradient by at most a quarter of the norm of its weights',
+  summary: 'Each sigmoid layer multiplies the gradient by at most a quarter of the norm of its weights',
   source: 'bengio1994',
 
   parameters: { N: '1..6', d: '1..3', x: '[-2, 2]^d', W: '[-4, 4]^(N x d x d)', b: '[-2, 2]^(N x d)' },
@@ -25,13 +25,13 @@ export default theorem({
   },
   claim: '|J_N|_2 <= prod_{l<=N} (|W_l|_2/4)',
 
-  attained: [centred(1), centred(6)],
-  wrong: { '(prod_{l<=N} |W_l|_2)/4^(N + 1)': 'one layer too many', '4^(-N)': 'weights said not to help' },
+  attainedAt: [centred(1), centred(6)],
+  mutants: { '(prod_{l<=N} |W_l|_2)/4^(N + 1)': 'one layer too many', '4^(-N)': 'weights said not to help' },
   without: {
     'sigmoid units': {
       where: { 'h_{l+1}': 'tanh(W_{l+1}*h_l + b_{l+1})', 'J_{l+1}': 'diag(1 - h_{l+1}^2)*W_{l+1}*J_l' },
-      fails: centred(1),
-      why: 'tanh, whose slope reaches 1',
+      counterexample: centred(1),
+      reason: 'tanh, whose slope reaches 1',
     },
   },
 });

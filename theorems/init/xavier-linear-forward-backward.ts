@@ -4,8 +4,8 @@ const two = on({ x: [1, 1], g: [1], s: 1 });
 
 export default theorem({
   title: 'Glorot (Xavier) initialization',
-  says: 'No weight scale keeps both signals and gradients, unless widths are equal',
-  about:
+  summary: 'No weight scale keeps both signals and gradients, unless widths are equal',
+  notes:
     'Only the mean and the variance of the weights count. Glorot’s variance 2/(n + m) gives factors whose sum is 2: only for equal widths are both 1.',
   source: 'glorot2010, Section 4.2',
 
@@ -25,20 +25,20 @@ export default theorem({
   claims: {
     forward: {
       claim: 'E[|y|^2/m] = n*s^2*mean_j x_j^2',
-      wrong: { 'm*s^2*mean_j x_j^2': 'the wrong side counted' },
+      mutants: { 'm*s^2*mean_j x_j^2': 'the wrong side counted' },
       without: {
-        'linear units': { where: { y: 'max(W*x, 0)' }, fails: two, why: 'a ReLU takes half' },
-        'independent weights': { where: { W: 's*S_{1,1}*1_{m,n}' }, fails: two, why: 'all weights equal' },
+        'linear units': { where: { y: 'max(W*x, 0)' }, counterexample: two, reason: 'a ReLU takes half' },
+        'independent weights': { where: { W: 's*S_{1,1}*1_{m,n}' }, counterexample: two, reason: 'all weights equal' },
         'weights of mean zero': {
           where: { W: 's*(sqrt(3)*S + 1_{m,n})/2' },
-          fails: two,
-          why: 'weights of the same square and mean s/2',
+          counterexample: two,
+          reason: 'weights of the same square and mean s/2',
         },
       },
     },
     backward: {
       claim: "E[|W'*g|^2/n] = m*s^2*mean_i g_i^2",
-      wrong: { 'n*s^2*mean_i g_i^2': 'said to be as forwards' },
+      mutants: { 'n*s^2*mean_i g_i^2': 'said to be as forwards' },
     },
   },
 });

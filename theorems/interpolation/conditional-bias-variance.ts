@@ -2,7 +2,7 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Benign overfitting: exact risk',
-  says: 'Given the inputs, the risk of the least-norm fit is its bias plus the noise it absorbs',
+  summary: 'Given the inputs, the risk of the least-norm fit is its bias plus the noise it absorbs',
   source: 'bartlett2020',
 
   parameters: { n: '1..4', d: '4..6', X: '[-1, 1]^(n x d)', b: '[-1, 1]^d', A: '[-1, 1]^(d x d)', s: '[0.1, 3]' },
@@ -21,7 +21,7 @@ export default theorem({
   },
   claim: "E[(w - b)'*S*(w - b)] = b'*Q*S*Q*b + s^2*tr(pinv(X)'*S*pinv(X))",
 
-  wrong: {
+  mutants: {
     "b'*Q*S*Q*b": 'the noise said to vanish',
     "b'*Q*S*Q*b + s^2*|pinv(X)|_F^2": 'the strength of the features forgotten',
     "s^2*tr(pinv(X)'*S*pinv(X))": 'the truth said to be found',
@@ -29,8 +29,13 @@ export default theorem({
   without: {
     'independent noise': {
       where: { w: 'pinv(X)*(X*b + s*xi_1)' },
-      fails: on({ X: rows('1 0 0 0; 1 1 0 0'), b: [0, 0, 0, 0], A: rows('1 0 0 0; 0 1 0 0; 0 0 1 0; 0 0 0 1'), s: 1 }),
-      why: 'the same noise in all labels',
+      counterexample: on({
+        X: rows('1 0 0 0; 1 1 0 0'),
+        b: [0, 0, 0, 0],
+        A: rows('1 0 0 0; 0 1 0 0; 0 0 1 0; 0 0 0 1'),
+        s: 1,
+      }),
+      reason: 'the same noise in all labels',
     },
   },
 });

@@ -1,4 +1,4 @@
-import { apply, dot, experiment, inverse, on, product, sum, theorem, times, transpose } from 'boundlab';
+import { apply, dot, experiment, inverse, on, product, sum, tabulate, theorem, transpose } from 'boundlab';
 
 /** The shortest weights that fit n random examples best: their squared error, in the mean over the noise of the labels. */
 const fitted = experiment({
@@ -6,8 +6,8 @@ const fitted = experiment({
   variant: { heavy: false },
   run({ truth }, { random, number, variant: { heavy } }) {
     const [n, d] = [number('n'), number('d')];
-    const X = times(n, () => times(d, () => random.normal() * (heavy ? random.normal() : 1)));
-    const beta = times(d, (j) => (truth === 'all' ? 1 / Math.sqrt(d) : Number(j === 0)));
+    const X = tabulate(n, () => tabulate(d, () => random.normal() * (heavy ? random.normal() : 1)));
+    const beta = tabulate(d, (j) => (truth === 'all' ? 1 / Math.sqrt(d) : Number(j === 0)));
     const clean = apply(X, beta);
     const gram = inverse(n < d ? product(X, transpose(X)) : product(transpose(X), X));
     const bias = n < d ? 1 - dot(clean, apply(gram, clean)) : 0;
@@ -18,8 +18,8 @@ const at = (n: number, d: number, sigma: number) => on(fitted({ truth: 'first' }
 
 export default theorem({
   title: 'Double descent',
-  says: 'For normal inputs, past the perfect fit more features lower the variance of least squares',
-  about:
+  summary: 'For normal inputs, past the perfect fit more features lower the variance of least squares',
+  notes:
     'The true weights have length 1. Where n and d differ by 1 at most the mean error is infinite, and its part ' +
     'from noise falls on both sides. So more examples can hurt: with fewer of them than features, n/(d - n - 1) ' +
     'grows with n. If n and d differ by 2 or 3 only, the error has a mean but no variance, and is not tried here.',
@@ -39,25 +39,31 @@ export default theorem({
   claims: {
     modern: {
       claim: 'E[risk] = 1 - n/d + sigma^2*n/(d - n - 1) when d > n',
-      given: 'E[risk^2] <= (sqrt(m*(m + 2)/(d*(d + 2))) + sigma^2*sqrt(V))^2',
-      wrong: {
-        '1 - n/d + sigma^2*d/(d - n - 1)': { fails: at(4, 12, 3), why: 'noise said to enter once for each feature' },
-        '1 - n/d + sigma^2*n/(n + 2)': { fails: at(4, 16, 3), why: 'an error that stays' },
-        '(1 - n/d)^2 + sigma^2*n/(d - n - 1)': { fails: at(4, 12, 0.1), why: 'the square of the missing part' },
+      samplingBound: 'E[risk^2] <= (sqrt(m*(m + 2)/(d*(d + 2))) + sigma^2*sqrt(V))^2',
+      mutants: {
+        '1 - n/d + sigma^2*d/(d - n - 1)': {
+          counterexample: at(4, 12, 3),
+          reason: 'noise said to enter once for each feature',
+        },
+        '1 - n/d + sigma^2*n/(n + 2)': { counterexample: at(4, 16, 3), reason: 'an error that stays' },
+        '(1 - n/d)^2 + sigma^2*n/(d - n - 1)': {
+          counterexample: at(4, 12, 0.1),
+          reason: 'the square of the missing part',
+        },
       },
     },
     classical: {
       claim: 'E[risk] = sigma^2*d/(n - d - 1) when n > d',
-      given: 'E[risk^2] <= sigma^4*V',
-      wrong: { 'sigma^2*d/(n - d)': { fails: at(8, 2, 1), why: 'a degree of freedom forgotten' } },
+      samplingBound: 'E[risk^2] <= sigma^4*V',
+      mutants: { 'sigma^2*d/(n - d)': { counterexample: at(8, 2, 1), reason: 'a degree of freedom forgotten' } },
     },
   },
-  tried: at(4, 12, 1),
+  examples: at(4, 12, 1),
   without: {
     'normal features': {
-      but: { heavy: true },
-      fails: at(12, 4, 1),
-      why: 'products of two normal numbers, of the same variance',
+      variant: { heavy: true },
+      counterexample: at(12, 4, 1),
+      reason: 'products of two normal numbers, of the same variance',
     },
   },
 });

@@ -4,8 +4,8 @@ const one = on({ W: [[2]], a: [0.3], c: [4], U: [[[0.2]]], v: [[0.1]], X: [[1]],
 
 export default theorem({
   title: 'Adaptive sharpness (ASAM)',
-  says: 'Rescaling the units of a ReLU network changes plain sharpness, but not adaptive sharpness',
-  about:
+  summary: 'Rescaling the units of a ReLU network changes plain sharpness, but not adaptive sharpness',
+  notes:
     'Adaptive sharpness is the largest rise of the loss when each weight moves by its size times a perturbation. The ' +
     'perturbations may be any set, so also the ball of any norm.',
   source: 'kwon2021',
@@ -32,13 +32,13 @@ export default theorem({
   },
   claim: 'S(diag(c)*W, a/c) = S(W, a)',
   scale: '1 + 2*L(W, a) + S(W, a)',
-  tried: one,
-  wrong: { '0': 'a perturbation that changes nothing' },
+  examples: one,
+  mutants: { '0': 'a perturbation that changes nothing' },
   without: {
     'moves in proportion to the weights': {
       where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
-      fails: one,
-      why: 'plain sharpness, whose ball is round',
+      counterexample: one,
+      reason: 'plain sharpness, whose ball is round',
     },
   },
 });

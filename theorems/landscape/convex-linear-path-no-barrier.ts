@@ -5,8 +5,8 @@ const wave = on(cosineWaves({ weights: [1], start: [6] }), { s: 0.5, c: 1, T: 8 
 
 export default theorem({
   title: 'Barrier between two points',
-  says: 'On an L-smooth loss a barrier is at most L/8 of the squared distance, L/16 between minima',
-  about:
+  summary: 'On an L-smooth loss a barrier is at most L/8 of the squared distance, L/16 between minima',
+  notes:
     'The barrier is how far the loss on the segment between two points lies above its chord. The bounds hold for any ' +
     'two points: random jumps only supply them.',
   source: ['frankle2020, for the barrier', 'derived here: how high it can be'],
@@ -18,17 +18,17 @@ export default theorem({
   claims: {
     smooth: {
       claim: 'B <= L/8*|x - x-|^2 when k >= 1',
-      wrong: { 'B <= 0 when k >= 1': { fails: hill, why: 'no barrier' } },
+      mutants: { 'B <= 0 when k >= 1': { counterexample: hill, reason: 'no barrier' } },
     },
     minima: {
       claim: 'B <= L/16*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2 when k >= 1',
-      says: 'so half of that where both gradients vanish',
-      wrong: { 'L/32*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2': { fails: wave, why: 'half of it' } },
+      summary: 'so half of that where both gradients vanish',
+      mutants: { 'L/32*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2': { counterexample: wave, reason: 'half of it' } },
     },
     sharp: {
       claim: 'B + s*(1 - s)*L/4*|x - x- + (∇f(x) - ∇f(x-))/L|^2 <= s*(1 - s)*L/2*|x - x-|^2 when k >= 1',
-      says: 'both follow from this',
-      attained: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }),
+      summary: 'both follow from this',
+      attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }),
     },
   },
 });

@@ -1,4 +1,4 @@
-import { apply, experiment, on, randomWeights, rows, theorem, times } from 'boundlab';
+import { apply, experiment, on, randomWeights, rows, tabulate, theorem } from 'boundlab';
 
 /** Random ReLU layers without biases: whether no example gets through. */
 const network = experiment({
@@ -6,7 +6,7 @@ const network = experiment({
   only: { 'inputs that are not 0': ({ inputs }) => inputs.every((z) => z.some((entry) => entry !== 0)) },
   variant: { leak: 0 },
   run({ inputs }, { random, number, variant: { leak } }) {
-    const widths = [inputs[0].length, ...times(number('N'), () => number('m'))];
+    const widths = [inputs[0].length, ...tabulate(number('N'), () => number('m'))];
     const weights = randomWeights(widths, random, { variance: (fanIn) => 2 / fanIn });
     const last = inputs.map((z) => weights.reduce((h, W) => apply(W, h).map((s) => Math.max(s, leak * s)), z));
     return { dead: Number(last.flat().every((h) => h === 0)) };
@@ -17,8 +17,8 @@ const alone = on(network({ inputs: [[1]] }), { m: 2, N: 4 });
 
 export default theorem({
   title: 'Dead ReLU',
-  says: 'A ReLU network that is deep enough for its width likely starts dead, on a plateau',
-  about:
+  summary: 'A ReLU network that is deep enough for its width likely starts dead, on a plateau',
+  notes:
     'Dead: on each example some layer has all its units off. Without biases, small changes of the weights then ' +
     'leave all answers as they are, so the start is a flat local minimum of every loss of these answers. A width of ' +
     'log2(N/delta) keeps that chance below delta.',
@@ -35,17 +35,23 @@ export default theorem({
   claims: {
     deep: {
       claim: 'E[dead] >= 1 - (1 - 2^(-(m^2)))^(N - 1)',
-      given: '0 <= dead <= 1',
-      near: { 0.9: opposite },
-      wrong: { '1 - (1 - 2^(-m))^N': { fails: opposite, why: 'as likely as on one example' } },
-      without: { 'units that are 0 when off': { but: { leak: 0.01 }, fails: opposite, why: 'leaky units never die' } },
+      samplingBound: '0 <= dead <= 1',
+      tightness: { 0.9: opposite },
+      mutants: { '1 - (1 - 2^(-m))^N': { counterexample: opposite, reason: 'as likely as on one example' } },
+      without: {
+        'units that are 0 when off': {
+          variant: { leak: 0.01 },
+          counterexample: opposite,
+          reason: 'leaky units never die',
+        },
+      },
     },
     wide: {
       claim: 'E[dead] <= 1 - (1 - 2^(-m))^N',
-      says: 'but a width that grows like log(N) prevents it',
-      given: '0 <= dead <= 1',
-      near: { 0.9: alone },
-      wrong: { '2^(-m)': { fails: alone, why: 'the same at any depth' } },
+      summary: 'but a width that grows like log(N) prevents it',
+      samplingBound: '0 <= dead <= 1',
+      tightness: { 0.9: alone },
+      mutants: { '2^(-m)': { counterexample: alone, reason: 'the same at any depth' } },
     },
   },
 });

@@ -1,21 +1,21 @@
 import {
   activations,
+  addScaled,
   diagonal,
   experiment,
-  flat,
+  flatten,
   flow,
   identityMatrix,
   layers,
   norm,
-  plus,
   plusRows,
   polar,
   product,
   type Rows,
-  shapedLike,
+  tabulate,
   theorem,
-  times,
   transpose,
+  unflatten,
 } from 'boundlab';
 
 /** A deep linear network that is to learn any matrix, written in its singular vectors: gradient flow from balanced layers. */
@@ -35,27 +35,27 @@ const network = experiment({
     const shared = diagonal(values.map((value, i) => (value * gains[i]) ** (1 / N)));
     const uneven = (factor: number) => diagonal(values.map((_, i) => (i === 0 ? factor : 1 / factor)));
     const [last, first] = [left, right].map((turn) => polar(plusRows(I, 1, turn)));
-    const start = times(N, (l): Rows => {
+    const start = tabulate(N, (l): Rows => {
       if (l === 0) return product(product(uneven(skew), shared), first);
       return l === N - 1 ? product(product(last, shared), uneven(1 / skew)) : shared;
     });
     const missing = (w: readonly number[]): number[][] =>
       plusRows(
-        shapedLike(start, w).reduce((all, W) => product(W, all), I),
+        unflatten(start, w).reduce((all, W) => product(W, all), I),
         -1,
         diagonal(values),
       );
     const velocity = (w: readonly number[]): number[] => {
-      const net = layers(shapedLike(start, w), activations.linear);
+      const net = layers(unflatten(start, w), activations.linear);
       const error = transpose(missing(w));
       return I.reduce(
-        (all, x, i) => plus(all, -1, flat(net.gradients(x, error[i]))),
+        (all, x, i) => addScaled(all, -1, flatten(net.gradients(x, error[i]))),
         w.map(() => 0),
       );
     };
     const size = (w: readonly number[]): number => norm(missing(w).flat());
     const at = [0, 0.1, 0.3, 1];
-    const run = flow(velocity, flat(start), at, 1e-9);
+    const run = flow(velocity, flatten(start), at, 1e-9);
     return run.map((w, i) => ({
       t: at[i],
       loss: size(w) ** 2 / 2,
@@ -79,8 +79,8 @@ const even = (N: number, gain: number, turn = 0) =>
 
 export default theorem({
   title: 'Deep linear networks train fast',
-  says: 'Started balanced and near the target, deep linear networks converge at a linear rate',
-  about:
+  summary: 'Started balanced and near the target, deep linear networks converge at a linear rate',
+  notes:
     'The target is any invertible matrix, the layers are square and balanced. The source has the like for gradient ' +
     'descent with short steps.',
   source: ['arora2019linear, Theorem 1', 'derived here: the rate of gradient flow'],
@@ -96,16 +96,16 @@ export default theorem({
   },
   claim: 'loss <= start*exp(-2*N*c^(2 - 2/N)*t) when c > 0',
 
-  near: { 0.9: even(3, 0.99) },
-  wrong: {
+  tightness: { 0.9: even(3, 0.99) },
+  mutants: {
     'start*exp(-4*N*c^(2 - 2/N)*t)': 'twice the rate',
-    'start*exp(-2*N*t)': { fails: even(3, 0.7), why: 'the rate of the end from the start on' },
+    'start*exp(-2*N*t)': { counterexample: even(3, 0.7), reason: 'the rate of the end from the start on' },
   },
   without: {
     'balanced layers': {
-      but: { skew: 0.3 },
-      fails: even(2, 1, 0.2),
-      why: 'one unit strong in the first layer and weak in the last',
+      variant: { skew: 0.3 },
+      counterexample: even(2, 1, 0.2),
+      reason: 'one unit strong in the first layer and weak in the last',
     },
   },
 });

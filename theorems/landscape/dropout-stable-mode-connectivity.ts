@@ -1,15 +1,15 @@
 import {
   activations,
-  design,
+  addScaled,
   experiment,
-  flat,
+  flatten,
   layers,
+  loadDataset,
   meanSquare,
-  plus,
   type Rows,
-  shapedLike,
+  tabulate,
   theorem,
-  times,
+  unflatten,
 } from 'boundlab';
 
 type Net = readonly Rows[];
@@ -39,17 +39,17 @@ const networks = experiment({
   },
   variant: { careless: false },
   run({ data, n, depth, half, weights }, { variant: { careless } }) {
-    const { rows, targets } = design(data, 'regression', n, 3);
-    const units = [...times(depth, () => activations.relu), activations.linear];
+    const { rows, targets } = loadDataset(data, 'regression', n, 3);
+    const units = [...tabulate(depth, () => activations.relu), activations.linear];
     const loss = (net: Net): number =>
       meanSquare(rows.map((x, i) => layers(net, units).pass(x).output[0] - targets[i]));
-    const widths = [3, ...times(depth, () => 2 * half), 1];
-    const shape = widths.slice(1).map((units, l) => times(units, () => times(widths[l], Number)));
-    const [A, B] = weights.map((all) => shapedLike(shape, all));
-    const halved = (net: Net): Net[] => times(depth + 1, (j) => dropped(net, depth - j));
+    const widths = [3, ...tabulate(depth, () => 2 * half), 1];
+    const shape = widths.slice(1).map((units, l) => tabulate(units, () => tabulate(widths[l], Number)));
+    const [A, B] = weights.map((all) => unflatten(shape, all));
+    const halved = (net: Net): Net[] => tabulate(depth + 1, (j) => dropped(net, depth - j));
     const stops = [...halved(A), ...halved(B).reverse()];
     const between = (from: Net, to: Net, s: number): Net =>
-      shapedLike(from, plus(flat(from), s, plus(flat(to), -1, flat(from))));
+      unflatten(from, addScaled(flatten(from), s, addScaled(flatten(to), -1, flatten(from))));
     const highest = (way: readonly Net[]): number =>
       Math.max(...way.slice(1).flatMap((to, j) => [0, 1 / 2].map((s) => loss(between(to, way[j], s)))), loss(way[0]));
     const way = stops.slice(1).flatMap((to, j) => (careless ? [to] : handedOver(stops[j], to, Math.abs(depth - j))));
@@ -57,13 +57,13 @@ const networks = experiment({
   },
 });
 /** Both answer 0: one has no weights out of its hidden layer, the other none into it. */
-const weights = [times(48, (j) => Number(j < 6)), times(48, (j) => (j < 6 ? 0 : 1))];
+const weights = [tabulate(48, (j) => Number(j < 6)), tabulate(48, (j) => (j < 6 ? 0 : 1))];
 const at = networks({ data: 'penguins', n: 5, depth: 1, half: 1, weights });
 
 export default theorem({
   title: 'Mode connectivity',
-  says: 'Two networks that can each lose half of their units are connected by a path of low loss',
-  about:
+  summary: 'Two networks that can each lose half of their units are connected by a path of low loss',
+  notes:
     'For any depth and width, and a loss that is convex in the output. Dropping half of the units in all hidden layers ' +
     'from some layer on, and doubling the others, must keep the loss low. The path has a few straight pieces a layer.',
   source: 'kuditipudi2019, Theorem 1',
@@ -80,13 +80,13 @@ export default theorem({
   },
   claim: 'path <= halves',
 
-  attained: at,
-  wrong: { ends: 'halved networks said to be as good as whole ones' },
+  attainedAt: at,
+  mutants: { ends: 'halved networks said to be as good as whole ones' },
   without: {
     'hidden weights changed only where nobody listens': {
-      but: { careless: true },
-      fails: at,
-      why: 'straight from each halved network to the next',
+      variant: { careless: true },
+      counterexample: at,
+      reason: 'straight from each halved network to the next',
     },
   },
 });

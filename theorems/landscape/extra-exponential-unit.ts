@@ -5,8 +5,8 @@ const two = on({ X: [[1], [0]], e: [1, -1], w: [0], v: [1], b: 0, a: 0.1, lambda
 
 export default theorem({
   title: 'An extra exponential unit',
-  says: 'With an extra exponential unit and its weight decay, every local minimum fits all examples',
-  about:
+  summary: 'With an extra exponential unit and its weight decay, every local minimum fits all examples',
+  notes:
     'The unit a exp(<w, x> + b) is added to any network, with squared errors and distinct inputs. At a local minimum ' +
     'a = 0, so w can move at no cost, and the slope in a must vanish for all w nearby. By the second claim, with a ' +
     'short v that tells the inputs apart, the first error is then 0, and so is every other. Descent can still run ' +
@@ -37,17 +37,17 @@ export default theorem({
   claims: {
     off: {
       claim: 'lambda*a^2 = a*∇_a L(a, w, b) - ∇_b L(a, w, b)',
-      says: 'at a critical point the unit is off',
+      summary: 'at a critical point the unit is off',
       scale: '10000',
-      wrong: { 'a*∇_a L(a, w, b)': 'the bias forgotten' },
+      mutants: { 'a*∇_a L(a, w, b)': 'the bias forgotten' },
     },
     fitted: {
       claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
-      says: 'and then an example with an error leaves a way down nearby',
+      summary: 'and then an example with an error leaves a way down nearby',
       scale: '1',
-      near: { 0.99: on(two, { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
-      wrong: {
-        '|∇_a L(0.0, w, b)| >= K*|e_1|': { fails: two, why: 'a way down without a move' },
+      tightness: { 0.99: on(two, { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
+      mutants: {
+        '|∇_a L(0.0, w, b)| >= K*|e_1|': { counterexample: two, reason: 'a way down without a move' },
         '|e|/2': 'a fixed share of the errors',
       },
     },

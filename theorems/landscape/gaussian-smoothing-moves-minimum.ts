@@ -17,8 +17,8 @@ const valley = experiment({
 
 export default theorem({
   title: 'Gaussian smoothing of a lopsided valley',
-  says: 'A blur of width s moves a very lopsided minimum to the flat side, by order s sqrt(log r)',
-  about: 'The loss is max(-x, r x), and the blur is normal noise. For large r, A is about log(r/4).',
+  summary: 'A blur of width s moves a very lopsided minimum to the flat side, by order s sqrt(log r)',
+  notes: 'The loss is max(-x, r x), and the blur is normal noise. For large r, A is about log(r/4).',
   source: 'derived here: from Pólya’s bound on the normal law',
 
   experiment: valley,
@@ -32,14 +32,14 @@ export default theorem({
   claims: {
     far: {
       claim: 'moved >= s*sqrt(pi/2*A)',
-      attained: valley({ steep: 1.1, s: 1 }),
-      wrong: { 's*log(steep)': 'as if tails were exponential' },
+      attainedAt: valley({ steep: 1.1, s: 1 }),
+      mutants: { 's*log(steep)': 'as if tails were exponential' },
     },
     near: {
       claim: 'moved <= s*sqrt(2*A)',
-      says: 'and at most 13 percent more',
-      near: { 0.9: valley({ steep: 100, s: 1 }) },
-      wrong: { 's*sqrt(pi/2*A)': 'the lower bound' },
+      summary: 'and at most 13 percent more',
+      tightness: { 0.9: valley({ steep: 100, s: 1 }) },
+      mutants: { 's*sqrt(pi/2*A)': 'the lower bound' },
     },
   },
 });

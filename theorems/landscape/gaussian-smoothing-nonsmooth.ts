@@ -5,8 +5,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 
 
 export default theorem({
   title: 'Gaussian smoothing of a Lipschitz function',
-  says: 'Averaged over normal noise of width s, a G-Lipschitz loss has curvature at most 0.8 G/s',
-  about:
+  summary: 'Averaged over normal noise of width s, a G-Lipschitz loss has curvature at most 0.8 G/s',
+  notes:
     'The blurred loss at x0 is the mean of f(x), and its gradient the mean of ∇f(x); y0 is a second point, r away.',
   source: ['nesterov2017, Theorem 1', 'duchi2012', 'derived here: the constant of the curvature'],
   assumes: ['lipschitz(G)', 'minimizer'],
@@ -22,13 +22,13 @@ export default theorem({
   claims: {
     smooth: {
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
-      near: { 0.9: kink },
-      wrong: { 'G/(2*s)*r^2': { fails: kink, why: 'half the slope over the width' } },
+      tightness: { 0.9: kink },
+      mutants: { 'G/(2*s)*r^2': { counterexample: kink, reason: 'half the slope over the width' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
-      near: { 0.75: on(kink, { q: 0.1 }) },
-      wrong: { 's*G*sqrt(d)/2': { fails: on(kink, { q: 0.1 }), why: 'half of it' } },
+      tightness: { 0.75: on(kink, { q: 0.1 }) },
+      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink, { q: 0.1 }), reason: 'half of it' } },
     },
   },
 });

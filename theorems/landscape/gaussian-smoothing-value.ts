@@ -1,12 +1,12 @@
-import { on, quadratic, theorem, times } from 'boundlab';
+import { on, quadratic, tabulate, theorem } from 'boundlab';
 
 /** In more dimensions the length of the noise varies less, and fewer samples tell its mean. */
-const bowl = on(quadratic({ spectrum: times(8, () => 1), start: times(8, () => 1) }), { q: 3 });
+const bowl = on(quadratic({ spectrum: tabulate(8, () => 1), start: tabulate(8, () => 1) }), { q: 3 });
 
 export default theorem({
   title: 'Gaussian smoothing of a smooth function',
-  says: 'Blurring an L-smooth loss by normal noise of width s changes it by at most L d s^2/2',
-  about: 'The blurred loss at x0 is E[f(x)], its gradient E[∇f(x)].',
+  summary: 'Blurring an L-smooth loss by normal noise of width s changes it by at most L d s^2/2',
+  notes: 'The blurred loss at x0 is E[f(x)], its gradient E[∇f(x)].',
   source: 'nesterov2017, Theorem 1',
   assumes: ['smooth(L)', 'minimizer'],
   method: ['u ~ normal', 'x+ = x0 + s*u'],
@@ -16,18 +16,18 @@ export default theorem({
   claims: {
     above: {
       claim: 'E[f(x) - f*] <= f(x0) - f* + L*d*s^2/2',
-      near: { 0.95: bowl },
-      wrong: { 'Delta + L*s^2/2': { fails: bowl, why: 'the dimension forgotten' } },
+      tightness: { 0.95: bowl },
+      mutants: { 'Delta + L*s^2/2': { counterexample: bowl, reason: 'the dimension forgotten' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0) - <∇f(x0), x - x0>|] <= L*d*s^2/2',
-      says: 'and as far below: the tangent has the mean f(x0)',
-      near: { 0.95: bowl },
+      summary: 'and as far below: the tangent has the mean f(x0)',
+      tightness: { 0.95: bowl },
     },
     gradient: {
       claim: 'E[|∇f(x) - ∇f(x0)|] <= L*s*sqrt(d)',
-      near: { 0.8: bowl },
-      wrong: { 'L*s*sqrt(d)/2': { fails: bowl, why: 'half of it' } },
+      tightness: { 0.8: bowl },
+      mutants: { 'L*s*sqrt(d)/2': { counterexample: bowl, reason: 'half of it' } },
     },
   },
 });

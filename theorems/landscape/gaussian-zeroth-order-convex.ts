@@ -1,13 +1,13 @@
-import { gradientFreeDescent, on, quadratic, theorem, times } from 'boundlab';
+import { gradientFreeDescent, on, quadratic, tabulate, theorem } from 'boundlab';
 
 /** A bowl in many directions. */
 const bowl = (d: number, T: number, s: number) =>
-  on(quadratic({ spectrum: times(d, () => 1), start: times(d, () => 1) }), { T, q: s });
+  on(quadratic({ spectrum: tabulate(d, () => 1), start: tabulate(d, () => 1) }), { T, q: s });
 
 export default theorem({
   title: 'Gradient-free descent, convex',
-  says: 'On smooth convex losses, random differences in d dimensions have the rate d/k, to a floor',
-  about: 'Two values of the loss a step. The bound is a mean over the iterates.',
+  summary: 'On smooth convex losses, random differences in d dimensions have the rate d/k, to a floor',
+  notes: 'Two values of the loss a step. The bound is a mean over the iterates.',
   source: 'nesterov2017, Theorem 8',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -17,10 +17,10 @@ export default theorem({
   symbols: { s: 'how far the second value is taken [X]', q: 'the same, in units of D' },
   claim: 'E[meanGap] <= 4*(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25 when k >= 1',
 
-  near: { 0.25: bowl(8, 200, 0.001) },
-  wrong: {
+  tightness: { 0.25: bowl(8, 200, 0.001) },
+  mutants: {
     '(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'a quarter of the first term',
     '4*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'as many steps in any dimension',
   },
-  without: { eta: { parameters: { eta: '3/((d + 4)*L)' }, why: 'twelve times the step' } },
+  without: { eta: { parameters: { eta: '3/((d + 4)*L)' }, reason: 'twelve times the step' } },
 });

@@ -1,4 +1,4 @@
-import { experiment, flow, norm, plus, theorem } from 'boundlab';
+import { addScaled, experiment, flow, norm, theorem } from 'boundlab';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
 /** One gradient step from 0, beside the flow on f + weight eta |grad f|^2 over the time eta. */
@@ -11,10 +11,10 @@ const step = experiment({
     const [eta, start] = [loss.h / L, loss.t.map(() => 0)];
     const velocity = (x: readonly number[]): number[] => {
       const g = gradient(x);
-      return plus(g, 2 * weight * eta, curved(x, g)).map((v) => -v);
+      return addScaled(g, 2 * weight * eta, curved(x, g)).map((v) => -v);
     };
     const end = flow(velocity, start, [0, eta], 1e-13)[1];
-    return { eta, L, M, G: norm(gradient(start)), apart: norm(plus(end, eta, gradient(start))) };
+    return { eta, L, M, G: norm(gradient(start)), apart: norm(addScaled(end, eta, gradient(start))) };
   },
 });
 const bowl = step({ half: [[0.5]], t: [1], c: 0, b: [0], p: 0, h: 0.01 });
@@ -24,8 +24,8 @@ const turning = step({ half: [[0]], t: [3], c: 0.03, b: [2], p: Math.PI / 2, h: 
 // With H the Hessian and g the gradient along the flow, the ends differ by the integral of (eta/2 - t) H g + eta/2 (eta - t) H^2 g.
 export default theorem({
   title: 'Implicit gradient regularization',
-  says: 'A gradient step follows the flow on f + eta/4 |grad f|^2, up to the third power of eta',
-  about:
+  summary: 'A gradient step follows the flow on f + eta/4 |grad f|^2, up to the third power of eta',
+  notes:
     'For any loss with a Lipschitz gradient and Hessian. The flow on the loss alone is off by the second power: ' +
     'finite steps act as a penalty on steep slopes.',
   source: ['barrett2021, Theorem 3.1', 'derived here: the remainder'],
@@ -40,13 +40,13 @@ export default theorem({
   },
   claim: 'apart <= eta^3*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)',
 
-  near: { 0.95: bowl, 0.85: turning },
-  wrong: {
+  tightness: { 0.95: bowl, 0.85: turning },
+  mutants: {
     'eta^3*L^2*G/3*exp(5*eta*L/2)': 'the change of the Hessian forgotten',
     'eta^4*L*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)': 'one more power',
   },
   without: {
-    'the penalty': { but: { weight: 0 }, why: 'the loss alone: the second power' },
-    'a quarter': { but: { weight: 1 / 2 }, why: 'twice the penalty is as wrong as none' },
+    'the penalty': { variant: { weight: 0 }, reason: 'the loss alone: the second power' },
+    'a quarter': { variant: { weight: 1 / 2 }, reason: 'twice the penalty is as wrong as none' },
   },
 });

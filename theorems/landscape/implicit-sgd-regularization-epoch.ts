@@ -1,4 +1,4 @@
-import { dot, experiment, flow, meanVector, norm, outcomes, plus, rows, theorem, times } from 'boundlab';
+import { addScaled, dot, experiment, flow, meanVector, norm, outcomes, rows, tabulate, theorem } from 'boundlab';
 
 /**
  * Batches with the losses <t_i, x> + cos(<b_i, x> + p_i), from the weights 0: where an epoch ends, on average over their orders, beside
@@ -11,16 +11,16 @@ const epochs = experiment({
   run({ t, b, p, q }, { variant: { c, drawnAnew } }) {
     const [m, steepest] = [t.length, Math.max(...b.map(norm))];
     const eta = q / (m * steepest ** 2);
-    const gradient = (i: number, x: readonly number[]) => plus(t[i], -Math.sin(dot(b[i], x) + p[i]), b[i]);
+    const gradient = (i: number, x: readonly number[]) => addScaled(t[i], -Math.sin(dot(b[i], x) + p[i]), b[i]);
     const start = t[0].map(() => 0);
-    const orders = outcomes(times(m, Number), m).filter((order) => drawnAnew || new Set(order).size === m);
-    const end = meanVector(orders.map((order) => order.reduce((x, i) => plus(x, -eta, gradient(i, x)), start)));
+    const orders = outcomes(tabulate(m, Number), m).filter((order) => drawnAnew || new Set(order).size === m);
+    const end = meanVector(orders.map((order) => order.reduce((x, i) => addScaled(x, -eta, gradient(i, x)), start)));
     const penalized = (i: number, x: readonly number[]) =>
-      plus(gradient(i, x), -2 * c * eta * Math.cos(dot(b[i], x) + p[i]) * dot(b[i], gradient(i, x)), b[i]);
-    const velocity = (x: readonly number[]) => meanVector(times(m, (i) => penalized(i, x))).map((v) => -v);
+      addScaled(gradient(i, x), -2 * c * eta * Math.cos(dot(b[i], x) + p[i]) * dot(b[i], gradient(i, x)), b[i]);
+    const velocity = (x: readonly number[]) => meanVector(tabulate(m, (i) => penalized(i, x))).map((v) => -v);
     return {
       ...{ m, eta, G: Math.max(...t.map((ti, i) => norm(ti) + norm(b[i]))), L: steepest ** 2, M: steepest ** 3 },
-      apart: norm(plus(end, -1, flow(velocity, start, [0, m * eta])[1])),
+      apart: norm(addScaled(end, -1, flow(velocity, start, [0, m * eta])[1])),
     };
   },
 });
@@ -31,8 +31,8 @@ const steep = epochs({ t: rows('2; 2'), b: rows('1; 1'), p: [1.5 * Math.PI, 1.5 
 
 export default theorem({
   title: 'Implicit regularization of an epoch',
-  says: 'On average, an epoch of SGD follows a flow that punishes large gradients of batches',
-  about:
+  summary: 'On average, an epoch of SGD follows a flow that punishes large gradients of batches',
+  notes:
     'The flow is that on the loss plus eta/4 times the mean squared gradient of the batches, and the error is of the third ' +
     'order. For any m >= 2 losses with Lipschitz values, gradients and Hessians, and an epoch m eta no longer than 1/L.',
   source: ['smith2021', 'derived here: the remainder'],
@@ -47,11 +47,15 @@ export default theorem({
   },
   claim: 'apart <= 2/3*(m*eta)^3*(L^2*G + M*G^2)',
 
-  tried: disagreeing(1),
-  wrong: { '2/3*L*(m*eta)^4*(L^2*G + M*G^2)': { fails: steep, why: 'one more power' } },
+  examples: disagreeing(1),
+  mutants: { '2/3*L*(m*eta)^4*(L^2*G + M*G^2)': { counterexample: steep, reason: 'one more power' } },
   without: {
-    'the penalty': { but: { c: 0 }, fails: disagreeing(0.01), why: 'the loss alone' },
-    'a quarter': { but: { c: 1 / 2 }, fails: disagreeing(0.01), why: 'twice the penalty' },
-    'each batch once': { but: { drawnAnew: true }, fails: disagreeing(0.01), why: 'batches drawn with replacement' },
+    'the penalty': { variant: { c: 0 }, counterexample: disagreeing(0.01), reason: 'the loss alone' },
+    'a quarter': { variant: { c: 1 / 2 }, counterexample: disagreeing(0.01), reason: 'twice the penalty' },
+    'each batch once': {
+      variant: { drawnAnew: true },
+      counterexample: disagreeing(0.01),
+      reason: 'batches drawn with replacement',
+    },
   },
 });

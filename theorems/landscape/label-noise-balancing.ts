@@ -5,8 +5,8 @@ const fitted = on({ X: [[1]], y: [1], u: [1.25], v: [0.8], s: 1, eta: 0.2 });
 
 export default theorem({
   title: 'Label noise balances two layers',
-  says: 'In a diagonal linear network, label noise balances the layers at a rate of order (eta s)^2',
-  about:
+  summary: 'In a diagonal linear network, label noise balances the layers at a rate of order (eta s)^2',
+  notes:
     'Inputs have entries up to 1. Of all weights with the same products the balanced ones are flattest: at a minimum the trace of the Hessian is the sum of u_j^2 + v_j^2, each times the mean square of feature j.',
   source: ['blanc2020, for the effect', 'derived here: its law in this network'],
 
@@ -37,10 +37,10 @@ export default theorem({
   claim:
     'E[|a^2 - b^2|_1] <= sum_j (1 - eta^2*s^2*mean_m X_mj^2)*|u_j^2 - v_j^2| when eta*(|X*(u*v) - y|_inf + s) <= 1',
 
-  attained: fitted,
-  wrong: {
+  attainedAt: fitted,
+  mutants: {
     'sum_j (1 - eta*s^2*mean_m X_mj^2)*|u_j^2 - v_j^2|': 'the first power of the step',
-    'when eta <= 1': { fails: on(fitted, { y: [-2], eta: 0.5 }), why: 'steps of any length' },
+    'when eta <= 1': { counterexample: on(fitted, { y: [-2], eta: 0.5 }), reason: 'steps of any length' },
   },
-  without: { 'the noise': { where: { xi: '0' }, fails: fitted, why: 'at a minimum nothing moves' } },
+  without: { 'the noise': { where: { xi: '0' }, counterexample: fitted, reason: 'at a minimum nothing moves' } },
 });

@@ -1,12 +1,12 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** One weight of curvature 3, with a third derivative that works against the escape. */
-const sharp = on({ h: [3], s: [0.001], w: times(4, (t) => [t % 2 === 0 ? -1 : 1]), eta: 1, M: 0.01, r: 0.02 });
+const sharp = on({ h: [3], s: [0.001], w: tabulate(4, (t) => [t % 2 === 0 ? -1 : 1]), eta: 1, M: 0.01, r: 0.02 });
 
 export default theorem({
   title: 'Sharpness of the minima that are reached',
-  says: 'A minimum sharper than 2/eta is unstable: from a whole cone of starts, descent leaves it',
-  about:
+  summary: 'A minimum sharper than 2/eta is unstable: from a whole cone of starts, descent leaves it',
+  notes:
     'Any loss with an M-Lipschitz Hessian, in its eigenvectors at a minimum 0: the gradient is h x, plus anything of ' +
     'length up to M |x|^2/2. A start in the cone u > v, however near, leaves every ball whose radius r is below ' +
     '(lambda - 2/eta)/M, at an exponential pace.',
@@ -44,12 +44,12 @@ export default theorem({
   },
   claim: 'max_{0<=t<=T} |x_t| >= min(r, (eta*(lambda - M*r) - 1)^T*(u - v)) when u > v and lambda - M*r >= 2/eta',
 
-  attained: sharp,
-  wrong: {
-    'min(r, (eta*lambda - 1)^T*(u - v))': { fails: sharp, why: 'the pace of a quadratic' },
+  attainedAt: sharp,
+  mutants: {
+    'min(r, (eta*lambda - 1)^T*(u - v))': { counterexample: sharp, reason: 'the pace of a quadratic' },
     'min(r, (eta*(lambda - M*r) - 1)^T*|s|)': {
-      fails: on(sharp, { h: [3, 1], s: [0.002, 0.001], w: [[0, 0]] }),
-      why: 'all of the start said to grow',
+      counterexample: on(sharp, { h: [3, 1], s: [0.002, 0.001], w: [[0, 0]] }),
+      reason: 'all of the start said to grow',
     },
   },
 });

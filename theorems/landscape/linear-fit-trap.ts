@@ -5,8 +5,8 @@ const bent = on({ X: rows('-1; -0.3; 0.3; 1'), y: [1, 0, 0, 1], U: rows('0; 0'),
 
 export default theorem({
   title: 'Wide ReLU networks: a bad minimum',
-  says: 'On distinct inputs with labels that are not affine, wide ReLU networks have a bad minimum',
-  about:
+  summary: 'On distinct inputs with labels that are not affine, wide ReLU networks have a bad minimum',
+  notes:
     'A local one, of squared errors, with one hidden layer of at least two units. The trap is the best affine fit, ' +
     'made of units that are on for all examples. No change of the weights out of the units, however large, improves ' +
     'on it.',
@@ -50,20 +50,23 @@ export default theorem({
   claims: {
     local: {
       claim: '|p - y|^2 >= |e|^2 when max_j (|X*U_j + v_j|_inf) <= 1',
-      says: 'no weights nearby are better',
-      attained: bent,
-      wrong: {
+      summary: 'no weights nearby are better',
+      attainedAt: bent,
+      mutants: {
         'when m >= 2': {
-          fails: on(bent, { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
-          why: 'nor any others',
+          counterexample: on(bent, { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
+          reason: 'nor any others',
         },
       },
     },
     bad: {
       claim: '|e|^2 - min_{j=2}^{n-1} |e - <e, q_j>/|q_j|^2*q_j|^2 >= (delta*|e|_inf/(s_n - s_1))^2/n',
-      says: 'but two units are, which add a tent, wherever an error is left',
-      wrong: {
-        '|e|_inf^2': { fails: on(bent, { y: [1, -1, 1, -1] }), why: 'one kink said to remove the largest error' },
+      summary: 'but two units are, which add a tent, wherever an error is left',
+      mutants: {
+        '|e|_inf^2': {
+          counterexample: on(bent, { y: [1, -1, 1, -1] }),
+          reason: 'one kink said to remove the largest error',
+        },
       },
     },
   },

@@ -27,8 +27,8 @@ const parabola = (h: number) => smoothed({ half: [[h / 2]], t: [0], c: 0, b: [0]
 // variance is at most one over the first (Brascamp and Lieb), and at least one over the second (Cramer and Rao).
 export default theorem({
   title: 'Local entropy: curvature',
-  says: 'With a strong pull, local entropy caps the curvature of valleys, but can sharpen hilltops',
-  about:
+  summary: 'With a strong pull, local entropy caps the curvature of valleys, but can sharpen hilltops',
+  notes:
     'In any dimension and direction, for a pull gamma > L. The source proves more smoothness, and from it stability, under ' +
     'an assumption that it states openly: no curvature lies between -2 gamma - c and c. That can hold near a sharp minimum; ' +
     'a loss that is bounded below and meets it everywhere is strongly convex. The bounds here do without it.',
@@ -44,13 +44,13 @@ export default theorem({
   claims: {
     valleys: {
       claim: 'bend <= L*gamma/(gamma + L)',
-      attained: parabola(1),
-      wrong: { 'L*gamma/(2*gamma + L)': 'the bound for half the curvature' },
+      attainedAt: parabola(1),
+      mutants: { 'L*gamma/(2*gamma + L)': 'the bound for half the curvature' },
     },
     hilltops: {
       claim: '-bend <= L*gamma/(gamma - L)',
-      attained: parabola(-1),
-      wrong: {
+      attainedAt: parabola(-1),
+      mutants: {
         'L*gamma/(gamma + L)': 'hilltops flattened as valleys are',
         L: 'local entropy said to be smoother than the loss',
       },

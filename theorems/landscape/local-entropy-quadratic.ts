@@ -1,10 +1,10 @@
 import {
+  addScaled,
   apply,
   diagonal,
   dot,
   eigenvalues,
   experiment,
-  plus,
   plusRows,
   rows,
   solve,
@@ -25,7 +25,7 @@ const smoothed = experiment({
     const H = plusRows(half, 1, transpose(half)).map((row) => row.map((entry) => gamma * entry));
     const loss = (at: readonly number[]): number => (dot(at, apply(H, at)) / 2) ** power;
     return {
-      entropy: localEntropy((noise) => loss(plus(x, 1, noise)), x.length, B, gamma),
+      entropy: localEntropy((noise) => loss(addScaled(x, 1, noise)), x.length, B, gamma),
       bowl: dot(apply(H, x), solve(plusRows(H, gamma, diagonal(x.map(() => 1))), x)),
       volume: sum(eigenvalues(H).map((h) => Math.log(1 + h / gamma))),
     };
@@ -35,8 +35,8 @@ const at = smoothed({ half: rows('0.5 0.2; 0 0.1'), x: [0.5, -0.3], gamma: 2, B:
 
 export default theorem({
   title: 'Local entropy of a quadratic',
-  says: 'On a quadratic, local entropy flattens the valley, and lifts it the more the sharper it is',
-  about:
+  summary: 'On a quadratic, local entropy flattens the valley, and lifts it the more the sharper it is',
+  notes:
     'Each curvature h becomes h gamma/(h + gamma), as in the Moreau envelope, on which the center of elastic averaging descends. ' +
     'The determinant is what the temperature adds: of two equally deep quadratic valleys it prefers the one that is wider in all directions.',
   source: ['chaudhari2017, for local entropy', 'folklore: a normal integral'],
@@ -53,10 +53,10 @@ export default theorem({
   scale: '1/B',
   tolerance: 1e-9,
 
-  tried: at,
-  wrong: {
+  examples: at,
+  mutants: {
     'gamma/2*bowl': 'the Moreau envelope, at temperature 0',
     'gamma/2*bowl + volume/B': 'twice the determinant',
   },
-  without: { 'a quadratic': { but: { power: 2 }, fails: at, why: 'its square' } },
+  without: { 'a quadratic': { variant: { power: 2 }, counterexample: at, reason: 'its square' } },
 });

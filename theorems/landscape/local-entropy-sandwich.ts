@@ -23,8 +23,8 @@ const bowl = smoothed({ half: rows('0.5 0; 0 0.5'), t: [0, 0], c: 0, b: [0, 0], 
 
 export default theorem({
   title: 'Local entropy and the Moreau envelope',
-  says: 'Local entropy is the Moreau envelope, up to a term in the dimension times the temperature',
-  about:
+  summary: 'Local entropy is the Moreau envelope, up to a term in the dimension times the temperature',
+  notes:
     'For any loss with curvatures between mu > -gamma and L, convex or not, at any point. On a convex loss local entropy is ' +
     'above the envelope, by d L/(2 B gamma) at most. As the temperature 1/B goes to 0 the two become equal.',
   source: ['chaudhari2017, for local entropy, up to sign and a constant', 'derived here'],
@@ -43,13 +43,13 @@ export default theorem({
   claims: {
     below: {
       claim: 'entropy - envelope <= d/(2*B)*log(1 + L/gamma)',
-      attained: parabola(1),
-      wrong: { '1/(2*B)*log(1 + L/gamma)': { fails: bowl, why: 'the dimension forgotten' } },
+      attainedAt: parabola(1),
+      mutants: { '1/(2*B)*log(1 + L/gamma)': { counterexample: bowl, reason: 'the dimension forgotten' } },
     },
     above: {
       claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma)',
-      attained: parabola(1),
-      wrong: { '0': { fails: parabola(-1), why: 'as on a convex loss' } },
+      attainedAt: parabola(1),
+      mutants: { '0': { counterexample: parabola(-1), reason: 'as on a convex loss' } },
     },
   },
 });

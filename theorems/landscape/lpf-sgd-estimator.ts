@@ -5,8 +5,8 @@ const bowl = (start: number, q: number, M: number, T: number) =>
 
 export default theorem({
   title: 'Low-pass-filter SGD (LPF-SGD)',
-  says: 'On smooth convex losses, LPF-SGD has the rate 1/k, to a floor of order L d s^2',
-  about:
+  summary: 'On smooth convex losses, LPF-SGD has the rate 1/k, to a floor of order L d s^2',
+  notes:
     'A step averages M exact gradients, each at weights with normal noise of width s. That is an unbiased gradient ' +
     'of the blurred loss, of variance at most L^2 s^2 d/M. More gradients lower this, but not what the blur itself ' +
     'costs. The width is fixed here; the source scales it by the norm of each filter.',
@@ -26,12 +26,12 @@ export default theorem({
   },
   claim: 'E[meanGap] <= (D^2/(2*eta) + Delta)/k + noise + blur when k >= 1',
 
-  near: { 0.45: bowl(1, 0.01, 1, 1) },
-  wrong: {
-    '(D^2/(2*eta) + Delta)/k': { fails: bowl(0.1, 10, 1, 12), why: 'no floor' },
+  tightness: { 0.45: bowl(1, 0.01, 1, 1) },
+  mutants: {
+    '(D^2/(2*eta) + Delta)/k': { counterexample: bowl(0.1, 10, 1, 12), reason: 'no floor' },
     '(D^2/(2*eta) + Delta)/k + noise': {
-      fails: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0.1] }), { h: 0.2, q: 10, M: 20, T: 200 }),
-      why: 'a blur that does not move the minimum',
+      counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0.1] }), { h: 0.2, q: 10, M: 20, T: 200 }),
+      reason: 'a blur that does not move the minimum',
     },
   },
 });

@@ -25,8 +25,8 @@ const corner = shaken({ half: [[1]], t: [1], c: 0, b: [0], p: 0, r: 1, a: 0, s: 
 
 export default theorem({
   title: 'Noise in the weights penalizes curvature',
-  says: 'To second order, weight noise adds half its variance times the Hessian’s trace to the loss',
-  about: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
+  summary: 'To second order, weight noise adds half its variance times the Hessian’s trace to the loss',
+  notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
   source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula', 'derived here: the remainder'],
 
   experiment: shaken,
@@ -39,10 +39,10 @@ export default theorem({
   },
   claim: 'abs(rise - s^2/2*trace) <= M*s^3*d*sqrt(d + 2)/6',
 
-  near: { 0.92: corner },
-  wrong: {
+  tightness: { 0.92: corner },
+  mutants: {
     'M*s^3*d/6': 'Taylor’s remainder at one standard deviation',
     'abs(rise - s^2*trace) <= M*s^3*d*sqrt(d + 2)/6': 'twice the penalty',
   },
-  without: { 'a second derivative': { but: { power: 1 }, why: 'a kink rises at once' } },
+  without: { 'a second derivative': { variant: { power: 1 }, reason: 'a kink rises at once' } },
 });

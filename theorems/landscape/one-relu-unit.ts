@@ -5,8 +5,8 @@ import { on, theorem } from 'boundlab';
 // pi*|e|^2/2 >= t - sin(t)*cos(t) + n*(sin(t) - t*cos(t)) for n < 2*cos(t).
 export default theorem({
   title: 'One ReLU unit, Gaussian inputs',
-  says: 'Started nearer to it than 0 is, gradient descent learns one ReLU unit at a linear rate',
-  about:
+  summary: 'Started nearer to it than 0 is, gradient descent learns one ReLU unit at a linear rate',
+  notes:
     'f is half the mean squared error over standard normal inputs, in the plane of the weights x and of those to be learned, v = ' +
     '(1, 0).',
   source: ['yehudai2020', 'tian2017, for the gradient', 'derived here: the constants'],
@@ -21,6 +21,6 @@ export default theorem({
   symbols: { start: 'squared distance at the start' },
   claim: '(x_1 - 1)^2 + x_2^2 <= (1 - eta*(4 - eta)/8)^k*start when k >= 1',
 
-  near: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },
-  wrong: { '(1 - eta*(4 - eta)/4)^k*start': 'twice the rate' },
+  tightness: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },
+  mutants: { '(1 - eta*(4 - eta)/4)^k*start': 'twice the rate' },
 });

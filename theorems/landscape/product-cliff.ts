@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Product of n weights: cliff and plateau',
-  says: 'With n factors, a step size safe at 2 needs order 8^n/n steps or more from 1/2 to 1',
-  about:
+  summary: 'With n factors, a step size safe at 2 needs order 8^n/n steps or more from 1/2 to 1',
+  notes:
     'The loss is (w_1 ... w_n - 1)^2/2, the model of exploding and vanishing gradients. All weights start equal and ' +
     'stay so: each is x, and follows the gradient of f. A step size is safe if its step from 2 lands within [-2, 2].',
   source: ['sun2019', 'derived here: the constants'],
@@ -20,25 +20,27 @@ export default theorem({
   claims: {
     slow: {
       claim: 'x^n <= 1/4 when x0 <= 1/2 and eta <= safe and k <= 8^n/(64*n)',
-      says: 'for that long, the product stays far from its target 1',
-      wrong: { 'when x0 <= 1/2 and eta <= safe': { fails: on({ n: 4, x0: 0.5, c: 2 }), why: 'for ever' } },
+      summary: 'for that long, the product stays far from its target 1',
+      mutants: {
+        'when x0 <= 1/2 and eta <= safe': { counterexample: on({ n: 4, x0: 0.5, c: 2 }), reason: 'for ever' },
+      },
     },
     plateau: {
       claim: '(x0/x)^(n - 2) >= 1 - eta*(n - 2)*x0^(n - 2)*k when k >= 1 and max_{j<=k} x_j <= 1',
-      says: 'from below 1 it takes of the order x0^(2 - n)/(eta n) steps to grow',
-      attained: on({ n: 3, x0: 0.1, c: 1 }),
-      wrong: { '1 - eta*x0^(n - 2)*k': 'a plateau n - 2 times as long' },
+      summary: 'from below 1 it takes of the order x0^(2 - n)/(eta n) steps to grow',
+      attainedAt: on({ n: 3, x0: 0.1, c: 1 }),
+      mutants: { '1 - eta*x0^(n - 2)*k': 'a plateau n - 2 times as long' },
     },
     cliff: {
       claim: '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 2 when k == 0 and x0 > 1',
-      says: 'from above 1 a longer step lands higher up on the other side',
-      wrong: {
+      summary: 'from above 1 a longer step lands higher up on the other side',
+      mutants: {
         '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 1 when k == 0 and x0 > 1': {
-          fails: on({ n: 3, x0: 2, c: 1.6 }),
-          why: 'half the limit',
+          counterexample: on({ n: 3, x0: 2, c: 1.6 }),
+          reason: 'half the limit',
         },
       },
     },
   },
-  tried: [on({ n: 8, x0: 2, c: 2.1 }), on({ n: 4, x0: 0.5, c: 2.13 })],
+  examples: [on({ n: 8, x0: 2, c: 2.1 }), on({ n: 4, x0: 0.5, c: 2.13 })],
 });

@@ -4,8 +4,8 @@ const [equal, apart] = [on({ x0: 1, r: 1, eta: 0.1 }), on({ x0: 1, r: 0.001, eta
 
 export default theorem({
   title: 'Spare factors that start apart',
-  says: 'With short steps, two factors of unequal size bring their product to 0 at a linear rate',
-  about:
+  summary: 'With short steps, two factors of unequal size bring their product to 0 at a linear rate',
+  notes:
     'Gradient descent on (x y)^2/2, the smallest model of more rank than its target, with eta x_0^2 < 1. Equal factors ' +
     'stay equal: that is a symmetric factorization, and only the bound of order 1/k is left.',
   source: ['xiong2023, for matrix sensing', 'derived here: the scalar case'],
@@ -16,20 +16,20 @@ export default theorem({
   claims: {
     linear: {
       claim: 'x*y <= r*x0^2*(1 - eta*(1 - r)^2*x0^2)^k',
-      wrong: {
-        'r*x0^2*(1 - eta*x0^2)^k': { fails: equal, why: 'a linear rate for equal factors, too' },
-        'r*x0^2*(1 - eta*(1 - r)^2*x0^2)^(2*k)': { fails: apart, why: 'twice the rate' },
+      mutants: {
+        'r*x0^2*(1 - eta*x0^2)^k': { counterexample: equal, reason: 'a linear rate for equal factors, too' },
+        'r*x0^2*(1 - eta*(1 - r)^2*x0^2)^(2*k)': { counterexample: apart, reason: 'twice the rate' },
       },
     },
     imbalance: {
       claim: 'x*y <= r*x0^2*exp(-eta*(x^2 - y^2)*k)',
-      says: 'the rate is at least the imbalance that is left',
-      wrong: { 'r*x0^2*exp(-2*eta*(x^2 - y^2)*k)': { fails: apart, why: 'twice the rate' } },
+      summary: 'the rate is at least the imbalance that is left',
+      mutants: { 'r*x0^2*exp(-2*eta*(x^2 - y^2)*k)': { counterexample: apart, reason: 'twice the rate' } },
     },
     sublinear: {
       claim: 'x*y <= r*x0^2/(1 + 2*eta*r*x0^2*k)',
-      says: 'apart or not',
-      wrong: { 'r*x0^2/(1 + 3*eta*r*x0^2*k)': { fails: equal, why: 'half as fast again' } },
+      summary: 'apart or not',
+      mutants: { 'r*x0^2/(1 + 3*eta*r*x0^2*k)': { counterexample: equal, reason: 'half as fast again' } },
     },
   },
 });

@@ -1,14 +1,14 @@
 import {
   diagonal,
   experiment,
-  flat,
+  flatten,
   flow,
   plusRows,
   product,
   rows,
   singularValues,
+  tabulate,
   theorem,
-  times,
   transpose,
 } from 'boundlab';
 
@@ -20,10 +20,10 @@ const factorization = experiment({
   run({ X, values }, { variant: { spare } }) {
     const r = X[0].length;
     const M = diagonal(values.map((value, i) => (i < r - spare ? value : 0)));
-    const shaped = (w: readonly number[]) => times(X.length, (i) => w.slice(i * r, (i + 1) * r));
+    const shaped = (w: readonly number[]) => tabulate(X.length, (i) => w.slice(i * r, (i + 1) * r));
     const missing = (W: number[][]) => plusRows(M, -1, product(W, transpose(W)));
     const at = [0, 0.3, 1, 3, 10];
-    const run = flow((w) => flat([product(missing(shaped(w)), shaped(w))]), X.flat(), at);
+    const run = flow((w) => flatten([product(missing(shaped(w)), shaped(w))]), X.flat(), at);
     const s = singularValues(X).at(-1)!;
     return run.slice(1).map((w, i) => ({ t: at[i + 1], s, error: singularValues(missing(shaped(w)))[0] }));
   },
@@ -33,8 +33,8 @@ const right = factorization({ X: rows('1 0; 0 0.5'), values: [1, 1] });
 
 export default theorem({
   title: 'One factor too many',
-  says: 'With more rank than its target, a symmetric factorization converges no faster than 1/t',
-  about:
+  summary: 'With more rank than its target, a symmetric factorization converges no faster than 1/t',
+  notes:
     'Gradient flow on |X X^T - M|^2/4, in any dimension, from any X with independent columns, for any positive ' +
     'semidefinite M of lower rank. So the loss falls like 1/t^2 at best. The source has this for gradient descent from ' +
     'small random starts.',
@@ -48,7 +48,7 @@ export default theorem({
   },
   claim: 'error >= 1/(1/s^2 + 2*t)',
 
-  attained: right,
-  wrong: { '1/(1/s^2 + t)': 'half the pace' },
-  without: { 'a factor too many': { but: { spare: 0 }, why: 'with the rank of the target the rate is linear' } },
+  attainedAt: right,
+  mutants: { '1/(1/s^2 + t)': 'half the pace' },
+  without: { 'a factor too many': { variant: { spare: 0 }, reason: 'with the rank of the target the rate is linear' } },
 });

@@ -6,8 +6,8 @@ const inside = on(outside, { h: 0.8, s: 3 });
 
 export default theorem({
   title: 'SAM bounces across the valley',
-  says: 'On a quadratic, SAM ends up jumping to its mirror image, unless it hits the minimizer',
-  about:
+  summary: 'On a quadratic, SAM ends up jumping to its mirror image, unless it hits the minimizer',
+  notes:
     'The middle of a step tends to the minimizer. By the last two claims the distance ends between those of the ' +
     'cycles along the flattest and the steepest direction. For short steps the source shows that almost every start ' +
     'ends on the steepest.',
@@ -25,26 +25,30 @@ export default theorem({
   claims: {
     rate: {
       claim: 'mean_{j<k} |x_{j+1} + x_j - 2*x*|^2 <= (2*D^2/eta + eta*(rho*L)^2/(2 - eta*L))/(mu*k) when k >= 1',
-      wrong: { '2*D^2/(eta*mu*k)': { fails: on(inside, { h: 1.5 }), why: 'a radius that costs nothing' } },
+      mutants: {
+        '2*D^2/(eta*mu*k)': { counterexample: on(inside, { h: 1.5 }), reason: 'a radius that costs nothing' },
+      },
     },
     mirror: {
       claim:
         '4*sum_{j<k} (f((x_j + x_{j+1})/2) - f*) <= D^2/eta - Delta - rho*|∇f(x0)| + eta*(rho*L)^2/(2*(2 - eta*L))',
-      says: 'the same in values of the loss, which is sharp',
-      attained: outside,
-      wrong: { 'D^2/eta - Delta': { fails: on(inside, { h: 1.5 }), why: 'the bound of gradient descent' } },
+      summary: 'the same in values of the loss, which is sharp',
+      attainedAt: outside,
+      mutants: {
+        'D^2/eta - Delta': { counterexample: on(inside, { h: 1.5 }), reason: 'the bound of gradient descent' },
+      },
     },
     away: {
       claim: '|x- - x*| + m/(2 - eta*L) >= eta*rho*mu/(2 - eta*mu) when k >= 1 and |∇f(x-)| > 0',
-      says: 'yet the run stays away from the minimizer, unless it hits it',
-      attained: inside,
-      wrong: { rho: 'by the whole radius' },
+      summary: 'yet the run stays away from the minimizer, unless it hits it',
+      attainedAt: inside,
+      mutants: { rho: 'by the whole radius' },
     },
     within: {
       claim: '|x- - x*| <= eta*rho*L/(2 - eta*L) + m/(2 - eta*L) when k >= 1',
-      says: 'and comes as near as the widest cycle',
-      attained: outside,
-      wrong: { 'eta*rho*L/2 + m/(2 - eta*L)': 'the form of small steps' },
+      summary: 'and comes as near as the widest cycle',
+      attainedAt: outside,
+      mutants: { 'eta*rho*L/2 + m/(2 - eta*L)': 'the form of small steps' },
     },
   },
 });

@@ -5,7 +5,7 @@ const bouncing = (r: number, T: number) => on(quadratic({ spectrum: [1], start: 
 
 export default theorem({
   title: 'SAM, non-convex',
-  says: 'With a fixed radius, SAM’s gradients are sure to fall to a floor set by the radius',
+  summary: 'With a fixed radius, SAM’s gradients are sure to fall to a floor set by the radius',
   source: ['si2023', 'andriushchenko2022, without normalization', 'derived here: the constants'],
 
   assumes: ['smooth(L)', 'bounded-below'],
@@ -21,10 +21,13 @@ export default theorem({
     end: { 'below x': '1' },
   },
 
-  attained: bouncing(0, 1),
-  tried: bouncing(5, 50),
-  wrong: { start: 'no floor', 'start + floor/2': 'half the floor', 'start/2 + floor': 'half the first term' },
+  attainedAt: bouncing(0, 1),
+  examples: bouncing(5, 50),
+  mutants: { start: 'no floor', 'start + floor/2': 'half the floor', 'start/2 + floor': 'half the first term' },
   without: {
-    smooth: { fails: on(bouncing(0.5, 50), { L: 0.4 }), why: 'more curvature than is claimed: the step is beyond 2/L' },
+    smooth: {
+      counterexample: on(bouncing(0.5, 50), { L: 0.4 }),
+      reason: 'more curvature than is claimed: the step is beyond 2/L',
+    },
   },
 });

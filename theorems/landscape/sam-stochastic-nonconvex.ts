@@ -7,8 +7,8 @@ const noisy = parabola(0.01, 1, { r: 42, h: 1, T: 100 });
 
 export default theorem({
   title: 'SAM on samples, non-convex',
-  says: 'In stochastic SAM, shorter steps remove the floor of the noise, not that of the radius',
-  about:
+  summary: 'In stochastic SAM, shorter steps remove the floor of the noise, not that of the radius',
+  notes:
     'Both gradients of a step are those of one sample, and the perturbation has a fixed length. That no bound can do without a floor of the ' +
     'order of the squared radius is shown in the second source.',
   source: ['andriushchenko2022', 'si2023', 'derived here: the constants'],
@@ -20,14 +20,14 @@ export default theorem({
   where: { start: '2*Delta/(eta*k)', radius: 'L^2*rho^2', noise: '2*L*eta*(sigma2 + L^2*rho^2)' },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
 
-  near: { 0.99: parabola(1, 0.03, { r: 0.01, h: 1, T: 1 }) },
-  wrong: {
-    'start + radius': { fails: noisy, why: 'no noise' },
+  tightness: { 0.99: parabola(1, 0.03, { r: 0.01, h: 1, T: 1 }) },
+  mutants: {
+    'start + radius': { counterexample: noisy, reason: 'no noise' },
     'start + 2*L*eta*sigma2': {
-      fails: parabola(0.01, 0.5, { r: 70, h: 1, T: 100 }),
-      why: 'a radius that costs nothing',
+      counterexample: parabola(0.01, 0.5, { r: 70, h: 1, T: 100 }),
+      reason: 'a radius that costs nothing',
     },
-    'start + radius + noise/2': { fails: noisy, why: 'half the noise' },
+    'start + radius + noise/2': { counterexample: noisy, reason: 'half the noise' },
   },
-  without: { h: { fails: parabola(1, 0.5, { r: 0.1, h: 1.9, T: 50 }), why: 'long steps overshoot' } },
+  without: { h: { counterexample: parabola(1, 0.5, { r: 0.1, h: 1.9, T: 50 }), reason: 'long steps overshoot' } },
 });

@@ -4,7 +4,7 @@ const bowl = on(quadratic({ spectrum: [1], start: [1] }), { h: 1, r: 0.3, T: 50 
 
 export default theorem({
   title: 'SAM without normalization, non-convex',
-  says: 'With a small radius proportional to the gradient, SAM finds stationary points at rate 1/k',
+  summary: 'With a small radius proportional to the gradient, SAM finds stationary points at rate 1/k',
   source: ['andriushchenko2022', 'derived here: the constants'],
 
   assumes: ['smooth(L)', 'bounded-below'],
@@ -19,7 +19,9 @@ export default theorem({
     end: { 'below x': '1' },
   },
 
-  attained: bowl,
-  wrong: { '2*Delta/(eta*k)': 'the step up costs nothing', 'Delta/(eta*k*(1 - r^2))': 'half of it' },
-  without: { smooth: { fails: on(bowl, { L: 0.4 }), why: 'more curvature than is claimed: the step is beyond 2/L' } },
+  attainedAt: bowl,
+  mutants: { '2*Delta/(eta*k)': 'the step up costs nothing', 'Delta/(eta*k*(1 - r^2))': 'half of it' },
+  without: {
+    smooth: { counterexample: on(bowl, { L: 0.4 }), reason: 'more curvature than is claimed: the step is beyond 2/L' },
+  },
 });

@@ -1,9 +1,9 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Depth slows small starts',
-  says: 'From weights below M < 1, a chain of d > 2 layers needs order M^(2 - d) steps to grow',
-  about:
+  summary: 'From weights below M < 1, a chain of d > 2 layers needs order M^(2 - d) steps to grow',
+  notes:
     'A linear network of width 1, whose weights have any signs, learns the factor y. Until a weight exceeds 1 in size, the steps k that are needed grow exponentially with the depth.',
   source: ['shamir2019', 'derived here: the constant'],
 
@@ -14,12 +14,12 @@ export default theorem({
   symbols: { d: 'number of layers', y: 'the factor that they learn' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
 
-  near: { 0.95: on({ y: 1, x0: times(8, () => 0.6), eta: 0.1 }) },
-  wrong: {
+  tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
+  mutants: {
     '|x0|_inf^(2 - d)': 'the way already gone not counted',
     'eta*y*k <= d when |x|_inf <= 0.8': {
-      fails: on({ y: 1, x0: times(8, () => 0.3), eta: 0.1 }),
-      why: 'time said to grow like depth',
+      counterexample: on({ y: 1, x0: tabulate(8, () => 0.3), eta: 0.1 }),
+      reason: 'time said to grow like depth',
     },
   },
 });

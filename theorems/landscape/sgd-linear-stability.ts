@@ -5,8 +5,8 @@ const uneven = (B: number) => on({ z: rows('1.5; 0; 0'), s: [1], B, eta: 1.2, k:
 
 export default theorem({
   title: 'Which minima SGD can stay at',
-  says: 'SGD can leave minima at which gradient descent with the same step stays',
-  about:
+  summary: 'SGD can leave minima at which gradient descent with the same step stays',
+  notes:
     'All examples are fitted at the minimum 0. In the mean square SGD stays there if M <= I: that asks for a minimum which is flat, and on which the examples agree. With one weight the condition is also necessary.',
   source: ['wu2018selects, Theorem 1', 'derived here: the lower bound'],
 
@@ -44,16 +44,22 @@ export default theorem({
   claims: {
     stays: {
       claim: 'E[|x_k|^2] <= lambdaMax(M)^k*|s|^2',
-      attained: [uneven(1), on(uneven(2), { k: 2 })],
-      wrong: { '|I - eta*A|_2^(2*k)*|s|^2': 'the factor of gradient descent' },
-      without: { 'no example twice in a batch': { where: { p_t: '~ (1..n)^n' }, fails: uneven(2), why: 'more noise' } },
+      attainedAt: [uneven(1), on(uneven(2), { k: 2 })],
+      mutants: { '|I - eta*A|_2^(2*k)*|s|^2': 'the factor of gradient descent' },
+      without: {
+        'no example twice in a batch': {
+          where: { p_t: '~ (1..n)^n' },
+          counterexample: uneven(2),
+          reason: 'more noise',
+        },
+      },
     },
     leaves: {
       claim: 'E[|x_k|^2] >= lambdaMin(M)^k*|s|^2',
-      says: 'and if M > I it leaves in the mean square, from every start but 0',
+      summary: 'and if M > I it leaves in the mean square, from every start but 0',
       scale: '|s|^2',
-      attained: uneven(1),
-      wrong: { 'lambdaMax(M)^k*|s|^2': 'as fast from every start' },
+      attainedAt: uneven(1),
+      mutants: { 'lambdaMax(M)^k*|s|^2': 'as fast from every start' },
     },
   },
 });

@@ -7,8 +7,8 @@ const flat = mirrored([1, 0, 1], 0.001);
 
 export default theorem({
   title: 'Wide tanh networks: a bad minimum',
-  says: 'At any width, a tanh network has a bad local minimum if labels bend up but have no trend',
-  about:
+  summary: 'At any width, a tanh network has a bad local minimum if labels bend up but have no trend',
+  notes:
     'Any centred labels whose best line is 0, and Q > 0. With positive a and b, and w = 0, the network can answer 0. ' +
     'All weights nearby have positive K_j.',
   source: ['ding2019', 'auer1996, for many minima of one unit', 'derived here: the bounds'],
@@ -51,15 +51,15 @@ export default theorem({
   claims: {
     local: {
       claim: '|p - y|^2 - |y|^2 >= 2*sum_j a_j*w_j^2*K_j',
-      says: 'no weights nearby are better than the answer 0',
-      near: { 0.99: flat },
-      wrong: { '0': { fails: mirrored([0, 1, 0], 0.2), why: 'also where the labels bend down' } },
+      summary: 'no weights nearby are better than the answer 0',
+      tightness: { 0.99: flat },
+      mutants: { '0': { counterexample: mirrored([0, 1, 0], 0.2), reason: 'also where the labels bend down' } },
     },
     bad: {
       claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
-      says: 'yet with a negative weight out of it, one such unit fits better',
-      near: { 0.95: flat },
-      wrong: { '|y|^2/2': { fails: flat, why: 'by half' } },
+      summary: 'yet with a negative weight out of it, one such unit fits better',
+      tightness: { 0.95: flat },
+      mutants: { '|y|^2/2': { counterexample: flat, reason: 'by half' } },
     },
   },
 });

@@ -4,8 +4,8 @@ const tie = on({ z: [0, 0], u: [1, -1] });
 
 export default theorem({
   title: 'Cross-entropy is smooth',
-  says: 'In the logits, cross-entropy is 1/2-smooth, whatever the number of classes',
-  about: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
+  summary: 'In the logits, cross-entropy is 1/2-smooth, whatever the number of classes',
+  notes: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
   source: ['bohning1992', 'folklore: the maximum norm'],
 
   parameters: { m: '2..6', z: '[-5, 5]^m', u: '[-1, 1]^m' },
@@ -15,21 +15,21 @@ export default theorem({
   claims: {
     curvature: {
       claim: "u'*∇²l(z)*u <= (|u|^2 - (sum_i u_i)^2/m)/2",
-      attained: tie,
-      wrong: { '|u|^2/4': { fails: tie, why: 'the constant of two classes in their margin' } },
+      attainedAt: tie,
+      mutants: { '|u|^2/4': { counterexample: tie, reason: 'the constant of two classes in their margin' } },
       without: {
         'the temperature 1': {
           where: { 'l(x)': 'log(sum_j exp(2*x_j)) - 2*x_1' },
-          fails: tie,
-          why: 'half of it: four times the curvature',
+          counterexample: tie,
+          reason: 'half of it: four times the curvature',
         },
       },
     },
     signs: {
       claim: "u'*∇²l(z)*u <= |u|_inf^2",
-      says: 'and 1-smooth in the maximum norm, that of sign steps',
-      attained: tie,
-      wrong: { '|u|_inf^2/2': { fails: tie, why: 'the constant of Euclidean steps' } },
+      summary: 'and 1-smooth in the maximum norm, that of sign steps',
+      attainedAt: tie,
+      mutants: { '|u|_inf^2/2': { counterexample: tie, reason: 'the constant of Euclidean steps' } },
     },
   },
 });

@@ -5,8 +5,8 @@ const parabola = (start: number, T: number) =>
 
 export default theorem({
   title: 'Stochastic weight averaging (SWA)',
-  says: 'On a quadratic bowl, the mean of k snapshots of SGD has a mean squared error of order 1/k',
-  about:
+  summary: 'On a quadratic bowl, the mean of k snapshots of SGD has a mean squared error of order 1/k',
+  notes:
     'SGD keeps its step size, and every c-th iterate is a snapshot. One alone keeps a variance of up to V; their ' +
     'mean has no floor. Neighbours are correlated: in the bound, k of them count like k (1 - r)/(1 + r) independent ' +
     'ones.',
@@ -23,9 +23,12 @@ export default theorem({
   },
   claim: 'E[|mean_{j<k} x_{j+1} - x*|^2] <= (1 - r^k)^2*((r/(1 - r)*D/k)^2 + (1 + r)/(1 - r)*V/k) when k >= 1',
 
-  attained: parabola(0.1, 1),
-  wrong: {
-    '(r/(1 - r)*D/k)^2 + V/k': { fails: parabola(0.1, 4), why: 'snapshots that know nothing of each other' },
-    '(1 + r)/(1 - r)*V/k': { fails: parabola(10, 3), why: 'the start forgotten at once' },
+  attainedAt: parabola(0.1, 1),
+  mutants: {
+    '(r/(1 - r)*D/k)^2 + V/k': {
+      counterexample: parabola(0.1, 4),
+      reason: 'snapshots that know nothing of each other',
+    },
+    '(1 + r)/(1 - r)*V/k': { counterexample: parabola(10, 3), reason: 'the start forgotten at once' },
   },
 });

@@ -9,8 +9,8 @@ import {
   type Rows,
   rows,
   singularValues,
+  tabulate,
   theorem,
-  times,
 } from 'boundlab';
 
 /**
@@ -32,13 +32,13 @@ const saddle = experiment({
   run({ values, learned, C, heard }, { variant: { third } }) {
     const [d, r] = [values.length, C.length];
     const units = values.flatMap((_, i) => (learned[i] ? [i] : []));
-    const U = times(d, (i) => times(r, (j) => (units[j] === i ? Math.sqrt(values[i]) : 0)));
-    const V = times(r, (j) => times(d, (i) => (j < units.length ? U[i][j] : learned[i] * heard[j][i])));
+    const U = tabulate(d, (i) => tabulate(r, (j) => (units[j] === i ? Math.sqrt(values[i]) : 0)));
+    const V = tabulate(r, (j) => tabulate(d, (i) => (j < units.length ? U[i][j] : learned[i] * heard[j][i])));
     const [B, A] = [product(U, C), product(inverse(C), V)];
     const error = plusRows(product(B, A), -1, diagonal(values)).flat();
     const axis = (m: number, n: number, one: number): Rows =>
-      times(m, (i) => times(n, (j) => Number(i * n + j === one)));
-    const moves = times(2 * d * r, (a) => [axis(d, r, a), axis(r, d, a - d * r)]);
+      tabulate(m, (i) => tabulate(n, (j) => Number(i * n + j === one)));
+    const moves = tabulate(2 * d * r, (a) => [axis(d, r, a), axis(r, d, a - d * r)]);
     const images = moves.map(([E, F]) => plusRows(product(B, F), 1, product(E, A)).flat());
     const bend = (a: number, b: number): number => dot(error, product(moves[a][0], moves[b][1]).flat());
     const hessian = images.map((u, a) => images.map((v, b) => third * (third * dot(u, v) + bend(a, b) + bend(b, a))));
@@ -56,8 +56,8 @@ const one = (learned: (0 | 1)[]) => saddle({ values: [3, 2], learned, C: [[1]], 
 
 export default theorem({
   title: 'Two linear layers: only strict saddles',
-  says: 'With two linear layers, every critical point that is not a global minimum curves down',
-  about:
+  summary: 'With two linear layers, every critical point that is not a global minimum curves down',
+  notes:
     'For white inputs and an invertible target. At a critical point the product has some singular values of the ' +
     'target, and lacks the others. If it lacks any, it is a global minimum only with the full rank r and a <= b: the ' +
     'claims cover all other cases.',
@@ -75,26 +75,29 @@ export default theorem({
   claims: {
     exchange: {
       claim: '-lowest >= (a - b)*b/N^2 when p == r and a > b',
-      attained: one([0, 1]),
-      wrong: {
+      attainedAt: one([0, 1]),
+      mutants: {
         'a - b': {
-          fails: saddle({ values: [3, 2], learned: [0, 1], C: [[2]], heard: [[0, 0]] }),
-          why: 'the curvature of balanced layers for all',
+          counterexample: saddle({ values: [3, 2], learned: [0, 1], C: [[2]], heard: [[0, 0]] }),
+          reason: 'the curvature of balanced layers for all',
         },
       },
     },
     free: {
       claim: '-lowest >= a^2/(a + N^2) when p < r',
-      says: 'also where a hidden unit is to spare, and a singular value is not learned',
-      attained: one([0, 0]),
-      wrong: {
+      summary: 'also where a hidden unit is to spare, and a singular value is not learned',
+      attainedAt: one([0, 0]),
+      mutants: {
         a: {
-          fails: saddle({ values: [3, 2], learned: [0, 1], C: rows('1 0; 0 1'), heard: rows('0 0; 0 1') }),
-          why: 'the curvature at 0 for all',
+          counterexample: saddle({ values: [3, 2], learned: [0, 1], C: rows('1 0; 0 1'), heard: rows('0 0; 0 1') }),
+          reason: 'the curvature at 0 for all',
         },
       },
       without: {
-        'two layers': { but: { third: 0 }, why: 'with a third layer, the Hessian vanishes where all weights are 0' },
+        'two layers': {
+          variant: { third: 0 },
+          reason: 'with a third layer, the Hessian vanishes where all weights are 0',
+        },
       },
     },
   },

@@ -4,8 +4,8 @@ const plane = (kappa: number) => on({ g: [1, 0], kappa });
 
 export default theorem({
   title: 'Size of random directional gradients',
-  says: 'A gradient read off one random direction has about d times the mean square of the true one',
-  about:
+  summary: 'A gradient read off one random direction has about d times the mean square of the true one',
+  notes:
     'The estimate <g, u> u is unbiased. Two values of the loss give it, in the limit of a small distance between ' +
     'them. Only four moments of u count: the factor is d for signs, and d + 2 for normal directions, whose kappa is ' +
     '3.',
@@ -23,9 +23,9 @@ export default theorem({
     j: 'dice with kappa sides: an entry of u is 0 unless its die shows 1',
   },
   claim: 'E[|<g, u>*u|^2] = (d + kappa - 1)*|g|^2',
-  wrong: {
-    'd*|g|^2': { fails: plane(3), why: 'that of signs for all' },
-    '(d + 2)*|g|^2': { fails: plane(1), why: 'that of normal directions for all' },
-    '|g|^2': { fails: plane(1), why: 'no price at all' },
+  mutants: {
+    'd*|g|^2': { counterexample: plane(3), reason: 'that of signs for all' },
+    '(d + 2)*|g|^2': { counterexample: plane(1), reason: 'that of normal directions for all' },
+    '|g|^2': { counterexample: plane(1), reason: 'no price at all' },
   },
 });

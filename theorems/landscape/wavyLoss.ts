@@ -1,4 +1,4 @@
-import { apply, dot, eigenvalues, norm, plus, plusRows, type RealVector, type Rows, transpose } from 'boundlab';
+import { addScaled, apply, dot, eigenvalues, norm, plusRows, type RealVector, type Rows, transpose } from 'boundlab';
 
 /** What makes a loss <x, A x>/2 + <t, x> + c cos(<b, x> + p) of d weights; A is `half` plus its transpose. */
 export const wavy = {
@@ -22,8 +22,9 @@ export function wavyLoss({ half, t, c, b, p }: Wavy) {
   const A = plusRows(half, 1, transpose(half));
   return {
     value: (x: RealVector): number => dot(x, apply(A, x)) / 2 + dot(t, x) + c * Math.cos(dot(b, x) + p),
-    gradient: (x: RealVector): number[] => plus(plus(apply(A, x), 1, t), -c * Math.sin(dot(b, x) + p), b),
-    curved: (x: RealVector, v: RealVector): number[] => plus(apply(A, v), -c * Math.cos(dot(b, x) + p) * dot(b, v), b),
+    gradient: (x: RealVector): number[] => addScaled(addScaled(apply(A, x), 1, t), -c * Math.sin(dot(b, x) + p), b),
+    curved: (x: RealVector, v: RealVector): number[] =>
+      addScaled(apply(A, v), -c * Math.cos(dot(b, x) + p) * dot(b, v), b),
     L: Math.max(...eigenvalues(A).map(Math.abs)) + c * norm(b) ** 2,
     M: c * norm(b) ** 3,
   };

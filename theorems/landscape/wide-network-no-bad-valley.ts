@@ -4,8 +4,8 @@ const at = on({ X: rows('1 0; 0 1; 1 1'), y: [1, 1, 0], W: rows('2 0; 0 2; 1 1')
 
 export default theorem({
   title: 'Wide networks have no bad valleys',
-  says: 'With as many independent hidden units as examples, a straight path leads down to zero loss',
-  about:
+  summary: 'With as many independent hidden units as examples, a straight path leads down to zero loss',
+  notes:
     'Independent: their answers to the examples are linearly independent, as those of random tanh units are if no ' +
     'input is 0 and no two are equal or opposite.',
   source: ['venturi2019', 'derived here: the hidden weights stay as they are'],
@@ -29,8 +29,8 @@ export default theorem({
   claim: 'L(a + s*v) = (1 - s)^2*L(a)',
   scale: 'L(a) + |y|^2',
 
-  tried: at,
-  wrong: {
+  examples: at,
+  mutants: {
     '(1 - s)*L(a)': 'the loss said to fall evenly',
     '(1 - s)^3*L(a)': 'a steeper way',
     'L(a)': 'a valley floor',
@@ -38,10 +38,14 @@ export default theorem({
   without: {
     'units that bend': {
       where: { H: "X*W'" },
-      fails: at,
-      why: 'linear units: three of them are no better than two inputs',
+      counterexample: at,
+      reason: 'linear units: three of them are no better than two inputs',
     },
-    'a unit for each example': { where: { H: "tanh(X*W_1)*1_m'" }, fails: at, why: 'copies of one unit' },
-    'different inputs': { where: { H: "1_n*tanh(W*X_1)'" }, fails: at, why: 'one input with several labels' },
+    'a unit for each example': { where: { H: "tanh(X*W_1)*1_m'" }, counterexample: at, reason: 'copies of one unit' },
+    'different inputs': {
+      where: { H: "1_n*tanh(W*X_1)'" },
+      counterexample: at,
+      reason: 'one input with several labels',
+    },
   },
 });

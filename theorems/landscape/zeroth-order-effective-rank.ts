@@ -1,4 +1,4 @@
-import { dot, experiment, identityMatrix, overNormals, sum, theorem, times } from 'boundlab';
+import { dot, experiment, gaussianExpectation, identityMatrix, sum, tabulate, theorem } from 'boundlab';
 
 /** Steps against the slope along a normal direction, on sum_i h_i x_i^2/2: the mean squares of the x_i, step by step. */
 const descent = experiment({
@@ -9,11 +9,11 @@ const descent = experiment({
     const eta = 1 / (sum(h) + 2 * L);
     // What a step makes of x_j^2 in x_i^2; mixed terms have the mean 0.
     const step = identityMatrix(h.length).map((axis, i) =>
-      h.map((hj, j) => overNormals(h.length, (u) => (axis[j] - eta * hj * u[j] * u[i]) ** 2)),
+      h.map((hj, j) => gaussianExpectation(h.length, (u) => (axis[j] - eta * hj * u[j] * u[i]) ** 2)),
     );
     let [squares, total] = [x.map((xi) => xi ** 2), 0];
     const start = dot(h, squares) / 2;
-    return times(20, (k) => {
+    return tabulate(20, (k) => {
       total += sum(h.map((hi, i) => hi ** 2 * squares[i]));
       squares = step.map((row) => dot(row, squares));
       const mu = Math.min(...h.filter((hi) => hi > 0));
@@ -26,8 +26,8 @@ const flat = descent({ h: [1, 0, 0, 0], x: [1, 1, 1, 1] });
 
 export default theorem({
   title: 'Gradient-free steps and effective rank',
-  says: 'On quadratics, the effective rank slows gradient-free steps, not the number of weights',
-  about:
+  summary: 'On quadratics, the effective rank slows gradient-free steps, not the number of weights',
+  notes:
     'A step is -eta <∇f, u> u for a standard normal u, which two values of the loss give, with eta = 1/((r + 2) L). ' +
     'Both bounds are the usual ones of gradient descent, with r + 2 times the steps. The source has any loss whose ' +
     'Hessian is locally below a matrix of that effective rank.',
@@ -46,16 +46,16 @@ export default theorem({
   claims: {
     gradient: {
       claim: 'slope <= 2*(r + 2)*L*start/k',
-      attained: flat,
-      wrong: { '2*(r + 1)*L*start/k': 'one direction fewer' },
+      attainedAt: flat,
+      mutants: { '2*(r + 1)*L*start/k': 'one direction fewer' },
     },
     linear: {
       claim: 'loss <= (1 - mu/((r + 2)*L))^k*start',
-      attained: flat,
-      wrong: {
+      attainedAt: flat,
+      mutants: {
         '(1 - mu/(3*L))^k*start': {
-          fails: descent({ h: [1, 1, 1, 1], x: [1, 1, 1, 1] }),
-          why: 'as fast at every rank',
+          counterexample: descent({ h: [1, 1, 1, 1], x: [1, 1, 1, 1] }),
+          reason: 'as fast at every rank',
         },
       },
     },

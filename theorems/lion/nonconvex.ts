@@ -4,8 +4,8 @@ const line = (length: number) => on(distanceToMatrix({ norm: 'entries', target: 
 
 export default theorem({
   title: 'Lion, non-convex',
-  says: 'Without decay, Lion makes gradients small, down to a floor of noise and of momentum’s lag',
-  about:
+  summary: 'Without decay, Lion makes gradients small, down to a floor of noise and of momentum’s lag',
+  notes:
     'Lion steps against the signs of beta1 m + (1 - beta1) g, where m averages the gradients with beta2. Steps are measured in the max ' +
     'norm and gradients in its dual, l1; C is the smoothness between these, and rho = ' +
     'sqrt(d). With both 1 - beta of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4).',
@@ -28,16 +28,16 @@ export default theorem({
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + lag + noise when k >= 1',
 
   // As many steps as it takes to arrive.
-  attained: on(line(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),
-  wrong: {
+  attainedAt: on(line(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),
+  mutants: {
     'Delta/(eta*k) + eta*C/2 + noise': {
-      why: 'the lag forgotten',
-      fails: on(line(0.5), { c: 10, beta1: 0.9, beta2: 0.99, T: 30 }),
+      reason: 'the lag forgotten',
+      counterexample: on(line(0.5), { c: 10, beta1: 0.9, beta2: 0.99, T: 30 }),
     },
     '(Delta/(eta*k) + eta*C/2 + lag + noise)/2': 'half of it',
     'Delta/(eta*k) + eta*C/2 + lag': {
-      fails: on(line(0.3), spike({ m: 17, sigma2: 1 }), { c: 0.1, beta1: 0, beta2: 0, T: 100 }),
-      why: 'the noise forgotten: signs follow the median of skewed noise, not its mean',
+      counterexample: on(line(0.3), spike({ m: 17, sigma2: 1 }), { c: 0.1, beta1: 0, beta2: 0, T: 100 }),
+      reason: 'the noise forgotten: signs follow the median of skewed noise, not its mean',
     },
   },
 });

@@ -1,15 +1,15 @@
-import { distanceToMatrix, gaussian, noNoise, on, rademacher, theorem, times } from 'boundlab';
+import { distanceToMatrix, gaussian, noNoise, on, rademacher, tabulate, theorem } from 'boundlab';
 
 const diagonalTarget = (a: number, n: number) =>
-  distanceToMatrix({ norm: 'spectral', target: times(n, (i) => times(n, (j) => (i === j ? a : 0))) });
+  distanceToMatrix({ norm: 'spectral', target: tabulate(n, (i) => tabulate(n, (j) => (i === j ? a : 0))) });
 /** Noise that moves all entries alike, on signs: near the start each step is a coin toss. */
-const signs = distanceToMatrix({ norm: 'entries', target: times(4, () => times(4, () => 0.9)) });
+const signs = distanceToMatrix({ norm: 'entries', target: tabulate(4, () => tabulate(4, () => 0.9)) });
 const quiet = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'Momentum with normalized steps and noise',
-  says: 'One bound covers Muon, signSGD and normalized SGD with momentum, each in its norm',
-  about:
+  summary: 'One bound covers Muon, signSGD and normalized SGD with momentum, each in its norm',
+  notes:
     'steepest(m) is the unit vector of the norm that points most against m. The dual norm is at most rho times the Euclidean one: for m by n weights, ' +
     'sqrt(min(m, n)) for Muon and sqrt(m n) for signs. With a of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4).',
   source: ['cutkosky2020', 'pethick2025', 'derived here: the constants, for all norms'],
@@ -28,25 +28,25 @@ export default theorem({
   where: { floor: 'rho*sqrt(sigma2)*(1/(a*k) + sqrt(a/(2 - a)))', lag: 'eta*C*(1 - a)/a' },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + 2*(floor + lag) when k >= 1',
 
-  near: { 0.99: on(diagonalTarget(3, 1), quiet, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
-  wrong: {
+  tightness: { 0.99: on(diagonalTarget(3, 1), quiet, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
+  mutants: {
     'Delta/(eta*k) + eta*C/2 + 2*floor': {
-      why: 'the lag forgotten',
-      fails: on(diagonalTarget(0.5, 1), quiet, { c: 3, a: 0.1, T: 40 }),
+      reason: 'the lag forgotten',
+      counterexample: on(diagonalTarget(0.5, 1), quiet, { c: 3, a: 0.1, T: 40 }),
     },
     'Delta/(eta*k) + eta*C/2 + 2*lag': {
-      why: 'the noise forgotten',
-      fails: on(diagonalTarget(0.1, 3), gaussian({ sigma2: 9 }), { c: 0.5, a: 1, T: 40 }),
+      reason: 'the noise forgotten',
+      counterexample: on(diagonalTarget(0.1, 3), gaussian({ sigma2: 9 }), { c: 0.5, a: 1, T: 40 }),
     },
     'Delta/(eta*k) + eta*C/2 + 2*(floor/rho + lag)': {
-      why: 'noise measured by its Euclidean length, whatever the norm of the steps',
-      fails: on(signs, rademacher({ B: 4 }), { c: 0.03, a: 1, T: 400 }),
+      reason: 'noise measured by its Euclidean length, whatever the norm of the steps',
+      counterexample: on(signs, rademacher({ B: 4 }), { c: 0.03, a: 1, T: 400 }),
     },
   },
   without: {
     'norm-smooth': {
-      fails: on(diagonalTarget(3.25, 4), quiet, { c: 0.2, a: 1, T: 300, C: 1 }),
-      why: 'the largest eigenvalue of the Hessian in its place',
+      counterexample: on(diagonalTarget(3.25, 4), quiet, { c: 0.2, a: 1, T: 300, C: 1 }),
+      reason: 'the largest eigenvalue of the Hessian in its place',
     },
   },
 });

@@ -5,8 +5,8 @@ const line = (c: number, a: number, T: number) => on(distanceToMatrix({ norm: 'e
 
 export default theorem({
   title: 'Weight decay as a constraint',
-  says: 'With weight decay, sign or spectral steps find stationary points on a ball, up to a floor',
-  about:
+  summary: 'With weight decay, sign or spectral steps find stationary points on a ball, up to a floor',
+  notes:
     'They are steps of Frank and Wolfe on the ball of radius 1/lambda, in the norm of the steps, and start inside it. W is lambda times their ' +
     'gap: 0 exactly at stationary points of the constrained problem. On a convex loss, f is at most W/lambda above its ' +
     'least value in the ball.',
@@ -33,18 +33,18 @@ export default theorem({
   claims: {
     rate: {
       claim: 'mean_{j<k} W_j <= Delta/(eta*k) + 2*eta*C when k >= 1 and lambda*|x0| <= 1',
-      wrong: {
+      mutants: {
         'Delta/(eta*k)': 'no floor for a fixed step',
         'meanDualNorm <= Delta/(eta*k) + 2*eta*C': {
-          fails: line(0.3, 0.1, 200),
-          why: 'stationary points of the loss itself',
+          counterexample: line(0.3, 0.1, 200),
+          reason: 'stationary points of the loss itself',
         },
       },
     },
     inside: {
       claim: '-lambda*<∇f(x), x> <= |∇f(x)|_* when lambda*|x0| <= 1',
-      says: 'W is never negative, as the weights stay in the ball',
-      attained: line(0.3, 1, 3),
+      summary: 'W is never negative, as the weights stay in the ball',
+      attainedAt: line(0.3, 1, 3),
     },
   },
 });

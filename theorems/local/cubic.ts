@@ -1,4 +1,4 @@
-import { dot, plus, type Rows, solve } from 'boundlab';
+import { addScaled, dot, type Rows, solve } from 'boundlab';
 
 /** The minimizer of <x, A x>/2 + <t, x> + K sum_j max(0, x_j)^3/6, by Newton's method. */
 export function cubicMinimizer(A: Rows, t: readonly number[], K: number): number[] {
@@ -6,7 +6,7 @@ export function cubicMinimizer(A: Rows, t: readonly number[], K: number): number
   for (let k = 0; k < 8; k++) {
     const slope = A.map((row, j) => dot(row, x) + t[j] + (K * Math.max(0, x[j]) ** 2) / 2);
     const hessian = A.map((row, j) => row.with(j, row[j] + K * Math.max(0, x[j])));
-    x = plus(x, -1, solve(hessian, slope));
+    x = addScaled(x, -1, solve(hessian, slope));
   }
   return x;
 }

@@ -4,8 +4,8 @@ const usual = (s: number) => on(isotropicQuadratic({ curvature: 1, start: [1] })
 
 export default theorem({
   title: 'DiLoCo: where outer momentum helps',
-  says: 'On a quadratic, outer momentum speeds up slow directions and slows down fast ones',
-  about:
+  summary: 'On a quadratic, outer momentum speeds up slow directions and slows down fast ones',
+  notes:
     'Plain averaging leaves 1 - s of the error in a round. Outer rate and momentum are at least 1/2; with the ' +
     'usual 0.7 and 0.9, momentum does better exactly where s is below 7.7 percent.',
   source: ['douillard2023', 'derived here: a map of two variables'],
@@ -24,16 +24,16 @@ export default theorem({
   claims: {
     helps: {
       claim: 'rate < 1 - s <=> mu*(1 - eta*s) < (1 - s)^2',
-      wrong: { 's < 0.2': 'up to a fifth, for every momentum', 'rate <= 1 - s + 0.01': 'a gain in every direction' },
+      mutants: { 's < 0.2': 'up to a fifth, for every momentum', 'rate <= 1 - s + 0.01': 'a gain in every direction' },
     },
     factor: {
       claim: 'rate = max(sqrt(b), a + sqrt(max(0, a^2 - b)))',
-      says: 'what a round leaves of the error',
+      summary: 'what a round leaves of the error',
       scale: '1',
       // A double root moves by the root of a rounding.
       tolerance: 1e-7,
-      wrong: { 'sqrt(b)': 'roots that are always complex' },
+      mutants: { 'sqrt(b)': 'roots that are always complex' },
     },
   },
-  tried: [usual(0.001), usual(0.0773), usual(0.0775), usual(0.5)],
+  examples: [usual(0.001), usual(0.0773), usual(0.0775), usual(0.5)],
 });

@@ -10,8 +10,8 @@ const two = (pull: number, start: number, H: number, T: number) =>
 
 export default theorem({
   title: 'FedAvg: the point it drifts to',
-  says: 'With short rounds, strongly convex FedAvg converges to within order eta (H - 1) of x*',
-  about:
+  summary: 'With short rounds, strongly convex FedAvg converges to within order eta (H - 1) of x*',
+  notes:
     'Full participation, exact gradients. There is no drift with one local step, on quadratics with one Hessian, or with a common ' +
     'minimizer. Where workers have the Hessians A_i, the limit is the mean of their minimizers weighted by ' +
     'I - (I - eta A_i)^H, and the optimum that weighted by A_i.',
@@ -31,14 +31,14 @@ export default theorem({
   claims: {
     near: {
       claim: 'dist <= q^k*D + (1 - q^k)/(1 - q)*drift',
-      attained: two(1, 0, 2, 1),
-      wrong: { 'q^k*D': 'the optimum called the fixed point', 'q^k*D + drift': 'the drift of one round for all' },
+      attainedAt: two(1, 0, 2, 1),
+      mutants: { 'q^k*D': 'the optimum called the fixed point', 'q^k*D + drift': 'the drift of one round for all' },
     },
     settles: {
       claim: 'moved <= q*movedPrev when k >= 2',
-      says: 'rounds contract, so there is one fixed point',
-      wrong: { 'q^2*movedPrev': 'twice the rate' },
+      summary: 'rounds contract, so there is one fixed point',
+      mutants: { 'q^2*movedPrev': 'twice the rate' },
     },
   },
-  tried: two(1, 0, 3, 10),
+  examples: two(1, 0, 3, 10),
 });

@@ -6,8 +6,8 @@ const two = (p: number, T: number) =>
 
 export default theorem({
   title: 'FedProx: where it settles',
-  says: 'On different data FedProx converges linearly, to within order 1/rho of the optimum',
-  about:
+  summary: 'On different data FedProx converges linearly, to within order 1/rho of the optimum',
+  notes:
     'Strongly convex losses; all workers solve their part of each round exactly. A stronger pull rho leaves less ' +
     'bias in the bound, and takes more rounds. There is no bias on quadratics with one Hessian, or with a common minimizer.',
   source: ['li2020fedprox, for the method', 'derived here: the bound'],
@@ -31,13 +31,13 @@ export default theorem({
   claims: {
     near: {
       claim: 'dist <= q^k*D + (1 - q^k)*bias',
-      near: { 0.99: two(100, 1) },
-      wrong: { 'q^k*D': 'the optimum called the fixed point' },
+      tightness: { 0.99: two(100, 1) },
+      mutants: { 'q^k*D': 'the optimum called the fixed point' },
     },
     settles: {
       claim: 'moved <= q*movedPrev when k >= 2',
-      says: 'rounds contract, so there is one fixed point',
-      wrong: { 'q^2*movedPrev': { fails: two(0.1, 3), why: 'twice the rate' } },
+      summary: 'rounds contract, so there is one fixed point',
+      mutants: { 'q^2*movedPrev': { counterexample: two(0.1, 3), reason: 'twice the rate' } },
     },
   },
 });

@@ -7,8 +7,8 @@ const bowls = (start: number, pulls: readonly number[]) =>
 // gradient is off by r*(|∇f(x)| + zeta) at most, r = 1/(p - 1), as a root of a mean square.
 export default theorem({
   title: 'FedProx, non-convex',
-  says: 'On different data, FedProx with a pull of p times L leaves a floor of order 1/p^2 at most',
-  about: 'Workers take H gradient steps on their loss with the pull. In the limit of many, they minimize it.',
+  summary: 'On different data, FedProx with a pull of p times L leaves a floor of order 1/p^2 at most',
+  notes: 'Workers take H gradient steps on their loss with the pull. In the limit of many, they minimize it.',
   source: ['li2020fedprox', 'derived here: the constants'],
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)', 'bounded-below'],
@@ -26,8 +26,8 @@ export default theorem({
   where: { r: '1/(p - 1)', s: '(1 - (1 - c)^H)/rho' },
   claim: 'meanGradSquared <= (2*Delta/(s*k) + 2*r^2*zeta2)/(1 - 2*r^2) when k >= 1',
 
-  near: { 0.45: on(bowls(3, [0, 0]), { c: 0.1, H: 1, p: 20, T: 600 }) },
-  wrong: {
+  tightness: { 0.45: on(bowls(3, [0, 0]), { c: 0.1, H: 1, p: 20, T: 600 }) },
+  mutants: {
     '(Delta/(2*s*k) + 2*r^2*zeta2)/(1 - 2*r^2)': 'a quarter of the first term',
   },
 });

@@ -8,8 +8,8 @@ const single = (h: number) =>
 
 export default theorem({
   title: 'Local gradient descent on different data',
-  says: 'On different data and at a fixed step size, H local steps leave a drift of order H^2 at most',
-  about:
+  summary: 'On different data and at a fixed step size, H local steps leave a drift of order H^2 at most',
+  notes:
     'Read when workers have just been averaged. Without drift, by one step a round or gradients that vanish together, the floor is zero.',
   source: ['khaled2019', 'derived here: the constants'],
 
@@ -20,17 +20,17 @@ export default theorem({
   where: { drift: 'eta^2*L*(H - 1)*(2*H - 1)*sigma2/6' },
   claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
 
-  attained: single(1),
-  wrong: {
-    'D^2/(2*eta*k)': { fails: apart(60, 6), why: 'no price for working alone' },
+  attainedAt: single(1),
+  mutants: {
+    'D^2/(2*eta*k)': { counterexample: apart(60, 6), reason: 'no price for working alone' },
     'D^2/(4*eta*k) + drift': 'half of the first term',
-    'D^2/(2*eta*k) + drift/20': { fails: apart(200, 8), why: 'a twentieth of the drift' },
+    'D^2/(2*eta*k) + drift/20': { counterexample: apart(200, 8), reason: 'a twentieth of the drift' },
   },
   without: {
-    h: { fails: single(1.1), why: 'longer steps overshoot' },
+    h: { counterexample: single(1.1), reason: 'longer steps overshoot' },
     'variance-at-minimizer': {
-      fails: on(apart(60, 6), { sigma2: 0 }),
-      why: 'gradients measured at the minima of the workers, where they vanish',
+      counterexample: on(apart(60, 6), { sigma2: 0 }),
+      reason: 'gradients measured at the minima of the workers, where they vanish',
     },
   },
 });

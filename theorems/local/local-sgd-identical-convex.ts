@@ -5,7 +5,7 @@ const parabola = (start: number, h: number, T: number, sigma2: number) =>
 
 export default theorem({
   title: 'Local SGD, same data, convex',
-  says: 'On the same convex loss, local steps between rounds cost only second order in the step size',
+  summary: 'On the same convex loss, local steps between rounds cost only second order in the step size',
   source: ['khaled2020', 'derived here: the constants, for steps up to 1/L'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -15,23 +15,23 @@ export default theorem({
   where: { drift: 'L*eta^2*(H - 1)*(1 - 1/M)*sigma2/4' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
 
-  attained: parabola(10, 1, 1, 0.001),
-  near: { 0.97: parabola(0.001, 1, 60, 1) },
-  wrong: {
+  attainedAt: parabola(10, 1, 1, 0.001),
+  tightness: { 0.97: parabola(0.001, 1, 60, 1) },
+  mutants: {
     'D^2/(2*eta*k) + eta*sigma2/(2*M)': {
-      fails: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
+      counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
         ...{ h: 0.25, M: 20, H: 20, T: 150 },
       }),
-      why: 'no price for working alone',
+      reason: 'no price for working alone',
     },
     'D^2/(4*eta*k) + eta*sigma2/(2*M) + drift': 'half of the first term',
     'D^2/(2*eta*k) + eta*sigma2/(4*M) + drift': 'half of the noise',
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { h: 1, H: 1, M: 1, T: 400 }),
-      why: 'far from the minimum the gradient vanishes, and the gap stays',
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { h: 1, H: 1, M: 1, T: 400 }),
+      reason: 'far from the minimum the gradient vanishes, and the gap stays',
     },
-    h: { fails: parabola(10, 1.1, 1, 0.001), why: 'longer steps overshoot' },
+    h: { counterexample: parabola(10, 1.1, 1, 0.001), reason: 'longer steps overshoot' },
   },
 });

@@ -12,7 +12,7 @@ const lopsided = on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gau
 
 export default theorem({
   title: 'Local SGD, same data, strongly convex',
-  says: 'Under strong convexity, talking only every H steps costs second order in the step size',
+  summary: 'Under strong convexity, talking only every H steps costs second order in the step size',
   source: ['khaled2020', 'derived here: the constants, for steps up to 1/L'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -28,23 +28,23 @@ export default theorem({
   claims: {
     error: {
       claim: 'E[distSquared] <= q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))',
-      near: { 0.98: [parabola(1, 3, 1), parabola(0, 8, 1)] },
-      wrong: {
-        'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': { fails: lopsided, why: 'no price for working alone' },
+      tightness: { 0.98: [parabola(1, 3, 1), parabola(0, 8, 1)] },
+      mutants: {
+        'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': { counterexample: lopsided, reason: 'no price for working alone' },
         'q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M^2 + eta*L*(H - 1)*(1 - 1/M))': 'a speedup of M^2',
         'q^(2*k)*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))': {
-          fails: stretched([0, 1], 1),
-          why: 'twice the rate',
+          counterexample: stretched([0, 1], 1),
+          reason: 'twice the rate',
         },
       },
       without: {
         'independent workers': {
           method: localSgd({ M: '1' }),
-          why: 'workers that draw the same samples are one worker',
+          reason: 'workers that draw the same samples are one worker',
         },
-        h: { fails: stretched([1, 0], 1.95), why: 'long steps contract the steepest direction less' },
+        h: { counterexample: stretched([1, 0], 1.95), reason: 'long steps contract the steepest direction less' },
       },
     },
-    rounds: { claim: 'rounds = floor(k/H)', says: 'rounds of communication', wrong: { k: 'one in every step' } },
+    rounds: { claim: 'rounds = floor(k/H)', summary: 'rounds of communication', mutants: { k: 'one in every step' } },
   },
 });

@@ -8,8 +8,8 @@ const quiet = noNoise({ sigma2: 0 });
 // a_t <= eta*sqrt((H - 1)*sigma2) + eta*sum_{s<t} (L*a_s + zeta), so that L*a_t is below the root of drift.
 export default theorem({
   title: 'Local SGD, different data, non-convex',
-  says: 'On different data, H short local steps add at most order (eta H)^2 to the floor of SGD',
-  about:
+  summary: 'On different data, H short local steps add at most order (eta H)^2 to the floor of SGD',
+  notes:
     'g_i - ∇f is the noise of worker i. With steps of the order sqrt(n/T), rounds of T^(1/4)/n^(3/4) steps keep the ' +
     'rate 1/sqrt(n T) of mini-batch SGD.',
   source: ['yu2019', 'koloskova2020', 'derived here: the constants'],
@@ -41,28 +41,28 @@ export default theorem({
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2) when k >= 1 and eta*L*(H - 1) <= 1/2',
-      wrong: {
+      mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2)':
           'a quarter of the first term',
       },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + drift when k >= 1',
-      says: 'which follows from this bound for rounds of any length',
-      near: { 0.45: on(bowls(3, [0, 0]), quiet, { h: 0.5, H: 1, T: 2 }) },
-      wrong: {
+      summary: 'which follows from this bound for rounds of any length',
+      tightness: { 0.45: on(bowls(3, [0, 0]), quiet, { h: 0.5, H: 1, T: 2 }) },
+      mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + drift': 'a quarter of the first term',
         '2*Delta/(eta*k) + eta*L*sigma2/(4*n) + drift': {
-          fails: on(bowls(0, [0, 0]), gaussian({ sigma2: 1 }), { h: 0.1, H: 1, T: 200 }),
-          why: 'a quarter of the noise',
+          counterexample: on(bowls(0, [0, 0]), gaussian({ sigma2: 1 }), { h: 0.1, H: 1, T: 200 }),
+          reason: 'a quarter of the noise',
         },
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
-          fails: on(
+          counterexample: on(
             tiltedCopies({ shape: 'waves', curvature: 0.1, start: [Math.PI / 2], pulls: [[Math.PI], [-Math.PI]] }),
             quiet,
             { h: 0.1, H: 8, T: 400 },
           ),
-          why: 'different data said to cost nothing',
+          reason: 'different data said to cost nothing',
         },
       },
     },

@@ -4,8 +4,8 @@ const hill = on(hilltop({ curvature: 1, start: [0] }), rademacher({ B: 1 }), { h
 
 export default theorem({
   title: 'Local SGD, same data, non-convex',
-  says: 'On the same data, local SGD finds stationary points like SGD if rounds are not too long',
-  about:
+  summary: 'On the same data, local SGD finds stationary points like SGD if rounds are not too long',
+  notes:
     'With steps of order sqrt(M/T), rounds of T^(1/2)/M^(3/2) steps cost no more than noise does. The last term bounds ' +
     'L^2 times the mean squared distance of the workers from their mean, on average over a round.',
   source: ['wang2021cooperative', 'yu2019', 'derived here: the constants'],
@@ -27,32 +27,32 @@ export default theorem({
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
       assumes: ['bounded-below'],
-      near: {
+      tightness: {
         0.45: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { h: 1, H: 1, M: 1, T: 95 }),
         0.74: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { h: 1, H: 1, M: 2, T: 4 }),
       },
-      wrong: {
+      mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/M + drift': 'a quarter of the first term',
         '2*Delta/(eta*k) + eta*L*sigma2/(4*M) + drift': 'a quarter of the noise',
       },
       without: {
         smooth: {
-          fails: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
+          counterexample: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
             h: 1,
             H: 1,
             M: 1,
             T: 20,
             L: 0.3,
           }),
-          why: 'steps beyond 2/L diverge',
+          reason: 'steps beyond 2/L diverge',
         },
       },
     },
     apart: {
       claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*(r^mod(k, H) - 1)/(r - 1) when M >= 2 and mod(k, H) >= 1',
-      says: 'since only the noise after the last round parts the workers',
-      attained: hill,
-      wrong: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { fails: hill, why: 'the bound of convex losses' } },
+      summary: 'since only the noise after the last round parts the workers',
+      attainedAt: hill,
+      mutants: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { counterexample: hill, reason: 'the bound of convex losses' } },
     },
   },
 });

@@ -1,4 +1,16 @@
-import { dot, experiment, mean, meanVector, norm, outcomes, plus, type Rows, rows, theorem, times } from 'boundlab';
+import {
+  addScaled,
+  dot,
+  experiment,
+  mean,
+  meanVector,
+  norm,
+  outcomes,
+  type Rows,
+  rows,
+  tabulate,
+  theorem,
+} from 'boundlab';
 import { cubicMinimizer } from './cubic.js';
 
 /**
@@ -16,16 +28,16 @@ const averaged = experiment({
     M: '1..1000',
   },
   run({ a, tilts, K, N, M }) {
-    const t = tilts.map((row) => plus(row, -1, meanVector(tilts)));
+    const t = tilts.map((row) => addScaled(row, -1, meanVector(tilts)));
     const curvature = (sample: readonly number[]): Rows =>
       t[0].map((_, j) => t[0].map((_, l) => Number(j === l) + mean(sample.map((i) => a[i][j] * a[i][l]))));
-    const all = times(a.length, Number);
+    const all = tabulate(a.length, Number);
     const ends = outcomes(all, N).map((sample) =>
       cubicMinimizer(curvature(sample), meanVector(sample.map((i) => t[i])), K),
     );
     const squared = (vectors: Rows): number => mean(vectors.map((v) => dot(v, v)));
     const bias = norm(meanVector(ends)) ** 2;
-    const spread = squared(all.map((i) => plus(curvature([i]).flat(), -1, curvature(all).flat())));
+    const spread = squared(all.map((i) => addScaled(curvature([i]).flat(), -1, curvature(all).flat())));
     return { mu: 1, G: Math.sqrt(squared(t)), S: Math.sqrt(spread), error: bias + (squared(ends) - bias) / M };
   },
 });
@@ -34,8 +46,8 @@ const two = (steep: number, K: number, M: number) => averaged({ a: [[steep], [0]
 
 export default theorem({
   title: 'Averaging models keeps their bias',
-  says: 'The mean of M models of N examples each has a squared error up to order 1/(M N) + 1/N^2',
-  about:
+  summary: 'The mean of M models of N examples each has a squared error up to order 1/(M N) + 1/N^2',
+  notes:
     'Each machine minimizes its own mean loss, and the results are averaged once. The second term bounds the squared ' +
     'bias, which no number of machines removes; up to M of the order N, averaging is as good as pooling the data.',
   source: ['zhang2013, Theorem 1', 'derived here: the constants, where every loss is strongly convex'],
@@ -52,12 +64,15 @@ export default theorem({
   },
   claim: 'error <= G^2/(mu^2*M*N) + (S*G/mu^2 + K*G^2/(2*mu^3))^2/N^2',
 
-  attained: two(0, 0, 4),
-  wrong: {
+  attainedAt: two(0, 0, 4),
+  mutants: {
     'G^2/(mu^2*M*N) + (S*G/mu^2 + K*G^2/(2*mu^3))^2/(M*N^2)': {
-      fails: two(1, 0, 1000),
-      why: 'a bias that machines average away',
+      counterexample: two(1, 0, 1000),
+      reason: 'a bias that machines average away',
     },
-    'G^2/(mu^2*M*N) + (S*G/mu^2)^2/N^2': { fails: two(0, 2, 1000), why: 'the change of the Hessian forgotten' },
+    'G^2/(mu^2*M*N) + (S*G/mu^2)^2/N^2': {
+      counterexample: two(0, 2, 1000),
+      reason: 'the change of the Hessian forgotten',
+    },
   },
 });

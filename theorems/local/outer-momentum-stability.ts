@@ -5,8 +5,8 @@ const at = (beta: number, c: number, H: number, alpha: number) =>
 
 export default theorem({
   title: 'DiLoCo: stability of outer momentum',
-  says: 'On quadratics with short inner steps, outer momentum 0.9 bears outer rates up to 1.35',
-  about:
+  summary: 'On quadratics with short inner steps, outer momentum 0.9 bears outer rates up to 1.35',
+  notes:
     'Workers may have any data of one curvature h. Inner steps are plain descent, where DiLoCo has AdamW: up to 1/h they keep ' +
     's at most 1. The momentum is Nesterov’s; the heavy ball of SlowMo has the limit 2 + 2 beta.',
   source: ['douillard2023', 'wang2020slowmo', 'derived here: the threshold'],
@@ -24,11 +24,11 @@ export default theorem({
   where: { s: '(1 - (1 - eta*h)^H)' },
   claim: 'x -> x* <=> alpha*s < (2 + 2*beta)/(1 + 2*beta)',
 
-  tried: [at(0.9, 0.1, 20, 1.5), at(0.9, 0.1, 20, 1.6)],
-  wrong: {
+  examples: [at(0.9, 0.1, 20, 1.5), at(0.9, 0.1, 20, 1.6)],
+  mutants: {
     'alpha*s < 2*(1 + beta)': 'the limit of the heavy ball',
     'alpha*s < 2': 'the limit without momentum',
     'alpha*eta*h*H < (2 + 2*beta)/(1 + 2*beta)': 'as if inner steps never arrived',
   },
-  without: { c: { fails: at(0.5, 2.1, 2, 0.1), why: 'inner steps that diverge' } },
+  without: { c: { counterexample: at(0.5, 2.1, 2, 0.1), reason: 'inner steps that diverge' } },
 });

@@ -9,8 +9,8 @@ const workers = (curvature: number, start: number, pull: number) =>
 
 export default theorem({
   title: 'ProxSkip: communication at random',
-  says: 'With one random round in sqrt(L/mu) steps, ProxSkip converges linearly to the optimum',
-  about:
+  summary: 'With one random round in sqrt(L/mu) steps, ProxSkip converges linearly to the optimum',
+  notes:
     'Psi is the sum of |x_i - x*|^2 + (eta/p)^2 |v_i - ∇f_i(x*)|^2 over the workers, whose shifts v_i start at ' +
     'zero. With eta = 1/L and p = sqrt(mu/L), a digit takes the order of sqrt(L/mu) rounds of communication, ' +
     'however the data differ.',
@@ -45,8 +45,8 @@ export default theorem({
           },
         },
       ],
-      attained: [on(workers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(workers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
-      wrong: {
+      attainedAt: [on(workers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(workers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
+      mutants: {
         'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p)^k*Psi0': 'the chance for its square',
         '(1 - p^2)^k*Psi0': 'communication alone, no matter how slow the steps are',
         'max((1 - eta*mu)^2, (1 - eta*L)^2)^k*Psi0': 'the rate of constant communication',
@@ -54,15 +54,15 @@ export default theorem({
     },
     rounds: {
       claim: 'E[rounds] = p*k',
-      given: '0 <= rounds <= k',
-      says: 'rounds of communication',
-      wrong: { k: 'one after every step' },
+      samplingBound: '0 <= rounds <= k',
+      summary: 'rounds of communication',
+      mutants: { k: 'one after every step' },
     },
   },
   without: {
     'strongly-convex': {
-      fails: on(workers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
-      why: 'told nine times the convexity',
+      counterexample: on(workers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
+      reason: 'told nine times the convexity',
     },
   },
 });

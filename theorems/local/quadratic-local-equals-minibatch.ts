@@ -5,8 +5,8 @@ const parabola = (start: number, c: number, H: number, T: number) =>
 
 export default theorem({
   title: 'Local SGD on a common quadratic',
-  says: 'On a common quadratic, local SGD has the bound of mini-batch SGD, however seldom it averages',
-  about:
+  summary: 'On a common quadratic, local SGD has the bound of mini-batch SGD, however seldom it averages',
+  notes:
     'The mean of the workers takes the steps of SGD with an M-th of the variance, whatever the number H of steps between two ' +
     'rounds of communication. On other losses a drift is added: see local/local-sgd-identical-convex.',
   source: ['woodworth2020local, Theorem 1', 'derived here: the constants'],
@@ -24,15 +24,15 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) when k >= 1',
-      near: { 0.9: parabola(0, 1, 12, 12) },
-      wrong: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'a speedup by steps alone' },
+      tightness: { 0.9: parabola(0, 1, 12, 12) },
+      mutants: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'a speedup by steps alone' },
     },
     exact: {
       claim: 'E[distSquared] = q^k*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)',
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
-      says: 'exactly, for one curvature',
-      wrong: { 'q^(k/H)*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)': 'progress by rounds, not by steps' },
+      summary: 'exactly, for one curvature',
+      mutants: { 'q^(k/H)*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)': 'progress by rounds, not by steps' },
     },
   },
-  tried: parabola(1, 0.3, 5, 10),
+  examples: parabola(1, 0.3, 5, 10),
 });

@@ -6,8 +6,8 @@ const quiet = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'SCAFFOLD, non-convex',
-  says: 'A SCAFFOLD round of H short steps gains about as much as one step H times as long',
-  about:
+  summary: 'A SCAFFOLD round of H short steps gains about as much as one step H times as long',
+  notes:
     'All workers take part, with noisy local steps and exact corrections; how much their data differ plays no part. ' +
     'Where eta L H is far below 1/n, the bound is about that of SGD with the step eta H and n H samples.',
   source: ['karimireddy2020', 'derived here: the constants'],
@@ -28,23 +28,27 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*Delta/((1 - q)*eta*H*k) + N^2/(1 - q)^2 when k >= 1',
 
-  near: { 0.5: on(bowls([0, 0]), quiet, { c: 0.1, H: 1, T: 60 }) },
-  wrong: {
+  tightness: { 0.5: on(bowls([0, 0]), quiet, { c: 0.1, H: 1, T: 60 }) },
+  mutants: {
     'Delta/(2*(1 - q)*eta*H*k) + N^2/(1 - q)^2': 'a quarter of the start',
     '2*Delta/((1 - q)*eta*H*k)': {
-      fails: on(bowls([0, 0]), gaussian({ sigma2: 4 }), { c: 1, H: 1, T: 60 }),
-      why: 'no floor',
+      counterexample: on(bowls([0, 0]), gaussian({ sigma2: 4 }), { c: 1, H: 1, T: 60 }),
+      reason: 'no floor',
     },
   },
   without: {
     corrections: {
       method: fedAvg,
-      fails: on(tiltedCopies({ shape: 'waves', curvature: 1, start: [0.5], pulls: [[2], [-1], [-1]] }), quiet, {
-        c: 1,
-        H: 10,
-        T: 2000,
-      }),
-      why: 'workers drift apart, and the mean model stays where their drifts cancel',
+      counterexample: on(
+        tiltedCopies({ shape: 'waves', curvature: 1, start: [0.5], pulls: [[2], [-1], [-1]] }),
+        quiet,
+        {
+          c: 1,
+          H: 10,
+          T: 2000,
+        },
+      ),
+      reason: 'workers drift apart, and the mean model stays where their drifts cancel',
     },
   },
 });

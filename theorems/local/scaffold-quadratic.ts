@@ -10,8 +10,8 @@ const two = (flat: number, c: number, H: number, T: number) =>
 
 export default theorem({
   title: 'SCAFFOLD on quadratics',
-  says: 'On quadratics with similar Hessians, a round of SCAFFOLD is nearly worth H gradient steps',
-  about:
+  summary: 'On quadratics with similar Hessians, a round of SCAFFOLD is nearly worth H gradient steps',
+  notes:
     'However far apart the minimizers; all workers take part, with exact gradients. For any Hessians q < 1 while ' +
     'eta H < 2/L; longer rounds can diverge, though each worker alone is stable.',
   source: ['karimireddy2020', 'derived here: the factor'],
@@ -40,10 +40,13 @@ export default theorem({
   },
   claim: 'gap <= q^(2*k)*Delta',
 
-  attained: two(1, 0.2, 5, 3),
-  wrong: {
-    Delta: { fails: two(0.1, 1, 12, 3), why: 'stable whenever each worker is' },
-    '(1 - eta*mu)^(2*H*k)*Delta': { fails: two(0.1, 1, 12, 1), why: 'the rate of as many steps on the mean loss' },
+  attainedAt: two(1, 0.2, 5, 3),
+  mutants: {
+    Delta: { counterexample: two(0.1, 1, 12, 3), reason: 'stable whenever each worker is' },
+    '(1 - eta*mu)^(2*H*k)*Delta': {
+      counterexample: two(0.1, 1, 12, 1),
+      reason: 'the rate of as many steps on the mean loss',
+    },
   },
-  without: { corrections: { method: fedAvg, fails: two(0.5, 0.3, 4, 6), why: 'workers drift apart' } },
+  without: { corrections: { method: fedAvg, counterexample: two(0.5, 0.3, 4, 6), reason: 'workers drift apart' } },
 });

@@ -6,8 +6,8 @@ const three = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ si
 
 export default theorem({
   title: 'Local SGD: how far workers drift apart',
-  says: 'On one smooth convex loss, workers part at most like the root of the steps since a round',
-  about: 'Their mean squared distance grows at most in proportion to the steps. On a parabola it levels off.',
+  summary: 'On one smooth convex loss, workers part at most like the root of the steps since a round',
+  notes: 'Their mean squared distance grows at most in proportion to the steps. On a parabola it levels off.',
   source: ['khaled2020, for the bound', 'derived here: its factor 1 - 1/M, and the exact form'],
 
   assumes: ['convex', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
@@ -23,19 +23,19 @@ export default theorem({
   claims: {
     bound: {
       claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*j when M >= 2 and j >= 1',
-      says: 'on any convex function',
-      attained: on(three, { T: 1 }),
-      wrong: { '(1 - 1/M)*eta^2*sigma2': 'no growth' },
+      summary: 'on any convex function',
+      attainedAt: on(three, { T: 1 }),
+      mutants: { '(1 - 1/M)*eta^2*sigma2': 'no growth' },
     },
     exact: {
       claim: 'E[dispersion] = (1 - 1/M)*eta^2*s2*(1 - r^j)/(1 - r)',
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
-      says: 'on a common quadratic',
-      wrong: {
+      summary: 'on a common quadratic',
+      mutants: {
         'eta^2*s2*(1 - r^j)/(1 - r)': 'the distance to the minimizer, not to the mean',
         '(1 - 1/M)*eta^2*s2*j': 'as if nothing pulled them back',
       },
     },
   },
-  tried: three,
+  examples: three,
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'LoRA’s first step',
-  says: 'The gain of LoRA’s first step falls with the rank under alpha/r, not under alpha/sqrt(r)',
-  about:
+  summary: 'The gain of LoRA’s first step falls with the rank under alpha/r, not under alpha/sqrt(r)',
+  notes:
     'The layer is W + c B A, and -<G, D> is what its loss gains to first order. The mean gain is free of the rank exactly if c^2 r is. The first step of Adam is one of signs, and scales otherwise.',
   source: ['hu2021', 'kalajdzievski2023', 'derived here: the moments'],
 
@@ -30,14 +30,14 @@ export default theorem({
   claims: {
     gain: {
       claim: 'E[-<G, D>] = eta*c^2*r/d*|G|_F^2',
-      wrong: { 'eta*c^2*|G|_F^2': 'as fast as full training', 'eta*c*r/d*|G|_F^2': 'the factor taken once' },
-      without: { 'B = 0': { where: { B_0: '1_{m,r}' }, why: 'A moves as well' } },
+      mutants: { 'eta*c^2*|G|_F^2': 'as fast as full training', 'eta*c*r/d*|G|_F^2': 'the factor taken once' },
+      without: { 'B = 0': { where: { B_0: '1_{m,r}' }, reason: 'A moves as well' } },
     },
     size: {
       claim: 'E[|D|_F^2] = (eta*c^2*r/d)^2*(1 + (d - 1)/r)*|G|_F^2',
-      says: 'at a low rank most of the step is noise',
-      wrong: { '(eta*c^2*r/d)^2*|G|_F^2': 'a step along the gradient' },
+      summary: 'at a low rank most of the step is noise',
+      mutants: { '(eta*c^2*r/d)^2*|G|_F^2': 'a step along the gradient' },
     },
   },
-  tried: on({ G: [[1, 0.5]], r: 2, c: 2, eta: 0.1 }),
+  examples: on({ G: [[1, 0.5]], r: 2, c: 2, eta: 0.1 }),
 });

@@ -4,8 +4,8 @@ const at = (w: number, sigma: number) => on({ n: 3, r: 2, k: 2, w, sigma, eta: 0
 
 export default theorem({
   title: 'GaLore can get stuck',
-  says: 'At any rank below the full one, GaLore may never follow a gradient weaker than the noise',
-  about:
+  summary: 'At any rank below the full one, GaLore may never follow a gradient weaker than the noise',
+  notes:
     'The loss is smooth and convex, the noise unbiased and bounded, and the projection is computed anew in each step. ' +
     'The source repairs this by drawing the projection at random.',
   source: ['he2024galore', 'derived here: this instance'],
@@ -35,10 +35,12 @@ export default theorem({
   },
   claim: '∇f(W_k) = ∇f(W_0) when |∇f(W_0)|_F < sigma',
 
-  tried: at(1, 2),
-  wrong: {
+  examples: at(1, 2),
+  mutants: {
     '∇f(W_k) = (1 - eta)^k*∇f(W_0) when |∇f(W_0)|_F < sigma': 'the progress of steps without a projection',
-    'when |∇f(W_0)|_F < 2*sigma': { fails: at(1.5, 1), why: 'also where the gradient is stronger' },
+    'when |∇f(W_0)|_F < 2*sigma': { counterexample: at(1.5, 1), reason: 'also where the gradient is stronger' },
   },
-  without: { noise: { where: { G_t: '∇f(W_t)' }, fails: at(1, 2), why: 'without noise it is gradient descent' } },
+  without: {
+    noise: { where: { G_t: '∇f(W_t)' }, counterexample: at(1, 2), reason: 'without noise it is gradient descent' },
+  },
 });

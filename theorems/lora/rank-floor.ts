@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'LoRA: the floor of a low rank',
-  says: 'An adapter of rank r misses at least the singular values of its target beyond the r-th',
-  about:
+  summary: 'An adapter of rank r misses at least the singular values of its target beyond the r-th',
+  notes:
     'On white inputs the loss of a linear layer is the squared distance of B A from the target. Every local minimum attains the floor: see landscape/two-layer-linear-strict-saddles.',
   source: ['eckart1936', 'hu2021, for the adapter'],
 
@@ -11,6 +11,6 @@ export default theorem({
   symbols: { W: 'the target', r: 'rank of the adapter', A: 'its first factor', B: 'its second' },
   claim: '|B*A - W|_F^2 >= sum_{i=r+1}^{min(m, n)} sigma_i(W)^2 when r < min(m, n)',
 
-  attained: on({ W: rows('3 0 0; 0 2 0; 0 0 1'), B: rows('3; 0; 0'), A: rows('1 0 0') }),
-  wrong: { 'sum_{i=r}^{min(m, n)} sigma_i(W)^2': 'one rank too few' },
+  attainedAt: on({ W: rows('3 0 0; 0 2 0; 0 0 1'), B: rows('3; 0; 0'), A: rows('1 0 0') }),
+  mutants: { 'sum_{i=r}^{min(m, n)} sigma_i(W)^2': 'one rank too few' },
 });

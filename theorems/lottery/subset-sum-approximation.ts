@@ -1,4 +1,4 @@
-import { experiment, on, theorem, times } from 'boundlab';
+import { experiment, on, tabulate, theorem } from 'boundlab';
 
 type Span = readonly [low: number, high: number];
 
@@ -27,15 +27,15 @@ const sampling = experiment({
 });
 const random = on(sampling({ given: [] }), { eps: 0.01, delta: 0.1 });
 /** Four numbers whose sums are 2 eps apart, and centred but for half a step. */
-const binary = on(sampling({ given: times(4, (i) => ((i === 3 ? -1 : 1) * 2 ** i) / 15) }), {
+const binary = on(sampling({ given: tabulate(4, (i) => ((i === 3 ? -1 : 1) * 2 ** i) / 15) }), {
   eps: 1 / 30,
   delta: 0.1,
 });
 
 export default theorem({
   title: 'Random subset sums reach every target',
-  says: 'Likely, every target is within eps of a subset sum of O(log(1/eps)) random weights',
-  about:
+  summary: 'Likely, every target is within eps of a subset sum of O(log(1/eps)) random weights',
+  notes:
     'Weights are uniform on [-1, 1], targets in [-1/2, 1/2]. The sources leave the constant of the logarithm open; the one ' +
     'here is proved, and about three times what runs need.',
   source: ['lueker1998', 'pensia2020', 'derived here: the constants'],
@@ -50,17 +50,21 @@ export default theorem({
   claims: {
     sufficient: {
       claim: 'P[needed <= ceil(log(2/(eps^2*delta))/log(4/3))] >= 1 - delta when m == 0',
-      wrong: { 'log(2/(eps^2*delta))/log(4/3)/4': { fails: random, why: 'a quarter of it' } },
+      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random, reason: 'a quarter of it' } },
       without: {
-        'continuous samples': { but: { draw: () => 0.5 }, fails: random, why: 'all samples 1/2: no sum is negative' },
+        'continuous samples': {
+          variant: { draw: () => 0.5 },
+          counterexample: random,
+          reason: 'all samples 1/2: no sum is negative',
+        },
       },
     },
     necessary: {
       claim: 'needed >= log2(1/(2*eps))',
-      says: 'for any numbers: their sums cover that many intervals',
-      near: { 0.97: binary },
-      wrong: { '1/(2*eps)': 'in proportion to the accuracy, as without sums' },
+      summary: 'for any numbers: their sums cover that many intervals',
+      tightness: { 0.97: binary },
+      mutants: { '1/(2*eps)': 'in proportion to the accuracy, as without sums' },
     },
   },
-  tried: random,
+  examples: random,
 });

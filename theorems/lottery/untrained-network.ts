@@ -1,4 +1,15 @@
-import { activations, apply, experiment, norm, on, plus, type Rows, singularValues, theorem, times } from 'boundlab';
+import {
+  activations,
+  addScaled,
+  apply,
+  experiment,
+  norm,
+  on,
+  type Rows,
+  singularValues,
+  tabulate,
+  theorem,
+} from 'boundlab';
 
 /** Of n random weights, the sum of those that are kept: the nearest to a target, looking no further once it is near enough. */
 function pruned(target: number, enough: number, n: number, draw: () => number): number {
@@ -26,7 +37,7 @@ const networks = experiment({
     let x: readonly number[] = d === 1 ? [Math.sign(Math.cos(angle))] : [Math.cos(angle), Math.sin(angle)];
     let y = x;
     for (let l = 1; l <= depth; l++) {
-      const drawn = times(d, () => times(d, () => random.normal()));
+      const drawn = tabulate(d, () => tabulate(d, () => random.normal()));
       const W = drawn.map((row) => row.map((w) => w / singularValues(drawn)[0]));
       const parts = [1, -1].map((sign) =>
         apply(
@@ -34,17 +45,17 @@ const networks = experiment({
           y.map((yi) => relu(sign * yi)),
         ),
       );
-      [x, y] = [apply(W, x), plus(parts[0], -1, parts[1])].map((h) => (l < depth ? h.map(relu) : h));
+      [x, y] = [apply(W, x), addScaled(parts[0], -1, parts[1])].map((h) => (l < depth ? h.map(relu) : h));
     }
-    return { error: norm(plus(x, -1, y)) };
+    return { error: norm(addScaled(x, -1, y)) };
   },
 });
 const at = on(networks({ angle: 1 }), { d: 2, depth: 1, eps: 0.2, delta: 0.1 });
 
 export default theorem({
   title: 'A trained network in an untrained one',
-  says: 'A random network twice as deep and wider by a logarithm can be pruned to mimic a given one',
-  about:
+  summary: 'A random network twice as deep and wider by a logarithm can be pruned to mimic a given one',
+  notes:
     'Weights are never changed, only removed. The network to be imitated has ReLU layers of spectral norm at most 1, and ' +
     'inputs are at most 1 long. Here the added layers have weights 1 and -1; in the source they are random, too.',
   source: ['pensia2020, Theorem 1', 'derived here: the constants, from lottery/subset-sum-approximation'],
@@ -66,7 +77,7 @@ export default theorem({
   },
   claim: 'P[error <= eps] >= 1 - delta',
 
-  tried: at,
-  wrong: { 'eps/10': 'a tenth of the error that pruning aims at' },
-  without: { n: { parameters: { n: '2' }, why: 'two for each' } },
+  examples: at,
+  mutants: { 'eps/10': 'a tenth of the error that pruning aims at' },
+  without: { n: { parameters: { n: '2' }, reason: 'two for each' } },
 });

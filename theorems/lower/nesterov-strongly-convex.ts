@@ -4,8 +4,8 @@ const worst = on(nesterovWorstStronglyConvex({ d: 12, mu: 1, kappa: 30 }), { T: 
 
 export default theorem({
   title: 'Lower bound, smooth strongly convex',
-  says: 'For any gradient method, a hundred times worse conditioning can cost ten times the steps',
-  about:
+  summary: 'For any gradient method, a hundred times worse conditioning can cost ten times the steps',
+  notes:
     'f is Nesterov’s chain: a quadratic that couples each of d coordinates to its neighbours only. The method takes ' +
     'the lowest point that k gradients reach, so its gap speaks for all whose iterates are built from gradients. ' +
     'The distance does, too: they leave all coordinates beyond the k-th at 0. The last factor is 1 in infinitely many dimensions.',
@@ -18,18 +18,18 @@ export default theorem({
   claims: {
     distance: {
       claim: 'distSquared >= q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
-      near: { 0.6: worst },
-      wrong: { '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice as much', 'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate' },
+      tightness: { 0.6: worst },
+      mutants: { '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice as much', 'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate' },
     },
     gap: {
       claim: 'gap >= mu/2*q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
-      wrong: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'the steepest direction for the flattest' },
+      mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'the steepest direction for the flattest' },
     },
   },
   without: {
     'stiff-chain': {
-      fails: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
-      why: 'two curvatures, which two gradients reveal',
+      counterexample: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
+      reason: 'two curvatures, which two gradients reveal',
     },
   },
 });

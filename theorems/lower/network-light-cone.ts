@@ -4,8 +4,8 @@ const path = (n: number, k: number) => on({ n, k, kappa: 9, eta: 0.1 });
 
 export default theorem({
   title: 'No method outruns its messages',
-  says: 'On the worst loss, a digit takes of the order sqrt(kappa) crossings of the whole network',
-  about:
+  summary: 'On the worst loss, a digit takes of the order sqrt(kappa) crossings of the whole network',
+  notes:
     'The mean loss is Nesterov’s chain, whose odd links one end of a path holds, and whose even links the other. No ' +
     'method that builds its models from gradients and from what neighbours send reaches a coordinate sooner than ' +
     'this one; the claim grants it the best values in all that it has reached.',
@@ -42,23 +42,23 @@ export default theorem({
   claims: {
     rate: {
       claim: 'min_{i=1}^{n} |b_i - z|^2 >= q^(2*k/(n - 1) + 4)',
-      near: { 0.74: path(3, 4) },
-      wrong: { 'q^(k/(n - 1) + 4)': { fails: path(3, 4), why: 'half as fast' } },
+      tightness: { 0.74: path(3, 4) },
+      mutants: { 'q^(k/(n - 1) + 4)': { counterexample: path(3, 4), reason: 'half as fast' } },
     },
     bound: {
       claim: 'min_{i=1}^{n} |b_i - z|^2 >= sum_{j=2+floor(k/(n - 1))}^{12} q^(2*j)',
-      says: 'exactly: one coordinate for each crossing',
-      attained: [path(3, 4), path(5, 7)],
-      wrong: { 'sum_{j=2+floor(k/(2*(n - 1)))}^{12} q^(2*j)': 'half as fast' },
+      summary: 'exactly: one coordinate for each crossing',
+      attainedAt: [path(3, 4), path(5, 7)],
+      mutants: { 'sum_{j=2+floor(k/(2*(n - 1)))}^{12} q^(2*j)': 'half as fast' },
       without: {
-        'neighbours only': { where: { 'y_{t+1,i}': 'mean_{j=1}^{n} x_{t,j}' }, why: 'links between all nodes' },
+        'neighbours only': { where: { 'y_{t+1,i}': 'mean_{j=1}^{n} x_{t,j}' }, reason: 'links between all nodes' },
       },
     },
     minimizer: {
       claim: 'sum_{i=1}^{n} ∇f_i(z) = 0',
       scale: 'n*kappa',
-      says: 'z is the minimizer',
-      wrong: { '∇f_1(z) = 0': 'that of one node' },
+      summary: 'z is the minimizer',
+      mutants: { '∇f_1(z) = 0': 'that of one node' },
     },
   },
 });

@@ -4,8 +4,8 @@ const worst = (k: number) => on(resistingMax({ n: k + 1, G: 1, s: 1 }), { T: k }
 
 export default theorem({
   title: 'Lower bound, convex with kinks',
-  says: 'With kinks in high dimension, a digit more can cost any span method 100 times the steps',
-  about:
+  summary: 'With kinks in high dimension, a digit more can cost any span method 100 times the steps',
+  notes:
     'f is G max(max_i (x - x*)_i, |x - x0| - D), with d = k + 1 equal coordinates of x0 - x*. Steps are in the span ' +
     'of the subgradients so far; the runs take arbitrary weights.',
   source: ['drori2016, Appendix A', 'nemirovski1983'],
@@ -14,28 +14,34 @@ export default theorem({
   method: anyFirstOrder,
   parameters: { T: '1..29' },
   claim: 'gap >= G*D/sqrt(d) when k < d',
-  because: [
+  proofSketch: [
     {
-      that: '<e_d, x - x0> = 0',
-      by: 'each subgradient opens one new coordinate at most, and $k < d$',
-      needs: ['resisting'],
+      statement: '<e_d, x - x0> = 0',
+      reason: 'each subgradient opens one new coordinate at most, and $k < d$',
+      uses: ['resisting'],
     },
     {
-      that: 'f(x) - f* >= G*D/sqrt(d)',
-      by: '$f$ is at least $G$ times what this coordinate has left to go',
-      needs: ['resisting'],
+      statement: 'f(x) - f* >= G*D/sqrt(d)',
+      reason: '$f$ is at least $G$ times what this coordinate has left to go',
+      uses: ['resisting'],
     },
   ],
 
-  attained: [worst(3), worst(24)],
-  wrong: {
+  attainedAt: [worst(3), worst(24)],
+  mutants: {
     'G*D/sqrt(d - 1) when k < d and d > 1': 'one coordinate less',
-    'when k <= d': { fails: on(resistingMax({ n: 1, G: 1, s: 1 }), { T: 1 }), why: 'as many steps as coordinates' },
+    'when k <= d': {
+      counterexample: on(resistingMax({ n: 1, G: 1, s: 1 }), { T: 1 }),
+      reason: 'as many steps as coordinates',
+    },
   },
   without: {
     resisting: {
-      fails: on(absoluteValues({ weights: [1, 1, 1], center: [0, 0, 0], start: [1, 1, 1] }), { T: 2, G: 3 ** 0.5 }),
-      why: 'one subgradient tells of all coordinates',
+      counterexample: on(absoluteValues({ weights: [1, 1, 1], center: [0, 0, 0], start: [1, 1, 1] }), {
+        T: 2,
+        G: 3 ** 0.5,
+      }),
+      reason: 'one subgradient tells of all coordinates',
     },
   },
 });

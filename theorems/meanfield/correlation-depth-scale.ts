@@ -1,4 +1,4 @@
-import { experiment, normalMean, theorem, times } from 'boundlab';
+import { experiment, normalMean, tabulate, theorem } from 'boundlab';
 
 const over = (f: (z: number) => number): number => normalMean(f, 1 / 4);
 
@@ -8,11 +8,11 @@ const pair = experiment({
   run({ start, sw2, sb2 }) {
     let q = 1;
     const unit = (z: number): number => Math.tanh(Math.sqrt(q) * z);
-    for (const _ of times(60, Number)) q = sw2 * over((z) => unit(z) ** 2) + sb2;
+    for (const _ of tabulate(60, Number)) q = sw2 * over((z) => unit(z) ** 2) + sb2;
     const chi = sw2 * over((z) => (1 - unit(z) ** 2) ** 2);
     const kappa = sw2 * q * over((z) => (2 * unit(z) * (1 - unit(z) ** 2)) ** 2);
     let [c, S] = [1 - start, 0];
-    return times(8, (k) => {
+    return tabulate(8, (k) => {
       c = (sw2 * over((z) => unit(z) * over((other) => unit(c * z + Math.sqrt(1 - c ** 2) * other))) + sb2) / q;
       S += chi ** k;
       return { k: k + 1, apart: 1 - c, chi, kappa, S };
@@ -23,8 +23,8 @@ const ordered = pair({ start: 0.1, sw2: 0.8, sb2: 0.05 });
 
 export default theorem({
   title: 'How deep signals stay distinct',
-  says: 'In wide random tanh networks, inputs merge like chi^depth if chi < 1, and never if chi > 1',
-  about:
+  summary: 'In wide random tanh networks, inputs merge like chi^depth if chi < 1, and never if chi > 1',
+  notes:
     'For chi < 1, the ordered phase, both bounds have the depth scale -1/log(chi). At the edge of chaos, chi = 1, inputs ' +
     'merge no faster than 1/k. Beyond it the lower bound tends to chi (chi - 1)/kappa, however alike two inputs were.',
   source: ['schoenholz2017, Section 3', 'poole2016', 'derived here: bounds for every depth'],
@@ -43,14 +43,14 @@ export default theorem({
   claims: {
     order: {
       claim: 'apart <= chi^k*start',
-      near: { 0.99: ordered },
-      wrong: { 'chi^(2*k)*start': 'the slopes squared twice' },
+      tightness: { 0.99: ordered },
+      mutants: { 'chi^(2*k)*start': 'the slopes squared twice' },
     },
     chaos: {
       claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
-      says: 'and no faster',
-      near: { 0.99: ordered },
-      wrong: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the bend' },
+      summary: 'and no faster',
+      tightness: { 0.99: ordered },
+      mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the bend' },
     },
   },
 });

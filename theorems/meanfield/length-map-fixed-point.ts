@@ -1,4 +1,4 @@
-import { activations, experiment, layers, meanSquare, normalMean, randomWeights, theorem, times } from 'boundlab';
+import { activations, experiment, layers, meanSquare, normalMean, randomWeights, tabulate, theorem } from 'boundlab';
 
 /** A random tanh network: the variance that each layer's sums have given the layer before, and what an endless width makes of it. */
 const network = experiment({
@@ -6,11 +6,11 @@ const network = experiment({
   variant: { law: 'normal' as 'normal' | 'signs' },
   run({ input, width, sw2, sb2 }, { random, variant: { law } }) {
     const depth = 4;
-    const weights = randomWeights([input.length, ...times(depth, () => width)], random, {
+    const weights = randomWeights([input.length, ...tabulate(depth, () => width)], random, {
       law,
       variance: (fanIn) => sw2 / fanIn,
     });
-    const biases = times(depth, () => times(width, () => Math.sqrt(sb2) * random.normal()));
+    const biases = tabulate(depth, () => tabulate(width, () => Math.sqrt(sb2) * random.normal()));
     const { inputs } = layers(weights, activations.tanh, biases).pass(input);
     let q = sw2 * meanSquare(input) + sb2;
     return inputs.map((h, l) => {
@@ -23,8 +23,8 @@ const at = (width: 4 | 16, sw2: number) => network({ input: [1], width, sw2, sb2
 
 export default theorem({
   title: 'Mean-field signal propagation',
-  says: 'With normal weights, no tanh network has more mean signal than an infinitely wide one',
-  about:
+  summary: 'With normal weights, no tanh network has more mean signal than an infinitely wide one',
+  notes:
     'In the wide network a layer turns q into sigma_w^2 E[tanh(sqrt(q) z)^2] + sigma_b^2, for a standard normal z.',
   source: ['poole2016', 'derived here: a bound for every width, as tanh(sqrt(s))^2 is concave'],
 
@@ -40,21 +40,21 @@ export default theorem({
   claims: {
     every: {
       claim: 'E[variance] <= q',
-      given: 'sb2 <= variance <= sw2 + sb2',
-      near: { 0.9: at(16, 3) },
-      wrong: { 'sb2 + (q - sb2)/2': 'half of what the weights bring' },
+      samplingBound: 'sb2 <= variance <= sw2 + sb2',
+      tightness: { 0.9: at(16, 3) },
+      mutants: { 'sb2 + (q - sb2)/2': 'half of what the weights bring' },
       without: {
         'normal weights': {
-          but: { law: 'signs' },
-          why: 'fair signs: with one input every unit gets the same strong signal',
+          variant: { law: 'signs' },
+          reason: 'fair signs: with one input every unit gets the same strong signal',
         },
       },
     },
     second: {
       claim: 'E[variance] = q when k <= 2',
-      given: 'sb2 <= variance <= sw2 + sb2',
-      says: 'an equality in the first two layers, at any width',
-      wrong: { 'sw2 + sb2': 'units said to be always saturated' },
+      samplingBound: 'sb2 <= variance <= sw2 + sb2',
+      summary: 'an equality in the first two layers, at any width',
+      mutants: { 'sw2 + sb2': 'units said to be always saturated' },
     },
   },
 });

@@ -9,8 +9,8 @@ import {
   product,
   type Rows,
   singularValues,
+  tabulate,
   theorem,
-  times,
   transpose,
 } from 'boundlab';
 
@@ -20,11 +20,11 @@ const widths = experiment({
   variant: { pace: 1 },
   run({ N, half }, { random, variant: { pace } }) {
     const [d, at, Y] = [half.length, [0, 0.1, 0.3, 1], plusRows(half, 1, transpose(half))];
-    const shaped = (w: readonly number[]): Rows => times(d, (i) => w.slice(i * d, (i + 1) * d));
+    const shaped = (w: readonly number[]): Rows => tabulate(d, (i) => w.slice(i * d, (i + 1) * d));
     const velocity = (V: Rows) => product(V, plusRows(Y, -1, product(transpose(V), V))).flat();
     const trained = (V: Rows, speed: number): Rows[] =>
       flow((w) => velocity(shaped(w)).map((v) => speed * v), V.flat(), at, 1e-6).map(shaped);
-    const W = times(N, () => times(d, () => random.normal() / Math.sqrt(N)));
+    const W = tabulate(N, () => tabulate(d, () => random.normal() / Math.sqrt(N)));
     const root = eigenvectors(product(transpose(W), W)).map(({ value, vector }) =>
       vector.map((v) => v * Math.sqrt(value)),
     );
@@ -39,8 +39,8 @@ const wide = (half: number) => on(widths({ N: 128, half: [[half]] }), { delta: 0
 
 export default theorem({
   title: 'Mean-field limit of quadratic units',
-  says: 'N random quadratic units likely stay within O(sqrt(d/N)) of their mean-field limit',
-  about:
+  summary: 'N random quadratic units likely stay within O(sqrt(d/N)) of their mean-field limit',
+  notes:
     'The network is the mean of <w_i, z>^2 over N units with standard normal weights: the quadratic form of the mean P of ' +
     'w_i w_i^T. Gradient flow descends on |P - Y|_F^2, which is matrix factorization and no error on inputs. For all time, ' +
     'and any symmetric Y. For other units the source has a bound that grows exponentially with time.',
@@ -60,9 +60,9 @@ export default theorem({
   claims: {
     rate: {
       claim: 'P[apart <= 1/(1 - eps)^2] >= 1 - delta when eps < 1',
-      wrong: {
+      mutants: {
         '1 + eps^2': {
-          fails: on(
+          counterexample: on(
             widths({
               N: 128,
               half: [
@@ -72,19 +72,26 @@ export default theorem({
             }),
             { delta: 0.2 },
           ),
-          why: 'the rate 1/N',
+          reason: 'the rate 1/N',
         },
       },
     },
     ratio: {
       claim: 'apart <= start',
-      says: 'as training never raises that ratio',
-      near: { 0.95: wide(0.5) },
-      wrong: {
-        'start^exp(-3*t)': { fails: wide(0.5), why: 'a start that is forgotten at one rate, whatever the target' },
+      summary: 'as training never raises that ratio',
+      tightness: { 0.95: wide(0.5) },
+      mutants: {
+        'start^exp(-3*t)': {
+          counterexample: wide(0.5),
+          reason: 'a start that is forgotten at one rate, whatever the target',
+        },
       },
       without: {
-        'a rate that grows with the width': { but: { pace: 1 / 2 }, fails: wide(-0.5), why: 'half the pace' },
+        'a rate that grows with the width': {
+          variant: { pace: 1 / 2 },
+          counterexample: wide(-0.5),
+          reason: 'half the pace',
+        },
       },
     },
   },

@@ -4,8 +4,8 @@ const game = (c: number, k: number, b = 1) => on({ B: [[1]], a: [1], b: [b], c, 
 
 export default theorem({
   title: 'Alternating descent-ascent',
-  says: 'On a bilinear game, players who take short steps in turn stay near, but never arrive',
-  about:
+  summary: 'On a bilinear game, players who take short steps in turn stay near, but never arrive',
+  notes:
     'In the game min_u max_v <u, B v>, for any matrix B, u steps first, and v answers the new u. Parts in the null ' +
     'spaces of B and its transpose never move, so the same holds for the distances from the nearest solution.',
   source: ['gidel2019', 'bailey2020'],
@@ -45,29 +45,29 @@ export default theorem({
     conserved: {
       claim: 'Q_k = Q_0',
       scale: '|a|^2 + |b|^2',
-      says: 'the players stay on an ellipsoid',
-      wrong: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'a sphere' },
+      summary: 'the players stay on an ellipsoid',
+      mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'a sphere' },
       without: {
-        'taking turns': { where: { 'v_{t+1}': "v_t + eta*B'*u_t" }, why: 'simultaneous steps spiral outwards' },
+        'taking turns': { where: { 'v_{t+1}': "v_t + eta*B'*u_t" }, reason: 'simultaneous steps spiral outwards' },
       },
     },
     bounded: {
       claim: '|u_k|^2 + |v_k|^2 <= Q_0/(1 - c/2)',
-      attained: game(0.5, 0),
-      wrong: { 'Q_0/(1 - c/2.2)': 'a longer axis forgotten' },
+      attainedAt: game(0.5, 0),
+      mutants: { 'Q_0/(1 - c/2.2)': 'a longer axis forgotten' },
       without: {
         c: {
-          fails: game(2.2, 40),
-          instead: '100*(|a|^2 + |b|^2)',
-          why: 'for long steps the ellipse is a hyperbola',
+          counterexample: game(2.2, 40),
+          claim: '100*(|a|^2 + |b|^2)',
+          reason: 'for long steps the ellipse is a hyperbola',
         },
       },
     },
     away: {
       claim: '|u_k|^2 + |v_k|^2 >= Q_0/(1 + c/2)',
-      says: 'and never arrive',
-      attained: game(0.5, 0, -1),
+      summary: 'and never arrive',
+      attainedAt: game(0.5, 0, -1),
     },
   },
-  tried: [game(0.5, 40), game(1.9, 40)],
+  examples: [game(0.5, 40), game(1.9, 40)],
 });

@@ -4,8 +4,8 @@ const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ 
 
 export default theorem({
   title: 'Extragradient on a bilinear game',
-  says: 'On a bilinear game, short extragradient steps converge linearly; descent-ascent diverges',
-  about: 'Short is below 1/b. The best step is 1/(sqrt(2) b), with the factor sqrt(3)/2.',
+  summary: 'On a bilinear game, short extragradient steps converge linearly; descent-ascent diverges',
+  notes: 'Short is below 1/b. The best step is 1/(sqrt(2) b), with the factor sqrt(3)/2.',
   source: ['korpelevich1976', 'mokhtari2020'],
 
   assumes: ['skew(b)@A', 'zero'],
@@ -18,11 +18,11 @@ export default theorem({
     step: { 'skew x*, y': '2*eta', 'size x, y': 'eta^2', 'size x*, x': '-eta^2*(1 - c^2)' },
   },
 
-  wrong: {
+  mutants: {
     '(1 - c^2)^(k/2) * D when c < 1': 'what the first order of small steps says',
-    'dist <= D': { fails: game(1.2, 10), why: 'steps as long as one likes' },
+    'dist <= D': { counterexample: game(1.2, 10), reason: 'steps as long as one likes' },
     '(1 - c)^k * D when c < 1': 'a contraction as in minimization',
   },
-  tried: [game(0.5, 10), game(1 / Math.SQRT2, 20)],
-  without: { 'looking ahead': { method: forwardStep, why: 'plain descent-ascent diverges' } },
+  examples: [game(0.5, 10), game(1 / Math.SQRT2, 20)],
+  without: { 'looking ahead': { method: forwardStep, reason: 'plain descent-ascent diverges' } },
 });

@@ -5,7 +5,7 @@ const circle = (h: number, T: number) => on(turning, { h, T });
 
 export default theorem({
   title: 'Extragradient, monotone and Lipschitz',
-  says: 'On monotone games, the last residual of extragradient falls at least like 1/sqrt(k)',
+  summary: 'On monotone games, the last residual of extragradient falls at least like 1/sqrt(k)',
   source: ['korpelevich1976', 'gorbunov2022, Theorem 3.3'],
 
   assumes: ['monotone@A', 'lipschitz-operator(L)@A', 'zero'],
@@ -15,8 +15,8 @@ export default theorem({
     best: {
       claim: 'leastValueSquared <= D^2 / (eta^2*(1 - h^2)*(k + 1))',
       proof: { potential: { x: '1' }, step: { 'y, x*': '2*eta', 'lipschitz y, x': 'eta^2' }, scale: 'eta^2*(1 - h^2)' },
-      says: 'the best of k + 1 points',
-      wrong: { 'D^2 / (8*eta^2*(1 - h^2)*(k + 1))': 'an eighth of it' },
+      summary: 'the best of k + 1 points',
+      mutants: { 'D^2 / (8*eta^2*(1 - h^2)*(k + 1))': 'an eighth of it' },
     },
     last: {
       claim: 'valueSquared <= D^2 / (eta^2*(1 - h^2)*(k + 1)) when h <= 1/sqrt(2)',
@@ -30,21 +30,31 @@ export default theorem({
         },
         end: { 'lipschitz x, x*': 'eta^2*(1 - h^2)' },
       },
-      says: 'the last one',
-      wrong: {
-        'D^2 / (8*eta^2*(1 - h^2)*(k + 1))': { fails: circle(0.7, 8), why: 'an eighth of the constant' },
-        'D^2 / (eta^2*(k + 1)^2)': { fails: circle(0.7, 8), why: 'an accelerated rate' },
+      summary: 'the last one',
+      mutants: {
+        'D^2 / (8*eta^2*(1 - h^2)*(k + 1))': { counterexample: circle(0.7, 8), reason: 'an eighth of the constant' },
+        'D^2 / (eta^2*(k + 1)^2)': { counterexample: circle(0.7, 8), reason: 'an accelerated rate' },
       },
       without: {
-        'the look ahead': { method: forwardStep, fails: circle(0.5, 30), why: 'on a rotation forward steps lead away' },
+        'the look ahead': {
+          method: forwardStep,
+          counterexample: circle(0.5, 30),
+          reason: 'on a rotation forward steps lead away',
+        },
       },
     },
   },
   without: {
     monotone: {
-      fails: on(linearField({ planes: [{ real: -1, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), { h: 0.5, T: 20 }),
-      why: 'steps against the operator -I lead away',
+      counterexample: on(linearField({ planes: [{ real: -1, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), {
+        h: 0.5,
+        T: 20,
+      }),
+      reason: 'steps against the operator -I lead away',
     },
-    'lipschitz-operator': { fails: on(turning, { h: 0.9, T: 30, L: 0.5 }), why: 'a rotation twice as fast as claimed' },
+    'lipschitz-operator': {
+      counterexample: on(turning, { h: 0.9, T: 30, L: 0.5 }),
+      reason: 'a rotation twice as fast as claimed',
+    },
   },
 });

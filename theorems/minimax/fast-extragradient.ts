@@ -4,8 +4,8 @@ const turning = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
 
 export default theorem({
   title: 'Fast extragradient',
-  says: 'On monotone games, extragradient anchored to its start has a residual of at most 2 L D/k',
-  about: 'The residual is |A(x_k)|, at the last point. Without the anchor its bound is of order 1/sqrt(k).',
+  summary: 'On monotone games, extragradient anchored to its start has a residual of at most 2 L D/k',
+  notes: 'The residual is |A(x_k)|, at the last point. Without the anchor its bound is of order 1/sqrt(k).',
   source: ['yoon2021', 'lee2021'],
 
   assumes: ['monotone@A', 'lipschitz-operator(L)@A', 'zero'],
@@ -19,9 +19,16 @@ export default theorem({
     end: { 'x, x*': 'k' },
   },
 
-  wrong: { '4*L^2*D^2/(k + 1)^2': 'one step more than was made', '2*L^2*D^2/k^2': 'half of it' },
+  mutants: { '4*L^2*D^2/(k + 1)^2': 'one step more than was made', '2*L^2*D^2/k^2': 'half of it' },
   without: {
-    'an anchor': { method: extragradient({ eta: '0.7/L' }), fails: on(turning, { T: 60 }), why: 'plain extragradient' },
-    'lipschitz-operator': { fails: on(turning, { T: 30, L: 0.5 }), why: 'a rotation twice as fast as claimed' },
+    'an anchor': {
+      method: extragradient({ eta: '0.7/L' }),
+      counterexample: on(turning, { T: 60 }),
+      reason: 'plain extragradient',
+    },
+    'lipschitz-operator': {
+      counterexample: on(turning, { T: 30, L: 0.5 }),
+      reason: 'a rotation twice as fast as claimed',
+    },
   },
 });

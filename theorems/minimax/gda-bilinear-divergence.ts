@@ -4,7 +4,7 @@ const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ 
 
 export default theorem({
   title: 'Descent-ascent on a bilinear game',
-  says: 'On a bilinear game, simultaneous descent-ascent diverges with steps of any length',
+  summary: 'On a bilinear game, simultaneous descent-ascent diverges with steps of any length',
   source: ['daskalakis2018', 'gidel2019', 'folklore'],
 
   assumes: ['skew(b)@A', 'zero'],
@@ -14,20 +14,20 @@ export default theorem({
   claim: 'dist = (1 + c^2)^(k/2) * D',
   proof: { potential: { x: '1' }, step: { 'skew x*, x': '2*eta', 'size x*, x': 'eta^2' } },
 
-  wrong: {
+  mutants: {
     'exp(c^2*k/2) * D': 'the growth of a spiral with tiny steps',
     'dist <= D': 'short steps said to be safe',
     '(1 + c)^k * D': 'a step straight outwards',
   },
-  tried: [game(0.05, 30), game(1, 10)],
+  examples: [game(0.05, 30), game(1, 10)],
   without: {
     skew: {
-      fails: on(stronglyMonotoneField({ planes: [{ real: 0.5, imaginary: 1 }], start: [{ u: 1, v: 0 }] }), {
+      counterexample: on(stronglyMonotoneField({ planes: [{ real: 0.5, imaginary: 1 }], start: [{ u: 1, v: 0 }] }), {
         c: 0.2,
         T: 10,
         b: 1,
       }),
-      why: 'where each player also pulls towards the solution, the spiral turns inwards',
+      reason: 'where each player also pulls towards the solution, the spiral turns inwards',
     },
   },
 });

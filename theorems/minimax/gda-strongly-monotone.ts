@@ -6,8 +6,8 @@ const spiral = (mu: number, b: number, h: number, T: number) =>
 
 export default theorem({
   title: 'Gradient descent-ascent, strongly monotone',
-  says: 'In games, ten times worse conditioning can cost descent-ascent a hundred times the steps',
-  about:
+  summary: 'In games, ten times worse conditioning can cost descent-ascent a hundred times the steps',
+  notes:
     'With eta = h mu/L^2 a step leaves at most 1 - h (2 - h)/kappa^2 of the squared distance: kappa enters squared, ' +
     'for strong monotonicity does not forbid rotation.',
   source: 'facchinei2003, Section 12.1',
@@ -19,25 +19,28 @@ export default theorem({
     general: {
       claim: 'distSquared <= (1 - 2*eta*mu + eta^2*L^2)^k * D^2',
       proof: { potential: { x: '1' }, step: { 'x, x*': '2*eta', 'lipschitz x, x*': 'eta^2' } },
-      attained: [spiral(0.1, 1, 1, 30), spiral(1, 1, 0.5, 10), spiral(2, 0.3, 1.5, 5)],
-      wrong: {
+      attainedAt: [spiral(0.1, 1, 1, 30), spiral(1, 1, 0.5, 10), spiral(2, 0.3, 1.5, 5)],
+      mutants: {
         '(1 - mu/L)^(2*k) * D^2': 'the rate of minimization',
         '(1 - mu^2/L^2)^(2*k) * D^2': 'the rate of the distance, squared once more',
       },
       without: {
         'steps that are short enough for rotation': {
           parameters: { eta: '1/L' },
-          instead: 'D^2',
-          why: 'at the step of minimization the distance grows',
+          claim: 'D^2',
+          reason: 'at the step of minimization the distance grows',
         },
       },
     },
   },
   without: {
     'strongly-monotone': {
-      fails: on(rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] }), { h: 1, T: 5, mu: 0.5 }),
-      why: 'on a rotation forward steps lead away',
+      counterexample: on(rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] }), { h: 1, T: 5, mu: 0.5 }),
+      reason: 'on a rotation forward steps lead away',
     },
-    'lipschitz-operator': { fails: on(spiral(0.1, 1, 1, 10), { L: 0.5 }), why: 'a rotation twice as fast as claimed' },
+    'lipschitz-operator': {
+      counterexample: on(spiral(0.1, 1, 1, 10), { L: 0.5 }),
+      reason: 'a rotation twice as fast as claimed',
+    },
   },
 });

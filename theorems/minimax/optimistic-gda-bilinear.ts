@@ -4,7 +4,7 @@ const game = (c: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 
 
 export default theorem({
   title: 'Optimistic descent-ascent',
-  says: 'On a bilinear game, short descent-ascent steps converge if they remember the last gradient',
+  summary: 'On a bilinear game, short descent-ascent steps converge if they remember the last gradient',
   source: ['popov1980', 'daskalakis2018', 'mokhtari2020', 'derived here: the closed form'],
 
   assumes: ['skew(b)@A', 'zero'],
@@ -16,21 +16,21 @@ export default theorem({
     short: {
       claim: 'rate = sqrt((1 + sqrt(1 - 4*c^2))/2) when c <= 1/2',
       tolerance: 1e-7,
-      wrong: { 'sqrt(1 - c^2)': 'the first order of small steps', '1 - c': 'a contraction as in minimization' },
+      mutants: { 'sqrt(1 - c^2)': 'the first order of small steps', '1 - c': 'a contraction as in minimization' },
     },
     long: {
       claim: 'rate = sqrt(1 + (2*c + sqrt(4*c^2 - 1))^2)/2 when c >= 1/2',
       tolerance: 1e-7,
-      wrong: { 'sqrt(1/2)': 'the best radius, that of c = 1/2, for longer steps' },
+      mutants: { 'sqrt(1/2)': 'the best radius, that of c = 1/2, for longer steps' },
     },
     stable: {
       claim: 'rate < 1 <=> c < 1/sqrt(3)',
-      wrong: {
-        'c < 0.58': { fails: game(0.579), why: 'half a percent beyond the limit' },
+      mutants: {
+        'c < 0.58': { counterexample: game(0.579), reason: 'half a percent beyond the limit' },
         'c < 1': 'that of extragradient',
       },
-      without: { 'the last gradient': { method: 'x+ = x - eta*A(x)', why: 'no step is stable' } },
+      without: { 'the last gradient': { method: 'x+ = x - eta*A(x)', reason: 'no step is stable' } },
     },
   },
-  tried: [game(0.3), game(0.57), game(0.6)],
+  examples: [game(0.3), game(0.57), game(0.6)],
 });

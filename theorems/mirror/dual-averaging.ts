@@ -4,8 +4,8 @@ const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, 
 
 export default theorem({
   title: 'Dual averaging',
-  says: 'On convex Lipschitz losses, tuned dual averaging’s mean point has a gap up to D G/sqrt(T)',
-  about:
+  summary: 'On convex Lipschitz losses, tuned dual averaging’s mean point has a gap up to D G/sqrt(T)',
+  notes:
     'k counts the points x_0, ..., x_{k-1} that were asked about. Online it is called follow the regularized leader.',
   source: ['nesterov2009', 'shalev2012', 'derived here: the constant for a fixed step'],
 
@@ -18,25 +18,25 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= B when k >= 1',
-      attained: [resisting(4), resisting(25)],
-      wrong: {
+      attainedAt: [resisting(4), resisting(25)],
+      mutants: {
         'B/2': 'half the bound',
         'D^2 / (2*k*eta)': 'no floor for long steps',
         'G*D / k': 'the rate of smooth functions',
       },
     },
-    mean: { claim: 'avgGap <= B when k >= 1', attained: resisting(16) },
+    mean: { claim: 'avgGap <= B when k >= 1', attainedAt: resisting(16) },
     regret: {
       claim: 'linearRegret <= k*B when k >= 1',
-      says: 'whatever the gradients are',
-      attained: resisting(16),
-      wrong: { 'k*B/2': 'half the bound' },
+      summary: 'whatever the gradients are',
+      attainedAt: resisting(16),
+      mutants: { 'k*B/2': 'half the bound' },
     },
   },
   without: {
     convex: {
-      fails: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
-      why: 'on a plateau there is no slope to follow',
+      counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
+      reason: 'on a plateau there is no slope to follow',
     },
   },
 });

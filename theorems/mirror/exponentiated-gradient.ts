@@ -8,8 +8,8 @@ const alternating = (T: number, scale = 1) => on(inTurn, { T, scale });
 
 export default theorem({
   title: 'Exponentiated gradient on the simplex',
-  says: 'With d experts, exponentiated gradient has a mean regret of the order sqrt(log(d)/T)',
-  about:
+  summary: 'With d experts, exponentiated gradient has a mean regret of the order sqrt(log(d)/T)',
+  notes:
     'The same bounds the gap of the mean of the points, for losses that are all one convex f. Hedge, or exponential weights, on losses in ' +
     '[0, 1] is the case G = 1/2: a constant added to all losses of a round changes nothing.',
   source: ['nemirovski1983', 'kivinen1997', 'beck2003', 'bubeck2015, Theorem 4.2'],
@@ -27,9 +27,9 @@ export default theorem({
   claims: {
     general: {
       claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
-      says: 'for every step size',
-      near: { 0.98: leader(100, 0.16), 0.88: alternating(100, 3.5) },
-      wrong: {
+      summary: 'for every step size',
+      tightness: { 0.98: leader(100, 0.16), 0.88: alternating(100, 3.5) },
+      mutants: {
         'R*log(d)/(eta*k)': 'no price for changing one’s mind',
         'R*(log(d)/(eta*k) + 0.88*eta*G^2/2)': 'an eighth less of that price',
         'R*eta*G^2/2': 'no time to find the leader',
@@ -38,15 +38,15 @@ export default theorem({
     },
     tuned: {
       claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
-      says: 'a step that is wrong by a factor costs little',
-      near: { 0.45: leader(50) },
-      wrong: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'a rate 1/T' },
+      summary: 'a step that is wrong by a factor costs little',
+      tightness: { 0.45: leader(50) },
+      mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'a rate 1/T' },
     },
   },
   without: {
     'coordinate-lipschitz-losses': {
-      fails: on(alternating(100, 3), { G: 0.5 }),
-      why: 'losses twice as large as claimed',
+      counterexample: on(alternating(100, 3), { G: 0.5 }),
+      reason: 'losses twice as large as claimed',
     },
   },
 });

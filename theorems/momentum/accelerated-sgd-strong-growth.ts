@@ -5,8 +5,8 @@ const bowl = (spectrum: number[], size: number, T: number) =>
 
 export default theorem({
   title: 'Accelerated SGD under strong growth',
-  says: 'Under strong growth, momentum cuts SGD’s guarantee from rho kappa steps to rho sqrt(kappa)',
-  about:
+  summary: 'Under strong growth, momentum cuts SGD’s guarantee from rho kappa steps to rho sqrt(kappa)',
+  notes:
     'The claim adds mu/2 |z - x*|^2 of the method’s second sequence z to the gap. Both counts of steps are for each ' +
     'digit. Where rho is as large as kappa, as it can be on least squares, plain SGD may be far faster than its ' +
     'bound, and faster than this one.',
@@ -22,13 +22,16 @@ export default theorem({
     step: { 'y, x+': '1', 'x*, y': 'tau', 'x, y': '1 - tau', growth: 'L*eta^2/2 + tau^2/(2*mu)' },
   },
 
-  attained: [bowl([1], 1, 1), bowl([1], 2, 6)],
-  wrong: {
+  attainedAt: [bowl([1], 1, 1), bowl([1], 2, 6)],
+  mutants: {
     '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'a rate larger by a twentieth',
     '(1 - sqrt(mu/(rho*L)))^k*(Delta + mu/2*D^2)': 'the root of rho for rho',
   },
   without: {
-    'strong-growth': { fails: on(bowl([1, 0.1], 1.7, 8), { rho: 1.5 }), why: 'more noise than is claimed' },
-    'strongly-convex': { fails: on(bowl([5, 0.05], 0, 100), { mu: 0.5 }), why: 'ten times the convexity there is' },
+    'strong-growth': { counterexample: on(bowl([1, 0.1], 1.7, 8), { rho: 1.5 }), reason: 'more noise than is claimed' },
+    'strongly-convex': {
+      counterexample: on(bowl([5, 0.05], 0, 100), { mu: 0.5 }),
+      reason: 'ten times the convexity there is',
+    },
   },
 });

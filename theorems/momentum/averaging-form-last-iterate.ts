@@ -4,8 +4,8 @@ const exact = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'Growing momentum: last iterate, smooth convex',
-  says: 'On smooth convex losses, growing momentum gives SGD’s last iterate the bound of its average',
-  about: 'The same as the heavy ball with momentum k/(k + 2) and step eta/(k + 2).',
+  summary: 'On smooth convex losses, growing momentum gives SGD’s last iterate the bound of its average',
+  notes: 'The same as the heavy ball with momentum k/(k + 2) and step eta/(k + 2).',
   source: ['sebbouh2021', 'derived here: the constants'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -18,20 +18,26 @@ export default theorem({
     end: { 'x*, x': '2*eta' },
   },
 
-  attained: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), exact, { h: 1 }),
-  wrong: {
+  attainedAt: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), exact, { h: 1 }),
+  mutants: {
     'D^2/(2*eta*(k + 1))': {
-      fails: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 10 }),
-      why: 'no floor',
+      counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 10 }),
+      reason: 'no floor',
     },
     'D^2/(2*eta*(k + 1)) + eta*sigma2/8': {
-      fails: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 300 }),
-      why: 'a quarter of the floor',
+      counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 300 }),
+      reason: 'a quarter of the floor',
     },
     'D^2/(2*eta*(k + 2)) + eta*sigma2/2': 'a step more than was made',
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 6 }), exact, { h: 1, T: 100 }), why: 'far from the dip it is flat' },
-    h: { fails: on(quadratic({ spectrum: [1], start: [1] }), exact, { h: 1.5, T: 1 }), why: 'a step beyond 1/L' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, T: 100 }),
+      reason: 'far from the dip it is flat',
+    },
+    h: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { h: 1.5, T: 1 }),
+      reason: 'a step beyond 1/L',
+    },
   },
 });

@@ -2,7 +2,7 @@ import { huber, on, quadratic, restartedNesterov, theorem, wavyBowl } from 'boun
 
 export default theorem({
   title: 'Restarted acceleration',
-  says: 'Restarted on schedule, momentum converges linearly on convex losses of quadratic growth',
+  summary: 'Restarted on schedule, momentum converges linearly on convex losses of quadratic growth',
   source: ['odonoghue2015', 'derived here: the constant'],
 
   assumes: ['convex', 'quadratic-growth(mu)', 'smooth(L)', 'minimizer'],
@@ -11,22 +11,25 @@ export default theorem({
   symbols: { P: 'steps between two restarts' },
   claim: 'gap <= exp(-k/P) * Delta when mod(k, P) == 0',
 
-  wrong: {
+  mutants: {
     'exp(-3*k/P) * Delta': {
-      fails: on(huber({ L: 1, kink: 0.022, start: 1 }), { T: 15 }),
-      why: 'three times the rate',
+      counterexample: on(huber({ L: 1, kink: 0.022, start: 1 }), { T: 15 }),
+      reason: 'three times the rate',
     },
   },
   without: {
-    convex: { fails: on(wavyBowl({ weight: 1, start: 3 }), { T: 80 }), why: 'a trap on the side of the bowl' },
+    convex: {
+      counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 80 }),
+      reason: 'a trap on the side of the bowl',
+    },
     'quadratic-growth': {
-      fails: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 4, mu: 0.5 }),
-      why: 'a valley with straight sides',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 4, mu: 0.5 }),
+      reason: 'a valley with straight sides',
     },
     'a long enough period': {
       method: restartedNesterov({ P: 3 }),
-      fails: on(quadratic({ spectrum: [0.05, 20], start: [1, 0] }), { T: 80 }),
-      why: 'momentum forgotten before it pays off',
+      counterexample: on(quadratic({ spectrum: [0.05, 20], start: [1, 0] }), { T: 80 }),
+      reason: 'momentum forgotten before it pays off',
     },
   },
 });

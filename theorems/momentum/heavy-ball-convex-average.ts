@@ -28,8 +28,8 @@ const proof = (m: string, more?: string) => ({
 
 export default theorem({
   title: 'Heavy ball, convex: average',
-  says: 'On smooth convex losses, the average of the heavy ball’s points has the rate 1/k',
-  about: 'For steps below 2 (1 - beta)/L. k counts the points x_0, ..., x_{k-1} of the mean.',
+  summary: 'On smooth convex losses, the average of the heavy ball’s points has the rate 1/k',
+  notes: 'For steps below 2 (1 - beta)/L. k counts the points x_0, ..., x_{k-1} of the mean.',
   source: 'ghadimi2015, Theorem 1',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -44,14 +44,23 @@ export default theorem({
   ],
 
   // Without momentum, on a slope that k points cover half of.
-  attained: [2, 10, 40].map((T) => on(huber({ L: 1, kink: 1 / T, start: 1 }), { beta: 0, h: 1, T })),
-  wrong: {
+  attainedAt: [2, 10, 40].map((T) => on(huber({ L: 1, kink: 1 / T, start: 1 }), { beta: 0, h: 1, T })),
+  mutants: {
     'W/(k + 1)': 'one point more than there is',
     'W/k^2': 'an accelerated rate',
-    'W*min(1, 2 - h)/k': { fails: on(bowl, { beta: 0, h: 1.9, T: 1 }), why: 'the form of short steps for long ones' },
+    'W*min(1, 2 - h)/k': {
+      counterexample: on(bowl, { beta: 0, h: 1.9, T: 1 }),
+      reason: 'the form of short steps for long ones',
+    },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 6 }), { beta: 0.5, h: 0.5, T: 100 }), why: 'far away there is no slope' },
-    smooth: { fails: on(bowl, { beta: 0, h: 1.9, T: 9, L: 0.5 }), why: 'twice the curvature that is claimed' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), { beta: 0.5, h: 0.5, T: 100 }),
+      reason: 'far away there is no slope',
+    },
+    smooth: {
+      counterexample: on(bowl, { beta: 0, h: 1.9, T: 9, L: 0.5 }),
+      reason: 'twice the curvature that is claimed',
+    },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Where the heavy ball can cycle',
-  says: 'One inequality tells for which step sizes and momenta the heavy ball can cycle on a circle',
-  about:
+  summary: 'One inequality tells for which step sizes and momenta the heavy ball can cycle on a circle',
+  notes:
     'Through K points of a circle, on some function with mu = 1 and the curvature L. It exists where the gradients that lead from each point to the next meet the interpolation conditions; by the mean over rotations, all values may be taken as equal.',
   source: ['goujaud2023', 'derived here: the condition between neighbours is the strictest'],
 
@@ -27,8 +27,8 @@ export default theorem({
   claim:
     'max_{1<=t<K} Q_t <= 0 <=> eta^2 - 2*(beta - c + (1 - beta*c)/L)*eta + 2*(1 - c)*(1 + beta^2 - 2*beta*c)/L <= 0',
 
-  tried: on({ K: 3, beta: 0.4, L: 20, eta: 0.14 }),
-  wrong: {
+  examples: on({ K: 3, beta: 0.4, L: 20, eta: 0.14 }),
+  mutants: {
     'eta^2 - 2*(beta - c)*eta + 2*(1 - c)*(1 + beta^2 - 2*beta*c)/L <= 0': 'a term in 1/L forgotten',
     'eta >= 2*(1 + beta)/L': 'only where quadratics diverge',
   },

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Heavy ball cycles from condition 18 on',
-  says: 'Tuned for quadratics, the heavy ball can cycle for ever once L/mu reaches 17.95',
-  about:
+  summary: 'Tuned for quadratics, the heavy ball can cycle for ever once L/mu reaches 17.95',
+  notes:
     'P projects on the triangle of the v_j, so that g is the gradient of kappa/2 |y|^2 - (kappa - 1)/2 |y - P|^2, ' +
     'which has mu = 1 and L = kappa. On it the run goes round three points of the unit circle. Below the threshold ' +
     'no function has this cycle: see momentum/heavy-ball-cycle-condition.',
@@ -37,6 +37,6 @@ export default theorem({
   },
   claim: 'x_k = c_k when kappa >= 9 + 4*sqrt(5)',
 
-  tried: on({ kappa: 17.95, k: 7 }),
-  wrong: { 'when kappa >= 17.9': { fails: on({ kappa: 17.93, k: 7 }), why: 'just below the threshold' } },
+  examples: on({ kappa: 17.95, k: 7 }),
+  mutants: { 'when kappa >= 17.9': { counterexample: on({ kappa: 17.93, k: 7 }), reason: 'just below the threshold' } },
 });

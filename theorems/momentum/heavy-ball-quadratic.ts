@@ -4,8 +4,8 @@ const steep = (L: number, T: number) => on(quadratic({ spectrum: [L, 1], start: 
 
 export default theorem({
   title: 'Heavy ball on quadratics',
-  says: 'On quadratics, tuned momentum may overshoot, then converges at the accelerated rate',
-  about: 'In every direction the iteration has the spectral radius q; the factor before q^k is its transient.',
+  summary: 'On quadratics, tuned momentum may overshoot, then converges at the accelerated rate',
+  notes: 'In every direction the iteration has the spectral radius q; the factor before q^k is its transient.',
   source: ['polyak1964', 'derived here: the transient'],
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -14,28 +14,31 @@ export default theorem({
   symbols: { q: 'contraction factor' },
   when: 'kappa > 1',
   claim: 'dist <= (1 + (1 + q)*k) * q^k * D',
-  because: [
+  proofSketch: [
     {
-      that: 'e_{k+1} = (1 + beta - eta*lambda)*e_k - beta*e_{k-1}',
-      by: '$f$ is quadratic: the error $e$ along a direction of curvature $\\lambda$ moves by itself',
-      needs: ['quadratic'],
+      statement: 'e_{k+1} = (1 + beta - eta*lambda)*e_k - beta*e_{k-1}',
+      reason: '$f$ is quadratic: the error $e$ along a direction of curvature $\\lambda$ moves by itself',
+      uses: ['quadratic'],
     },
     {
-      that: '-2*q <= 1 + beta - eta*lambda <= 2*q',
-      by: '$\\lambda$ lies between $\\mu$ and $L$, so both roots of this recursion have the size $q$',
-      needs: ['smooth', 'strongly-convex'],
+      statement: '-2*q <= 1 + beta - eta*lambda <= 2*q',
+      reason: '$\\lambda$ lies between $\\mu$ and $L$, so both roots of this recursion have the size $q$',
+      uses: ['smooth', 'strongly-convex'],
     },
-    { that: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|', by: 'the worst is the double root $-q$, at $\\lambda = L$' },
+    { statement: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|', reason: 'the worst is the double root $-q$, at $\\lambda = L$' },
   ],
 
-  attained: [steep(9, 30), steep(20, 3)],
-  wrong: {
+  attainedAt: [steep(9, 30), steep(20, 3)],
+  mutants: {
     'q^k * D': 'the contraction factor without its transient',
     '(1 + (1 - q)*k) * q^k * D': 'the transient of the flattest direction',
     '(1 + (1 + q)*(k - 1)) * q^k * D': 'one step less of it',
   },
   without: {
-    quadratic: { fails: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { T: 40 }), why: 'the run ends in a cycle' },
-    smooth: { fails: on(steep(9, 20), { L: 7.5 }), why: 'a curvature beyond the range the tuning is for' },
+    quadratic: {
+      counterexample: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { T: 40 }),
+      reason: 'the run ends in a cycle',
+    },
+    smooth: { counterexample: on(steep(9, 20), { L: 7.5 }), reason: 'a curvature beyond the range the tuning is for' },
   },
 });

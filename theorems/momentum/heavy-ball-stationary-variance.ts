@@ -2,8 +2,8 @@ import { isotropicQuadratic, on, stochasticHeavyBall, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Heavy ball on a noisy quadratic',
-  says: 'With short steps on a quadratic, momentum beta multiplies SGD’s floor by about 1/(1 - beta)',
-  about:
+  summary: 'With short steps on a quadratic, momentum beta multiplies SGD’s floor by about 1/(1 - beta)',
+  notes:
     'The variance is that in the long run, where each gradient has noise of variance 1. Steps are stable while eta h < 2 (1 + beta).',
   source: ['mandt2017', 'derived here: the variance of an autoregression of order two'],
 
@@ -13,8 +13,8 @@ export default theorem({
   symbols: { c: 'step size in units of the longest stable one' },
   claim: 'Var[x] = eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - eta*h))',
 
-  tried: on(isotropicQuadratic({ curvature: 1, start: [1] }), { c: 0.15, beta: 0.7 }),
-  wrong: {
+  examples: on(isotropicQuadratic({ curvature: 1, start: [1] }), { c: 0.15, beta: 0.7 }),
+  mutants: {
     'eta/(h*(2 - eta*h))': 'the noise of plain SGD',
     'eta/(2*h*(1 - beta))': 'that of plain SGD with a step 1/(1 - beta) times as long, for short steps',
   },

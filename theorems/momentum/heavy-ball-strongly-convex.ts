@@ -2,7 +2,7 @@ import { heavyBall, huber, lessard, on, quadratic, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Heavy ball, strongly convex',
-  says: 'On strongly convex losses, a heavy ball tuned with caution keeps the rate of plain descent',
+  summary: 'On strongly convex losses, a heavy ball tuned with caution keeps the rate of plain descent',
   source: 'ghadimi2015, Theorem 4',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -14,27 +14,27 @@ export default theorem({
     step: { 'x*, x+': 'eta*mu', 'x, x+': '1 - eta*mu' },
   },
 
-  near: { 0.9: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
-  wrong: {
+  tightness: { 0.9: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
+  mutants: {
     '0.99*(1 - eta*mu)^(2*k) * Delta': 'the exact rate without momentum, one percent less',
     '(1 - sqrt(eta*mu))^(2*k) * Delta': 'an accelerated rate',
   },
   without: {
     'strongly-convex': {
-      fails: on(huber({ L: 1, kink: 0.1, start: 9 }), { h: 0.5, T: 10, mu: 0.5 }),
-      why: 'down a slope the gap falls by the same amount each step',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { h: 0.5, T: 10, mu: 0.5 }),
+      reason: 'down a slope the gap falls by the same amount each step',
     },
     smooth: {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), { h: 1, T: 5, L: 0.4, mu: 0.1 }),
-      why: 'steps too long for the curvature there is',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 1, T: 5, L: 0.4, mu: 0.1 }),
+      reason: 'steps too long for the curvature there is',
     },
     'this momentum': {
       method: heavyBall({
         eta: '4 / (sqrt(L) + sqrt(mu))^2',
         beta: '((sqrt(kappa) - 1)/(sqrt(kappa) + 1))^2',
       }),
-      fails: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { h: 1, T: 100 }),
-      why: 'the best momentum for quadratics runs in circles',
+      counterexample: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { h: 1, T: 100 }),
+      reason: 'the best momentum for quadratics runs in circles',
     },
   },
 });

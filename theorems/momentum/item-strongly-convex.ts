@@ -5,8 +5,8 @@ const steep = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [0, 1] }
 
 export default theorem({
   title: 'Information-theoretic exact method',
-  says: 'On strongly convex losses, ITEM shrinks the distance by about 1 - 1/sqrt(kappa) a step',
-  about:
+  summary: 'On strongly convex losses, ITEM shrinks the distance by about 1 - 1/sqrt(kappa) a step',
+  notes:
     'The bound is the lower bound for all methods that see gradients only, as the source says; here it is checked ' +
     'that the method keeps it.',
   source: 'taylor2022, Theorem 3',
@@ -19,17 +19,17 @@ export default theorem({
   symbols: { q: 'inverse condition number', A: 'grows by a factor of about (1 - sqrt(q))^-2 a step' },
   claim: 'distSquared <= D^2 / (1 + q*A) when q*A <= 1e12',
 
-  attained: [flat(1), flat(10), steep(10)],
-  wrong: {
+  attainedAt: [flat(1), flat(10), steep(10)],
+  mutants: {
     'D^2 / (1 + 1.03*q*A)': 'three percent more convexity',
     'D^2 / (1 + q*A)^2': 'the factor squared once more',
   },
   without: {
     'strongly-convex': {
-      fails: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
-      why: 'down a slope each step covers the same way',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
+      reason: 'down a slope each step covers the same way',
     },
-    smooth: { fails: on(steep(10), { L: 0.5 }), why: 'twice the curvature that is claimed' },
-    momentum: { method: gradientDescent({ eta: '2/(mu + L)' }), why: 'the gradient method' },
+    smooth: { counterexample: on(steep(10), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
+    momentum: { method: gradientDescent({ eta: '2/(mu + L)' }), reason: 'the gradient method' },
   },
 });

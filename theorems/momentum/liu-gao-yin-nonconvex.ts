@@ -7,8 +7,8 @@ const parabola = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 
 // and up to the longest step R^2/2 and noise/2 together cover the last term.
 export default theorem({
   title: 'SGD with momentum, non-convex',
-  says: 'SGD with momentum has the rate of SGD on non-convex losses',
-  about:
+  summary: 'SGD with momentum has the rate of SGD on non-convex losses',
+  notes:
     'Momentum as a moving average, m = beta m + (1 - beta) g and x = x - alpha m. The bound is the paper’s; steps may ' +
     'be longer than there.',
   source: ['liu2020momentum, Theorem 1', 'derived here: the longest step'],
@@ -44,21 +44,28 @@ export default theorem({
     end: { 'below x': '1' },
   },
 
-  near: { 0.65: on(parabola, { beta: 0.5, T: 100 }) },
-  wrong: {
+  tightness: { 0.65: on(parabola, { beta: 0.5, T: 100 }) },
+  mutants: {
     'start/2 + noise': 'half the first term',
     'start + noise/6': {
-      fails: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }),
-      why: 'a sixth of the floor',
+      counterexample: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }),
+      reason: 'a sixth of the floor',
     },
-    start: { fails: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }), why: 'no floor' },
+    start: { counterexample: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }), reason: 'no floor' },
   },
   without: {
     'the factor 1 - beta': {
       method: stochasticHeavyBall({ eta: 'alpha' }),
-      fails: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, beta: 0.9, T: 400 }),
-      why: 'momentum as a sum makes steps ten times as long, and as noisy',
+      counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
+        h: 1,
+        beta: 0.9,
+        T: 400,
+      }),
+      reason: 'momentum as a sum makes steps ten times as long, and as noisy',
     },
-    smooth: { fails: on(parabola, { beta: 0.5, T: 40, L: 0.1 }), why: 'ten times the curvature that is claimed' },
+    smooth: {
+      counterexample: on(parabola, { beta: 0.5, T: 40, L: 0.1 }),
+      reason: 'ten times the curvature that is claimed',
+    },
   },
 });

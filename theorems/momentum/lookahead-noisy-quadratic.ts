@@ -4,8 +4,8 @@ const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigm
 
 export default theorem({
   title: 'Lookahead on a noisy quadratic',
-  says: 'On a noisy quadratic, Lookahead settles at less variance than SGD with the same step size',
-  about: 'k counts rounds. The floor is that of SGD times a factor that is below 1 for every w < 1.',
+  summary: 'On a noisy quadratic, Lookahead settles at less variance than SGD with the same step size',
+  notes: 'k counts rounds. The floor is that of SGD times a factor that is below 1 for every w < 1.',
   source: ['zhang2019lookahead, Proposition 2', 'derived here: every number of rounds'],
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
@@ -29,12 +29,15 @@ export default theorem({
   claim: 'E[distSquared] = left^k*D^2 + (1 - left^k)*settled',
   proof: { potential: { x: '1', '1': '-settled' }, step: { 'all additive': '(w*eta*a^(m - i))^2' } },
 
-  tried: on(run, { q: 0.4, m: 5, w: 0.5 }),
-  wrong: {
+  examples: on(run, { q: 0.4, m: 5, w: 0.5 }),
+  mutants: {
     'left^k*D^2 + (1 - left^k)*sgd': 'no gain over plain SGD',
     'left^k*D^2 + (1 - left^k)*w*sgd': 'the share of the way for the share of the noise',
   },
   without: {
-    isotropic: { fails: on(on(run, { q: 0.4, m: 5, w: 0.5 }), { h: 2 }), why: 'more curvature than there is' },
+    isotropic: {
+      counterexample: on(on(run, { q: 0.4, m: 5, w: 0.5 }), { h: 2 }),
+      reason: 'more curvature than there is',
+    },
   },
 });

@@ -4,8 +4,8 @@ const at = (m: number, q: number) => on(isotropicQuadratic({ curvature: 1, start
 
 export default theorem({
   title: 'Lookahead: stability',
-  says: 'On a quadratic, Lookahead with an odd number of inner steps bears longer steps than descent',
-  about:
+  summary: 'On a quadratic, Lookahead with an odd number of inner steps bears longer steps than descent',
+  notes:
     'With an even number of inner steps fast and slow weights blow up together. With five and half of the way, rates may be 12 ' +
     'percent above the limit of gradient descent.',
   source: ['zhang2019lookahead', 'derived here'],
@@ -22,8 +22,8 @@ export default theorem({
   where: { limit: '1 + (2/w - 1)^(1/m) if mod(m, 2) = 1 else 2' },
   claim: 'x -> x* <=> eta*h < limit',
 
-  tried: [at(5, 0.999), at(5, 1.001), at(6, 0.999), at(6, 1.001)],
-  wrong: {
+  examples: [at(5, 0.999), at(5, 1.001), at(6, 0.999), at(6, 1.001)],
+  mutants: {
     'eta*h < 2': 'the limit of gradient descent, for every m',
     'eta*h < 1 + (2/w - 1)^(1/m)': 'the odd form for even m as well',
   },

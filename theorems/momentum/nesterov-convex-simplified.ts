@@ -5,8 +5,8 @@ const slowest = (T: number) => on(huber({ L: 1, kink: 4 / (T ** 2 + 5 * T + 6), 
 
 export default theorem({
   title: 'Nesterov with momentum (k - 1)/(k + 2)',
-  says: 'Momentum (k - 1)/(k + 2) guarantees a little more than Nesterov’s classic bound',
-  about: 'Step k makes x_{k+1}, after which the momentum is k/(k + 3).',
+  summary: 'Momentum (k - 1)/(k + 2) guarantees a little more than Nesterov’s classic bound',
+  notes: 'Step k makes x_{k+1}, after which the momentum is k/(k + 3).',
   source: ['taylor2017composite, Table 1', 'beck2009', 'derived here: the function that attains it'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -16,15 +16,15 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 6) when k >= 1',
       unproved: 'the exact constant, which is computed for each k',
-      attained: ({ T }) => slowest(T),
-      wrong: {
+      attainedAt: ({ T }) => slowest(T),
+      mutants: {
         '2*L*D^2 / (k^2 + 5*k + 7)': 'one more in the denominator',
         '2*L*D^2 / (k^2 + 6*k + 8)': 'half a step more than was made',
         'L*D^2 / (k + 1)^2': 'half the classic constant',
         '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
       },
       without: {
-        'enough momentum': { method: nesterovWithMomentum({ beta: 'k/(k + 4)' }), why: 'a little less is slower' },
+        'enough momentum': { method: nesterovWithMomentum({ beta: 'k/(k + 4)' }), reason: 'a little less is slower' },
       },
     },
     classic: {
@@ -38,8 +38,14 @@ export default theorem({
     },
   },
   without: {
-    momentum: { method: nesterovWithMomentum({ beta: '0' }), why: 'the gradient method' },
-    smooth: { fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }), why: 'too long steps diverge' },
-    convex: { fails: on(gaussianDip({ start: 6 }), { T: 100 }), why: 'far from the dip the gradient vanishes' },
+    momentum: { method: nesterovWithMomentum({ beta: '0' }), reason: 'the gradient method' },
+    smooth: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }),
+      reason: 'too long steps diverge',
+    },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), { T: 100 }),
+      reason: 'far from the dip the gradient vanishes',
+    },
   },
 });

@@ -20,7 +20,7 @@ const start = { 'x*, x0': '2', 'x0, x': '2' };
 
 export default theorem({
   title: 'Nesterov’s accelerated gradient, convex',
-  says: 'On smooth convex losses, Nesterov’s momentum has the rate 1/k^2 instead of 1/k',
+  summary: 'On smooth convex losses, Nesterov’s momentum has the rate 1/k^2 instead of 1/k',
   source: ['nesterov1983', 'beck2009, Theorem 4.4'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -29,23 +29,23 @@ export default theorem({
   claims: {
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
-      because: [
+      proofSketch: [
         {
-          that: 'f(x+) <= f(a) + <∇f(y), y - a> - |∇f(y)|^2/(2*L)',
-          by: 'for every point $a$, as $f$ is convex and smooth',
-          needs: ['convex', 'smooth'],
+          statement: 'f(x+) <= f(a) + <∇f(y), y - a> - |∇f(y)|^2/(2*L)',
+          reason: 'for every point $a$, as $f$ is convex and smooth',
+          uses: ['convex', 'smooth'],
         },
         {
-          that: 'V_k = 2*t_k^2*(f(x) - f*) + L*|x + t_{k+1}*(y - x) - x*|^2',
-          by: 'a potential; it begins with $V_0 = L D^2$',
+          statement: 'V_k = 2*t_k^2*(f(x) - f*) + L*|x + t_{k+1}*(y - x) - x*|^2',
+          reason: 'a potential; it begins with $V_0 = L D^2$',
         },
         {
-          that: 'V_{k+1} <= V_k',
-          by: 'the first line for $a = x_k$ and $a = x^\\star$, times $2 t_k^2$ and $2 t_{k+1}$',
+          statement: 'V_{k+1} <= V_k',
+          reason: 'the first line for $a = x_k$ and $a = x^\\star$, times $2 t_k^2$ and $2 t_{k+1}$',
         },
-        { that: 'f(x) - f* <= L*D^2/(2*t_k^2)', by: 'and $t_k \\ge (k + 1)/2$' },
+        { statement: 'f(x) - f* <= L*D^2/(2*t_k^2)', reason: 'and $t_k \\ge (k + 1)/2$' },
       ],
-      wrong: {
+      mutants: {
         'L*D^2 / (k + 1)^2': 'half the constant, which takes the optimized method',
         '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
         '2*L*D^2 / (k + 4)^2': 'three steps more than were made',
@@ -60,15 +60,21 @@ export default theorem({
     },
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
-      says: 'sharper, with t_k >= (k + 1)/2',
-      near: { 0.96: slowest(40) },
-      wrong: { 'L*D^2 / (2*tk^2 + 2*tk)': 'one more lower-order term' },
+      summary: 'sharper, with t_k >= (k + 1)/2',
+      tightness: { 0.96: slowest(40) },
+      mutants: { 'L*D^2 / (2*tk^2 + 2*tk)': 'one more lower-order term' },
       proof: { potential, step, start },
     },
   },
   without: {
-    momentum: { method: gradientDescent, why: 'the gradient method is slower' },
-    smooth: { fails: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }), why: 'too long steps diverge' },
-    convex: { fails: on(gaussianDip({ start: 6 }), { T: 100 }), why: 'far from the dip the gradient vanishes' },
+    momentum: { method: gradientDescent, reason: 'the gradient method is slower' },
+    smooth: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }),
+      reason: 'too long steps diverge',
+    },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), { T: 100 }),
+      reason: 'far from the dip the gradient vanishes',
+    },
   },
 });

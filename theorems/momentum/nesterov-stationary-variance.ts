@@ -4,8 +4,8 @@ const bowl = (q: number, beta: number) => on(isotropicQuadratic({ curvature: 1, 
 
 export default theorem({
   title: 'Nesterov momentum on a noisy quadratic',
-  says: 'On a quadratic, Nesterov momentum raises the noise floor and shortens the stable steps',
-  about: 'The variance is that in the long run, where each gradient has noise of variance 1.',
+  summary: 'On a quadratic, Nesterov momentum raises the noise floor and shortens the stable steps',
+  notes: 'The variance is that in the long run, where each gradient has noise of variance 1.',
   source: ['yuan2016momentum', 'derived here: the closed form'],
 
   assumes: ['isotropic(h)'],
@@ -16,14 +16,14 @@ export default theorem({
   claims: {
     floor: {
       claim: 'Var[x] = eta^2*(1 + beta*a)/(q*(1 - beta*a)*(2 - q + 2*beta*a)) when q <= 4/3',
-      wrong: {
+      mutants: {
         'eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - q))': 'the noise of the heavy ball',
         'eta/(2*h*(1 - beta))': 'that of plain SGD with a longer step',
       },
-      without: { 'the look ahead': { method: stochasticHeavyBall, why: 'the heavy ball is noisier' } },
+      without: { 'the look ahead': { method: stochasticHeavyBall, reason: 'the heavy ball is noisier' } },
     },
-    stable: { claim: 'x -> x* <=> q < 1 + 1/(1 + 2*beta)', wrong: { 'q < 2': 'the limit of plain descent' } },
+    stable: { claim: 'x -> x* <=> q < 1 + 1/(1 + 2*beta)', mutants: { 'q < 2': 'the limit of plain descent' } },
   },
 
-  tried: [bowl(0.5, 0.7), bowl(1.5, 0.7)],
+  examples: [bowl(0.5, 0.7), bowl(1.5, 0.7)],
 });

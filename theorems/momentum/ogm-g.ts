@@ -11,8 +11,8 @@ import {
 
 export default theorem({
   title: 'OGM-G: exact rate for the gradient norm',
-  says: 'On smooth convex losses, OGM-G’s last squared gradient is at most 4 L Delta/(T + 1)^2',
-  about: 'The bound is about the last of the T steps planned; theta_0^2 >= (T + 1)^2/2.',
+  summary: 'On smooth convex losses, OGM-G’s last squared gradient is at most 4 L Delta/(T + 1)^2',
+  notes: 'The bound is about the last of the T steps planned; theta_0^2 >= (T + 1)^2/2.',
   source: 'kim2021, Theorem 6.1',
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
@@ -22,21 +22,21 @@ export default theorem({
   symbols: { theta: '$\\theta_0$ weight of the first step, from the momentum weights t of Nesterov' },
   claim: 'gradSquared <= 2*L*Delta / theta^2 when k == T',
 
-  attained: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
-  wrong: {
+  attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
+  mutants: {
     '2*L*Delta / (theta^2 + theta)': 'one more lower-order term',
     'L*Delta / theta^2': 'the factor 2 forgotten',
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 3 }), { T: 6 }), why: 'first the way gets steeper' },
+    convex: { counterexample: on(gaussianDip({ start: 3 }), { T: 6 }), reason: 'first the way gets steeper' },
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      why: 'the slope of |x| is 1 for ever',
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
+      reason: 'the slope of |x| is 1 for ever',
     },
     momentum: {
       method: gradientDescent,
-      fails: on(huber({ L: 1, kink: 1 / 11, start: 1 }), { T: 10 }),
-      why: 'the gradient method',
+      counterexample: on(huber({ L: 1, kink: 1 / 11, start: 1 }), { T: 10 }),
+      reason: 'the gradient method',
     },
   },
 });

@@ -2,8 +2,8 @@ import { absoluteValues, gaussianDip, huber, nesterov, on, optimizedGradient, qu
 
 export default theorem({
   title: 'Optimized gradient method',
-  says: 'On smooth convex losses, the optimized gradient method halves the bound of Nesterov’s',
-  about:
+  summary: 'On smooth convex losses, the optimized gradient method halves the bound of Nesterov’s',
+  notes:
     'The bound is about the last of the T steps planned; theta_T^2 >= (T + 1)^2/2. By the second source no gradient ' +
     'method guarantees less, in more than T dimensions.',
   source: ['kim2016, Theorem 2', 'drori2017, Theorem 3'],
@@ -15,21 +15,24 @@ export default theorem({
   symbols: { theta: '$\\theta_T$ weight of the last step, from the momentum weights t of Nesterov' },
   claim: 'gap <= L*D^2 / (2*theta^2) when k == T',
 
-  attained: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
-  wrong: {
+  attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
+  mutants: {
     'L*D^2 / (2*theta^2 + 2*theta)': 'one more lower-order term',
     '2*L*D^2 / (3*(k + 1)^2)': 'a third less than the simple form',
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 6 }), { T: 20 }), why: 'far away there is no slope to follow' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), { T: 20 }),
+      reason: 'far away there is no slope to follow',
+    },
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      why: 'a kink: the steps jump over it',
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
+      reason: 'a kink: the steps jump over it',
     },
     'the second momentum term': {
       method: nesterov,
-      fails: on(huber({ L: 1, kink: 0.03, start: 1 }), { T: 10 }),
-      why: 'the usual acceleration, half as good',
+      counterexample: on(huber({ L: 1, kink: 0.03, start: 1 }), { T: 10 }),
+      reason: 'the usual acceleration, half as good',
     },
   },
 });

@@ -6,8 +6,8 @@ const parabolas = (start: number, pull: number) =>
 
 export default theorem({
   title: 'STORM with a constant step',
-  says: 'With two gradients of each example, STORM’s noise floor falls with the squared step',
-  about:
+  summary: 'With two gradients of each example, STORM’s noise floor falls with the squared step',
+  notes:
     'The share a is set in proportion to the squared step. Tuned, with steps of the order k^(-1/4), the bound is ' +
     'of the order 1/sqrt(k); the k^(-2/3) of momentum/storm takes steps that fade. Both gradients ' +
     'are of one example: a bounded variance alone would not do.',
@@ -26,18 +26,18 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= start + first + noise when k >= 1',
 
-  near: { 0.65: on(parabolas(1, 0), { h: 1, T: 60 }) },
-  wrong: {
+  tightness: { 0.65: on(parabolas(1, 0), { h: 1, T: 60 }) },
+  mutants: {
     'start/2 + first + noise': 'half the first term',
     'start + noise': {
-      fails: on(parabolas(0, 1), { h: 0.1, T: 10 }),
-      why: 'the error of the first estimate forgotten',
+      counterexample: on(parabolas(0, 1), { h: 0.1, T: 10 }),
+      reason: 'the error of the first estimate forgotten',
     },
   },
   without: {
     'mean-squared-smooth': {
-      fails: on(parabolas(1, 0), { h: 1, T: 8, L: 0.1 }),
-      why: 'ten times the curvature that is claimed',
+      counterexample: on(parabolas(1, 0), { h: 1, T: 8, L: 0.1 }),
+      reason: 'ten times the curvature that is claimed',
     },
   },
 });

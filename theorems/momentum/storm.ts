@@ -6,8 +6,8 @@ const parabolas = (start: number, pull: number) =>
 
 export default theorem({
   title: 'STORM: momentum that cancels noise',
-  says: 'With two gradients of each example, STORM has the rate k^(-2/3), up to a logarithm',
-  about:
+  summary: 'With two gradients of each example, STORM has the rate k^(-2/3), up to a logarithm',
+  notes:
     'The rate is that of the mean squared gradient, without batches or convexity, where SGD has k^(-1/2). The source ' +
     'adapts step and momentum to the gradients seen.',
   source: ['cutkosky2019', 'derived here: parameters fixed beforehand, and the constants'],
@@ -21,15 +21,15 @@ export default theorem({
   parameters: { T: '1..8' },
   claim: 'E[meanGradSquared] <= (4*L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3) when k >= 1',
 
-  near: { 0.49: on(parabolas(1, 0), { T: 1 }) },
-  wrong: {
+  tightness: { 0.49: on(parabolas(1, 0), { T: 1 }) },
+  mutants: {
     '(L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3)': 'a quarter of the first term',
-    '4*L*Delta/k^(2/3)': { fails: on(parabolas(0, 1), { T: 4 }), why: 'the noise forgotten' },
+    '4*L*Delta/k^(2/3)': { counterexample: on(parabolas(0, 1), { T: 4 }), reason: 'the noise forgotten' },
   },
   without: {
     'mean-squared-smooth': {
-      fails: on(parabolas(1, 0), { T: 8, L: 0.1 }),
-      why: 'ten times the curvature that is claimed',
+      counterexample: on(parabolas(1, 0), { T: 8, L: 0.1 }),
+      reason: 'ten times the curvature that is claimed',
     },
   },
 });

@@ -5,7 +5,7 @@ const one = (curvature: number, T: number) =>
 
 export default theorem({
   title: 'Triple momentum method',
-  says: 'On strongly convex losses, triple momentum has twice the rate of Nesterov’s classic bound',
+  summary: 'On strongly convex losses, triple momentum has twice the rate of Nesterov’s classic bound',
   source: 'vanscoy2018, Theorem 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
@@ -15,22 +15,22 @@ export default theorem({
   when: 'kappa > 1',
   claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2 when k >= 1',
 
-  attained: [one(1, 1), one(1, 10)],
-  wrong: {
+  attainedAt: [one(1, 1), one(1, 10)],
+  mutants: {
     'L*kappa/2 * rho^(2*k + 2) * D^2': 'one step more than was made',
     'L/2 * rho^(2*k) * D^2': 'the condition number forgotten',
     'L*kappa/2 * rho^(3*k) * D^2': 'one factor too many',
   },
   without: {
     'strongly-convex': {
-      fails: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
-      why: 'down a slope each step covers the same way',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
+      reason: 'down a slope each step covers the same way',
     },
-    smooth: { fails: on(one(1, 10), { L: 0.5 }), why: 'twice the curvature that is claimed' },
+    smooth: { counterexample: on(one(1, 10), { L: 0.5 }), reason: 'twice the curvature that is claimed' },
     momentum: {
       method: gradientDescent({ eta: '1/L' }),
-      fails: on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T: 20 }),
-      why: 'the gradient method',
+      counterexample: on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T: 20 }),
+      reason: 'the gradient method',
     },
   },
 });

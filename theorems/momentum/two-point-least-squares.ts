@@ -4,8 +4,8 @@ const best = on({ kappa: 1000, eta: 0.12, beta: 0.93 });
 
 export default theorem({
   title: 'Momentum on two-point least squares',
-  says: 'On least squares of two orthogonal examples, the heavy ball speeds up SGD at most twofold',
-  about:
+  summary: 'On least squares of two orthogonal examples, the heavy ball speeds up SGD at most twofold',
+  notes:
     'Two examples at right angles, one kappa times as curved as the other, which one point fits. SGD leaves about 1 ' +
     '- 2/kappa of the squared error at best; without noise the heavy ball would need only the order of sqrt(kappa) ' +
     'steps.',
@@ -26,15 +26,18 @@ export default theorem({
   claims: {
     'heavy ball': {
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
-      says: 'whatever its step and momentum',
-      near: { 0.99: best },
-      wrong: { '1 - (2 + beta)/kappa': { fails: best, why: 'half the gain of momentum' } },
+      summary: 'whatever its step and momentum',
+      tightness: { 0.99: best },
+      mutants: { '1 - (2 + beta)/kappa': { counterexample: best, reason: 'half the gain of momentum' } },
     },
     stable: {
       claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
-      says: 'the longest step shrinks with momentum',
-      wrong: {
-        'eta < 1 + beta': { fails: on({ kappa: 10, eta: 1, beta: 0.5 }), why: 'a limit that grows, as without noise' },
+      summary: 'the longest step shrinks with momentum',
+      mutants: {
+        'eta < 1 + beta': {
+          counterexample: on({ kappa: 10, eta: 1, beta: 0.5 }),
+          reason: 'a limit that grows, as without noise',
+        },
         'eta < 1 - beta': 'a limit half as long',
       },
     },

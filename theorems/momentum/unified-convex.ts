@@ -7,8 +7,8 @@ const slope = (start: number) =>
 // z = x + beta/(1 - beta)*(x - x_- + s*alpha*g_-) moves by -alpha/(1 - beta)*g: expand its distance to x*.
 export default theorem({
   title: 'SGD with constant momentum, convex',
-  says: 'With heavy-ball or Nesterov momentum, SGD keeps its rate 1/sqrt(T) on convex losses',
-  about:
+  summary: 'With heavy-ball or Nesterov momentum, SGD keeps its rate 1/sqrt(T) on convex losses',
+  notes:
     's = 0 is heavy ball, s = 1 Nesterov’s momentum, s = 1/(1 - beta) plain SGD with steps 1/(1 - beta) times as ' +
     'long. The bound is least without momentum.',
   source: 'yang2016',
@@ -36,15 +36,15 @@ export default theorem({
   },
   claim: 'E[meanGap] <= start + noise when k >= 1',
 
-  near: { 0.9: on(slope(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
-  wrong: {
+  tightness: { 0.9: on(slope(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
+  mutants: {
     '(1 - beta)*D^2/(2*alpha*k) + noise': 'the price of momentum at the start forgotten',
     'start + alpha*G^2/2': 'noise as without momentum',
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, c: 1, T: 100 }),
-      why: 'far from the dip there is no slope',
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, c: 1, T: 100 }),
+      reason: 'far from the dip there is no slope',
     },
   },
 });

@@ -4,8 +4,8 @@ const dip = on(gaussianDip({ start: 1 }), noNoise({ sigma2: 0 }));
 
 export default theorem({
   title: 'SGD with constant momentum, non-convex',
-  says: 'If gradients stay bounded, SGD with constant momentum finds stationary points like SGD',
-  about:
+  summary: 'If gradients stay bounded, SGD with constant momentum finds stationary points like SGD',
+  notes:
     's = 0 is heavy ball, s = 1 Nesterov’s momentum, s = 1/(1 - beta) plain SGD with steps 1/(1 - beta) times as long, ' +
     'whose bound is the smallest. Published for the least expected square; the proof shows it for the mean.',
   source: 'yan2018',
@@ -45,19 +45,27 @@ export default theorem({
     end: { 'least x + beta/(1 - beta)*(x - y)': '2*(1 - beta)/alpha' },
   },
 
-  near: { 0.4: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, c: 10, T: 180 }) },
-  tried: on(dip, { beta: 0, s: 0, c: 1, T: 200 }),
-  wrong: {
+  tightness: {
+    0.4: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, c: 10, T: 180 }),
+  },
+  examples: on(dip, { beta: 0, s: 0, c: 1, T: 200 }),
+  mutants: {
     'start/4 + noise': 'a quarter of the first term',
     start: {
-      fails: on(huber({ L: 1, kink: 1, start: 0 }), gaussian({ sigma2: 1 }), { beta: 0, s: 0, c: 10, T: 60 }),
-      why: 'no floor',
+      counterexample: on(huber({ L: 1, kink: 1, start: 0 }), gaussian({ sigma2: 1 }), { beta: 0, s: 0, c: 10, T: 60 }),
+      reason: 'no floor',
     },
   },
   without: {
     smooth: {
-      fails: on(huber({ L: 1, kink: 10, start: 0.5 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, c: 10, T: 10, L: 0.1 }),
-      why: 'ten times the curvature that is claimed',
+      counterexample: on(huber({ L: 1, kink: 10, start: 0.5 }), noNoise({ sigma2: 0 }), {
+        beta: 0,
+        s: 0,
+        c: 10,
+        T: 10,
+        L: 0.1,
+      }),
+      reason: 'ten times the curvature that is claimed',
     },
   },
 });

@@ -9,8 +9,8 @@ function best(l: number) {
 
 export default theorem({
   title: 'Polar Express, degree three',
-  says: 'For singular values in [l, 1], the best odd cubic is a rescaled Newton-Schulz step',
-  about:
+  summary: 'For singular values in [l, 1], the best odd cubic is a rescaled Newton-Schulz step',
+  notes:
     'It errs alike at l, 1/alpha and 1, with alternating signs. The next step has the interval from 2 - beta to beta.',
   source: ['amsel2025', 'chen2014'],
 
@@ -27,13 +27,13 @@ export default theorem({
   claims: {
     error: {
       claim: '|1 - beta*(3*alpha*s - (alpha*s)^3)/2| <= beta - 1',
-      attained: [on({ ...best(0.1), s: 0.1 }), on({ ...best(0.5), s: 1 })],
-      wrong: { '|1 - (3*s - s^3)/2| <= beta - 1': 'the classical Newton-Schulz step' },
+      attainedAt: [on({ ...best(0.1), s: 0.1 }), on({ ...best(0.5), s: 1 })],
+      mutants: { '|1 - (3*s - s^3)/2| <= beta - 1': 'the classical Newton-Schulz step' },
     },
     best: {
       claim: 'max(|1 - q*l - r*l^3|, |1 - q/alpha - r/alpha^3|, |1 - q - r|) >= beta - 1',
-      says: 'every odd cubic errs as much at l, 1/alpha or 1',
-      attained: on({ ...best(0.1), s: 0.1 }),
+      summary: 'every odd cubic errs as much at l, 1/alpha or 1',
+      attainedAt: on({ ...best(0.1), s: 0.1 }),
     },
   },
 });

@@ -5,8 +5,8 @@ const line = (target: number) => on(distanceToMatrix({ norm: 'spectral', target:
 
 export default theorem({
   title: 'Muon with an inexact polar factor',
-  says: 'A polar factor that is off by e < 1 in the spectral norm costs Muon a constant factor only',
-  about:
+  summary: 'A polar factor that is off by e < 1 in the spectral norm costs Muon a constant factor only',
+  notes:
     'The proof takes any error of that size, in any norm. Five tuned Newton-Schulz steps have e = 0.32 if no ' +
     'singular value is below 1/660 of the Frobenius norm: see muon/newton-schulz-tuned. With e = 0 it is ' +
     'lmo/momentum-and-noise.',
@@ -28,12 +28,12 @@ export default theorem({
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= (Delta/(eta*k) + (1 + e)^2*eta*C/2 + 2*(noise + lag))/(1 - e) when k >= 1',
 
-  near: { 0.98: on(line(3), { c: 0.014, a: 1, e: 0.1, w: 0, T: 112 }) },
-  wrong: {
+  tightness: { 0.98: on(line(3), { c: 0.014, a: 1, e: 0.1, w: 0, T: 112 }) },
+  mutants: {
     'Delta/(eta*k) + eta*C/2 + 2*(noise + lag)': 'the bound with an exact polar factor',
     '(Delta/(eta*k) + (1 + e)^2*eta*C/2 + 2*noise)/(1 - e)': {
-      fails: on(line(0.5), { c: 3, a: 0.1, e: 0, w: 0, T: 40 }),
-      why: 'the lag forgotten',
+      counterexample: on(line(0.5), { c: 3, a: 0.1, e: 0, w: 0, T: 40 }),
+      reason: 'the lag forgotten',
     },
   },
 });

@@ -4,8 +4,8 @@ const one = (z: number, k: number) => on({ Z: [[z]], k });
 
 export default theorem({
   title: 'Newton-Schulz iteration',
-  says: 'Newton-Schulz steps converge quadratically to the nearest orthogonal matrix',
-  about:
+  summary: 'Newton-Schulz steps converge quadratically to the nearest orthogonal matrix',
+  notes:
     'A step acts on each singular value alone, and these start in (0, 1]. From a small one s it takes of the order log(1/s) steps to come near 1; then each doubles the digits, or triples them with the quintic step.',
   source: ['bjorck1971', 'derived here: the factors of the errors'],
 
@@ -28,20 +28,22 @@ export default theorem({
     cubic: {
       claim: "|I - X_k'*X_k|_2 <= |I - X_0'*X_0|_2^(2^k)",
       scale: '1',
-      attained: one(0.001, 1),
-      wrong: { "|I - X_0'*X_0|_2^(3^k)": 'cubic convergence' },
+      attainedAt: one(0.001, 1),
+      mutants: { "|I - X_0'*X_0|_2^(3^k)": 'cubic convergence' },
     },
     polar: {
       claim: "|X_k - U|_2 <= |I - X_0'*X_0|_2^(2^k)",
       scale: '1',
-      says: 'and the limit is the polar factor',
-      near: { 0.99: one(0.001, 1) },
-      wrong: { '|X_0 - U|_2/2^k': { fails: one(0.001, 1), why: 'a distance that halves from the start' } },
+      summary: 'and the limit is the polar factor',
+      tightness: { 0.99: one(0.001, 1) },
+      mutants: {
+        '|X_0 - U|_2/2^k': { counterexample: one(0.001, 1), reason: 'a distance that halves from the start' },
+      },
     },
     quintic: {
       claim: "|I - Y_k'*Y_k|_2 <= |I - Y_0'*Y_0|_2^(3^k)",
       scale: '1',
-      wrong: { "|I - Y_0'*Y_0|_2^(4^k)": 'the fourth order' },
+      mutants: { "|I - Y_0'*Y_0|_2^(4^k)": 'the fourth order' },
     },
   },
 });

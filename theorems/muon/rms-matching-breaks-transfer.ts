@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Muon scaled like AdamW, across widths',
-  says: 'Scaled to match AdamW, a step of Muon moves a square layer’s outputs like sqrt(width)',
-  about:
+  summary: 'Scaled to match AdamW, a step of Muon moves a square layer’s outputs like sqrt(width)',
+  notes:
     'So the rate has to fall like 1/sqrt(width) to keep that change; with the factor sqrt(m/n) in the place of ' +
     'sqrt(max(m, n)) it can stay. The source, whose step is 0.2 U, asks only that entries move as under AdamW. For ' +
     'batches larger than the layer, and with momentum, the right side is an upper bound.',
@@ -23,7 +23,7 @@ export default theorem({
   },
   claim: '|U*x|/sqrt(m) = sqrt(n*max(m, n)/m)*(|x|/sqrt(n))',
 
-  tried: on({ X: rows('1 0.5 -1 0.2; 0.3 1 0.4 -1'), S: rows('1 0 -0.5 1; 0.2 1 1 0') }),
-  wrong: { '|x|/sqrt(n)': 'the same at every width', 'n*(|x|/sqrt(n))': 'growth with the width itself, as for Adam' },
-  without: { 'the factor of the width': { where: { U: "G*(G'*G)^(-1/2)" }, why: 'the plain polar factor' } },
+  examples: on({ X: rows('1 0.5 -1 0.2; 0.3 1 0.4 -1'), S: rows('1 0 -0.5 1; 0.2 1 1 0') }),
+  mutants: { '|x|/sqrt(n)': 'the same at every width', 'n*(|x|/sqrt(n))': 'growth with the width itself, as for Adam' },
+  without: { 'the factor of the width': { where: { U: "G*(G'*G)^(-1/2)" }, reason: 'the plain polar factor' } },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Size of the steps of Muon and Adam',
-  says: 'Per entry, Muon’s steps have RMS 1/sqrt(width) of the rate, Adam’s on pure noise near 0.23',
-  about:
+  summary: 'Per entry, Muon’s steps have RMS 1/sqrt(width) of the rate, Adam’s on pure noise near 0.23',
+  notes:
     'For Adam it tends to 0.229 if beta_1 = 0.9. Muon times 0.2 sqrt(max(A, B)) moves as much as Adam does in ' +
     'practice.',
   source: ['liu2025', 'derived here'],
@@ -28,15 +28,15 @@ export default theorem({
   claims: {
     muon: {
       claim: '|U|_F/sqrt(A*B) = 1/sqrt(max(A, B))',
-      wrong: { '1/sqrt(min(A, B))': 'the shorter side' },
-      without: { 'full rank': { where: { U: "1_A*G_1'/(sqrt(A)*|G_1|)" }, why: 'all rows alike: shorter steps' } },
+      mutants: { '1/sqrt(min(A, B))': 'the shorter side' },
+      without: { 'full rank': { where: { U: "1_A*G_1'/(sqrt(A)*|G_1|)" }, reason: 'all rows alike: shorter steps' } },
     },
     adam: {
       claim: 'E[m^2/v] = (1 - beta1)/(1 + beta1)*(1 + beta1^k)/(1 - beta1^k)',
-      says: 'the mean square of Adam’s step',
-      wrong: { '1': 'steps as long as the rate', '(1 - beta1)/(1 + beta1)': 'the limit, from the first step on' },
-      without: { 'gradients of mean 0': { where: { g: '1_k' }, why: 'a clear direction' } },
+      summary: 'the mean square of Adam’s step',
+      mutants: { '1': 'steps as long as the rate', '(1 - beta1)/(1 + beta1)': 'the limit, from the first step on' },
+      without: { 'gradients of mean 0': { where: { g: '1_k' }, reason: 'a clear direction' } },
     },
   },
-  tried: on({ G: rows('1 2; 2 1; 0 1'), k: 6, beta1: 0.9, beta2: 0.99 }),
+  examples: on({ G: rows('1 2; 2 1; 0 1'), k: 6, beta1: 0.9, beta2: 0.99 }),
 });

@@ -7,8 +7,8 @@ const one = on({
 
 export default theorem({
   title: 'Weight decay of a widened copy',
-  says: 'Under AdamW, a copy with p times the fan-in trains alike at rate eta/p and decay p lambda',
-  about:
+  summary: 'Under AdamW, a copy with p times the fan-in trains alike at rate eta/p and decay p lambda',
+  notes:
     'One unit is shown, and one of its q copies, which gets a q-th of the gradient and of epsilon. By ' +
     'mup/neuron-duplication that is so for all units of a network at once. The rate falls like one over the width, ' +
     'as in muP, and eta lambda stays. Adam’s bias corrections, the same in both, are left out. Of wide networks ' +
@@ -50,20 +50,20 @@ export default theorem({
   claim: 'v_k = P*w_k/p',
   scale: 'eta',
 
-  tried: one,
-  wrong: { 'P*w_k/sqrt(p)': 'the size of fresh random weights' },
+  examples: one,
+  mutants: { 'P*w_k/sqrt(p)': 'the size of fresh random weights' },
   without: {
     'this decay': {
       where: {
         v_t: '(1 - eta*lambda/p)*v_{t-1} - eta/p*(sum_{s<=t} (1 - beta1)*beta1^(t - s)*h_s)/(sqrt(sum_{s<=t} (1 - beta2)*beta2^(t - s)*h_s^2) + eps/q)',
       },
-      fails: one,
-      why: 'the rate transferred, and the decay kept',
+      counterexample: one,
+      reason: 'the rate transferred, and the decay kept',
     },
     'this epsilon': {
       where: { h_t: '(tanh(<v_{t-1}, P*x_t>) - y_t)*P*x_t/q^2' },
-      fails: one,
-      why: 'as if it were the same at every width',
+      counterexample: one,
+      reason: 'as if it were the same at every width',
     },
   },
 });

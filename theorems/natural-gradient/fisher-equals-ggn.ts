@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Fisher equals Gauss-Newton',
-  says: 'For a softmax classifier, the Fisher matrix is the Gauss-Newton matrix',
-  about:
+  summary: 'For a softmax classifier, the Fisher matrix is the Gauss-Newton matrix',
+  notes:
     'For any network and one example, hence for the mean over any. It holds wherever outputs are the natural parameters of the model.',
   source: ['martens2020', 'pascanu2014'],
 
@@ -21,8 +21,8 @@ export default theorem({
   claim: "sum_y p_y*g_y*g_y' = J'*H*J",
   scale: '|J|_F^2',
 
-  tried: on({ z: [1, 0, -1], J: rows('0 1; 1 0; 2 -1') }),
-  wrong: {
+  examples: on({ z: [1, 0, -1], J: rows('0 1; 1 0; 2 -1') }),
+  mutants: {
     "g_1*g_1' = J'*H*J": 'the empirical Fisher matrix, of the label in the data',
     "sum_y p_y*g_y*g_y' = J'*diag(p)*J": 'the coupling of the classes forgotten',
   },

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Natural gradient is invariant',
-  says: 'Other coordinates change an undamped natural gradient step only to second order',
-  about:
+  summary: 'Other coordinates change an undamped natural gradient step only to second order',
+  notes:
     'For any model and loss, and weights w = phi(v) whose Jacobian is invertible and M-Lipschitz. Under a linear change M ' +
     'is 0, so whole runs correspond exactly; under any other, the flows that short steps follow do.',
   source: ['amari1998', 'martens2020, Section 12', 'derived here: the remainder'],
@@ -36,13 +36,13 @@ export default theorem({
   claim: '|phi(v) - w| <= M/2*|v|^2',
   scale: '|w|',
 
-  attained: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }),
-  wrong: { 'M/2*|v|^3': 'the third order' },
+  attainedAt: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }),
+  mutants: { 'M/2*|v|^3': 'the third order' },
   without: {
-    'the Fisher matrix': { where: { w: '-eta*g', v: "-eta*A'*g" }, why: 'plain gradient descent' },
+    'the Fisher matrix': { where: { w: '-eta*g', v: "-eta*A'*g" }, reason: 'plain gradient descent' },
     'no damping': {
       where: { w: '-eta*(F + I)^-1*g', v: "-eta*(A'*F*A + I)^-1*A'*g" },
-      why: 'damping knows the coordinates',
+      reason: 'damping knows the coordinates',
     },
   },
 });

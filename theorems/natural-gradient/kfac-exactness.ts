@@ -1,12 +1,12 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 const scalar = (N: number, h: number) =>
-  on({ W: times(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });
+  on({ W: tabulate(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });
 
 export default theorem({
   title: 'K-FAC for linear networks',
-  says: 'On deep linear networks near the fit, K-FAC with the step 1/depth converges quadratically',
-  about:
+  summary: 'On deep linear networks near the fit, K-FAC with the step 1/depth converges quadratically',
+  notes:
     'For square invertible layers. K-FAC ignores the blocks of the Fisher matrix between layers, which to first ' +
     'order only makes its step N times too long. Neither the conditioning of the inputs enters, nor how the layers ' +
     'share their product.',
@@ -53,20 +53,20 @@ export default theorem({
   claims: {
     quadratic: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + (h*|R|_2)^2/s when h*|R|_2 <= s',
-      near: { 0.85: scalar(1, 0.5) },
-      wrong: {
-        '|1 - h|*|R|_2': { fails: scalar(3, 1), why: 'as with one layer' },
-        '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': { fails: scalar(3, 1), why: 'cubic convergence' },
+      tightness: { 0.85: scalar(1, 0.5) },
+      mutants: {
+        '|1 - h|*|R|_2': { counterexample: scalar(3, 1), reason: 'as with one layer' },
+        '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': { counterexample: scalar(3, 1), reason: 'cubic convergence' },
       },
     },
     sharp: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + s*((1 + h*|R|_2/(N*s))^N - 1 - h*|R|_2/s)',
-      says: 'the sharp bound, at any distance from the fit',
-      attained: [scalar(1, 0.5), scalar(3, 1)],
+      summary: 'the sharp bound, at any distance from the fit',
+      attainedAt: [scalar(1, 0.5), scalar(3, 1)],
     },
   },
   without: {
-    'the factor of the inputs': { where: { C_l: 'I_d' }, why: 'forgotten' },
-    'the factor of the slopes': { where: { S_l: 'I_d' }, why: 'forgotten' },
+    'the factor of the inputs': { where: { C_l: 'I_d' }, reason: 'forgotten' },
+    'the factor of the slopes': { where: { S_l: 'I_d' }, reason: 'forgotten' },
   },
 });

@@ -4,8 +4,8 @@ const ill = on({ A: rows('1 0 0 0 0 0; 0 0.3 0 0 0 0'), B: rows('1 1 0 0 0 0; 0 
 
 export default theorem({
   title: 'Natural gradient, wide models',
-  says: 'If the Jacobian hardly changes, natural gradients converge at a rate free of conditioning',
-  about:
+  summary: 'If the Jacobian hardly changes, natural gradients converge at a rate free of conditioning',
+  notes:
     'For more weights than examples, where the natural gradient is the least change of the weights that fits the linearized model. Hardly: by at most C/3 of its smallest singular value, within three times the way to go. Quadratic models that bend this much are tried.',
   source: ['zhang2019, Theorem 1', 'derived here: the linear case'],
 
@@ -42,19 +42,19 @@ export default theorem({
     general: {
       claim: '|u(w_k) - y|^2 <= (1 - eta)^k*|u(w_0) - y|^2',
       scale: '|y|^2',
-      wrong: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'one and a half times the rate of linear models' },
+      mutants: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'one and a half times the rate of linear models' },
       without: {
         'the Fisher matrix': {
           where: { 'w_{t+1}': "w_t - eta*J_t'*(u(w_t) - y)/|A|_2^2" },
-          why: 'gradient descent learns the weaker example slowly',
+          reason: 'gradient descent learns the weaker example slowly',
         },
       },
     },
     linear: {
       claim: '|u(w_k) - y|^2 = (1 - eta)^(2*k)*|u(w_0) - y|^2 when C == 0',
       scale: '|y|^2',
-      wrong: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'two percent faster' },
+      mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'two percent faster' },
     },
   },
-  tried: [on(ill, { C: 0, eta: 0.5 }), on(ill, { C: 0.4, eta: 0.1 })],
+  examples: [on(ill, { C: 0, eta: 0.5 }), on(ill, { C: 0.4, eta: 0.1 })],
 });

@@ -4,7 +4,7 @@ const cubic = on(cubicBowl({ curvatures: [0.1], M: 10, start: [2] }), { T: 1 });
 
 export default theorem({
   title: 'Cubic Newton, convex',
-  says: 'On convex losses, cubic Newton has the rate 1/k^2 from any start',
+  summary: 'On convex losses, cubic Newton has the rate 1/k^2 from any start',
   source: ['nesterov2008, Theorem 1', 'nesterov2006, Theorem 4'],
 
   assumes: ['convex', 'hessian-lipschitz(M)', 'regularizable', 'sublevel-radius(R)', 'minimizer'],
@@ -13,13 +13,19 @@ export default theorem({
   symbols: { R: 'radius of the level set of the start [X]' },
   claim: 'gap <= 9*M*R^3 / (k + 4)^2 when k >= 1',
 
-  wrong: {
-    'M*R^3 / (2*(k + 4)^2)': { fails: cubic, why: 'an eighteenth of the bound' },
-    '9*M*R^3 / (k + 4)^6': { fails: on(cubic, { T: 10 }), why: 'another power of k' },
+  mutants: {
+    'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic, reason: 'an eighteenth of the bound' },
+    '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic, { T: 10 }), reason: 'another power of k' },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 5 }), { T: 100 }), why: 'so flat far out that steps hardly move' },
-    'sublevel-radius': { fails: on(cubic, { R: 0.5 }), why: 'a solution four times as far as claimed' },
-    'hessian-lipschitz': { fails: on(cubic, { M: 0.5 }), why: 'a curvature that changes twenty times as fast' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 5 }), { T: 100 }),
+      reason: 'so flat far out that steps hardly move',
+    },
+    'sublevel-radius': { counterexample: on(cubic, { R: 0.5 }), reason: 'a solution four times as far as claimed' },
+    'hessian-lipschitz': {
+      counterexample: on(cubic, { M: 0.5 }),
+      reason: 'a curvature that changes twenty times as fast',
+    },
   },
 });

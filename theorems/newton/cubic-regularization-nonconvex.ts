@@ -7,7 +7,7 @@ const top = on(cosineWaves({ weights: [1], start: [3.14] }), { T: 1 });
 
 export default theorem({
   title: 'Cubic Newton, non-convex',
-  says: 'Cubic Newton finds a point with gradient O(k^(-2/3)) and downward curvature O(k^(-1/3))',
+  summary: 'Cubic Newton finds a point with gradient O(k^(-2/3)) and downward curvature O(k^(-1/3))',
   source: ['nesterov2006, Theorem 1', 'derived here: the constants'],
 
   assumes: ['hessian-lipschitz(M)', 'regularizable', 'minimizer'],
@@ -16,26 +16,29 @@ export default theorem({
   claims: {
     rate: {
       claim: 'min_{j<=k} |∇f(x_j)| <= M*(12*Delta/(M*k))^(2/3) when k >= 1',
-      wrong: { 'M*(Delta/(20*M*k))^(2/3)': '1/20 in the place of 12' },
+      mutants: { 'M*(Delta/(20*M*k))^(2/3)': '1/20 in the place of 12' },
     },
     short: {
       claim: 'min_{j<k} |x_{j+1} - x_j| <= (12*Delta/(M*k))^(1/3) when k >= 1',
-      says: 'since one of the steps is short',
-      near: { 0.38: top },
+      summary: 'since one of the steps is short',
+      tightness: { 0.38: top },
     },
     stationary: {
       claim: 'max(sqrt(gradNorm/M), -2*lowest/(3*M)) <= moved when k >= 1',
-      says: 'and where it ends, slope and downward curvature are both small',
-      attained: bowl,
-      wrong: {
+      summary: 'and where it ends, slope and downward curvature are both small',
+      attainedAt: bowl,
+      mutants: {
         '-lowest <= 0': {
-          fails: on(cosineWaves({ weights: [1, 0.1], start: [3.14, 3.14] }), { T: 1 }),
-          why: 'no downward curvature at all',
+          counterexample: on(cosineWaves({ weights: [1, 0.1], start: [3.14, 3.14] }), { T: 1 }),
+          reason: 'no downward curvature at all',
         },
       },
     },
   },
   without: {
-    'hessian-lipschitz': { fails: on(bowl, { M: 0.5 }), why: 'curvature that changes twice as fast as claimed' },
+    'hessian-lipschitz': {
+      counterexample: on(bowl, { M: 0.5 }),
+      reason: 'curvature that changes twice as fast as claimed',
+    },
   },
 });

@@ -1,12 +1,12 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** One example whose d inputs are all equal: every entry of the Hessian is. */
-const equal = (d: number, eta: number) => on({ A: [times(d, () => 1)], b: [0], x: times(d, () => 1), eta });
+const equal = (d: number, eta: number) => on({ A: [tabulate(d, () => 1)], b: [0], x: tabulate(d, () => 1), eta });
 
 export default theorem({
   title: 'Diagonal Newton steps, least squares',
-  says: 'On least squares, steps divided by the diagonal of the Hessian are safe up to 2/d',
-  about: 'For d weights. Where all inputs are equal, longer steps diverge.',
+  summary: 'On least squares, steps divided by the diagonal of the Hessian are safe up to 2/d',
+  notes: 'For d weights. Where all inputs are equal, longer steps diverge.',
   source: ['liu2023sophia, for such steps', 'derived here: the limit'],
 
   parameters: { n: '1..3', d: '1..5', A: '[-2, 2]^(n x d)', b: '[-2, 2]^n', x: '[-3, 3]^d', eta: '(0, 2]' },
@@ -15,9 +15,9 @@ export default theorem({
   symbols: { f: 'the loss', A: 'inputs', b: 'labels', x: 'weights', D: 'diagonal of the Hessian', eta: 'step size' },
   claim: 'f(x - eta*D^-1*∇f(x)) <= f(x) when eta <= 2/d',
 
-  attained: equal(4, 0.5),
-  wrong: {
-    'when eta <= 3/d': { fails: equal(4, 0.7), why: 'half as long again' },
-    'when eta <= 1': { fails: equal(5, 1), why: 'the step size of Newton’s method' },
+  attainedAt: equal(4, 0.5),
+  mutants: {
+    'when eta <= 3/d': { counterexample: equal(4, 0.7), reason: 'half as long again' },
+    'when eta <= 1': { counterexample: equal(5, 1), reason: 'the step size of Newton’s method' },
   },
 });

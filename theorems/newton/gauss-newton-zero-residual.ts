@@ -4,8 +4,8 @@ const one = (lambda: number) => on({ A: [[0.2]], B: [[1]], c: [1], x: [0.4], lam
 
 export default theorem({
   title: 'Gauss-Newton, zero residual',
-  says: 'Near a perfect fit with a Jacobian of full column rank, Gauss-Newton squares the error',
-  about: 'The solution is 0. The proof takes any residuals with an M-Lipschitz Jacobian; quadratic ones are tried.',
+  summary: 'Near a perfect fit with a Jacobian of full column rank, Gauss-Newton squares the error',
+  notes: 'The solution is 0. The proof takes any residuals with an M-Lipschitz Jacobian; quadratic ones are tried.',
   source: ['dennis1983, Theorem 10.2.1', 'nocedal2006, Section 10.3', 'derived here: the constants'],
 
   parameters: {
@@ -41,22 +41,22 @@ export default theorem({
     plain: {
       claim: '|x + p| <= M/(2*sigma)*|x|^2 when lambda == 0',
       scale: '|x|',
-      attained: one(0),
-      wrong: { 'M/2*|x|^2': 'the least singular value forgotten', 'M/(2*sigma)*|x|^3': 'cubic convergence' },
+      attainedAt: one(0),
+      mutants: { 'M/2*|x|^2': 'the least singular value forgotten', 'M/(2*sigma)*|x|^3': 'cubic convergence' },
       without: {
         'a perfect fit': {
           where: { r: 'A*x + c*(B*x)^2/2 + (I - A*pinv(A))*1_n' },
-          fails: on({ A: rows('1; 0'), B: rows('0; 1'), c: [0, 1], x: [0.1], lambda: 0 }),
-          why: 'what is left over bends, too',
+          counterexample: on({ A: rows('1; 0'), B: rows('0; 1'), c: [0, 1], x: [0.1], lambda: 0 }),
+          reason: 'what is left over bends, too',
         },
       },
     },
     damped: {
       claim: '|x + p| <= (lambda*|x| + sigma*M/2*|x|^2)/(sigma^2 + lambda) when lambda <= sigma^2',
       scale: '|x|',
-      says: 'a fixed damping leaves a fixed share',
-      attained: one(0.1),
-      wrong: { 'M/(2*sigma)*|x|^2': 'damping that costs nothing' },
+      summary: 'a fixed damping leaves a fixed share',
+      attainedAt: one(0.1),
+      mutants: { 'M/(2*sigma)*|x|^2': 'damping that costs nothing' },
     },
   },
 });

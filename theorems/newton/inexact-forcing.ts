@@ -8,8 +8,8 @@ const exact = (start: number) =>
 
 export default theorem({
   title: 'Inexact Newton',
-  says: 'Near a minimum, Newton steps solved to 1% leave at most about 1% of the gradient',
-  about:
+  summary: 'Near a minimum, Newton steps solved to 1% leave at most about 1% of the gradient',
+  notes:
     'eps is the relative residual at which the linear system is left, as conjugate gradients do in Hessian-free training.',
   source: ['dembo1982', 'boyd2004, Section 9.5.3'],
 
@@ -21,24 +21,24 @@ export default theorem({
   claims: {
     general: {
       claim: 'gradNorm <= eps*gradNormPrev + (1 + eps)^2*quadratic when k >= 1',
-      attained: [near(0.5), near(0.1)],
-      wrong: { quadratic: 'the error forgotten', 'eps^2*gradNormPrev + (1 + eps)^2*quadratic': 'the error squared' },
+      attainedAt: [near(0.5), near(0.1)],
+      mutants: { quadratic: 'the error forgotten', 'eps^2*gradNormPrev + (1 + eps)^2*quadratic': 'the error squared' },
     },
     'exact solves': {
       claim: 'gradNorm <= quadratic when k >= 1 and eps == 0',
-      says: 'near the minimum, exact steps double the correct digits',
-      near: { 0.99: exact(0.001) },
-      wrong: { 'M^2/mu^4*gradNormPrev^3': 'cubic convergence' },
+      summary: 'near the minimum, exact steps double the correct digits',
+      tightness: { 0.99: exact(0.001) },
+      mutants: { 'M^2/mu^4*gradNormPrev^3': 'cubic convergence' },
     },
   },
   without: {
-    'strongly-convex': { fails: on(exact(0.1), { mu: 4 }), why: 'four times the convexity there is' },
+    'strongly-convex': { counterexample: on(exact(0.1), { mu: 4 }), reason: 'four times the convexity there is' },
     'hessian-lipschitz': {
-      fails: on(holderHessian({ mu: 1, p: 0.5, start: 1e-3 }), relativeError({ eps: 0, kind: 'short' }), {
+      counterexample: on(holderHessian({ mu: 1, p: 0.5, start: 1e-3 }), relativeError({ eps: 0, kind: 'short' }), {
         T: 1,
         M: 1,
       }),
-      why: 'a curvature that changes infinitely fast at the minimizer',
+      reason: 'a curvature that changes infinitely fast at the minimizer',
     },
   },
 });

@@ -4,7 +4,7 @@ const barrier = (start: number) => on(logBarrier({ scale: 1, weights: [1], start
 
 export default theorem({
   title: 'Damped Newton, self-concordant',
-  says: 'Far from the minimum of a self-concordant loss, each damped Newton step gains a fixed amount',
+  summary: 'Far from the minimum of a self-concordant loss, each damped Newton step gains a fixed amount',
   source: ['nesterov1994', 'nesterov2018, Theorem 5.2.1'],
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
@@ -19,24 +19,24 @@ export default theorem({
   claims: {
     decrease: {
       claim: 'gap + s*(before - log(1 + before)) <= gapPrev when k >= 1',
-      attained: barrier(3),
-      wrong: { 'gap + s*before^2/2 <= gapPrev': 'the decrease of a quadratic' },
+      attainedAt: barrier(3),
+      mutants: { 'gap + s*before^2/2 <= gapPrev': 'the decrease of a quadratic' },
       without: {
-        'self-concordant': { fails: on(barrier(3), { s: 2 }), why: 'a barrier half as stiff as claimed' },
-        'short steps': { method: newton, fails: barrier(1.9), why: 'a full step overshoots' },
+        'self-concordant': { counterexample: on(barrier(3), { s: 2 }), reason: 'a barrier half as stiff as claimed' },
+        'short steps': { method: newton, counterexample: barrier(1.9), reason: 'a full step overshoots' },
       },
     },
     gap: {
       claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
-      says: 'near the end the decrement tells the gap',
-      attained: barrier(0.5),
-      wrong: { 'gap <= s*r^2/2': 'the gap of a quadratic' },
+      summary: 'near the end the decrement tells the gap',
+      attainedAt: barrier(0.5),
+      mutants: { 'gap <= s*r^2/2': 'the gap of a quadratic' },
     },
     next: {
       claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
-      says: 'and soon the digits double',
-      near: { 0.9: barrier(0.99) },
-      wrong: { 'before^2': 'half the constant' },
+      summary: 'and soon the digits double',
+      tightness: { 0.9: barrier(0.99) },
+      mutants: { 'before^2': 'half the constant' },
     },
   },
 });

@@ -4,8 +4,8 @@ const barrier = (start: number) => on(logBarrier({ scale: 1, weights: [1], start
 
 export default theorem({
   title: 'Full Newton, self-concordant',
-  says: 'On self-concordant losses, Newton converges quadratically once its decrement is below 0.38',
-  about: 'A step shrinks every decrement below (3 - sqrt(5))/2 = 0.38.',
+  summary: 'On self-concordant losses, Newton converges quadratically once its decrement is below 0.38',
+  notes: 'A step shrinks every decrement below (3 - sqrt(5))/2 = 0.38.',
   source: ['nesterov1994', 'nesterov2018, Theorem 5.2.2'],
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
@@ -19,9 +19,12 @@ export default theorem({
   where: { r: 'decrement/sqrt(s)', before: 'decrementPrev/sqrt(s)' },
   claim: 'r <= (before/(1 - before))^2 when k >= 1 and before < 1',
 
-  near: { 0.95: barrier(0.99) },
-  wrong: { 'before^2/2': 'half of what a barrier needs', 'before^3': 'cubic convergence' },
+  tightness: { 0.95: barrier(0.99) },
+  mutants: { 'before^2/2': 'half of what a barrier needs', 'before^3': 'cubic convergence' },
   without: {
-    'self-concordant': { fails: on(barrier(1.3), { s: 16 }), why: 'a barrier sixteen times as soft as claimed' },
+    'self-concordant': {
+      counterexample: on(barrier(1.3), { s: 16 }),
+      reason: 'a barrier sixteen times as soft as claimed',
+    },
   },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Cauchy decrease of a trust region',
-  says: 'The Cauchy point lowers the model by at least |g| min(R, |g|/|B|)/2',
-  about:
+  summary: 'The Cauchy point lowers the model by at least |g| min(R, |g|/|B|)/2',
+  notes:
     'It is the lowest point of the model along -g within the radius R; any step at least as good inherits the bound. The Hessian B may curve down.',
   source: ['powell1970', 'nocedal2006, Lemma 4.3'],
 
@@ -26,7 +26,7 @@ export default theorem({
   },
   claim: 'm(0_d) - m(p) >= |g|*min(R, |g|/|B|_2)/2',
 
-  attained: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
-  wrong: { '|g|*min(R, |g|/|B|_2)': 'the factor 1/2 forgotten', '|g|*R/2': 'as if the model did not curve' },
-  without: { 'the best step': { where: { tau: '1' }, why: 'all the way to the boundary' } },
+  attainedAt: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
+  mutants: { '|g|*min(R, |g|/|B|_2)': 'the factor 1/2 forgotten', '|g|*R/2': 'as if the model did not curve' },
+  without: { 'the best step': { where: { tau: '1' }, reason: 'all the way to the boundary' } },
 });

@@ -1,4 +1,4 @@
-import { experiment, norm, on, plus, quadratic, theorem, times } from 'boundlab';
+import { addScaled, experiment, norm, on, quadratic, tabulate, theorem } from 'boundlab';
 import { objectiveOf } from '../stability/examples.js';
 
 /** Two runs on x'Hx/2 + f(x), with H diagonal, whose starts differ in the first coordinate: there H is -gamma. */
@@ -8,12 +8,12 @@ const pair = experiment({
   run({ others, shift }, { world, machine, number, variant: { along } }) {
     const [{ slope }, eta] = [objectiveOf(machine), number('eta')];
     const linear = (x: readonly number[]) => x.map((xi, i) => (1 + (i ? -others[i % 3] : eta * number('gamma'))) * xi);
-    const step = (x: readonly number[]) => plus(linear(x), -eta, slope(x));
+    const step = (x: readonly number[]) => addScaled(linear(x), -eta, slope(x));
     let x = world.objective!.start;
     let y = x.map((xi, i) => (i === along ? xi + shift : xi));
-    return times(number('T') + 1, (k) => {
+    return tabulate(number('T') + 1, (k) => {
       if (k > 0) [x, y] = [step(x), step(y)];
-      return { k, apart: norm(plus(x, -1, y)) };
+      return { k, apart: norm(addScaled(x, -1, y)) };
     });
   },
 });
@@ -26,8 +26,8 @@ const against = on(quadratic({ spectrum: [1, 1], start: [1, 1] }), pair({ others
 
 export default theorem({
   title: 'Random starts avoid saddles',
-  says: 'Of all starts on a line down a strict saddle, at most one keeps gradient descent near it',
-  about:
+  summary: 'Of all starts on a line down a strict saddle, at most one keeps gradient descent near it',
+  notes:
     'Close enough to a strict saddle, every twice continuously differentiable loss is its quadratic part plus a ' +
     'function f of little curvature L. If no curvature of the saddle is above 2/eta, two runs that start on a line ' +
     'down it part at an exponential pace. So the starts that stay there have measure zero; for this the source ' +
@@ -48,10 +48,10 @@ export default theorem({
   },
   claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
 
-  near: { 0.97: against },
-  wrong: { '(1 + eta*gamma)^k*shift': { fails: against, why: 'the rate of the quadratic part alone' } },
+  tightness: { 0.97: against },
+  mutants: { '(1 + eta*gamma)^k*shift': { counterexample: against, reason: 'the rate of the quadratic part alone' } },
   without: {
-    'a line that leads down': { but: { along: 1 }, fails: against, why: 'across it two runs may meet' },
-    g: { fails: on(against, { g: 0.5 }), instead: 'shift', why: 'f fills the saddle up' },
+    'a line that leads down': { variant: { along: 1 }, counterexample: against, reason: 'across it two runs may meet' },
+    g: { counterexample: on(against, { g: 0.5 }), claim: 'shift', reason: 'f fills the saddle up' },
   },
 });

@@ -4,8 +4,8 @@ const quartic = (T: number) => on(flatBottom({ power: 4, weight: 1, start: [1] }
 
 export default theorem({
   title: 'Gradient descent under a KL inequality',
-  says: 'Under KL with exponent theta, the gap of descent is O(k^(-1/(2 theta - 1)))',
-  about:
+  summary: 'Under KL with exponent theta, the gap of descent is O(k^(-1/(2 theta - 1)))',
+  notes:
     'The Kurdyka-Lojasiewicz inequality asks for |∇f| >= g (gap/Delta)^theta below the level of the start. |x|^p ' +
     'has theta = 1 - 1/p: the flatter the minimum, the slower the rate.',
   source: ['lojasiewicz1963', 'absil2005', 'attouch2009', 'derived here: the constants'],
@@ -22,13 +22,16 @@ export default theorem({
   where: { pace: '(2*theta - 1)*g^2/(2*L*Delta)' },
   claim: 'gap <= Delta*(1 + pace*k)^(-1/(2*theta - 1))',
 
-  near: { 0.8: quartic(1) },
-  wrong: {
+  tightness: { 0.8: quartic(1) },
+  mutants: {
     'Delta*(1 + 6*pace*k)^(-1/(2*theta - 1))': 'six times the pace',
-    'Delta*(1 + pace*k)^(-2/(2*theta - 1))': { fails: quartic(100), why: 'twice the exponent' },
-    'Delta*0.9^k': { fails: quartic(100), why: 'a linear rate' },
+    'Delta*(1 + pace*k)^(-2/(2*theta - 1))': { counterexample: quartic(100), reason: 'twice the exponent' },
+    'Delta*0.9^k': { counterexample: quartic(100), reason: 'a linear rate' },
   },
   without: {
-    kl: { fails: on(gaussianDip({ start: 4 }), { T: 100, theta: 0.75, g: 1 }), why: 'far away there is no slope' },
+    kl: {
+      counterexample: on(gaussianDip({ start: 4 }), { T: 100, theta: 0.75, g: 1 }),
+      reason: 'far away there is no slope',
+    },
   },
 });

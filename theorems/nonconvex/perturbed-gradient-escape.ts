@@ -6,8 +6,8 @@ const kicked = (s: string) => ['u ~ normal', `x+ = x + ${s}*u if k = 0 else x - 
 
 export default theorem({
   title: 'Leaving a saddle after one random kick',
-  says: 'After one small random kick at a strict saddle, descent likely soon gets well below it',
-  about:
+  summary: 'After one small random kick at a strict saddle, descent likely soon gets well below it',
+  notes:
     'The first step is the kick, to y; the source kicks uniformly in a ball. The steps needed grow like log(1/s), ' +
     'so like log d. Regularizable serves to know the least curvature.',
   source: ['jin2017', 'derived here: the constants'],
@@ -37,15 +37,15 @@ export default theorem({
   claims: {
     below: {
       claim: 'P[f(x0) - f(x) >= R^2/(8*eta*T)] >= 1 - 2*delta when k == T and soon and small',
-      wrong: { 'when k == T and small': { fails: minimum, why: 'at a minimum, too' } },
+      mutants: { 'when k == T and small': { counterexample: minimum, reason: 'at a minimum, too' } },
     },
     fall: {
       claim: 'P[f(y) - f(x) >= max(R - |y - x0|, 0)^2/(2*eta*T)] >= 1 - delta when k == T and soon',
-      says: 'after a kick of any size, descent likely gains what it takes to leave the radius R',
-      wrong: { 'when k == T': { fails: minimum, why: 'at a minimum, too' } },
+      summary: 'after a kick of any size, descent likely gains what it takes to leave the radius R',
+      mutants: { 'when k == T': { counterexample: minimum, reason: 'at a minimum, too' } },
     },
   },
 
-  tried: [saddle, on(saddle, cosineWaves({ weights: [1, 0.9, 0.5, 1], start: [3.1, 3, 1, 0] }), { c: 0.1, T: 10 })],
-  without: { 'the kick': { method: kicked('0'), fails: saddle, why: 'it stays for ever' } },
+  examples: [saddle, on(saddle, cosineWaves({ weights: [1, 0.9, 0.5, 1], start: [3.1, 3, 1, 0] }), { c: 0.1, T: 10 })],
+  without: { 'the kick': { method: kicked('0'), counterexample: saddle, reason: 'it stays for ever' } },
 });

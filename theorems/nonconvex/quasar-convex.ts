@@ -2,7 +2,7 @@ import { absoluteValues, gradientDescent, huber, on, saturatingSquare, theorem }
 
 export default theorem({
   title: 'Quasar-convex functions',
-  says: 'If the slope towards x* is at least gamma times the gap, descent has the rate 1/(gamma k)',
+  summary: 'If the slope towards x* is at least gamma times the gap, descent has the rate 1/(gamma k)',
   source: ['hardt2018', 'hinder2020', 'derived here: the constant'],
 
   assumes: ['quasar-convex(gamma)', 'smooth(L)', 'minimizer'],
@@ -17,23 +17,23 @@ export default theorem({
     step: { 'x, x+': 'gamma*k + 1', 'quasar x': '1' },
   },
 
-  near: { 0.45: on(huber({ L: 1, kink: 1 / 21, start: 1 }), { T: 10 }) },
-  wrong: {
+  tightness: { 0.45: on(huber({ L: 1, kink: 1 / 21, start: 1 }), { T: 10 }) },
+  mutants: {
     '(L*D^2/5 + (1 - gamma)*Delta) / (gamma*(k - 1) + 1)': 'two fifths of the first term',
     'L*D^2 / (2*k^2)': 'a rate 1/k^2',
     'L*D^2 / (2*k)': {
-      fails: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168 }),
-      why: 'the bound of gamma = 1',
+      counterexample: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168 }),
+      reason: 'the bound of gamma = 1',
     },
   },
   without: {
     'quasar-convex': {
-      fails: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168, gamma: 1 }),
-      why: 'far away the slope says too little about the gap',
+      counterexample: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168, gamma: 1 }),
+      reason: 'far away the slope says too little about the gap',
     },
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      why: 'a kink: the steps jump over it',
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
+      reason: 'a kink: the steps jump over it',
     },
   },
 });

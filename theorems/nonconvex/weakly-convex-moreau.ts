@@ -9,8 +9,8 @@ const downhill = (start: number) =>
 
 export default theorem({
   title: 'Stochastic subgradients, weakly convex',
-  says: 'On weakly convex losses, stochastic subgradient steps find nearly stationary points',
-  about:
+  summary: 'On weakly convex losses, stochastic subgradient steps find nearly stationary points',
+  notes:
     'On the left stand the squared gradients of the Moreau envelope with parameter 1/(2 rho). Where one is small, the iterate is ' +
     'near a point with a small subgradient. With eta of the order 1/sqrt(k) the bound is of the order 1/sqrt(k).',
   source: 'davis2019',
@@ -22,11 +22,11 @@ export default theorem({
   where: { V: 'f(prox(f/(2*rho), x0)) + rho*|x0 - prox(f/(2*rho), x0)|^2 - f*' },
   claim: 'E[4*rho^2*mean_{j<k} |x_j - prox(f/(2*rho), x_j)|^2] <= 2*(V + rho*G^2*k*eta^2) / (k*eta) when k >= 1',
 
-  near: { 0.7: [on(downhill(2.3), { eta: 0.067, T: 60 }), on(downhill(2.58), { eta: 0.028, T: 200 })] },
-  wrong: {
+  tightness: { 0.7: [on(downhill(2.3), { eta: 0.067, T: 60 }), on(downhill(2.58), { eta: 0.028, T: 200 })] },
+  mutants: {
     '2*V / (k*eta)': {
-      fails: on(wells(2, 0.99), { eta: 0.3, T: 200 }),
-      why: 'no noise floor: a constant step does not converge',
+      counterexample: on(wells(2, 0.99), { eta: 0.3, T: 200 }),
+      reason: 'no noise floor: a constant step does not converge',
     },
     '2*rho*G^2*eta': 'the noise floor alone',
     '(V + rho*G^2*k*eta^2) / (k*eta)': 'the factor 2 forgotten, which the envelope’s curvature costs',
@@ -34,10 +34,13 @@ export default theorem({
     '2*(V + rho*G^2*k*eta^2) / (k*eta)^2': 'the total step squared',
   },
   without: {
-    'weakly-convex': { fails: on(wells(1, 0.05), { eta: 0.01, T: 120, rho: 1.05 }), why: 'a hill twice as sharp' },
+    'weakly-convex': {
+      counterexample: on(wells(1, 0.05), { eta: 0.01, T: 120, rho: 1.05 }),
+      reason: 'a hill twice as sharp',
+    },
     'bounded-second-moment': {
-      fails: on(wells(2, 0.3), { eta: 0.2, T: 400, G: 0.5 }),
-      why: 'slopes up to eight times as steep',
+      counterexample: on(wells(2, 0.3), { eta: 0.2, T: 400, G: 0.5 }),
+      reason: 'slopes up to eight times as steep',
     },
   },
 });

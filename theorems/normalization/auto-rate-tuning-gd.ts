@@ -4,8 +4,8 @@ const turning = (h: number, T: number, start = [1, 1]) => on(rayleighQuotient({ 
 
 export default theorem({
   title: 'Normalization tunes the learning rate',
-  says: 'On weights that feed a normalization, descent nears stationary points with any step size',
-  about:
+  summary: 'On weights that feed a normalization, descent nears stationary points with any step size',
+  notes:
     'The mean squared gradient falls at least like 1/k. Steps that are too long lengthen the weights, and longer ' +
     'weights feel less curvature. |x| |∇f(x)| is the gradient at the same network with weights of norm one.',
   source: ['arora2019', 'derived here: the constants'],
@@ -23,22 +23,24 @@ export default theorem({
   claims: {
     gradient: {
       claim: 'mean_{j<k} |x_j|^2*|∇f(x_j)|^2 <= L^2*B*(1 + B)/(h^2*k) when k >= 1',
-      wrong: {
-        'L^2/(8*k)': { fails: turning(0.01, 10), why: 'no price for short steps' },
+      mutants: {
+        'L^2/(8*k)': { counterexample: turning(0.01, 10), reason: 'no price for short steps' },
       },
     },
     norm: {
       claim: '|x|^2 <= (1 + B)*size^2',
-      says: 'weights grow, but not for ever',
-      near: { 0.24: turning(1000, 1) },
-      wrong: { '(1 + pi^2*h/2)*size^2': { fails: turning(1000, 1), why: 'the bound of short steps, for all' } },
+      summary: 'weights grow, but not for ever',
+      tightness: { 0.24: turning(1000, 1) },
+      mutants: {
+        '(1 + pi^2*h/2)*size^2': { counterexample: turning(1000, 1), reason: 'the bound of short steps, for all' },
+      },
     },
   },
   without: {
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
-      fails: turning(4, 10000),
-      why: 'held on their sphere, long steps never settle',
+      counterexample: turning(4, 10000),
+      reason: 'held on their sphere, long steps never settle',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Batch normalization: gradient',
-  says: 'Through batch normalization, a gradient loses its mean and its part along the outputs',
-  about: 'What is left is divided by the standard deviation of the inputs: widely spread inputs get small gradients.',
+  summary: 'Through batch normalization, a gradient loses its mean and its part along the outputs',
+  notes: 'What is left is divided by the standard deviation of the inputs: widely spread inputs get small gradients.',
   source: ['santurkar2018, Theorem 4.1', 'derived here: that it is an equality'],
 
   parameters: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
@@ -21,17 +21,17 @@ export default theorem({
     gradient: {
       claim: '∇f(x) = (g - mu(g) - <g, z(x)>*z(x)/m)/s(x)',
       scale: '|g|',
-      wrong: {
+      mutants: {
         '∇f(x) = (g - mu(g))/s(x)': 'the mean alone lost',
         '∇f(x) = g/s(x)': 'statistics of the batch taken for constants',
       },
     },
     length: {
       claim: '|∇f(x)|^2 = (|g|^2 - m*mu(g)^2 - <g, z(x)>^2/m)/s(x)^2',
-      says: 'so it is shorter',
+      summary: 'so it is shorter',
       scale: '|g|^2',
-      wrong: { '|g|^2/s(x)^2': 'nothing lost' },
+      mutants: { '|g|^2/s(x)^2': 'nothing lost' },
     },
   },
-  tried: on({ g: [1, 2, -1], x: [0, 1, 3] }),
+  examples: on({ g: [1, 2, -1], x: [0, 1, 3] }),
 });

@@ -2,7 +2,7 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Standardizing inputs is nearly optimal',
-  says: 'Unit variance gives d features a condition number within a factor d of the best rescaling',
+  summary: 'Unit variance gives d features a condition number within a factor d of the best rescaling',
   source: 'vandersluis1969',
 
   parameters: { n: '2..7', d: '2..5', X: '[-1, 1]^(n x d)', s: '[0.1, 10]^d' },
@@ -19,16 +19,19 @@ export default theorem({
   claims: {
     any: {
       claim: 'kappa(D*A*D) <= d*kappa(S*A*S)',
-      wrong: { '0.4*d*kappa(S*A*S)': 'less than half of it', 'kappa(S*A*S)/1.1': 'every other scale said to be worse' },
+      mutants: {
+        '0.4*d*kappa(S*A*S)': 'less than half of it',
+        'kappa(S*A*S)/1.1': 'every other scale said to be worse',
+      },
     },
     two: {
       claim: 'kappa(D*A*D) <= kappa(S*A*S) when d == 2',
-      says: 'two features have no better scale',
-      attained: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }),
-      wrong: {
+      summary: 'two features have no better scale',
+      attainedAt: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }),
+      mutants: {
         'kappa(A) <= kappa(S*A*S) when d == 2': {
-          fails: on({ X: rows('1 0; 0 0.1'), s: [0.1, 1] }),
-          why: 'data said to be best left alone',
+          counterexample: on({ X: rows('1 0; 0 0.1'), s: [0.1, 1] }),
+          reason: 'data said to be best left alone',
         },
       },
     },

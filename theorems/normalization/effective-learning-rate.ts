@@ -14,8 +14,8 @@ const runs = (rate: string) => [
 
 export default theorem({
   title: 'Effective learning rate',
-  says: 'On weights that feed a normalization, decay acts on SGD like a growing learning rate',
-  about:
+  summary: 'On weights that feed a normalization, decay acts on SGD like a growing learning rate',
+  notes:
     'x has weight decay; z has none, but a rate that grows exponentially. They differ by a positive factor, and so are the same ' +
     'network in every step. Only eta/|x|^2 matters: a start c times as long needs c^2 times the rate.',
   source: ['vanlaarhoven2017', 'li2020, Theorem 2.1'],
@@ -40,14 +40,21 @@ export default theorem({
   claim: '|x - (1 - eta*lambda)^k*z/c| = 0',
   scale: 'size',
 
-  wrong: { '|x - z/c| = 0': { fails: at, why: 'the same weights, not only the same network' } },
+  mutants: { '|x - z/c| = 0': { counterexample: at, reason: 'the same weights, not only the same network' } },
   without: {
     'the exponent 2k + 1': {
       method: runs('c^2*eta/(1 - eta*lambda)^k'),
-      fails: at,
-      why: 'a rate that grows only as fast as the weights shrink',
+      counterexample: at,
+      reason: 'a rate that grows only as fast as the weights shrink',
     },
-    'the square of c': { method: runs('c*eta/(1 - eta*lambda)^(2*k + 1)'), fails: at, why: 'c times the rate' },
-    'scale-invariant': { fails: on(guardedLinearUnits(data), values), why: 'a constant added to the variance' },
+    'the square of c': {
+      method: runs('c*eta/(1 - eta*lambda)^(2*k + 1)'),
+      counterexample: at,
+      reason: 'c times the rate',
+    },
+    'scale-invariant': {
+      counterexample: on(guardedLinearUnits(data), values),
+      reason: 'a constant added to the variance',
+    },
   },
 });

@@ -6,7 +6,7 @@ const guarded = on(guardedLinearUnits(data), { h: 0.3, c: 3, T: 4 });
 
 export default theorem({
   title: 'Weights under normalization',
-  says: 'Without weight decay, SGD can only lengthen the weights that feed a normalization',
+  summary: 'Without weight decay, SGD can only lengthen the weights that feed a normalization',
   source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
@@ -19,33 +19,36 @@ export default theorem({
   claims: {
     growth: {
       claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
-      says: 'the norm grows by Pythagoras in every step',
-      wrong: {
+      summary: 'the norm grows by Pythagoras in every step',
+      mutants: {
         '|x0|^2': 'the norm said to stay: true of the flow, not of steps',
         '|x|^2 <= |x0|^2': 'the norm said to shrink',
       },
       without: {
-        'scale-invariant': { fails: guarded, why: 'the gradient points outwards' },
+        'scale-invariant': { counterexample: guarded, reason: 'the gradient points outwards' },
         'gradient steps': {
           method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x) + 0.9*(x - x-)'],
-          fails: run,
-          why: 'momentum is not orthogonal',
+          counterexample: run,
+          reason: 'momentum is not orthogonal',
         },
       },
     },
     orthogonal: {
       claim: '<∇f(x), x> = 0',
-      says: 'the gradient is orthogonal to the weights',
+      summary: 'the gradient is orthogonal to the weights',
       scale: 'spread',
       without: {
-        'scale-invariant': { fails: guarded, why: 'a constant added to the variance: gradients point outwards' },
+        'scale-invariant': {
+          counterexample: guarded,
+          reason: 'a constant added to the variance: gradients point outwards',
+        },
       },
     },
     lengths: {
       claim: '|∇f(c*x) - ∇f(x)/c| = 0',
-      says: 'c times the weights, a c-th of the gradient',
+      summary: 'c times the weights, a c-th of the gradient',
       scale: 'spread/size',
-      wrong: {
+      mutants: {
         '|∇f(c*x) - c*∇f(x)| = 0': 'gradients that grow with the weights',
         '|∇f(c*x) - ∇f(x)| = 0': 'a gradient that does not feel the scale',
       },

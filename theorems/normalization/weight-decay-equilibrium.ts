@@ -5,8 +5,8 @@ const values = { h: 1, a: 0.1, T: 10 };
 
 export default theorem({
   title: 'Equilibrium of normalized weights',
-  says: 'While their norm stays, rate times decay alone sets how far normalized weights turn',
-  about:
+  summary: 'While their norm stays, rate times decay alone sets how far normalized weights turn',
+  notes:
     'Gradients lengthen the weights and decay shortens them; the two balance at the squared norm S. There a step ' +
     'turns the weights by about sqrt(2 eta lambda), the angle with the cosine 1 - eta lambda, whatever the loss.',
   source: ['vanlaarhoven2017', 'wan2021', 'derived here: the exact forms'],
@@ -25,17 +25,20 @@ export default theorem({
   claims: {
     size: {
       claim: '|x+|^2 = |x|^2 + eta*lambda*(2 - eta*lambda)*(S^2 - |x|^4)/|x|^2',
-      says: 'weights grow below S, and shrink above it',
-      wrong: { '|x|^2 + (eta^2*U^2 - 2*eta*lambda*|x|^4)/|x|^2': 'the formula of small steps' },
+      summary: 'weights grow below S, and shrink above it',
+      mutants: { '|x|^2 + (eta^2*U^2 - 2*eta*lambda*|x|^4)/|x|^2': 'the formula of small steps' },
     },
     turn: {
       claim: '<x+, x>/(|x+|*|x|) = (1 - eta*lambda)*|x|/|x+|',
-      says: 'the cosine of the angle that they turn in a step',
-      wrong: { '|x|/|x+|': 'the turn without decay', 'cos(eta*lambda)*|x|/|x+|': 'a turn as small as the decay' },
+      summary: 'the cosine of the angle that they turn in a step',
+      mutants: { '|x|/|x+|': 'the turn without decay', 'cos(eta*lambda)*|x|/|x+|': 'a turn as small as the decay' },
     },
   },
-  tried: on(normalizedLinearUnits(data), values),
+  examples: on(normalizedLinearUnits(data), values),
   without: {
-    'scale-invariant': { fails: on(guardedLinearUnits(data), values), why: 'a constant added to the variance' },
+    'scale-invariant': {
+      counterexample: on(guardedLinearUnits(data), values),
+      reason: 'a constant added to the variance',
+    },
   },
 });

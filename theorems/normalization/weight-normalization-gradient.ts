@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Weight normalization',
-  says: 'Weight normalization projects the gradient off the weights, and scales it by g/|x|',
-  about:
+  summary: 'Weight normalization projects the gradient off the weights, and scales it by g/|x|',
+  notes:
     'The weights are g x/|x|. Of the loss only its gradient a in the weights enters, so a linear one stands for all. As x grows, ' +
     'its steps shrink: too long a step corrects itself.',
   source: 'salimans2016, Section 2.1',
@@ -21,17 +21,17 @@ export default theorem({
     gradient: {
       claim: '|∇f(x) - g/|x|*(a - <a, x/|x|>*(x/|x|))| = 0',
       scale: 'g',
-      wrong: {
+      mutants: {
         '|∇f(x) - g/|x|*a| = 0': 'the part along x not removed',
         '|∇f(x) - (a - <a, x/|x|>*(x/|x|))| = 0': 'the scale forgotten',
       },
     },
     growth: {
       claim: '|x|^2 = |x0|^2 + eta^2*sum_{j<k} |∇f(x_j)|^2',
-      says: 'so gradient steps only ever lengthen x',
-      wrong: { '|x0|^2': 'a norm that stays' },
-      without: { 'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', why: 'weight decay on x' } },
+      summary: 'so gradient steps only ever lengthen x',
+      mutants: { '|x0|^2': 'a norm that stays' },
+      without: { 'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay on x' } },
     },
   },
-  tried: on({ g: 1, a: [1, 2, 0], x0: [1, 0.5, -0.5], eta: 0.3, T: 3 }),
+  examples: on({ g: 1, a: [1, 2, 0], x0: [1, 0.5, -0.5], eta: 0.3, T: 3 }),
 });

@@ -1,4 +1,4 @@
-import { activations, dot, experiment, layers, on, theorem, times } from 'boundlab';
+import { activations, dot, experiment, layers, on, tabulate, theorem } from 'boundlab';
 
 /** A ReLU network with one output, weights sqrt(2/fan-in) v with v of mean 0 and variance 1: the squared gradient in all v. */
 const network = experiment({
@@ -6,11 +6,11 @@ const network = experiment({
   only: { 'an input that is not nearly 0': ({ input }) => dot(input, input) > 0.01 },
   variant: { variance: 2 },
   run({ input, width, depth }, { random, variant: { variance } }) {
-    const units = [input.length, ...times(depth - 1, () => width), 1];
-    const weights = times(depth, (l) =>
-      times(units[l + 1], () => times(units[l], () => Math.sqrt(variance / units[l]) * random.normal())),
+    const units = [input.length, ...tabulate(depth - 1, () => width), 1];
+    const weights = tabulate(depth, (l) =>
+      tabulate(units[l + 1], () => tabulate(units[l], () => Math.sqrt(variance / units[l]) * random.normal())),
     );
-    const phi = times(depth, (l) => (l === depth - 1 ? activations.linear : activations.relu));
+    const phi = tabulate(depth, (l) => (l === depth - 1 ? activations.linear : activations.relu));
     const squared = layers(weights, phi)
       .gradients(input, [1])
       .map((slope, l) => (2 / units[l]) * dot(slope.flat(), slope.flat()));
@@ -20,8 +20,8 @@ const network = experiment({
 
 export default theorem({
   title: 'Tangent kernel of deep ReLU networks',
-  says: 'At random ReLU weights, each layer adds the same to the mean tangent kernel’s diagonal',
-  about:
+  summary: 'At random ReLU weights, each layer adds the same to the mean tangent kernel’s diagonal',
+  notes:
     'Exactly, at any width. Between two different inputs the kernel follows a recursion in their angle, layer by layer, and only in the limit of endless width.',
   source: ['jacot2018', 'he2015', 'derived here: equality for every width'],
 
@@ -34,13 +34,13 @@ export default theorem({
   },
   claim: 'E[kernel] = depth',
   // Signals vary as in init/he-forward-variance, forwards and backwards.
-  given: 'E[kernel^2] <= depth^2*(1 + 5/width)^depth',
-  wrong: { '1.3*depth': '30 percent more', '1': 'only one layer said to learn' },
+  samplingBound: 'E[kernel^2] <= depth^2*(1 + 5/width)^depth',
+  mutants: { '1.3*depth': '30 percent more', '1': 'only one layer said to learn' },
   without: {
     'weights of variance 2 over fan-in': {
-      but: { variance: 1 },
-      fails: on(network({ input: [1], width: 8, depth: 3 })),
-      why: 'half of it: hidden layers fade',
+      variant: { variance: 1 },
+      counterexample: on(network({ input: [1], width: 8, depth: 3 })),
+      reason: 'half of it: hidden layers fade',
     },
   },
 });

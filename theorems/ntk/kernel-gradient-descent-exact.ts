@@ -4,8 +4,8 @@ const at = on({ lambda: [1, 0.1], S: rows('0 1; 0 0'), y: [1, 0.5], eta: 0.5, k:
 
 export default theorem({
   title: 'Spectral bias of kernel training',
-  says: 'With a fixed kernel, the error along each eigenvector fades at the pace of its eigenvalue',
-  about:
+  summary: 'With a fixed kernel, the error along each eigenvector fades at the pace of its eigenvalue',
+  notes:
     'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
   source: ['jacot2018', 'folklore: Landweber iteration'],
 
@@ -29,15 +29,15 @@ export default theorem({
   claim: '|y - p_k|^2 = sum_i (1 - eta*lambda_i)^(2*k)*<v_i, y>^2',
   scale: '1',
 
-  wrong: {
-    'sum_i exp(-2*eta*lambda_i*k)*<v_i, y>^2': { fails: at, why: 'gradient flow for steps' },
-    '(1 - eta*mean_i lambda_i)^(2*k)*|y|^2': { fails: at, why: 'all patterns learned alike' },
+  mutants: {
+    'sum_i exp(-2*eta*lambda_i*k)*<v_i, y>^2': { counterexample: at, reason: 'gradient flow for steps' },
+    '(1 - eta*mean_i lambda_i)^(2*k)*|y|^2': { counterexample: at, reason: 'all patterns learned alike' },
   },
   without: {
     'a network that stays at its tangent': {
       where: { 'p_{t+1}': 'p_t - eta*(1 - p_t^2)*(K*((1 - p_t^2)*(p_t - y)))' },
-      fails: at,
-      why: 'a tanh behind the outputs changes the kernel',
+      counterexample: at,
+      reason: 'a tanh behind the outputs changes the kernel',
     },
   },
 });

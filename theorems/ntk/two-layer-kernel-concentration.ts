@@ -4,8 +4,8 @@ const leaning = on({ r: rows('1 0.2 0.2; 0.2 1 0.2; 0.2 0.2 1; 1 1 -0.5'), m: 50
 
 export default theorem({
   title: 'Tangent kernel of two ReLU layers',
-  says: 'The tangent kernel of m random ReLU units is likely within order 1/sqrt(m) of its mean',
-  about: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
+  summary: 'The tangent kernel of m random ReLU units is likely within order 1/sqrt(m) of its mean',
+  notes: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
   source: ['du2019', 'derived here: Hoeffding for each entry, and a union bound'],
 
   parameters: { n: '2..4', d: '2..4', r: '[-1, 1]^(n x d)', m: '10..60', delta: '{0.2, 0.1, 0.05}' },
@@ -34,26 +34,26 @@ export default theorem({
   claims: {
     concentration: {
       claim: 'P[|H - K|_F <= n*sqrt(log(2*n^2/delta)/(2*m))] >= 1 - delta',
-      wrong: {
+      mutants: {
         'n*sqrt(log(2*n^2/delta)/2)/m': 'a rate 1/m',
         '0.18*n*sqrt(log(2*n^2/delta)/(2*m))': 'below the quantile, at a quarter of the bound',
       },
       without: {
         'independent weights': {
           where: { w: '~ normal^d', W: "1_m*w'" },
-          why: 'all hidden units equal: no concentration at any width',
+          reason: 'all hidden units equal: no concentration at any width',
         },
       },
     },
     mean: {
       claim: 'E[H_{1,2}] = g*(pi - acos(g))/(2*pi)',
-      says: 'the kernel of infinite width is its mean',
-      given: 'min(0, g) <= H_{1,2} <= max(0, g)',
-      wrong: {
-        '(pi - acos(g))/(2*pi)': { fails: leaning, why: 'the product of the inputs forgotten' },
+      summary: 'the kernel of infinite width is its mean',
+      samplingBound: 'min(0, g) <= H_{1,2} <= max(0, g)',
+      mutants: {
+        '(pi - acos(g))/(2*pi)': { counterexample: leaning, reason: 'the product of the inputs forgotten' },
         'g*acos(g)/(2*pi)': 'the complementary angle',
       },
     },
   },
-  tried: leaning,
+  examples: leaning,
 });

@@ -5,8 +5,8 @@ const two = on({ r: rows('1 0; 1 1'), y: [1, -1], S: rows('0 1; 1 0'), h: 1, q: 
 
 export default theorem({
   title: 'Lazy training',
-  says: 'With a definite kernel, a wide network fits at a linear rate while its units hardly move',
-  about:
+  summary: 'With a definite kernel, a wide network fits at a linear rate while its units hardly move',
+  notes:
     'The source has ReLU units and a random start, whose kernel is near its mean: see ' +
     'ntk/two-layer-kernel-concentration. Smooth units need no chance, only a positive definite kernel at the start.',
   source: ['du2019, Theorem 4.1', 'derived here: for smooth units, with the constants'],
@@ -48,16 +48,16 @@ export default theorem({
   claims: {
     rate: {
       claim: '|e(U_k, V_k)| <= (1 - eta*lambda/2)^k*|y| when m >= 64*n^3*|y|^2/lambda^4',
-      wrong: {
-        '(1 - eta*lambda)^k*|y|': { fails: one(1, 3), why: 'the rate of an infinite width' },
-        'when m >= 1': { fails: on(one(3, 0), { k: 19 }), why: 'any width' },
+      mutants: {
+        '(1 - eta*lambda)^k*|y|': { counterexample: one(1, 3), reason: 'the rate of an infinite width' },
+        'when m >= 1': { counterexample: on(one(3, 0), { k: 19 }), reason: 'any width' },
       },
     },
     lazy: {
       claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
-      near: { 0.49: on(one(1, 3), { k: 19, h: 0.5 }) },
-      wrong: { '2*sqrt(n)/m*|y|/lambda': 'movement of order 1/m' },
+      tightness: { 0.49: on(one(1, 3), { k: 19, h: 0.5 }) },
+      mutants: { '2*sqrt(n)/m*|y|/lambda': 'movement of order 1/m' },
     },
   },
-  tried: two,
+  examples: two,
 });

@@ -6,47 +6,47 @@ const interval = (slopes: readonly number[]) =>
 
 export default theorem({
   title: 'Online gradient descent, steps 1/sqrt(t)',
-  says: 'Online gradient descent has regret at most 1.5 G diam sqrt(k) without knowing the horizon',
-  about: 'The exact worst case after 1, 2, 3, 5 rounds is 1, 1.5, 1.914, 2.642 times G diam.',
+  summary: 'Online gradient descent has regret at most 1.5 G diam sqrt(k) without knowing the horizon',
+  notes: 'The exact worst case after 1, 2, 3, 5 rounds is 1, 1.5, 1.914, 2.642 times G diam.',
   source: 'hazan2016, Theorem 3.1',
 
   assumes: ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent({ eta: 'diam/(G*sqrt(k + 1))' }),
   when: 'G > 0',
   claim: 'regret <= 1.5*diam*G*sqrt(k) when k >= 1',
-  because: [
+  proofSketch: [
     {
-      that: 'l(x) - l(x*) <= <∇l(x), x - x*>',
-      by: 'the loss of the round is convex; $x^\\star$ is any fixed decision',
-      needs: ['online-losses'],
+      statement: 'l(x) - l(x*) <= <∇l(x), x - x*>',
+      reason: 'the loss of the round is convex; $x^\\star$ is any fixed decision',
+      uses: ['online-losses'],
     },
     {
-      that: '<∇l(x), x - x*> <= (|x - x*|^2 - |x+ - x*|^2)/(2*eta_k) + eta_k*G^2/2',
-      by: 'one step; slopes are at most $G$, and projecting brings it closer',
-      needs: ['lipschitz-losses'],
+      statement: '<∇l(x), x - x*> <= (|x - x*|^2 - |x+ - x*|^2)/(2*eta_k) + eta_k*G^2/2',
+      reason: 'one step; slopes are at most $G$, and projecting brings it closer',
+      uses: ['lipschitz-losses'],
     },
     {
-      that: 'sum_{t<k} (|x_t - x*|^2/(2*eta_t) - |x_{t+1} - x*|^2/(2*eta_t)) <= diam*G*sqrt(k)/2',
-      by: 'steps shrink, and no distance exceeds $D_X$',
-      needs: ['bounded-set'],
+      statement: 'sum_{t<k} (|x_t - x*|^2/(2*eta_t) - |x_{t+1} - x*|^2/(2*eta_t)) <= diam*G*sqrt(k)/2',
+      reason: 'steps shrink, and no distance exceeds $D_X$',
+      uses: ['bounded-set'],
     },
     {
-      that: 'sum_{t<k} eta_t*G^2/2 <= diam*G*sqrt(k)',
-      by: 'the first $k$ of $1/\\sqrt t$ add up to less than $2\\sqrt k$',
+      statement: 'sum_{t<k} eta_t*G^2/2 <= diam*G*sqrt(k)',
+      reason: 'the first $k$ of $1/\\sqrt t$ add up to less than $2\\sqrt k$',
     },
   ],
 
-  near: { 0.66: on(interval([1]), { T: 1 }) },
-  wrong: {
+  tightness: { 0.66: on(interval([1]), { T: 1 }) },
+  mutants: {
     '0.6*diam*G*sqrt(k)': 'below what the first round can cost',
     '0.1*diam*G*sqrt(k)': 'a fifteenth',
-    'diam*G': { fails: on(interval([1, -1]), { T: 10 }), why: 'no growth with the rounds' },
+    'diam*G': { counterexample: on(interval([1, -1]), { T: 10 }), reason: 'no growth with the rounds' },
   },
   without: {
-    'bounded-set': { fails: on(interval([1]), { T: 1, diam: 1 }), why: 'half the diameter there is' },
+    'bounded-set': { counterexample: on(interval([1]), { T: 1, diam: 1 }), reason: 'half the diameter there is' },
     'lipschitz-losses': {
-      fails: on(interval([1, -1]), { T: 10, G: 0.1 }),
-      why: 'slopes ten times as large as claimed',
+      counterexample: on(interval([1, -1]), { T: 10, G: 0.1 }),
+      reason: 'slopes ten times as large as claimed',
     },
   },
 });

@@ -1,13 +1,13 @@
-import { identityMatrix, linearOnBox, on, onlineGradientDescent, theorem, times } from 'boundlab';
+import { identityMatrix, linearOnBox, on, onlineGradientDescent, tabulate, theorem } from 'boundlab';
 
 /** A cube with one loss for each of its T sides: every step of the balanced length runs along one, from corner to corner. */
 const cube = (T: number) =>
-  on(linearOnBox({ radius: 0.5, slopes: identityMatrix(T), start: times(T, () => 1) }), { s: 1, T });
+  on(linearOnBox({ radius: 0.5, slopes: identityMatrix(T), start: tabulate(T, () => 1) }), { s: 1, T });
 
 export default theorem({
   title: 'Online gradient descent, constant step',
-  says: 'On convex losses, tuned online gradient descent has regret at most of order sqrt(T)',
-  about: 'With eta = diam/(G sqrt(T)) the bound is G diam sqrt(T) after T rounds.',
+  summary: 'On convex losses, tuned online gradient descent has regret at most of order sqrt(T)',
+  notes: 'With eta = diam/(G sqrt(T)) the bound is G diam sqrt(T) after T rounds.',
   source: ['zinkevich2003', 'hazan2016, Chapter 3', 'derived here: the losses that attain it'],
 
   assumes: ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'],
@@ -23,8 +23,8 @@ export default theorem({
     scale: '2*eta',
   },
 
-  attained: [1, 2, 3, 4].map(cube),
-  wrong: {
+  attainedAt: [1, 2, 3, 4].map(cube),
+  mutants: {
     'diam^2/(4*eta) + eta*G^2*k/4': 'half the bound',
     'eta*G^2*k/2': 'the first term forgotten',
     'diam^2/(2*eta)': 'the second term forgotten',
@@ -32,12 +32,12 @@ export default theorem({
   },
   without: {
     'bounded-set': {
-      fails: on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { s: 0.1, T: 10, diam: 0.1 }),
-      why: 'a twentieth of the diameter there is',
+      counterexample: on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { s: 0.1, T: 10, diam: 0.1 }),
+      reason: 'a twentieth of the diameter there is',
     },
     'lipschitz-losses': {
-      fails: on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [0] }), { s: 10, T: 10, G: 0.1 }),
-      why: 'slopes ten times as large as is claimed',
+      counterexample: on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [0] }), { s: 10, T: 10, G: 0.1 }),
+      reason: 'slopes ten times as large as is claimed',
     },
   },
 });

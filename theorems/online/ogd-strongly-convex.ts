@@ -5,25 +5,25 @@ const oneTarget = squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: 0 }
 
 export default theorem({
   title: 'Online gradient descent, strongly convex',
-  says: 'On strongly convex losses, regret grows only like the logarithm of the rounds',
+  summary: 'On strongly convex losses, regret grows only like the logarithm of the rounds',
   source: 'hazan2007, Theorem 1',
 
   assumes: ['online-losses', 'strongly-convex-losses(mu)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent({ eta: '1/(mu*(k + 1))' }),
   claim: 'regret <= G^2/(2*mu)*(1 + log(k)) when k >= 1',
 
-  attained: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: -1 }), { T: 1 }),
-  wrong: {
+  attainedAt: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: -1 }), { T: 1 }),
+  mutants: {
     'G^2/(2*mu)': {
-      fails: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1, -1], start: -1 }), { T: 300 }),
-      why: 'no logarithm',
+      counterexample: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1, -1], start: -1 }), { T: 300 }),
+      reason: 'no logarithm',
     },
     'G^2/(4*mu)*(1 + log(k))': 'half the bound',
   },
   without: {
     'strongly-convex-losses': {
-      fails: on(oneTarget, { T: 300, mu: 30 }),
-      why: 'steps that fade long before the target',
+      counterexample: on(oneTarget, { T: 300, mu: 30 }),
+      reason: 'steps that fade long before the target',
     },
   },
 });

@@ -4,8 +4,8 @@ const slope = on(absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, star
 
 export default theorem({
   title: 'From regret to convergence',
-  says: 'On convex losses, average regret bounds the expected gap of the average iterate',
-  about:
+  summary: 'On convex losses, average regret bounds the expected gap of the average iterate',
+  notes:
     'The losses are the linear ones, <g_k, x>, of the sampled gradients. The first claim holds for any learner; ' +
     'here it is stated for projected SGD with steps of any length.',
   source: 'cesabianchi2004',
@@ -17,14 +17,14 @@ export default theorem({
   claims: {
     regret: {
       claim: 'E[avgGap] <= E[linearRegret]/k when k >= 1',
-      attained: on(slope, { c: 0.1, T: 5 }),
-      wrong: { '0.95*E[linearRegret]/k': 'a gap below the regret' },
+      attainedAt: on(slope, { c: 0.1, T: 5 }),
+      mutants: { '0.95*E[linearRegret]/k': 'a gap below the regret' },
     },
     rate: {
       claim: 'E[avgGap] <= (c + 1/c)*R*G/(2*sqrt(T)) when k == T',
-      says: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
-      attained: on(slope, { c: 1, T: 1 }),
-      wrong: { '(c + 1/c)*R*G/(2*T)': { fails: on(slope, { c: 1, T: 16 }), why: 'a rate 1/T' } },
+      summary: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
+      attainedAt: on(slope, { c: 1, T: 1 }),
+      mutants: { '(c + 1/c)*R*G/(2*T)': { counterexample: on(slope, { c: 1, T: 16 }), reason: 'a rate 1/T' } },
     },
   },
 });

@@ -1,4 +1,4 @@
-import { applyTransposed, norm, sum, times } from 'boundlab';
+import { applyTransposed, norm, sum, tabulate } from 'boundlab';
 
 /** A length of the step, with the loss and its slope there. */
 type Point = readonly [s: number, loss: number, slope: number];
@@ -26,6 +26,6 @@ export function means(
   off: number,
 ): number[] {
   const at = (s: number): Point => [s, f(s), slope(s)];
-  const all = times(80, (i) => nodes(at, off, [i / 4, i / 4 + 1 / 8, (i + 1) / 4].map(at))).flat();
+  const all = tabulate(80, (i) => nodes(at, off, [i / 4, i / 4 + 1 / 8, (i + 1) / 4].map(at))).flat();
   return [1, 2].map((i) => sum(all.map(([weight, point]) => weight * density(point[0]) * point[i])));
 }

@@ -1,4 +1,4 @@
-import { absoluteValues, dot, experiment, norm, on, plus, theorem } from 'boundlab';
+import { absoluteValues, addScaled, dot, experiment, norm, on, theorem } from 'boundlab';
 import { objectiveOf } from '../stability/examples.js';
 import { means } from './quadrature.js';
 
@@ -12,8 +12,8 @@ const step = experiment({
     const v = x.map((_, j) => direction[j % 3]);
     const before = f(x);
     const [change, slope] = means(
-      (s) => f(plus(x, s, v)) - before,
-      (s) => dot(gradient(plus(x, s, v)), v),
+      (s) => f(addScaled(x, s, v)) - before,
+      (s) => dot(gradient(addScaled(x, s, v)), v),
       density,
       1e-9 * number('G') * norm(v) + 1e-12 * Math.abs(before),
     );
@@ -24,8 +24,8 @@ const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), step(
 
 export default theorem({
   title: 'Steps of exponential length',
-  says: 'On average, a step of exponential length changes the loss by exactly the slope at its end',
-  about:
+  summary: 'On average, a step of exponential length changes the loss by exactly the slope at its end',
+  notes:
     'So a regret bound on these slopes bounds the mean change of a loss with kinks and hills. The length s is ' +
     'exponential with mean 1.',
   source: 'zhang2024scaling',
@@ -42,13 +42,13 @@ export default theorem({
   // What the integrals are off by.
   tolerance: 1e-5,
 
-  tried: kink,
-  wrong: { '1.001*slope': { fails: kink, why: 'one in a thousand off' } },
+  examples: kink,
+  mutants: { '1.001*slope': { counterexample: kink, reason: 'one in a thousand off' } },
   without: {
     'exponential lengths': {
-      but: { density: (s) => (s < 2 ? 1 / 2 : 0) },
-      fails: kink,
-      why: 'uniformly distributed lengths',
+      variant: { density: (s) => (s < 2 ? 1 / 2 : 0) },
+      counterexample: kink,
+      reason: 'uniformly distributed lengths',
     },
   },
 });

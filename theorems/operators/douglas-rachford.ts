@@ -1,8 +1,8 @@
-import { douglasRachford, on, separableLasso, theorem, times } from 'boundlab';
+import { douglasRachford, on, separableLasso, tabulate, theorem } from 'boundlab';
 
 /** The slowest coordinate remains; the solution is 1 in all of them, or 0 where they are not in the support. */
 const coordinates = (spectrum: number[], support: 0 | 1, weight: number, h: number) => {
-  const all = <N extends number>(value: N) => times(spectrum.length, () => value);
+  const all = <N extends number>(value: N) => tabulate(spectrum.length, () => value);
   return on(separableLasso({ spectrum, weight, support: all(support), values: all(1), dual: all(0), start: all(5) }), {
     h,
     T: 20,
@@ -15,8 +15,8 @@ const pinned = coordinates([1, 10], 0, 10, 20);
 
 export default theorem({
   title: 'Douglas-Rachford splitting, strongly convex',
-  says: 'Douglas-Rachford converges linearly if f is smooth and strongly convex',
-  about:
+  summary: 'Douglas-Rachford converges linearly if f is smooth and strongly convex',
+  notes:
     'The claim is about the steps x_k - x_{k-1}, so that no fixed point need be known. h is any closed convex ' +
     'function.',
   source: 'giselsson2017, Theorem 2',
@@ -46,11 +46,13 @@ export default theorem({
     },
   ],
 
-  attained: [flat, pinned],
-  wrong: {
+  attainedAt: [flat, pinned],
+  mutants: {
     '1/(1 + eta*mu) * movedPrev': 'short steps only',
     'eta*L/(1 + eta*L) * movedPrev': 'long steps only',
     'max(abs(1 - eta*mu), abs(1 - eta*L)) * movedPrev': 'the rate of the proximal gradient method',
   },
-  without: { 'strongly-convex': { fails: on(flat, { mu: 1 }), why: 'ten times the curvature that is there' } },
+  without: {
+    'strongly-convex': { counterexample: on(flat, { mu: 1 }), reason: 'ten times the curvature that is there' },
+  },
 });

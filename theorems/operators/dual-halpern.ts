@@ -2,8 +2,8 @@ import { on, reflectedAbsoluteValues, rotation, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Dual Halpern iteration',
-  says: 'The dual of Halpern’s iteration needs no anchor for the same best residual, 2 D/(T + 1)',
-  about:
+  summary: 'The dual of Halpern’s iteration needs no anchor for the same best residual, 2 D/(T + 1)',
+  notes:
     'No anchor, but the number of steps has to be planned. Halpern’s iteration has the same bound after every step, this one after ' +
     'the last only.',
   source: 'yoon2024',
@@ -14,16 +14,16 @@ export default theorem({
   symbols: { T: '$N$ steps, planned' },
   claim: 'residual <= 2*D/(T + 1) when k == T',
 
-  attained: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }),
-  wrong: {
+  attainedAt: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }),
+  mutants: {
     '2*D/(T + 2)': 'one step more than was made',
     '2*D/(k + 1) when k >= 1': 'the same after every step',
   },
   without: {
     'the last steps shorter': {
       method: 'x+ = T(x)',
-      fails: on(rotation({ angles: [0.5], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] }), { T: 20 }),
-      why: 'plain iteration goes round for ever',
+      counterexample: on(rotation({ angles: [0.5], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] }), { T: 20 }),
+      reason: 'plain iteration goes round for ever',
     },
   },
 });

@@ -6,8 +6,8 @@ const turning = (T: number) =>
 
 export default theorem({
   title: 'Krasnoselskii-Mann iteration, weight 1/2',
-  says: 'Half steps along a nonexpansive map make the residual fall at least like 1/sqrt(k)',
-  about: 'The same as the proximal point method of a monotone operator, whose resolvent is (I + T)/2.',
+  summary: 'Half steps along a nonexpansive map make the residual fall at least like 1/sqrt(k)',
+  notes: 'The same as the proximal point method of a monotone operator, whose resolvent is (I + T)/2.',
   source: ['lieder2018', 'gu2020'],
 
   assumes: ['nonexpansive@T', 'fixed-point'],
@@ -20,13 +20,16 @@ export default theorem({
     end: { 'x*, x': '1/2' },
   },
 
-  attained: ({ T }) => turning(T),
-  wrong: {
+  attainedAt: ({ T }) => turning(T),
+  mutants: {
     '2*D*sqrt((k/(k + 1))^(k + 1) / (k + 1))': 'an exponent one too large',
     '2*D/(k + 1)': 'the rate of the Halpern iteration',
   },
   without: {
-    averaging: { method: krasnoselskiiMann({ w: '1' }), why: 'a rotation goes round for ever' },
-    nonexpansive: { fails: on(expansion({ factor: 2, start: [1] }), { T: 10 }), why: 'a map that takes points apart' },
+    averaging: { method: krasnoselskiiMann({ w: '1' }), reason: 'a rotation goes round for ever' },
+    nonexpansive: {
+      counterexample: on(expansion({ factor: 2, start: [1] }), { T: 10 }),
+      reason: 'a map that takes points apart',
+    },
   },
 });

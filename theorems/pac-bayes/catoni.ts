@@ -16,7 +16,7 @@ const coins = (p: number, m: number, C: number) =>
 
 export default theorem({
   title: 'Catoni’s PAC-Bayes bound',
-  says: 'The further from the prior a model ends, the more data its risk bound needs',
+  summary: 'The further from the prior a model ends, the more data its risk bound needs',
   source: ['catoni2007'],
 
   experiment: posteriors,
@@ -31,13 +31,13 @@ export default theorem({
   },
   claim: 'P[for all Q: R <= (1 - exp(-C*r - (KL + log(1/delta))/n))/(1 - exp(-C))] >= 1 - delta',
 
-  tried: [coins(0.5, 1, 4), coins(0.5, 200, 1)],
-  wrong: {
+  examples: [coins(0.5, 1, 4), coins(0.5, 200, 1)],
+  mutants: {
     '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))': 'no KL: the best of 200 coins is not a fixed hypothesis',
     '(1 - exp(-C*r - (KL + log(1/delta))/n))/C': 'the denominator of small C for all C',
   },
   without: {
-    'a prior fixed before the data': { but: { fitted: true }, why: 'the prior set to the posterior' },
-    'losses in [0, 1]': { but: { range: 2 }, why: 'losses in [0, 2]' },
+    'a prior fixed before the data': { variant: { fitted: true }, reason: 'the prior set to the posterior' },
+    'losses in [0, 1]': { variant: { range: 2 }, reason: 'losses in [0, 2]' },
   },
 });

@@ -1,4 +1,4 @@
-import { design, dot, experiment, norm, normalCdf, on, sum, theorem, times } from 'boundlab';
+import { dot, experiment, loadDataset, norm, normalCdf, on, sum, tabulate, theorem } from 'boundlab';
 
 const POPULATION = 20;
 
@@ -11,10 +11,10 @@ const lines = experiment({
   run({ data }, { random, number }) {
     const [n, rho] = [number('n'), number('rho')];
     const s = rho / (Math.sqrt(number('k')) + Math.sqrt(Math.log(n)));
-    const { rows, targets } = design(data, 'classification', POPULATION, 2);
+    const { rows, targets } = loadDataset(data, 'classification', POPULATION, 2);
     const points = rows.map((x, i) => x.map((xi) => (targets[i] * xi) / norm(x)));
-    const shares = times(POPULATION, () => 0);
-    for (const _ of times(n, Number)) shares[random.index(POPULATION)] += 1 / n;
+    const shares = tabulate(POPULATION, () => 0);
+    for (const _ of tabulate(n, Number)) shares[random.index(POPULATION)] += 1 / n;
     const error = (angle: number): number => {
       const u = [Math.cos(angle), Math.sin(angle)];
       return sum(points.map((x, i) => (dot(u, x) <= 0 ? shares[i] : 0)));
@@ -43,8 +43,8 @@ const at = (n: number, rho: number) => on(lines({ data: 'iris' }), { n, rho, k: 
 
 export default theorem({
   title: 'Flat minima, by PAC-Bayes',
-  says: 'Risk under noise in the weights is at most the worst training error nearby plus a penalty',
-  about:
+  summary: 'Risk under noise in the weights is at most the worst training error nearby plus a penalty',
+  notes:
     'The maximum is what SAM minimizes. The radius is fixed before the data; the source pays a logarithm to fit the prior to the weights afterwards, and assumes that noise does not lower the risk. Tried on linear classifiers.',
   source: ['foret2021, Theorem 1', 'maurer2004', 'derived here: for a fixed prior'],
 
@@ -64,10 +64,10 @@ export default theorem({
   },
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
 
-  wrong: {
+  mutants: {
     'trained + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))': {
-      fails: at(1000, 12),
-      why: 'a sharp minimum: small weights, which the noise turns around',
+      counterexample: at(1000, 12),
+      reason: 'a sharp minimum: small weights, which the noise turns around',
     },
   },
 });

@@ -25,7 +25,7 @@ const many = (m: number) => coins(0.5, m, 60);
 
 export default theorem({
   title: 'PAC-Bayes in its kl form',
-  says: 'With high probability, test risk is near training risk if the posterior is near the prior',
+  summary: 'With high probability, test risk is near training risk if the posterior is near the prior',
   source: ['langford2001', 'maurer2004'],
 
   experiment: posteriors,
@@ -40,28 +40,34 @@ export default theorem({
   claims: {
     kl: {
       claim: 'P[for all Q: kl(r, R) <= (KL + log(2*sqrt(n)/delta))/n] >= 1 - delta',
-      wrong: {
-        'log(2*sqrt(n)/delta)/n': { fails: many(2000), why: 'no KL: the best of 2000 coins is not a fixed hypothesis' },
-        '(KL + log(1/delta))/(2*n)': { fails: coins(0.025, 1, 60), why: 'half the rate' },
+      mutants: {
+        'log(2*sqrt(n)/delta)/n': {
+          counterexample: many(2000),
+          reason: 'no KL: the best of 2000 coins is not a fixed hypothesis',
+        },
+        '(KL + log(1/delta))/(2*n)': { counterexample: coins(0.025, 1, 60), reason: 'half the rate' },
       },
       without: {
         'a prior fixed before the data': {
-          but: { fitted: true },
-          fails: many(200),
-          why: 'the prior set to the posterior',
+          variant: { fitted: true },
+          counterexample: many(200),
+          reason: 'the prior set to the posterior',
         },
       },
     },
     squareRoot: {
       claim: 'P[for all Q: R <= r + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
-      says: 'McAllester’s form, by Pinsker’s inequality',
-      wrong: { 'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': { fails: many(2000), why: 'no KL' } },
+      summary: 'McAllester’s form, by Pinsker’s inequality',
+      mutants: { 'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': { counterexample: many(2000), reason: 'no KL' } },
     },
     moment: {
       claim: 'moment <= 2*sqrt(n)',
-      says: 'Maurer’s lemma',
-      wrong: {
-        '1.3*sqrt(n)': { fails: coins(0.348, 1, 60), why: 'three percent below the exact maximum at n = 60' },
+      summary: 'Maurer’s lemma',
+      mutants: {
+        '1.3*sqrt(n)': {
+          counterexample: coins(0.348, 1, 60),
+          reason: 'three percent below the exact maximum at n = 60',
+        },
       },
     },
   },

@@ -5,8 +5,8 @@ const lax = on({ eps: 0.999, b: 0.01, q: 0.01 });
 
 export default theorem({
   title: 'Gaussian mechanism: enough noise',
-  says: 'For eps below 1, normal noise of sqrt(2 log(1.25/delta))/eps is (eps, delta)-private',
-  about:
+  summary: 'For eps below 1, normal noise of sqrt(2 log(1.25/delta))/eps is (eps, delta)-private',
+  notes:
     'Two data sets give the answers N(0, s^2) and N(1, s^2), in units of what one example can change. No event tells them ' +
     'apart better than an answer above t s. The left side is exact, and far below delta: less noise would do.',
   source: ['dwork2014', 'balle2018', 'balle2018sampling'],
@@ -29,23 +29,23 @@ export default theorem({
   claims: {
     noise: {
       claim: 'Phi(1/s - t) - exp(eps)*Phi(-t) <= delta',
-      near: { 0.2: lax },
-      wrong: { 'delta/10': { fails: lax, why: 'a tenth of the chance' } },
+      tightness: { 0.2: lax },
+      mutants: { 'delta/10': { counterexample: lax, reason: 'a tenth of the chance' } },
       without: {
-        eps: { fails: on(strict, { eps: 11 }), why: 'a weak promise, for which the noise is too small' },
+        eps: { counterexample: on(strict, { eps: 11 }), reason: 'a weak promise, for which the noise is too small' },
         'the sensitivity': {
           where: { s: 'sqrt(2*log(1.25/delta))/(2*eps)' },
-          fails: strict,
-          why: 'told half of what an example can change',
+          counterexample: strict,
+          reason: 'told half of what an example can change',
         },
       },
     },
     batch: {
       claim: 'q*Phi(1/s - t) + (1 - q)*Phi(-t) - (1 + q*(exp(eps) - 1))*Phi(-t) <= q*delta',
-      says: 'if each example is drawn with chance q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
-      near: { 0.2: lax },
-      wrong: { 'q^2*delta': { fails: lax, why: 'the square of the share' } },
+      summary: 'if each example is drawn with chance q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
+      tightness: { 0.2: lax },
+      mutants: { 'q^2*delta': { counterexample: lax, reason: 'the square of the share' } },
     },
   },
-  tried: strict,
+  examples: strict,
 });

@@ -6,8 +6,8 @@ const parabola = (T: number) =>
 
 export default theorem({
   title: 'Privacy of the last iterate',
-  says: 'On strongly convex losses, longer training soon costs no more privacy if only its end is seen',
-  about:
+  summary: 'On strongly convex losses, longer training soon costs no more privacy if only its end is seen',
+  notes:
     'x learns from a neighbouring data set, whose gradients differ by at most delta. y learns from f, and its steps are shifted so ' +
     'that it ends where x does. Normal noise of deviation s, the same in both runs and left out here, hides these shifts: the last ' +
     'iterates are at least as hard to tell apart as N(0, s^2) and N(m, s^2), where m^2 is the bound on S. On a parabola that is exact.',
@@ -30,26 +30,26 @@ export default theorem({
   claims: {
     exact: {
       claim: 'S <= (eta*delta)^2*(1 + c)*(1 - c^T)/((1 - c)*(1 + c^T))',
-      attained: [parabola(1), parabola(20)],
-      wrong: { '(eta*delta)^2': 'the price of one step' },
+      attainedAt: [parabola(1), parabola(20)],
+      mutants: { '(eta*delta)^2': 'the price of one step' },
     },
     limit: {
       claim: 'S <= (eta*delta)^2*(1 + c)/(1 - c)',
-      says: 'whatever the number of steps; publishing every iterate costs T (eta delta)^2',
-      near: { 0.95: parabola(40) },
-      wrong: { '(eta*delta)^2/(1 - c)': 'the factor 1 + c forgotten' },
+      summary: 'whatever the number of steps; publishing every iterate costs T (eta delta)^2',
+      tightness: { 0.95: parabola(40) },
+      mutants: { '(eta*delta)^2/(1 - c)': 'the factor 1 + c forgotten' },
     },
     ends: {
       claim: '|x - y| = 0 when k == T',
-      says: 'the shifts do make the runs meet',
+      summary: 'the shifts do make the runs meet',
       scale: 'eta*delta',
-      wrong: { 'when k >= 1': 'all iterates the same' },
+      mutants: { 'when k >= 1': 'all iterates the same' },
     },
   },
   without: {
     'strongly-convex': {
-      fails: on(parabola(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),
-      why: 'ten times the convexity there is',
+      counterexample: on(parabola(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),
+      reason: 'ten times the convexity there is',
     },
   },
 });

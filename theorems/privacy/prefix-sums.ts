@@ -1,9 +1,9 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Correlated noise for running sums',
-  says: 'Correlated noise keeps T running sums private at a price of log T instead of sqrt(T)',
-  about:
+  summary: 'Correlated noise keeps T running sums private at a price of log T instead of sqrt(T)',
+  notes:
     'Publish C (C g + noise), where each example counts in one term of g. The noise must hide the longest column of C, and reaches a ' +
     'sum through a row: the left side is the largest deviation of a sum, over that of one private term. For a thousand sums it is 3.3. ' +
     'The constant is (gamma + log 16)/pi with Euler’s gamma, rounded up.',
@@ -26,15 +26,15 @@ export default theorem({
   claims: {
     noise: {
       claim: '(max_{i<=T} |C_i|)*max_{j<=T} sqrt(sum_{i<=T} C_ij^2) <= log(T)/pi + 1.0663',
-      attained: on({ g: times(40, () => 1) }),
-      wrong: { 'log(T)/pi + 1': 'a little less' },
-      without: { 'the root': { where: { a_i: '1' }, why: 'the matrix of the sums itself' } },
+      attainedAt: on({ g: tabulate(40, () => 1) }),
+      mutants: { 'log(T)/pi + 1': 'a little less' },
+      without: { 'the root': { where: { a_i: '1' }, reason: 'the matrix of the sums itself' } },
     },
     sums: {
       claim: 'C*(C*g) = A*g',
       scale: '|g|',
-      says: 'without noise the sums are right',
-      wrong: { 'C*g = A*g': 'the matrix applied once' },
+      summary: 'without noise the sums are right',
+      mutants: { 'C*g = A*g': 'the matrix applied once' },
     },
   },
 });

@@ -1,8 +1,8 @@
-import { diagonal, on, theorem, times } from 'boundlab';
+import { diagonal, on, tabulate, theorem } from 'boundlab';
 
 const at = (scale: number, noise: number) =>
   on({
-    a: times(5, () => scale),
+    a: tabulate(5, () => scale),
     N: diagonal([0, 0, 0, 0, 0]),
     v: [1, 1, 1, 1, 1],
     e: [noise, 0, 0, 0, 0],
@@ -12,8 +12,8 @@ const at = (scale: number, noise: number) =>
 
 export default theorem({
   title: 'Iterative hard thresholding',
-  says: 'Under restricted isometry, iterative hard thresholding recovers sparse weights up to noise',
-  about:
+  summary: 'Under restricted isometry, iterative hard thresholding recovers sparse weights up to noise',
+  notes:
     'delta is the restricted isometry constant of A of the order 3 s: the most by which A changes the squared norm of a unit vector with so many entries.',
   source: ['blumensath2009', 'foucart2013, Theorem 6.18'],
 
@@ -49,16 +49,16 @@ export default theorem({
   },
   claim: '|x_k - w| <= rho^k*|w| + 2.18*|e|/(1 - rho) when rho < 1',
 
-  near: { 0.57: on(at(1.1, 0), { k: 1 }) },
-  wrong: {
-    'rho^k*|w|': { fails: at(1, 0.2), why: 'the noise forgotten' },
+  tightness: { 0.57: on(at(1.1, 0), { k: 1 }) },
+  mutants: {
+    'rho^k*|w|': { counterexample: at(1, 0.2), reason: 'the noise forgotten' },
     '(rho/2)^k*|w| + 2.18*|e|/(1 - rho)': 'twice the rate',
   },
   without: {
     'sparse truth': {
       where: { 'w_{i<=5}': 'v_i' },
-      fails: at(1, 0),
-      why: 'weights that belong there are removed for ever',
+      counterexample: at(1, 0),
+      reason: 'weights that belong there are removed for ever',
     },
   },
 });

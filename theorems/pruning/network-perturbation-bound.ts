@@ -1,17 +1,17 @@
-import { diagonal, identityMatrix, on, theorem, times } from 'boundlab';
+import { diagonal, identityMatrix, on, tabulate, theorem } from 'boundlab';
 
 /** k layers that pass on their input, each enlarged by a share. */
 const chain = (k: number, share: number) =>
   on({
     x: [1, 2, 0],
-    w: times(k, () => identityMatrix(3).flat()),
-    u: times(k, () => diagonal([share, share, share]).flat()),
+    w: tabulate(k, () => identityMatrix(3).flat()),
+    u: tabulate(k, () => diagonal([share, share, share]).flat()),
   });
 
 export default theorem({
   title: 'How much damage a network can take',
-  says: 'Relative errors e_l in the layers of a ReLU network compound to at most prod(1 + e_l) - 1',
-  about:
+  summary: 'Relative errors e_l in the layers of a ReLU network compound to at most prod(1 + e_l) - 1',
+  notes:
     'With e_l = |U_l|/|W_l| in spectral norms, and in units of |x| times the product of the |W_l|. The change U_l may come from pruning, from rounding, or from anything else.',
   source: ['neyshabur2018, Lemma 2', 'derived here: without its condition that the errors are small'],
 
@@ -38,16 +38,16 @@ export default theorem({
   },
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
 
-  attained: [chain(1, 0.5), chain(4, 0.3)],
-  wrong: {
+  attainedAt: [chain(1, 0.5), chain(4, 0.3)],
+  mutants: {
     '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'errors of layers said to add up only',
     '|x|*max_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'the error of one layer, whatever the depth',
   },
   without: {
     'no biases': {
       where: { 'phi(v)': 'max(v + 5*1_3, 0)' },
-      why: 'a bias carries a signal that the norm of the input knows nothing of',
+      reason: 'a bias carries a signal that the norm of the input knows nothing of',
     },
-    'units of slope at most 1': { where: { 'phi(v)': '4*max(v, 0)' }, why: 'units of slope 4' },
+    'units of slope at most 1': { where: { 'phi(v)': '4*max(v, 0)' }, reason: 'units of slope 4' },
   },
 });

@@ -5,8 +5,8 @@ const alike = on({ X: rows('1 1; 1 0'), w: [1, 1], v: [0, 2], q: 1 });
 
 export default theorem({
   title: 'Optimal brain surgeon',
-  says: 'At a quadratic’s minimum, pruning w_q at best costs w_q^2 over twice its entry of H^-1',
-  about:
+  summary: 'At a quadratic’s minimum, pruning w_q at best costs w_q^2 over twice its entry of H^-1',
+  notes:
     'So the cheapest weight need not be the smallest. Setting it to 0 and leaving the others alone costs H_qq w_q^2/2, the measure ' +
     'of optimal brain damage: as little only if no other weight shares curvature with it.',
   source: ['hassibi1993', 'lecun1990'],
@@ -30,14 +30,14 @@ export default theorem({
   claims: {
     least: {
       claim: 'f(z) >= w_q^2/(2*G_qq)',
-      attained: alike,
-      wrong: { 'H_qq*w_q^2/2': { fails: alike, why: 'the price of the weight alone' } },
+      attainedAt: alike,
+      mutants: { 'H_qq*w_q^2/2': { counterexample: alike, reason: 'the price of the weight alone' } },
     },
     surgeon: {
       claim: 'f(s) = w_q^2/(2*G_qq)',
       scale: 'H_qq*|w|^2',
-      says: 'and one change of the others costs no more',
-      wrong: { 'H_qq*w_q^2/2': 'the price of the weight alone' },
+      summary: 'and one change of the others costs no more',
+      mutants: { 'H_qq*w_q^2/2': 'the price of the weight alone' },
     },
   },
 });

@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const equal = (d: number, s: number, q: number) => on({ x: times(d, () => 1), s, p: 1, q });
+const equal = (d: number, s: number, q: number) => on({ x: tabulate(d, () => 1), s, p: 1, q });
 
 export default theorem({
   title: 'Stechkin’s inequality',
-  says: 'For p < q, pruning to s entries errs in l_q by at most s^(1/q - 1/p) times the l_p norm',
-  about: 'For p = 1 and q = 2 the bound is |x|_1/(2 sqrt(s)). The constant c is below 1, and the best possible.',
+  summary: 'For p < q, pruning to s entries errs in l_q by at most s^(1/q - 1/p) times the l_p norm',
+  notes: 'For p = 1 and q = 2 the bound is |x|_1/(2 sqrt(s)). The constant c is below 1, and the best possible.',
   source: 'foucart2013, Theorem 2.5',
 
   parameters: { d: '1..12', x: '[-1, 1]^d', s: '1..6', p: '[0.5, 2]', q: '[1, 4]' },
@@ -26,8 +26,8 @@ export default theorem({
   },
   claim: '|x - y|_q <= c*s^(1/q - 1/p)*|x|_p',
 
-  attained: [equal(2, 1, 2), equal(8, 4, 2), equal(6, 4, 3)],
-  wrong: {
+  attainedAt: [equal(2, 1, 2), equal(8, 4, 2), equal(6, 4, 3)],
+  mutants: {
     'c*(s + 1)^(1/q - 1/p)*|x|_p': 'one entry more',
     'c*s^(-1/p)*|x|_p': 'the rate of the largest error',
     'c*s^(1/q - 1/p)*|x|_q': 'the same norm on both sides',
@@ -35,8 +35,8 @@ export default theorem({
   without: {
     'the largest entries': {
       where: { r_i: 'i' },
-      fails: on({ x: [0, 0, 0, 1], s: 3, p: 1, q: 2 }),
-      why: 'the first entries kept in place of the largest',
+      counterexample: on({ x: [0, 0, 0, 1], s: 3, p: 1, q: 2 }),
+      reason: 'the first entries kept in place of the largest',
     },
   },
 });

@@ -5,8 +5,8 @@ const at = (s: number, r: number) => on({ p: 8, e: 0, s, r });
 
 export default theorem({
   title: 'Updates lost in bfloat16',
-  says: 'A bfloat16 weight ignores every update that is smaller than 1/512 of it',
-  about:
+  summary: 'A bfloat16 weight ignores every update that is smaller than 1/512 of it',
+  notes:
     'bfloat16 has p = 8 binary digits, float16 has 11, float32 has 24. What is lost once is lost each time: steps of 0.001, as Adam makes ' +
     'them, never move a bfloat16 weight above 1/2. Stochastic rounding keeps them in the mean.',
   source: ['zamirai2020', 'derived here: the two thresholds'],
@@ -34,13 +34,13 @@ export default theorem({
   claims: {
     lost: {
       claim: 'rounded = w when |u| < w/2^(p + 1)',
-      wrong: { 'when |u| < 1.01*w/2^(p + 1)': { fails: at(0.999, 0.504), why: 'one percent more' } },
+      mutants: { 'when |u| < 1.01*w/2^(p + 1)': { counterexample: at(0.999, 0.504), reason: 'one percent more' } },
     },
     felt: {
       claim: '(rounded - w)^2 >= (w/2^p)^2 when |u| > w/2^p',
-      says: 'and it feels every update that is larger than 1/256 of it',
-      wrong: { 'when |u| > 0.99*w/2^p': { fails: at(0, 0.995), why: 'one percent less' } },
+      summary: 'and it feels every update that is larger than 1/256 of it',
+      mutants: { 'when |u| > 0.99*w/2^p': { counterexample: at(0, 0.995), reason: 'one percent less' } },
     },
   },
-  tried: [at(0.3, 0.25), at(0.3, 1.5)],
+  examples: [at(0.3, 0.25), at(0.3, 1.5)],
 });

@@ -1,11 +1,11 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
-const halfway = on({ x: times(4, () => 1), w: times(4, () => 1), q: 2 });
+const halfway = on({ x: tabulate(4, () => 1), w: tabulate(4, () => 1), q: 2 });
 
 export default theorem({
   title: 'Rounding error of a neuron',
-  says: 'Over d weights, random rounding errors add up like sqrt(d), nearest ones at worst like d',
-  about: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
+  summary: 'Over d weights, random rounding errors add up like sqrt(d), nearest ones at worst like d',
+  notes: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
   source: ['gupta2015', 'derived here'],
 
   parameters: { d: '1..4', x: '[-3, 3]^d', w: '-12..12^d', q: '2..4' },
@@ -22,21 +22,21 @@ export default theorem({
   claims: {
     random: {
       claim: 'E[<s - w, x>^2] <= q^2/4*|x|^2',
-      attained: halfway,
-      wrong: { 'q^2/12*|x|^2': 'the variance of rounding to the nearest point' },
+      attainedAt: halfway,
+      mutants: { 'q^2/12*|x|^2': 'the variance of rounding to the nearest point' },
       without: {
         'independent rounding': {
           where: { s_i: 'q*floor((w_i + u_1 - 1)/q)' },
-          fails: halfway,
-          why: 'one random number for all weights',
+          counterexample: halfway,
+          reason: 'one random number for all weights',
         },
       },
     },
     nearest: {
       claim: '|<r - w, x>| <= q/2*|x|_1',
-      attained: halfway,
-      wrong: { 'q/2*|x|': 'errors to the nearest point said to cancel' },
+      attainedAt: halfway,
+      mutants: { 'q/2*|x|': 'errors to the nearest point said to cancel' },
     },
-    unbiased: { claim: 'E[<s - w, x>] = 0', wrong: { 'E[<r - w, x>] = 0': 'the same of the nearest point' } },
+    unbiased: { claim: 'E[<s - w, x>] = 0', mutants: { 'E[<r - w, x>] = 0': 'the same of the nearest point' } },
   },
 });

@@ -1,4 +1,4 @@
-import { outcomes, plus, sum, times } from 'boundlab';
+import { addScaled, outcomes, sum, tabulate } from 'boundlab';
 
 type Point = readonly number[];
 /** Of one coordinate: by how many cells it moves at least, and the chance that it moves by `further` more. */
@@ -17,10 +17,10 @@ export function gridWalk(
   const choices = outcomes([0, 1], start.length);
   let law = [{ cells: start.map(() => 0), chance: 1 }];
   const means: number[] = [];
-  return times(T, (k) => {
+  return tabulate(T, (k) => {
     const next = new Map<number | string, (typeof law)[number]>();
     const quantities = law.map(({ cells, chance }) => {
-      const { quantity, moves } = at(plus(start, spacing, cells));
+      const { quantity, moves } = at(addScaled(start, spacing, cells));
       for (const taken of k < T - 1 ? choices : []) {
         const both = moves.reduce((all, move, i) => all * (taken[i] ? move.chance : 1 - move.chance), chance);
         if (!(both > 0)) continue;

@@ -6,8 +6,8 @@ const second = on({ N: 4, c: [0.01, 3], A: rows('0 1; 0 0') });
 
 export default theorem({
   title: 'Rounding with feedback, on average',
-  says: 'Uniform weights: the mean squared error is about tr(D)/12 with feedback, tr(H)/12 without',
-  about:
+  summary: 'Uniform weights: the mean squared error is about tr(D)/12 with feedback, tr(H)/12 without',
+  notes:
     'The weights are independent and uniform on N evenly spaced points between two whole numbers. As N grows that is ' +
     'the uniform law of the source, and the terms in 1/N^2 vanish.',
   source: ['chee2023', 'derived here: on a grid'],
@@ -37,18 +37,20 @@ export default theorem({
   claims: {
     above: {
       claim: "E[(w - q)'*H*(w - q)] <= (1 + 2/N^2)*tr(D)/12",
-      near: { 0.99: second },
-      wrong: { 'tr(D)/12': { fails: second, why: 'no trace of the grid' } },
-      without: { feedback: { where: { q_j: 'floor(w_j + 1/2)' }, fails: second, why: 'tr(H) is twice tr(D) here' } },
+      tightness: { 0.99: second },
+      mutants: { 'tr(D)/12': { counterexample: second, reason: 'no trace of the grid' } },
+      without: {
+        feedback: { where: { q_j: 'floor(w_j + 1/2)' }, counterexample: second, reason: 'tr(H) is twice tr(D) here' },
+      },
     },
     below: {
       claim: "E[(w - q)'*H*(w - q)] >= (1 - 1/N^2)*tr(D)/12",
-      near: { 0.99: alike },
-      wrong: { '(1 - 1/N^2)*tr(H)/12': { fails: second, why: 'no gain from feedback' } },
+      tightness: { 0.99: alike },
+      mutants: { '(1 - 1/N^2)*tr(H)/12': { counterexample: second, reason: 'no gain from feedback' } },
     },
     nearest: {
       claim: "E[(w - p)'*H*(w - p)] = (1 - 1/N^2)*tr(H)/12 when mod(N, 2) = 0",
-      wrong: { '(1 - 1/N^2)*tr(D)/12': { fails: second, why: 'as good as with feedback' } },
+      mutants: { '(1 - 1/N^2)*tr(D)/12': { counterexample: second, reason: 'as good as with feedback' } },
     },
   },
   scale: 'tr(H)',

@@ -6,8 +6,8 @@ const half = on({ w: [0.5], c: [1], A: [[0]] });
 
 export default theorem({
   title: 'Rounding with feedback (GPTQ, QuIP)',
-  says: 'If later weights make up for roundings, unclipped, the squared error is at most tr(D)/4',
-  about:
+  summary: 'If later weights make up for roundings, unclipped, the squared error is at most tr(D)/4',
+  notes:
     'The first claim bounds the mean squared error of a neuron’s output. The grid has no ends: nothing is clipped. ' +
     'Any positive definite H has such factors. For strongly correlated inputs tr D can be far less than tr H.',
   source: 'chee2023',
@@ -31,16 +31,20 @@ export default theorem({
   claims: {
     error: {
       claim: "(w - q)'*H*(w - q) <= tr(D)/4",
-      attained: half,
-      wrong: { 'tr(D)/12': { fails: half, why: 'the mean over uniform weights' } },
+      attainedAt: half,
+      mutants: { 'tr(D)/12': { counterexample: half, reason: 'the mean over uniform weights' } },
       without: {
-        feedback: { where: { q_j: 'floor(w_j + 1/2)' }, fails: alike, why: 'each weight rounded to the nearest' },
+        feedback: {
+          where: { q_j: 'floor(w_j + 1/2)' },
+          counterexample: alike,
+          reason: 'each weight rounded to the nearest',
+        },
       },
     },
     traces: {
       claim: 'tr(D) <= tr(H)',
-      attained: half,
-      wrong: { 'tr(D) >= tr(H)': { fails: alike, why: 'nothing to gain' } },
+      attainedAt: half,
+      mutants: { 'tr(D) >= tr(H)': { counterexample: alike, reason: 'nothing to gain' } },
     },
   },
 });

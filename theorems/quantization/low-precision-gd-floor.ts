@@ -25,8 +25,8 @@ const between = kink(2, 0.02, 5000);
 
 export default theorem({
   title: 'Training in low precision',
-  says: 'With stochastic rounding, the bound of gradient descent has a floor that no step lowers',
-  about:
+  summary: 'With stochastic rounding, the bound of gradient descent has a floor that no step lowers',
+  notes:
     'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
     'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
     'however far that is from the minimizer.',
@@ -45,16 +45,16 @@ export default theorem({
   },
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
 
-  near: { 0.98: between },
-  wrong: {
-    'D^2/(2*eta*k) + eta*G^2/2': { fails: between, why: 'the bound without rounding' },
-    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { fails: between, why: 'half the floor' },
+  tightness: { 0.98: between },
+  mutants: {
+    'D^2/(2*eta*k) + eta*G^2/2': { counterexample: between, reason: 'the bound without rounding' },
+    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { counterexample: between, reason: 'half the floor' },
   },
   without: {
     'random rounding': {
-      but: { nearest: true },
-      fails: kink(0.3, 0.1, 20),
-      why: 'to the nearest point: it never moves',
+      variant: { nearest: true },
+      counterexample: kink(0.3, 0.1, 20),
+      reason: 'to the nearest point: it never moves',
     },
   },
 });

@@ -4,8 +4,8 @@ const at = (x: number) => on({ q: 1, x });
 
 export default theorem({
   title: 'Stochastic rounding',
-  says: 'Stochastic rounding to a grid of spacing q is unbiased, with a variance of at most q^2/4',
-  about:
+  summary: 'Stochastic rounding to a grid of spacing q is unbiased, with a variance of at most q^2/4',
+  notes:
     'So it keeps, on average, the small updates that nearest rounding loses. Over all places between two points of ' +
     'the grid the variance is q^2/6 in the mean, twice the squared error of nearest rounding.',
   source: 'gupta2015',
@@ -24,14 +24,18 @@ export default theorem({
       claim: '(1 - p)*below + p*(below + q) = x',
       scale: 'q + |x|',
       without: {
-        p: { parameters: { p: 'floor(x/q + 1/2) - floor(x/q)' }, fails: at(0.3), why: 'rounding to the nearest' },
+        p: {
+          parameters: { p: 'floor(x/q + 1/2) - floor(x/q)' },
+          counterexample: at(0.3),
+          reason: 'rounding to the nearest',
+        },
       },
     },
     variance: {
       claim: 'variance = q^2*p*(1 - p)',
       scale: 'q*(q + |x|)',
-      wrong: { 'q^2*p': 'the complementary factor forgotten' },
+      mutants: { 'q^2*p': 'the complementary factor forgotten' },
     },
-    worst: { claim: 'variance <= q^2/4', attained: at(0.5), wrong: { 'q^2/12': 'the variance of uniform dither' } },
+    worst: { claim: 'variance <= q^2/4', attainedAt: at(0.5), mutants: { 'q^2/12': 'the variance of uniform dither' } },
   },
 });

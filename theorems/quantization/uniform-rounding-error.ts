@@ -4,8 +4,8 @@ const halfway = on({ x: 0.5, q: 1, n: 1 });
 
 export default theorem({
   title: 'Rounding error',
-  says: 'Rounding to a grid of spacing q errs by at most q/2; evenly spread, q^2/12 in mean square',
-  about: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
+  summary: 'Rounding to a grid of spacing q errs by at most q/2; evenly spread, q^2/12 in mean square',
+  notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
   source: ['bennett1948', 'derived here: the remainder for n numbers'],
 
   parameters: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
@@ -19,22 +19,26 @@ export default theorem({
   claims: {
     mean: {
       claim: '|mean_{i=1}^{n} (r_i - y_i)^2 - q^2/12| <= q^2/(6*n^2)',
-      attained: [halfway, on(halfway, { n: 5 })],
-      wrong: { 'q^2/(6*n^3)': { fails: on(halfway, { n: 5 }), why: 'a remainder of the third order' } },
+      attainedAt: [halfway, on(halfway, { n: 5 })],
+      mutants: { 'q^2/(6*n^3)': { counterexample: on(halfway, { n: 5 }), reason: 'a remainder of the third order' } },
       without: {
         'numbers spread over a whole cell': {
           where: { y_i: 'x + q*i/(10*n)' },
-          fails: on(halfway, { n: 5 }),
-          why: 'all nearly half a step away',
+          counterexample: on(halfway, { n: 5 }),
+          reason: 'all nearly half a step away',
         },
       },
     },
     worst: {
       claim: 'max_{i=1}^{n} |r_i - y_i| <= q/2',
-      attained: halfway,
-      wrong: { 'q/4': { fails: halfway, why: 'half the worst error' } },
+      attainedAt: halfway,
+      mutants: { 'q/4': { counterexample: halfway, reason: 'half the worst error' } },
       without: {
-        'the nearest point': { where: { r_i: 'q*floor(y_i/q)' }, fails: on(halfway, { n: 5 }), why: 'rounding down' },
+        'the nearest point': {
+          where: { r_i: 'q*floor(y_i/q)' },
+          counterexample: on(halfway, { n: 5 }),
+          reason: 'rounding down',
+        },
       },
     },
   },

@@ -10,8 +10,8 @@ const valley = on(quadratic({ spectrum: [1, 0.05], start: [0.05, 1] }), relative
 
 export default theorem({
   title: 'Progress by the angle to the gradient',
-  says: 'On strongly convex losses, exact line searches at a fixed acute angle give a linear rate',
-  about:
+  summary: 'On strongly convex losses, exact line searches at a fixed acute angle give a linear rate',
+  notes:
     'Why any method converges whose steps keep an angle to the gradient, such as L-BFGS with a bounded condition number. A ' +
     'direction off by the share eps of the gradient is turned by an angle with the sine eps at most.',
   source: ['nocedal2006, Section 3.2', 'liu1989'],
@@ -28,11 +28,14 @@ export default theorem({
     step: { 'x, x+': '1', 'x*, x': 'mu/L*(1 - eps^2)', error: '1/(2*L)', search: '1/L - taken' },
   },
 
-  near: { 0.9: round(0.3) },
-  wrong: { '(1 - mu/L)^k * Delta': 'the angle forgotten', 'q^(2*k) * Delta': 'the factor squared' },
+  tightness: { 0.9: round(0.3) },
+  mutants: { '(1 - mu/L)^k * Delta': 'the angle forgotten', 'q^(2*k) * Delta': 'the factor squared' },
   without: {
-    'relative-error': { fails: on(round(0.9), { eps: 0.1 }), why: 'steps nearly sideways' },
-    smooth: { fails: on(valley, { L: 0.1 }), why: 'ten times the curvature that is claimed' },
-    'strongly-convex': { fails: on(valley, { mu: 0.9 }), why: 'a valley eighteen times flatter than claimed' },
+    'relative-error': { counterexample: on(round(0.9), { eps: 0.1 }), reason: 'steps nearly sideways' },
+    smooth: { counterexample: on(valley, { L: 0.1 }), reason: 'ten times the curvature that is claimed' },
+    'strongly-convex': {
+      counterexample: on(valley, { mu: 0.9 }),
+      reason: 'a valley eighteen times flatter than claimed',
+    },
   },
 });

@@ -4,8 +4,8 @@ const four = (phi: number) => on({ phi, e: [1, 1, 1, 1], z: [1, 1, 1, 1] });
 
 export default theorem({
   title: 'BFGS and DFP on a quadratic',
-  says: 'With exact line search, BFGS and DFP solve a quadratic in n steps and learn its Hessian',
-  about:
+  summary: 'With exact line search, BFGS and DFP solve a quadratic in n steps and learn its Hessian',
+  notes:
     'So does every mixture of their updates, the Broyden class; from the identity all make the steps of conjugate gradients. ' +
     'In the eigenvectors of the Hessian, with the minimizer 0. The eigenvalues differ and the start has a part along each, so that all n steps are needed.',
   source: ['dixon1972', 'nazareth1979', 'nocedal2006, Theorem 6.4'],
@@ -48,19 +48,19 @@ export default theorem({
     end: {
       claim: 'x_n = 0',
       scale: '|z|',
-      wrong: { 'x_{n-1} = 0': 'a step less' },
+      mutants: { 'x_{n-1} = 0': 'a step less' },
       without: {
-        'exact line search': { where: { s_t: 'p_t' }, why: 'steps of length 1' },
-        'an update': { where: { 'H_{t+1}': 'H_t' }, why: 'steepest descent zigzags' },
+        'exact line search': { where: { s_t: 'p_t' }, reason: 'steps of length 1' },
+        'an update': { where: { 'H_{t+1}': 'H_t' }, reason: 'steepest descent zigzags' },
       },
     },
-    inverse: { claim: 'H_n = A^-1', wrong: { 'H_{n-1} = A^-1': 'one update too few' } },
+    inverse: { claim: 'H_n = A^-1', mutants: { 'H_{n-1} = A^-1': 'one update too few' } },
     conjugate: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
       scale: '|z|',
-      says: 'the iterates are those of conjugate gradients',
-      wrong: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
+      summary: 'the iterates are those of conjugate gradients',
+      mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
     },
   },
-  tried: [four(0), four(1)],
+  examples: [four(0), four(1)],
 });

@@ -8,15 +8,17 @@ const valley = on(quadratic({ spectrum: [5, 0.1], start: [0.02, 1] }), { T: 1 })
 // 2*cos^2/(m*kappa*(1 + sqrt(kappa))).
 export default theorem({
   title: 'BFGS with exact line search: global rate',
-  says: 'With exact line search, BFGS converges linearly from any start on strongly convex losses',
-  about:
+  summary: 'With exact line search, BFGS converges linearly from any start on strongly convex losses',
+  notes:
     'From H_0 = I/L. This rate counts until the superlinear one sets in, which needs a Hessian that changes slowly.',
   source: ['jin2024', 'derived here: the constants'],
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactBfgs,
   parameters: { T: '1..6' },
   claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
-  near: { 0.9: valley },
-  wrong: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { fails: valley, why: 'an accelerated rate' } },
-  without: { 'strongly-convex': { fails: on(valley, { mu: 2.5 }), why: 'twenty-five times the convexity there is' } },
+  tightness: { 0.9: valley },
+  mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley, reason: 'an accelerated rate' } },
+  without: {
+    'strongly-convex': { counterexample: on(valley, { mu: 2.5 }), reason: 'twenty-five times the convexity there is' },
+  },
 });

@@ -5,8 +5,8 @@ const slanted = (u: number[]) => on({ s: [[1, 0]], u: [u], kappa: 100 });
 
 export default theorem({
   title: 'L-BFGS: bounded matrices',
-  says: 'On smooth strongly convex losses, the matrices of L-BFGS stay between two fixed bounds',
-  about:
+  summary: 'On smooth strongly convex losses, the matrices of L-BFGS stay between two fixed bounds',
+  notes:
     'Neither depends on the dimension. So with a line search L-BFGS converges linearly from any start: see ' +
     'quasi-newton/angle-linear-rate. The upper bound, exponential in the memory m, is generous.',
   source: ['liu1989', 'derived here: the constants'],
@@ -33,13 +33,13 @@ export default theorem({
   claims: {
     below: {
       claim: 'lambdaMin(H_m) >= 1/((m + 1)*kappa)',
-      near: { 0.9: slanted([-0.6, 0.8]) },
-      wrong: { '1/kappa': 'no smaller than the inverse of a Hessian' },
+      tightness: { 0.9: slanted([-0.6, 0.8]) },
+      mutants: { '1/kappa': 'no smaller than the inverse of a Hessian' },
     },
     above: {
       claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
-      says: 'and from above',
-      wrong: { '1': { fails: slanted([-0.99, 0.14]), why: 'no larger than the inverse of a Hessian' } },
+      summary: 'and from above',
+      mutants: { '1': { counterexample: slanted([-0.99, 0.14]), reason: 'no larger than the inverse of a Hessian' } },
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'L-BFGS on a quadratic',
-  says: 'On quadratics with exact line search, L-BFGS with any memory is conjugate gradients',
-  about:
+  summary: 'On quadratics with exact line search, L-BFGS with any memory is conjugate gradients',
+  notes:
     'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
   source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
 
@@ -43,13 +43,13 @@ export default theorem({
     iterates: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
       scale: '|z|',
-      wrong: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
+      mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
       without: {
-        memory: { where: { p_t: '-A*x_t' }, why: 'without any it is steepest descent' },
-        'exact line search': { where: { s_t: 'p_t' }, why: 'unit steps' },
+        memory: { where: { p_t: '-A*x_t' }, reason: 'without any it is steepest descent' },
+        'exact line search': { where: { s_t: 'p_t' }, reason: 'unit steps' },
       },
     },
-    end: { claim: 'x_n = 0', scale: '|z|', wrong: { 'x_{n-1} = 0': 'a step less' } },
+    end: { claim: 'x_n = 0', scale: '|z|', mutants: { 'x_{n-1} = 0': 'a step less' } },
   },
-  tried: on({ m: 1, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
+  examples: on({ m: 1, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
 });

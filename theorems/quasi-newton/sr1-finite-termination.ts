@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'SR1 without line search',
-  says: 'On a quadratic of n weights, SR1 ends within n + 1 unit steps if its updates are defined',
-  about:
+  summary: 'On a quadratic of n weights, SR1 ends within n + 1 unit steps if its updates are defined',
+  notes:
     'The minimizer is 0. From H_0 = I, which is above the inverse Hessian, a denominator is 0 only where u = 0 and no update is needed.',
   source: ['fiacco1968', 'nocedal2006, Theorem 6.1'],
 
@@ -31,12 +31,12 @@ export default theorem({
   claim: 'x_{n+1} = 0',
   scale: '|z|',
 
-  tried: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
-  wrong: { 'x_n = 0': 'a step less' },
+  examples: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
+  mutants: { 'x_n = 0': 'a step less' },
   without: {
     'the SR1 update': {
       where: { 'H_{t+1}': "H_t + (u_t*s_t' + s_t*u_t' - <u_t, y_t>*s_t*s_t'/<s_t, y_t>)/<s_t, y_t>" },
-      why: 'BFGS wants a line search',
+      reason: 'BFGS wants a line search',
     },
   },
 });

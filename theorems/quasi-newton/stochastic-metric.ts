@@ -5,8 +5,8 @@ const parabola = (B: number, at: { a: number; h: number; T: number }) =>
 
 export default theorem({
   title: 'SGD in a changing metric',
-  says: 'Stochastic quasi-Newton steps converge like SGD if their matrices stay bounded',
-  about:
+  summary: 'Stochastic quasi-Newton steps converge like SGD if their matrices stay bounded',
+  notes:
     'The proof takes any symmetric matrix with eigenvalues between a and b that is chosen before the sample, as ' +
     'those of L-BFGS are: see quasi-newton/lbfgs-bounded. Tried is the one with b along the last step and a across it.',
   source: ['byrd2016', 'bottou2018, Theorem 4.6', 'derived here: the constants'],
@@ -23,19 +23,19 @@ export default theorem({
   },
   claim: 'E[gap] <= floor + (1 - eta*mu*a)^k*(Delta - floor)',
 
-  attained: parabola(1, { a: 1, h: 1, T: 5 }),
-  wrong: {
+  attainedAt: parabola(1, { a: 1, h: 1, T: 5 }),
+  mutants: {
     '(1 - eta*mu*a)^k*Delta': 'no floor',
     'floor + (1 - eta*mu*b)^k*(Delta - floor)': {
-      fails: parabola(0.07, { a: 0.2, h: 1, T: 1 }),
-      why: 'the rate of the largest eigenvalue',
+      counterexample: parabola(0.07, { a: 0.2, h: 1, T: 1 }),
+      reason: 'the rate of the largest eigenvalue',
     },
   },
   without: {
     'a matrix chosen before the sample': {
       method: ['d = g(x)', 'x+ = x - eta*(b if <d, ∇f(x)> < 0 else a)*d'],
-      fails: parabola(3.5, { a: 0.2, h: 0.1, T: 5 }),
-      why: 'samples that point uphill weigh more, and pull the run their way',
+      counterexample: parabola(3.5, { a: 0.2, h: 0.1, T: 5 }),
+      reason: 'samples that point uphill weigh more, and pull the run their way',
     },
   },
 });

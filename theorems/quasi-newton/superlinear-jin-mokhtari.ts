@@ -4,8 +4,8 @@ const line = (delta: number, eps: number) => on({ b: [[1]], B: [[1]], z: [1], de
 
 export default theorem({
   title: 'BFGS from a good first Hessian',
-  says: 'Near the minimizer and from a good first Hessian, BFGS is superlinear from the first step on',
-  about:
+  summary: 'Near the minimizer and from a good first Hessian, BFGS is superlinear from the first step on',
+  notes:
     'Unit steps, in coordinates where the Hessian at the minimizer 0 is I, and is 1-Lipschitz; |x|^2/2 plus cubes of ' +
     'linear forms are tried. Neither the dimension nor the condition number enters the rate.',
   source: 'jin2023',
@@ -46,12 +46,12 @@ export default theorem({
   },
   claim: '|x_k| <= (1/k)^(k/2)*|x_0|',
 
-  wrong: {
-    '(1/7)^k*|x_0|': { fails: line(1 / 7, 0.02), why: 'the error of the first guess, again and again' },
-    '(1/k)^(2*k)*|x_0|/10': { fails: line(1 / 7, 0.02), why: 'four times the exponent' },
+  mutants: {
+    '(1/7)^k*|x_0|': { counterexample: line(1 / 7, 0.02), reason: 'the error of the first guess, again and again' },
+    '(1/k)^(2*k)*|x_0|/10': { counterexample: line(1 / 7, 0.02), reason: 'four times the exponent' },
   },
   without: {
-    delta: { fails: line(10 / 7, 0.02), why: 'a guess ten times as bad' },
-    eps: { fails: line(1 / 7, 10), why: 'far from the minimizer the Hessian is another' },
+    delta: { counterexample: line(10 / 7, 0.02), reason: 'a guess ten times as bad' },
+    eps: { counterexample: line(1 / 7, 10), reason: 'far from the minimizer the Hessian is another' },
   },
 });

@@ -4,8 +4,8 @@ const wide = (phi: number, k: number) => on({ a: [0.05, 0.136, 0.368, 1], z: [3,
 
 export default theorem({
   title: 'BFGS and DFP with unit steps',
-  says: 'On a quadratic, BFGS and DFP with unit steps converge superlinearly',
-  about:
+  summary: 'On a quadratic, BFGS and DFP with unit steps converge superlinearly',
+  notes:
     'In the eigenvectors of the Hessian, with the minimizer 0 and L = 1, from H_0 = I/L. The first bound begins to ' +
     'count after n kappa steps, the second after the order of n log(kappa), that of DFP after n kappa^2.',
   source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
@@ -40,28 +40,30 @@ export default theorem({
   claims: {
     bfgs: {
       claim: 'lambda_k <= (n*kappa/k)^(k/2)*lambda_0 when phi == 1',
-      wrong: { '(n/k)^(k/2)*lambda_0': { fails: wide(1, 12), why: 'the condition number forgotten' } },
+      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(1, 12), reason: 'the condition number forgotten' } },
     },
     sharper: {
       claim: 'lambda_k <= (2*(kappa^(n/k) - 1))^(k/2)*sqrt(kappa)*lambda_0 when phi == 1',
-      wrong: {
+      mutants: {
         '(kappa^(1/k) - 1)^(k/2)*sqrt(kappa)*lambda_0': {
-          fails: wide(1, 10),
-          why: 'the number of weights and the 2 forgotten',
+          counterexample: wide(1, 10),
+          reason: 'the number of weights and the 2 forgotten',
         },
       },
     },
     dfp: {
       claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
-      says: 'for DFP and every mixture',
-      wrong: { '(n/k)^(k/2)*lambda_0': { fails: wide(0, 12), why: 'the condition number forgotten' } },
+      summary: 'for DFP and every mixture',
+      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(0, 12), reason: 'the condition number forgotten' } },
     },
     linear: {
       claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
-      says: 'until then, the rate of gradient descent',
-      attained: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
-      wrong: { '(1 - 1/kappa)^(2*k)*lambda_0': 'twice the rate' },
-      without: { 'H_0 = I/L': { where: { H_0: '10*I_n' }, fails: wide(1, 1), why: 'a first step ten times as long' } },
+      summary: 'until then, the rate of gradient descent',
+      attainedAt: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
+      mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'twice the rate' },
+      without: {
+        'H_0 = I/L': { where: { H_0: '10*I_n' }, counterexample: wide(1, 1), reason: 'a first step ten times as long' },
+      },
     },
   },
 });

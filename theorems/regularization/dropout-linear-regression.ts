@@ -4,7 +4,7 @@ const at = on({ X: [[1, 2]], y: [1], w: [0.5, -0.3], p: 0.8 });
 
 export default theorem({
   title: 'Dropout is ridge regression',
-  says: 'In linear regression, dropout is on average a ridge penalty weighted by the size of inputs',
+  summary: 'In linear regression, dropout is on average a ridge penalty weighted by the size of inputs',
   source: ['srivastava2014, Section 9.1', 'wager2013'],
 
   parameters: { n: '1..3', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', p: '[0.1, 0.95]' },
@@ -22,8 +22,8 @@ export default theorem({
   },
   claim: 'sum_{s=1}^{2^d} P(b(s))*|y - X*(b(s)*w)/p|^2 = |y - X*w|^2 + (1 - p)/p*sum_j w_j^2*sum_i X_ij^2',
 
-  tried: at,
-  wrong: {
+  examples: at,
+  mutants: {
     '|y - X*w|^2 + p*(1 - p)*sum_j w_j^2*sum_i X_ij^2': 'the variance of a mask that is not rescaled',
     '|y - X*w|^2 + (1 - p)/p*|w|^2': 'plain weight decay',
     '|y - X*w|^2': 'dropout said to leave linear models alone',
@@ -31,8 +31,8 @@ export default theorem({
   without: {
     'independent masks': {
       where: { 'P(m)': 'p*(|m|_1 == d) + (1 - p)*(|m|_1 == 0)' },
-      fails: at,
-      why: 'all inputs dropped together',
+      counterexample: at,
+      reason: 'all inputs dropped together',
     },
   },
 });

@@ -4,8 +4,8 @@ const at = on({ X: rows('1 2; 0 1'), y: [1, 0], w: [0.5, -0.3], A: rows('1 0; 1 
 
 export default theorem({
   title: 'Input noise is Tikhonov regularization',
-  says: 'In linear regression, noise on the inputs is on average exactly a quadratic penalty',
-  about:
+  summary: 'In linear regression, noise on the inputs is on average exactly a quadratic penalty',
+  notes:
     'Only the mean and the covariance of the noise count. For C = s^2 I the penalty is n s^2 |w|^2, so training on noisy copies is ridge regression.',
   source: 'bishop1995',
 
@@ -24,10 +24,12 @@ export default theorem({
     A: 'any matrix',
   },
   claim: "E[|y - (X + Z)*w|^2] = |y - X*w|^2 + n*w'*C*w",
-  wrong: {
+  mutants: {
     "|y - X*w|^2 + w'*C*w": 'once for the whole sample',
     '|y - X*w|^2 + n*sum_j C_jj*w_j^2': 'correlations of the noise forgotten',
   },
-  without: { 'noise of mean zero': { where: { Z: 'S*A + 1_{n,d}/10' }, fails: at, why: 'noise of mean 0.1' } },
-  tried: at,
+  without: {
+    'noise of mean zero': { where: { Z: 'S*A + 1_{n,d}/10' }, counterexample: at, reason: 'noise of mean 0.1' },
+  },
+  examples: at,
 });

@@ -4,8 +4,8 @@ const best = on({ z: [Math.log(28), 0, 0], eps: 0.1 });
 
 export default theorem({
   title: 'Label smoothing',
-  says: 'With label smoothing, the best logits differ by log(1 + d (1 - eps)/eps), not by infinity',
-  about: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
+  summary: 'With label smoothing, the best logits differ by log(1 + d (1 - eps)/eps), not by infinity',
+  notes: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
   source: ['szegedy2016', 'muller2019'],
 
   parameters: { d: '2..8', z: '[-6, 6]^d', eps: '[0.01, 0.9]' },
@@ -28,9 +28,9 @@ export default theorem({
   },
   claim: 'L(z) >= L(b) + |p(z) - y|_1^2/2',
 
-  attained: best,
-  wrong: {
-    'log(d)': { fails: best, why: 'no better than guessing' },
-    'L(b) + |p(z) - y|_1^2': { fails: on({ z: [0, 0], eps: 0.5 }), why: 'twice Pinsker’s constant' },
+  attainedAt: best,
+  mutants: {
+    'log(d)': { counterexample: best, reason: 'no better than guessing' },
+    'L(b) + |p(z) - y|_1^2': { counterexample: on({ z: [0, 0], eps: 0.5 }), reason: 'twice Pinsker’s constant' },
   },
 });

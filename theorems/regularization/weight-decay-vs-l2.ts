@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Weight decay is not L2 for Adam',
-  says: 'If weights have step sizes of their own, no L2 term makes the step of weight decay',
-  about:
+  summary: 'If weights have step sizes of their own, no L2 term makes the step of weight decay',
+  notes:
     'The angle is 0 only if all weights that are not 0 have the same scale, as in plain SGD. Adam’s scales are the sizes of the ' +
     'gradients: an L2 term shrinks weights with large gradients less. The scales are taken as given, as in the source.',
   source: ['loshchilov2019, Propositions 1 to 3', 'derived here: the distance'],
@@ -38,14 +38,14 @@ export default theorem({
   claims: {
     apart: {
       claim: '|u - v|^2 >= (eta*lambda)^2*|w|^2*(1 - cosine^2)',
-      attained: on({ w: [1, 1], g: [1, 0], s: [1, 0.5], eta: 0.5, lambda: 1, c: 0.6 }),
-      wrong: { '(eta*lambda)^2*|w|^2*(1 - cosine^2/2)': 'a difference even where all scales are equal' },
+      attainedAt: on({ w: [1, 1], g: [1, 0], s: [1, 0.5], eta: 0.5, lambda: 1, c: 0.6 }),
+      mutants: { '(eta*lambda)^2*|w|^2*(1 - cosine^2/2)': 'a difference even where all scales are equal' },
     },
     weighted: {
       claim: 'u = w - eta*(g + lambda*s*w)/s',
-      says: 'decay is the penalty that weighs each square by its scale',
+      summary: 'decay is the penalty that weighs each square by its scale',
       scale: '1',
-      wrong: { 'u = w - eta*(g + lambda*w)/s': 'the plain L2 term' },
+      mutants: { 'u = w - eta*(g + lambda*w)/s': 'the plain L2 term' },
     },
   },
 });

@@ -9,8 +9,8 @@ const at = (N: number, t: number) => on(model({}), { a: 2, b: 1.5, N, t });
 
 export default theorem({
   title: 'Compute-optimal size on a power law',
-  says: 'On a power-law quadratic, compute C is best spent on a size of order C^(1/(1 + a))',
-  about:
+  summary: 'On a power-law quadratic, compute C is best spent on a size of order C^(1/(1 + a))',
+  notes:
     'With the compute C = N t, the best loss is of the order C^((1 - b)/(1 + a)). For a > 1 most extra compute should buy steps. ' +
     'There is no noise here; for ' +
     'language models the second source measures exponents near 1/2 for size and data.',
@@ -32,19 +32,19 @@ export default theorem({
   claims: {
     frontier: {
       claim: 'loss >= (n + 1)^(1 - b)/(4*(b - 1))',
-      says: 'no split of the compute gets below a power law',
-      near: { 0.45: on(at(10, 250), { a: 3, b: 1.2 }) },
-      wrong: { '(n + 1)^(1 - b)/(b - 1)': { fails: at(100, 2500), why: 'four times as much' } },
+      summary: 'no split of the compute gets below a power law',
+      tightness: { 0.45: on(at(10, 250), { a: 3, b: 1.2 }) },
+      mutants: { '(n + 1)^(1 - b)/(b - 1)': { counterexample: at(100, 2500), reason: 'four times as much' } },
     },
     optimal: {
       claim: 'loss <= K*N^(1 - b) when N <= n',
-      says: 'and the size n reaches it, up to a constant',
-      near: { 0.7: at(100, 3000) },
-      wrong: {
-        'when N >= 1': { fails: at(300, 3), why: 'size alone said to count' },
-        'K*n^(1 - b)': { fails: at(3, 3000), why: 'a small model, trained long' },
+      summary: 'and the size n reaches it, up to a constant',
+      tightness: { 0.7: at(100, 3000) },
+      mutants: {
+        'when N >= 1': { counterexample: at(300, 3), reason: 'size alone said to count' },
+        'K*n^(1 - b)': { counterexample: at(3, 3000), reason: 'a small model, trained long' },
       },
     },
   },
-  tried: [at(2, 1), at(10, 25), at(100, 2500)],
+  examples: [at(2, 1), at(10, 25), at(100, 2500)],
 });

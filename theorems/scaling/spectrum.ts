@@ -1,4 +1,4 @@
-import { sum, times } from 'boundlab';
+import { sum, tabulate } from 'boundlab';
 
 /** Directions up to the one numbered `end` that have about one curvature, and their share of the loss. */
 export interface SpectralBand {
@@ -10,9 +10,9 @@ export interface SpectralBand {
 /** Curvatures i^-a with their shares i^-b of the loss, to i = 300 one by one, then in groups a hundredth wide, without end. */
 export function spectrum(a: number, b: number): SpectralBand[] {
   const beyond = (i: number) => i ** (1 - b) / (b - 1);
-  const starts = times(1000, (j) => 300.5 * 1.01 ** j);
+  const starts = tabulate(1000, (j) => 300.5 * 1.01 ** j);
   return [
-    ...times(300, (i) => ({ end: i + 1, share: (i + 1) ** -b, curvature: (i + 1) ** -a })),
+    ...tabulate(300, (i) => ({ end: i + 1, share: (i + 1) ** -b, curvature: (i + 1) ** -a })),
     ...starts.map((start) => ({
       end: 1.01 * start,
       share: beyond(start) - beyond(1.01 * start),

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Averaging is linear decay',
-  says: 'With the same gradients, averaging all weights equals letting the rate decay linearly',
-  about:
+  summary: 'With the same gradients, averaging all weights equals letting the rate decay linearly',
+  notes:
     'For any gradients of one weight. Each right side is where SGD ends with a decaying rate, if it meets the same gradients; on a ' +
     'curved loss it meets others. A moving average with beta = 0.999 anneals about the last thousand steps only, however long the run.',
   source: ['folklore', 'defazio2023schedules'],
@@ -22,13 +22,13 @@ export default theorem({
   claims: {
     mean: {
       claim: 'mean_{t<=T} x_{t-1} = w - sum_t eta*(1 - t/T)*g_t',
-      wrong: { 'w - sum_t eta*(1 - t/(T + 1))*g_t': 'the average of one point more' },
+      mutants: { 'w - sum_t eta*(1 - t/(T + 1))*g_t': 'the average of one point more' },
     },
     moving: {
       claim: 'm_T = w - sum_t eta*(1 - beta^(T + 1 - t))*g_t',
-      says: 'a moving average is a cooldown at the end',
-      wrong: { 'w - sum_t eta*(1 - t/T)*g_t': 'a linear decay for both' },
+      summary: 'a moving average is a cooldown at the end',
+      mutants: { 'w - sum_t eta*(1 - t/T)*g_t': 'a linear decay for both' },
     },
   },
-  tried: on({ g: [1, -0.5, 0.3], w: 1, eta: 0.1, beta: 0.9 }),
+  examples: on({ g: [1, -0.5, 0.3], w: 1, eta: 0.1, beta: 0.9 }),
 });

@@ -1,11 +1,11 @@
-import { absoluteValues, gradientDescent, hardestFor, on, theorem } from 'boundlab';
+import { absoluteValues, gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
 
 const best = '1/(2*sqrt((T + 1)*(1 + log(T)/4)))';
 
 export default theorem({
   title: 'Last iterate, best constant rate',
-  says: 'In the convex worst case, a constant rate’s last iterate loses sqrt(log T) to linear decay',
-  about:
+  summary: 'In the convex worst case, a constant rate’s last iterate loses sqrt(log T) to linear decay',
+  notes:
     'On Lipschitz losses, both at their best, a constant rate costs 41 percent more than linear decay over 100 ' +
     'steps, and 61 percent more over 1000, as boundlab schedule constant says.',
   source: ['zamani2023', 'derived here: docs/derivations.md, for any rate'],
@@ -17,22 +17,22 @@ export default theorem({
   claims: {
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
-      attained: on(hardestFor(best, { T: 1 }), { c: 1, T: 1 }),
-      near: { 0.95: on(hardestFor(best, { T: 40 }), { c: 1, T: 40 }) },
-      wrong: {
+      attainedAt: on(worstCaseInstanceFor(best, { T: 1 }), { c: 1, T: 1 }),
+      tightness: { 0.95: on(worstCaseInstanceFor(best, { T: 40 }), { c: 1, T: 40 }) },
+      mutants: {
         'D*G/sqrt(T + 1) * (c + 1/c)/2': 'as good as the average of the iterates',
         'D*G*sqrt((1 + log(T)/8)/(T + 1)) * (c + 1/c)/2': 'half the logarithm',
         'D*G*sqrt((1 + log(T)/4)/(T + 1))': {
-          fails: on(absoluteValues({ weights: [1], center: [0], start: [1] }), { c: 5, T: 1 }),
-          why: 'no price for a wrong rate',
+          counterexample: on(absoluteValues({ weights: [1], center: [0], start: [1] }), { c: 5, T: 1 }),
+          reason: 'no price for a wrong rate',
         },
       },
     },
     noBetter: {
       claim: 'min[c] sup[gap] >= 0.94*D*G*sqrt((1 + log(T)/4)/(T + 1))',
-      says: 'the logarithm is there for every constant rate',
+      summary: 'the logarithm is there for every constant rate',
       unproved: 'the 0.94; as T grows the best factor tends to 1',
-      wrong: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'two percent more' },
+      mutants: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'two percent more' },
     },
   },
 });

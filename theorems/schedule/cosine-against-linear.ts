@@ -1,11 +1,11 @@
-import { cosineDecay, gradientDescent, hardestFor, on, theorem } from 'boundlab';
+import { cosineDecay, gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
 
-const hardest = (c: number, T: number) => on(hardestFor(cosineDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
+const hardest = (c: number, T: number) => on(worstCaseInstanceFor(cosineDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 
 export default theorem({
   title: 'Cosine decay against linear decay',
-  says: 'In the convex worst case, tuned cosine decay is within about four percent of linear decay',
-  about:
+  summary: 'In the convex worst case, tuned cosine decay is within about four percent of linear decay',
+  notes:
     'Linear decay guarantees D G/sqrt(T + 1), which no method beats. M_0 and A_0 are those of ' +
     'schedule/any-schedule-last-iterate-exact. The two constants are for 4 to 20 steps; in long runs the factor ' +
     'tends to 1.030.',
@@ -27,14 +27,14 @@ export default theorem({
   claims: {
     anyPeak: {
       claim: 'gap <= D*G*(1/(c*M0) + c*(M0 - 2*A0))/2 when k == T',
-      says: 'a peak off by a factor 2 costs a quarter more',
-      attained: ({ c, T }) => hardest(Math.max(c, 0.75), T),
-      wrong: { 'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2': 'cosine as good as linear decay, at any peak' },
+      summary: 'a peak off by a factor 2 costs a quarter more',
+      attainedAt: ({ c, T }) => hardest(Math.max(c, 0.75), T),
+      mutants: { 'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2': 'cosine as good as linear decay, at any peak' },
     },
     tuned: {
       claim: 'min[c] sup[gap] <= 1.036*D*G/sqrt(T + 1)',
-      wrong: { 'D*G/sqrt(T + 1)': 'cosine as good as linear decay' },
+      mutants: { 'D*G/sqrt(T + 1)': 'cosine as good as linear decay' },
     },
-    noBetter: { claim: 'min[c] sup[gap] >= 1.03*D*G/sqrt(T + 1)', wrong: { '1.05*D*G/sqrt(T + 1)': 'five percent' } },
+    noBetter: { claim: 'min[c] sup[gap] >= 1.03*D*G/sqrt(T + 1)', mutants: { '1.05*D*G/sqrt(T + 1)': 'five percent' } },
   },
 });

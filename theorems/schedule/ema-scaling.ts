@@ -12,8 +12,8 @@ const straight = (rho: number, T: number) => on(huber({ L: 1, kink: 0.1, start: 
 
 export default theorem({
   title: 'Moving averages, other batch sizes',
-  says: 'For B times the batch, a moving average of the weights needs its factor to the power B',
-  about:
+  summary: 'For B times the batch, a moving average of the weights needs its factor to the power B',
+  notes:
     'Both average one run, whose weights move by at most eta G a small step: y averages after every small step, z ' +
     'after each B-th. At those times they are less than half of a large step apart.',
   source: ['busbridge2023', 'derived here: the difference'],
@@ -28,9 +28,9 @@ export default theorem({
   },
   claim: '|z - y| <= eta*G*(B - 1)/2 when mod(k, B) == 0',
 
-  near: { 0.99: straight(0.999, 8000) },
-  wrong: { 'eta*G*(B - 1)/3': 'a third' },
+  tightness: { 0.99: straight(0.999, 8000) },
+  mutants: { 'eta*G*(B - 1)/3': 'a third' },
   without: {
-    'the power B': { method: averages('rho'), why: 'the old factor at the new batch: an average B times as old' },
+    'the power B': { method: averages('rho'), reason: 'the old factor at the new batch: an average B times as old' },
   },
 });

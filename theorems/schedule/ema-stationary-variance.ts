@@ -4,8 +4,8 @@ const at = (beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] })
 
 export default theorem({
   title: 'Moving average of SGD on a quadratic',
-  says: 'On a quadratic, an average over under 0.1/(eta h) steps removes at most a tenth of the noise',
-  about:
+  summary: 'On a quadratic, an average over under 0.1/(eta h) steps removes at most a tenth of the noise',
+  notes:
     'The points that such an average takes together are nearly the same. Variances are those in the long run, where ' +
     'each gradient has noise of variance 1.',
   source: 'derived here: the variance of an autoregression of order two',
@@ -23,27 +23,27 @@ export default theorem({
   claims: {
     average: {
       claim: 'Var[y] = eta/(h*(2 - q)) * (1 - beta)/(1 + beta) * (1 + beta*a)/(1 - beta*a)',
-      wrong: {
+      mutants: {
         'eta/(h*(2 - q)) * (1 - beta)/(1 + beta)': 'points taken as independent: up to 17 times too low at q = 0.1',
         'eta/(h*(2 - q))': 'no effect at all',
       },
       without: {
         'plain SGD inside': {
           method: ['x+ = x - eta*∇f(x) + 0.9*(x - x-)', 'y+ = beta*y + (1 - beta)*x+', 'y0 = x0'],
-          why: 'the heavy ball inside',
+          reason: 'the heavy ball inside',
         },
       },
     },
     short: {
       claim: 'Var[y] >= 0.9*Var[x] when 1 - beta >= 10*q',
-      says: 'a short average keeps nine tenths of the noise',
-      wrong: {
+      summary: 'a short average keeps nine tenths of the noise',
+      mutants: {
         'Var[y] >= 0.9*Var[x] when 1 - beta >= q': {
-          fails: at(0.85),
-          why: 'an average as long as the memory of the weights',
+          counterexample: at(0.85),
+          reason: 'an average as long as the memory of the weights',
         },
       },
     },
   },
-  tried: at(0.99),
+  examples: at(0.99),
 });

@@ -1,12 +1,12 @@
-import { gradientDescent, hardestFor, on, theorem } from 'boundlab';
+import { gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
 
 const shape = '(1 - k/T)^p';
-const hardest = (p: number, h: number) => on(hardestFor(`h*${shape}`, { p, h, T: 40 }), { p, h, T: 40 });
+const hardest = (p: number, h: number) => on(worstCaseInstanceFor(`h*${shape}`, { p, h, T: 40 }), { p, h, T: 40 });
 
 export default theorem({
   title: 'Schedules compared',
-  says: 'In the convex worst case, squared decay costs about 6 percent more than linear, cubic decay 15',
-  about:
+  summary: 'In the convex worst case, squared decay costs about 6 percent more than linear, cubic decay 15',
+  notes:
     'Linear decay guarantees D G/sqrt(T + 1). Over many steps the bound is exact, and any rate that falls to zero as s(u), 0 <= u <= 1, costs ' +
     'sqrt(J/I)/2 times as much at its best peak, I and J being the integrals of s(u) and of s(u)^2 over the integral of s from u to 1: 1.030 for cosine ' +
     'decay, 1.007 for 1 - sqrt(u).',
@@ -25,13 +25,13 @@ export default theorem({
   claims: {
     tuned: {
       claim: 'min[h] sup[gap] <= (p + 1)/(2*sqrt(p))*D*G/sqrt(T + 1/2)',
-      wrong: { 'D*G/sqrt(T + 1)': 'all powers as good as linear decay' },
+      mutants: { 'D*G/sqrt(T + 1)': 'all powers as good as linear decay' },
     },
     anyPeak: {
       claim: 'gap <= D*G*((1 - r)/(4*A0) + r*A0/(1 - r)) when k == T',
-      says: 'at any peak; the least value of this is the first bound',
-      near: { 0.99: [hardest(2, 0.21), hardest(3, 0.255)] },
-      wrong: { 'D*G*sqrt(r)': 'no price for a wrong peak' },
+      summary: 'at any peak; the least value of this is the first bound',
+      tightness: { 0.99: [hardest(2, 0.21), hardest(3, 0.255)] },
+      mutants: { 'D*G*sqrt(r)': 'no price for a wrong peak' },
     },
   },
 });

@@ -9,8 +9,8 @@ const bowl = (c: number, T: number) =>
 // For a <= 1/21 each sum is within its largest term of its integral, the first far nearer: together above sqrt(pi/a)/2 + 0.09.
 export default theorem({
   title: 'Linear decay on a noisy quadratic',
-  says: 'On a noisy quadratic, linear decay over T steps leaves noise of the order 1/sqrt(T)',
-  about: 'A constant rate c/h leaves c sigma^2/(h^2 (2 - c)), however long it runs.',
+  summary: 'On a noisy quadratic, linear decay over T steps leaves noise of the order 1/sqrt(T)',
+  notes: 'A constant rate c/h leaves c sigma^2/(h^2 (2 - c)), however long it runs.',
   source: 'derived here',
 
   assumes: ['isotropic(h)', 'minimizer', 'additive-noise(sigma2)'],
@@ -25,24 +25,24 @@ export default theorem({
   claims: {
     order: {
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*sqrt(c/T) when k == T',
-      near: { 0.4: bowl(0.2, 120) },
-      wrong: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'as if all gradients were averaged' },
+      tightness: { 0.4: bowl(0.2, 120) },
+      mutants: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'as if all gradients were averaged' },
     },
     above: {
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*(exp(a/4)*sqrt(pi*a)/4 + a/2) when k == T',
-      says: 'in long runs the constant is sqrt(pi)/4',
-      near: { 0.96: bowl(0.2, 120) },
-      wrong: {
+      summary: 'in long runs the constant is sqrt(pi)/4',
+      tightness: { 0.96: bowl(0.2, 120) },
+      mutants: {
         'exp(-c*T)*D^2 + sigma2/h^2*sqrt(pi*a)/4': 'the limit of many steps after any number',
       },
     },
     below: {
       claim: 'E[distSquared] >= sigma2/h^2*sqrt(pi*a)/4 when k == T and c*T >= 20',
-      says: 'and long runs leave no less',
-      near: { 0.98: bowl(0.2, 120) },
-      wrong: {
+      summary: 'and long runs leave no less',
+      tightness: { 0.98: bowl(0.2, 120) },
+      mutants: {
         'c*sigma2/(h^2*(2 - c))': 'the floor of a constant rate',
-        'when k == T': { fails: bowl(0.2, 5), why: 'in a short run, where the noise has not yet built up' },
+        'when k == T': { counterexample: bowl(0.2, 5), reason: 'in a short run, where the noise has not yet built up' },
       },
     },
   },

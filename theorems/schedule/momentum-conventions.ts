@@ -4,8 +4,8 @@ const dropped = on({ g: rows('1; 1; 1'), eta: [1, 1, 0.1], beta: 0.9 });
 
 export default theorem({
   title: 'Two ways to write momentum',
-  says: 'PyTorch’s momentum is not the textbook’s when rates change',
-  about:
+  summary: 'PyTorch’s momentum is not the textbook’s when rates change',
+  notes:
     'PyTorch applies the rate of today to a sum of gradients; textbooks sum up steps, which keep the rate they were made with. ' +
     'After a drop of the rate the second coasts on at the old speed.',
   source: ['derived here', 'sutskever2013'],
@@ -31,18 +31,18 @@ export default theorem({
     u: 'its steps',
   },
   scale: '1',
-  errata: { '|x_T - y_T| <= 0.001': 'folklore: the two are the same method' },
+  falseClaims: { '|x_T - y_T| <= 0.001': 'folklore: the two are the same method' },
   claims: {
     apart: {
       claim: 'x_T - y_T = sum_{t<=T} sum_{s<=t} beta^(t - s)*(eta_s - eta_t)*g_s',
-      says: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
-      wrong: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'old gradients that do not fade' },
+      summary: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
+      mutants: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'old gradients that do not fade' },
     },
     general: {
       claim: 'x_T - x_{T-1} = beta*eta_T/eta_{T-1}*(x_{T-1} - x_{T-2}) - eta_T*g_T',
-      says: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
-      wrong: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'with the same momentum' },
+      summary: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
+      mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'with the same momentum' },
     },
   },
-  tried: [dropped, on(dropped, { eta: [0.5, 0.5, 0.5] })],
+  examples: [dropped, on(dropped, { eta: [0.5, 0.5, 0.5] })],
 });

@@ -4,8 +4,8 @@ const best = on({ eta: [1 / 2, 1 / 3, 1 / 4], h: 1, D: 1, sigma: 1 });
 
 export default theorem({
   title: 'Best schedule on a noisy quadratic',
-  says: 'On a noisy quadratic of one curvature, the best of all schedules falls like one over time',
-  about:
+  summary: 'On a noisy quadratic of one curvature, the best of all schedules falls like one over time',
+  notes:
     'SGD on h |x|^2/2 with any steps fixed in advance; of unbiased noise only the variance counts. With one curvature, what is best for the next step is best ' +
     'for the last one, too. With several it is not: there such greedy steps shrink far too early.',
   source: ['schaul2013', 'wu2018', 'derived here: the closed form'],
@@ -31,13 +31,15 @@ export default theorem({
   claims: {
     others: {
       claim: 'E[x_T^2] >= D^2/(1 + T*h^2*D^2/sigma^2)',
-      attained: best,
-      wrong: { 'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': { fails: best, why: 'one gradient not counted' } },
+      attainedAt: best,
+      mutants: { 'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': { counterexample: best, reason: 'one gradient not counted' } },
     },
     best: {
       claim: 'E[y_T^2] = D^2/(1 + T*h^2*D^2/sigma^2)',
-      says: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
-      wrong: { 'D^2/(1 + T*h*D^2/sigma^2)': { fails: on(best, { h: 2 }), why: 'the curvature not squared' } },
+      summary: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
+      mutants: {
+        'D^2/(1 + T*h*D^2/sigma^2)': { counterexample: on(best, { h: 2 }), reason: 'the curvature not squared' },
+      },
     },
   },
 });

@@ -4,8 +4,8 @@ const bowl = on(quadratic({ spectrum: [1], start: [1] }), { c: 0.1, q: 0.4 });
 
 export default theorem({
   title: 'Momentum as averaging',
-  says: 'Gradient steps taken at a moving average of their points are exactly the heavy ball',
-  about: 'The average x is the heavy ball with momentum 1 - c and step c eta. On any function, also with noise.',
+  summary: 'Gradient steps taken at a moving average of their points are exactly the heavy ball',
+  notes: 'The average x is the heavy ball with momentum 1 - c and step c eta. On any function, also with noise.',
   source: ['sebbouh2021', 'folklore: both are a recursion of order two with the same coefficients'],
 
   assumes: ['smooth(L)', 'minimizer'],
@@ -28,8 +28,8 @@ export default theorem({
   proof: { terms: { '|x - y|^2': '1' }, always: { y: 'x', z: 'x + (1 - c)/c*(y - y-)' } },
   scale: 'D',
 
-  tried: bowl,
-  wrong: { '|z - y| = 0': 'the newest point taken for the average' },
+  examples: bowl,
+  mutants: { '|z - y| = 0': 'the newest point taken for the average' },
   without: {
     'a constant c': {
       method: [
@@ -39,7 +39,7 @@ export default theorem({
         'z0 = x0',
         'y0 = x0',
       ],
-      why: 'a plain mean, whose momentum grows',
+      reason: 'a plain mean, whose momentum grows',
     },
     'steps c eta': {
       method: [
@@ -49,7 +49,7 @@ export default theorem({
         'z0 = x0',
         'y0 = x0',
       ],
-      why: 'the step of the points given to the heavy ball',
+      reason: 'the step of the points given to the heavy ball',
     },
   },
 });

@@ -4,8 +4,8 @@ const cooldown = on({ h: 1, s: 1, sigma: 1, a: [0, 1], eta: [0.5, 0.5, 0.25, 0.1
 
 export default theorem({
   title: 'Progress along the river',
-  says: 'Down a straight valley of constant slope, progress depends only on the sum of the steps',
-  about:
+  summary: 'Down a straight valley of constant slope, progress depends only on the sum of the steps',
+  notes:
     'SGD with any schedule in a valley whose floor falls along the first axis, with noise across it. Schedules with the same sum ' +
     'differ in V alone: that is all that a cooldown can gain.',
   source: ['wen2024, for the picture', 'derived here: the exact loss in a straight valley'],
@@ -40,16 +40,16 @@ export default theorem({
   claim: 'E[f(w_T)] = -s*a_1 - s^2*(sum_t eta_t) + h*V_T/2',
   scale: 's + s^2 + h*sigma^2',
 
-  tried: cooldown,
-  wrong: {
-    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': { fails: cooldown, why: 'a cooldown that costs no progress' },
-    '-s*a_1 - s^2*(sum_t eta_t)': { fails: cooldown, why: 'no cost of the walls' },
+  examples: cooldown,
+  mutants: {
+    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': { counterexample: cooldown, reason: 'a cooldown that costs no progress' },
+    '-s*a_1 - s^2*(sum_t eta_t)': { counterexample: cooldown, reason: 'no cost of the walls' },
   },
   without: {
     'a straight valley': {
       where: { 'f(u)': 'h*(u_2 - sin(u_1))^2/2 - s*u_1' },
-      fails: cooldown,
-      why: 'the river bends',
+      counterexample: cooldown,
+      reason: 'the river bends',
     },
   },
 });

@@ -5,8 +5,8 @@ const walls = (c: number, e: number, K: number, T: number) =>
 
 export default theorem({
   title: 'River and valley',
-  says: 'Across a valley the loss of SGD follows the current rate: a cooldown wins back its noise',
-  about:
+  summary: 'Across a valley the loss of SGD follows the current rate: a cooldown wins back its noise',
+  notes:
     'f is the walls of a valley whose floor is straight: progress along the floor goes on beside it, and asks for long steps. The ' +
     'rate is c/h for K steps; then its inverse grows evenly, as in the source. For small c and e both bounds have the noise ' +
     'eta_k sigma^2/4, whatever the curvature and whatever the rate was before.',
@@ -26,19 +26,22 @@ export default theorem({
   claims: {
     above: {
       claim: 'E[gap] <= r*Delta + eta*sigma2/(2*(2 - c - e))',
-      attained: walls(0.5, 0, 0, 40),
-      near: { 0.95: walls(0.05, 0.3, 60, 600) },
-      wrong: {
-        'r*Delta + eta*sigma2/(2*(2 - c))': { fails: walls(0.1, 0.9, 20, 100), why: 'no lag behind the rate' },
+      attainedAt: walls(0.5, 0, 0, 40),
+      tightness: { 0.95: walls(0.05, 0.3, 60, 600) },
+      mutants: {
+        'r*Delta + eta*sigma2/(2*(2 - c))': {
+          counterexample: walls(0.1, 0.9, 20, 100),
+          reason: 'no lag behind the rate',
+        },
       },
     },
     below: {
       claim: 'E[gap] >= r*Delta + (1 - r)*eta*sigma2/4',
-      near: { 0.97: walls(0.05, 0, 0, 40) },
-      wrong: {
+      tightness: { 0.97: walls(0.05, 0, 0, 40) },
+      mutants: {
         'r*Delta + (1 - r)*c*sigma2/(4*h)': {
-          fails: walls(0.5, 0.5, 5, 40),
-          why: 'the noise of the first rate for ever',
+          counterexample: walls(0.5, 0.5, 5, 40),
+          reason: 'the noise of the first rate for ever',
         },
       },
     },

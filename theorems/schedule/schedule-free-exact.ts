@@ -1,11 +1,11 @@
-import { gaussianDip, hardestFor, heavyBall, linearDecay, on, scheduleFree, theorem } from 'boundlab';
+import { gaussianDip, heavyBall, linearDecay, on, scheduleFree, theorem, worstCaseInstanceFor } from 'boundlab';
 
-const hardest = (c: number, T: number) => on(hardestFor(linearDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
+const hardest = (c: number, T: number) => on(worstCaseInstanceFor(linearDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 
 export default theorem({
   title: 'Schedule-free SGD: exact worst case',
-  says: 'In the convex Lipschitz worst case, schedule-free steps are as good as linear decay',
-  about: 'For every beta, and a wrong rate costs the same. The function that attains it is that of linear decay.',
+  summary: 'In the convex Lipschitz worst case, schedule-free steps are as good as linear decay',
+  notes: 'For every beta, and a wrong rate costs the same. The function that attains it is that of linear decay.',
   source: ['defazio2024', 'derived here: docs/derivations.md, that it is attained'],
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
@@ -15,16 +15,16 @@ export default theorem({
   claim: 'gap <= D*G/sqrt(T + 1) * (c + 1/c)/2 when k == T',
 
   // Steps too short to reach the minimizer do better than the bound.
-  attained: ({ c, T }) => hardest(Math.max(c, 0.75), T),
-  wrong: { 'D*G/sqrt(T + 2) * (c + 1/c)/2': 'one more step counted', 'D*G/sqrt(T + 1)': 'no price for a wrong rate' },
+  attainedAt: ({ c, T }) => hardest(Math.max(c, 0.75), T),
+  mutants: { 'D*G/sqrt(T + 2) * (c + 1/c)/2': 'one more step counted', 'D*G/sqrt(T + 1)': 'no price for a wrong rate' },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), { c: 1, beta: 0.9, T: 30 }),
-      why: 'the gradient vanishes far from the minimum',
+      counterexample: on(gaussianDip({ start: 6 }), { c: 1, beta: 0.9, T: 30 }),
+      reason: 'the gradient vanishes far from the minimum',
     },
     averaging: {
       method: heavyBall({ eta: linearDecay('(1 - beta)*eta'), beta: 'beta' }),
-      why: 'the heavy ball with linear decay has not come far in a short run',
+      reason: 'the heavy ball with linear decay has not come far in a short run',
     },
   },
 });

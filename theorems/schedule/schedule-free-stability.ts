@@ -4,8 +4,8 @@ const at = (a: number, beta: number, T: number) => on(isotropicQuadratic({ curva
 
 export default theorem({
   title: 'Schedule-free SGD: stability',
-  says: 'On quadratics, schedule-free steps converge below 2/((1 - beta) L), but may first go far astray',
-  about:
+  summary: 'On quadratics, schedule-free steps converge below 2/((1 - beta) L), but may first go far astray',
+  notes:
     'For beta = 0.9 that is ten times the limit of gradient descent. The bound on the sum of the gaps grows fast towards ' +
     'it, and so does the run: at eta L = 19 its distance first grows by a factor of 400 million. Gradients are exact.',
   source: ['derived here: docs/derivations.md', 'defazio2024, for the method'],
@@ -20,17 +20,20 @@ export default theorem({
   claims: {
     stable: {
       claim: 'sum_{j<=k} gap_j <= ((1 - a/2)^(-2*beta/(1 - beta)) - 1)*D^2/(2*L*(eta*beta)^2) when a < 2 and beta > 0',
-      near: { 0.45: at(0.1, 0.5, 30) },
-      wrong: {
-        'D^2/(2*eta*beta) when a < 2 and beta > 0': { fails: at(1, 0.9, 10), why: 'the bound of short steps, for all' },
+      tightness: { 0.45: at(0.1, 0.5, 30) },
+      mutants: {
+        'D^2/(2*eta*beta) when a < 2 and beta > 0': {
+          counterexample: at(1, 0.9, 10),
+          reason: 'the bound of short steps, for all',
+        },
       },
     },
     unstable: {
       claim: 'dist >= abs(1 - (1 - a)^(k + 1))/(a*(k + 1))*D when a > 2 and h == L',
       assumes: ['isotropic(h)'],
-      says: 'beyond the limit the run diverges',
-      attained: at(3, 0, 5),
-      wrong: { '(a - 1)^k*D': 'as fast as gradient descent, for every beta' },
+      summary: 'beyond the limit the run diverges',
+      attainedAt: at(3, 0, 5),
+      mutants: { '(a - 1)^k*D': 'as fast as gradient descent, for every beta' },
     },
   },
 });

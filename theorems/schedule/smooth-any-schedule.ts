@@ -1,14 +1,14 @@
-import { gradientDescent, huber, on, quadratic, theorem, times } from 'boundlab';
+import { gradientDescent, huber, on, quadratic, tabulate, theorem } from 'boundlab';
 
 /** Steps of a decay with waves on top, in units of 1/L; their sum. */
 const h = ({ c, p, b, T }: Record<'c' | 'p' | 'b' | 'T', number>) =>
-  times(T, (k) => (c * (1 - k / T) ** p * (1 + b * Math.cos(2 * k))) / (1 + b));
+  tabulate(T, (k) => (c * (1 - k / T) ** p * (1 + b * Math.cos(2 * k))) / (1 + b));
 const sumOf = (at: Parameters<typeof h>[0]) => h(at).reduce((total, one) => total + one, 0);
 
 export default theorem({
   title: 'GD with any schedule, smooth convex',
-  says: 'In the smooth convex worst case without noise, only the sum of short steps counts',
-  about:
+  summary: 'In the smooth convex worst case without noise, only the sum of short steps counts',
+  notes:
     'While no step exceeds 1/L, their order does not matter: at the same peak, linear and cosine decay nearly double ' +
     'the worst gap of a constant rate. Where gradients are noisy or jump, decay helps.',
   source: ['drori2014', 'derived here: docs/derivations.md, for steps that vary'],
@@ -25,12 +25,12 @@ export default theorem({
   method: gradientDescent({ eta: 'h/L' }),
   claim: 'gap <= L*D^2/(2*(1 + 2*H))',
 
-  attained: (at) => huber({ L: 1, kink: 1 / (1 + 2 * sumOf(at)), start: 1 }),
-  wrong: { 'L*D^2/(2*(1 + 2*k))': 'a decay that costs nothing', 'L*D^2/(4*(1 + 2*H))': 'half of it' },
+  attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * sumOf(at)), start: 1 }),
+  mutants: { 'L*D^2/(2*(1 + 2*k))': 'a decay that costs nothing', 'L*D^2/(4*(1 + 2*H))': 'half of it' },
   without: {
     c: {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), { c: 1.9, p: 0, b: 0, T: 1 }),
-      why: 'steps above 1/L overshoot',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { c: 1.9, p: 0, b: 0, T: 1 }),
+      reason: 'steps above 1/L overshoot',
     },
   },
 });

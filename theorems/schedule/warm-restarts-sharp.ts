@@ -8,8 +8,8 @@ const kink = (weights: number[], c: number) =>
 
 export default theorem({
   title: 'Warm restarts on sharp functions',
-  says: 'On sharp convex losses, restarts of linear decay with a falling peak converge linearly',
-  about:
+  summary: 'On sharp convex losses, restarts of linear decay with a falling peak converge linearly',
+  notes:
     'A cycle has P steps, and its peak is q times the one before. With P + 1 = 4 G^2/s^2 each cycle halves the bound ' +
     'on the distance; one long decay guarantees 1/sqrt(k) only.',
   source: ['loshchilov2017', 'derived here: from the bound of linear decay'],
@@ -26,10 +26,10 @@ export default theorem({
   },
   claim: 'dist <= q^(k/P)*D when mod(k, P) == 0',
 
-  tried: [kink([1], 4), kink([1, 0.7], 3)],
-  wrong: { 'q^(2*k/P)*D': 'twice the rate' },
+  examples: [kink([1], 4), kink([1, 0.7], 3)],
+  mutants: { 'q^(2*k/P)*D': 'twice the rate' },
   without: {
-    'a peak that falls': { method: cycles('1'), why: 'the same peak in every cycle, as published' },
-    sharp: { fails: on(kink([1, 0.1], 4), { s: 1 }), why: 'ten times the sharpness there is' },
+    'a peak that falls': { method: cycles('1'), reason: 'the same peak in every cycle, as published' },
+    sharp: { counterexample: on(kink([1, 0.1], 4), { s: 1 }), reason: 'ten times the sharpness there is' },
   },
 });

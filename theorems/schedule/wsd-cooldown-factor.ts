@@ -1,13 +1,13 @@
-import { gradientDescent, hardestFor, on, theorem } from 'boundlab';
+import { gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
 
 /** Constant, then falling linearly to 0 over the last m steps. In units of D/G. */
 const shape = 'min(1, (T - k)/m)/sqrt((2*T + 2 - m)*(1 + log((2*T + 1 - m)/(m - 1))/2))';
-const hardest = (m: number, T: number) => on(hardestFor(shape, { m, T }), { c: 1, m, T });
+const hardest = (m: number, T: number) => on(worstCaseInstanceFor(shape, { m, T }), { c: 1, m, T });
 
 export default theorem({
   title: 'Warmup-stable-decay: price of a cooldown',
-  says: 'In the convex worst case, decay in only the last fifth costs 8 percent over linear decay',
-  about:
+  summary: 'In the convex worst case, decay in only the last fifth costs 8 percent over linear decay',
+  notes:
     'For m = T + 1 the bound is that of linear decay, D G/sqrt(T + 1). In a long run that cools down over its last part q ' +
     'it is exact, and sqrt((2 + log(2/q - 1))/(4 - 2 q)) times as large: 1.08 for a fifth, 1.14 for a tenth. The best rate before ' +
     'such a cooldown is about half the best peak of linear decay.',
@@ -26,9 +26,9 @@ export default theorem({
   },
   claim: 'gap <= D*G*sqrt(Q/N)*(c + 1/c)/2 when k == T',
 
-  attained: hardest(11, 10),
-  near: { 0.98: hardest(8, 39) },
-  wrong: {
+  attainedAt: hardest(11, 10),
+  tightness: { 0.98: hardest(8, 39) },
+  mutants: {
     'D*G/sqrt(T + 1)*(c + 1/c)/2': 'a cooldown that loses nothing',
     'D*G/sqrt(N)*(c + 1/c)/2': 'the logarithm forgotten',
   },

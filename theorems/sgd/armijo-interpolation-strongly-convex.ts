@@ -11,8 +11,8 @@ const apart = on(
 
 export default theorem({
   title: 'SGD with line search under interpolation',
-  says: 'If one model fits all convex losses, SGD with line search has descent’s rates without L',
-  about:
+  summary: 'If one model fits all convex losses, SGD with line search has descent’s rates without L',
+  notes:
     'The source takes the longest step that passes the test, which is b = 1 in the bounds. The search ends by itself after m failures at most.',
   source: 'vaswani2019painless, Theorems 1 and 2',
 
@@ -39,21 +39,24 @@ export default theorem({
     distance: {
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2',
       assumes: ['mean-strongly-convex(mu)'],
-      near: { 0.99: on(oneCurved, { b: 0.7, h: 0.05, T: 1 }) },
-      wrong: {
+      tightness: { 0.99: on(oneCurved, { b: 0.7, h: 0.05, T: 1 }) },
+      mutants: {
         '(1 - mu*min(cap, 2*(1 - c)/L))^k*D^2': {
-          fails: on(oneCurved, { h: 1.1 }),
-          why: 'a search that loses nothing',
+          counterexample: on(oneCurved, { h: 1.1 }),
+          reason: 'a search that loses nothing',
         },
       },
     },
     average: {
       claim: 'E[avgGap] <= c*D^2/((2*c - 1)*A*k) when k >= 1 and c > 0.5',
-      says: 'needs no strong convexity',
-      wrong: {
-        'c*D^2/(8*(2*c - 1)*A*k)': { fails: on(parabolas([1, 1]), { c: 0.9, b: 0.7, h: 0.1, T: 9 }), why: 'an eighth' },
+      summary: 'needs no strong convexity',
+      mutants: {
+        'c*D^2/(8*(2*c - 1)*A*k)': {
+          counterexample: on(parabolas([1, 1]), { c: 0.9, b: 0.7, h: 0.1, T: 9 }),
+          reason: 'an eighth',
+        },
       },
     },
   },
-  without: { interpolation: { fails: apart, why: 'two minimizers: the noise stays' } },
+  without: { interpolation: { counterexample: apart, reason: 'two minimizers: the noise stays' } },
 });

@@ -4,8 +4,8 @@ const one = (n: number, q: number) => on({ X: [[1]], z: [1], sigma: 0, n, q });
 
 export default theorem({
   title: 'Averaged SGD on least squares',
-  says: 'On least squares, averaged SGD reaches the rate 1/n with a constant step',
-  about:
+  summary: 'On least squares, averaged SGD reaches the rate 1/n with a constant step',
+  notes:
     'At gamma = 1/(4 R^2) the bound is 2 (sigma sqrt(d) + R |z|)^2/n. No strong convexity enters. The solution is put at 0.',
   source: 'bach2013, Theorem 1',
 
@@ -47,10 +47,13 @@ export default theorem({
   },
   claim: 'E[f(1/n*sum_{t=0}^{n-1} theta_t)] <= (sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n)',
 
-  near: { 0.85: one(1, 0.9) },
-  wrong: {
+  tightness: { 0.85: one(1, 0.9) },
+  mutants: {
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(4*n)': 'half the bound',
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)))^2/(2*n)': 'the start forgotten at once',
-    '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n^2)': { fails: one(8, 0.25), why: 'a rate 1/n^2' },
+    '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n^2)': {
+      counterexample: one(8, 0.25),
+      reason: 'a rate 1/n^2',
+    },
   },
 });

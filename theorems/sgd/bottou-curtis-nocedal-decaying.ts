@@ -6,8 +6,8 @@ const parabola = (sigma2: number, T: number) =>
 
 export default theorem({
   title: 'SGD with steps c/k under PL',
-  says: 'Under PL, SGD with steps like c/(mu k), c > 1, has an expected gap of the order 1/k',
-  about: 'Published for strong convexity; the proof needs no more than PL.',
+  summary: 'Under PL, SGD with steps like c/(mu k), c > 1, has an expected gap of the order 1/k',
+  notes: 'Published for strong convexity; the proof needs no more than PL.',
   source: 'bottou2018, Theorem 4.7',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -31,21 +31,21 @@ export default theorem({
     end: { invariant: '1' },
   },
 
-  near: { 0.88: parabola(9, 2) },
-  wrong: {
+  tightness: { 0.88: parabola(9, 2) },
+  mutants: {
     'max(c^2*L*sigma2/(4*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)': 'half the noise',
     'max(c^2*L*sigma2/(2*mu^2*(c - 1)), Delta)/(s + k + 1)': 'the start counted once',
     'max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)*(s + 1)/(s + k + 1)^2': 'a rate 1/k^2',
   },
   without: {
     c: {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 0.2, s: 1, T: 100 }),
-      instead: '(s + 1)*Delta/(s + k + 1)',
-      why: 'steps that are too short for their schedule: a rate k^(-2c)',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 0.2, s: 1, T: 100 }),
+      claim: '(s + 1)*Delta/(s + k + 1)',
+      reason: 'steps that are too short for their schedule: a rate k^(-2c)',
     },
     pl: {
-      fails: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact, { c: 1.5, s: 2, T: 100, mu: 0.5 }),
-      why: 'five times the curvature that there is: the start is forgotten too slowly',
+      counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact, { c: 1.5, s: 2, T: 100, mu: 0.5 }),
+      reason: 'five times the curvature that there is: the start is forgotten too slowly',
     },
   },
 });

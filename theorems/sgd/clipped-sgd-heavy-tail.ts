@@ -4,8 +4,8 @@ const slope = absoluteDeviationsOnBox({ rows: [[0.5]], below: 1, above: 1, start
 
 export default theorem({
   title: 'Clipped SGD under heavy tails',
-  says: 'On convex losses, clipped SGD converges even if the noise has infinite variance',
-  about: 'A moment of some power p > 1 must be finite. Step and threshold are set for the length of the run.',
+  summary: 'On convex losses, clipped SGD converges even if the noise has infinite variance',
+  notes: 'A moment of some power p > 1 must be finite. Step and threshold are set for the length of the run.',
   source: ['zhang2020clipping', 'derived here: the constants'],
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'bounded-moment(p, G)'],
@@ -15,12 +15,12 @@ export default theorem({
   symbols: { tau: 'length at which samples are clipped [F/X]', bias: 'what clipping takes from the mean' },
   claim: 'E[meanGap] <= (1 + bias)*R*G*k^((1 - p)/p) when k == T',
 
-  near: { 0.15: on(slope, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
-  wrong: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'a rate 1/k' },
+  tightness: { 0.15: on(slope, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
+  mutants: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'a rate 1/k' },
   without: {
     'bounded-moment': {
-      fails: on(slope, symmetricSpikes({ m: 2, size: 10, p: 2 }), { T: 30, G: 0.05 }),
-      why: 'noise far larger than told',
+      counterexample: on(slope, symmetricSpikes({ m: 2, size: 10, p: 2 }), { T: 30, G: 0.05 }),
+      reason: 'noise far larger than told',
     },
   },
 });

@@ -15,8 +15,8 @@ const descent = (T: number) => on(slope, noNoise({ sigma2: 0 }), { c: 1 / T, q: 
 
 export default theorem({
   title: 'SGD with any schedule, weighted average',
-  says: 'On convex losses, one bound covers SGD’s step-weighted average under any schedule',
-  about: 'The steps may be any that are fixed beforehand; powers with waves on them are tried.',
+  summary: 'On convex losses, one bound covers SGD’s step-weighted average under any schedule',
+  notes: 'The steps may be any that are fixed beforehand; powers with waves on them are tried.',
   source: ['nesterov2018, Section 3.2.3', 'folklore'],
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
@@ -33,29 +33,29 @@ export default theorem({
   claims: {
     average: {
       claim: 'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
-      near: { 0.95: descent(20) },
-      wrong: { 'D^2/(2*S1)': 'no price for the noise', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
+      tightness: { 0.95: descent(20) },
+      mutants: { 'D^2/(2*S1)': 'no price for the noise', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
     },
     decaying: {
       claim:
         'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= G*D*(2 + log(k))/(4*(sqrt(k + 1) - 1)) when k >= 1 and c == 1 and q == 0.5 and b == 0',
-      says: 'steps of one over the root need no end in sight',
-      wrong: { 'G*D*(2 + log(k))/(4*(k + 1))': 'a rate 1/k' },
+      summary: 'steps of one over the root need no end in sight',
+      mutants: { 'G*D*(2 + log(k))/(4*(k + 1))': 'a rate 1/k' },
     },
     gaps: {
       claim: 'E[(sum_{j<k} eta_j*(f(x_j) - f*))/(sum_{j<k} eta_j)] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
-      attained: descent(20),
+      attainedAt: descent(20),
     },
   },
-  tried: on(descent(12), { c: 1, q: 0.5 }),
+  examples: on(descent(12), { c: 1, q: 0.5 }),
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, q: 0.5, b: 0, T: 100 }),
-      why: 'far from the dip there is no slope',
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, q: 0.5, b: 0, T: 100 }),
+      reason: 'far from the dip there is no slope',
     },
     unbiased: {
-      fails: on(slope, constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
-      why: 'the bias beats the slope, and x drifts away for ever',
+      counterexample: on(slope, constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
+      reason: 'the bias beats the slope, and x drifts away for ever',
     },
   },
 });

@@ -16,7 +16,7 @@ const descent = (T: number) => on(slope, noNoise({ sigma2: 0 }), { c: Math.sqrt(
 
 export default theorem({
   title: 'Averaged SGD, convex, constant step',
-  says: 'On convex Lipschitz losses, tuned averaged SGD has an expected gap of at most D G/sqrt(T)',
+  summary: 'On convex Lipschitz losses, tuned averaged SGD has an expected gap of at most D G/sqrt(T)',
   source: 'nemirovski2009',
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
@@ -27,15 +27,15 @@ export default theorem({
     average: {
       claim: 'E[avgGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
       proof: { potential: { x: '1' }, step: { 'x*, x': '2*eta', moment: 'eta^2' }, scale: '2*eta' },
-      says: 'at the average of k points',
-      attained: [descent(5), descent(20)],
-      wrong: { 'D^2/(4*eta*k) + eta*G^2/4': 'half the bound', 'D^2/(2*eta*k)': 'no floor' },
+      summary: 'at the average of k points',
+      attainedAt: [descent(5), descent(20)],
+      mutants: { 'D^2/(4*eta*k) + eta*G^2/4': 'half the bound', 'D^2/(2*eta*k)': 'no floor' },
     },
     gaps: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
       proof: { potential: { x: '1' }, step: { 'x*, x': '2*eta', moment: 'eta^2' }, scale: '2*eta' },
-      near: { 0.9: on(slope, rademacher({ B: 1 }), { c: 1.1, T: 5 }) },
-      wrong: { 'D^2/(2*eta*k) + eta*G^2/8': 'a quarter of the floor' },
+      tightness: { 0.9: on(slope, rademacher({ B: 1 }), { c: 1.1, T: 5 }) },
+      mutants: { 'D^2/(2*eta*k) + eta*G^2/8': 'a quarter of the floor' },
     },
     tuned: {
       claim: 'E[avgGap] <= D*G/sqrt(k)*(c + 1/c)/2 when k == T',
@@ -45,18 +45,18 @@ export default theorem({
         step: { 'x*, x': '2*eta', moment: 'eta^2' },
         scale: '2*eta',
       },
-      says: 'a step off by a factor 2 adds a quarter to the bound',
-      wrong: { 'D*G/sqrt(k)': 'that factor forgotten', 'D*G/k*(c + 1/c)/2': 'a rate 1/k' },
+      summary: 'a step off by a factor 2 adds a quarter to the bound',
+      mutants: { 'D*G/sqrt(k)': 'that factor forgotten', 'D*G/k*(c + 1/c)/2': 'a rate 1/k' },
     },
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, T: 100 }),
-      why: 'far from the dip there is no slope',
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, T: 100 }),
+      reason: 'far from the dip there is no slope',
     },
     unbiased: {
-      fails: on(slope, constantBias({ bias: 2 }), { c: 5, T: 30 }),
-      why: 'the bias beats the slope, and x drifts away for ever',
+      counterexample: on(slope, constantBias({ bias: 2 }), { c: 5, T: 30 }),
+      reason: 'the bias beats the slope, and x drifts away for ever',
     },
   },
 });

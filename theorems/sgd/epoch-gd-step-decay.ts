@@ -5,8 +5,8 @@ const wide = on(stronglyConvexOnBox({ mu: 0.1, radius: 10, kink: 1.54, lean: -0.
 
 export default theorem({
   title: 'Step decay: halve the step, double the epoch',
-  says: 'On strongly convex losses, half the step for twice as long each epoch gives the rate 1/T',
-  about: 'After k epochs there were 4 (2^k - 1) steps.',
+  summary: 'On strongly convex losses, half the step for twice as long each epoch gives the rate 1/T',
+  notes: 'After k epochs there were 4 (2^k - 1) steps.',
   source: 'hazan2014',
 
   assumes: ['strongly-convex(mu)', 'constrained', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
@@ -14,7 +14,9 @@ export default theorem({
   parameters: { T: '1..4' },
   claim: 'E[gap] <= 2*G^2/(mu*2^k) when k >= 1',
 
-  near: { 0.08: on(wide, { T: 4 }) },
-  wrong: { 'G^2/(8*mu*2^k)': 'a sixteenth', '2*G^2/(mu*4^k)': 'a rate of one over the square of the steps' },
-  without: { 'strongly-convex': { fails: on(wide, { T: 6, mu: 10 }), why: 'a hundred times the convexity there is' } },
+  tightness: { 0.08: on(wide, { T: 4 }) },
+  mutants: { 'G^2/(8*mu*2^k)': 'a sixteenth', '2*G^2/(mu*4^k)': 'a rate of one over the square of the steps' },
+  without: {
+    'strongly-convex': { counterexample: on(wide, { T: 6, mu: 10 }), reason: 'a hundred times the convexity there is' },
+  },
 });

@@ -10,8 +10,8 @@ const step = { 'expected x, x*': '4*L*eta^2', 'x*, x': '2*eta', 'x, x*': '2*eta*
 
 export default theorem({
   title: 'SGD under expected smoothness',
-  says: 'Under expected smoothness, strongly convex SGD converges linearly to a floor of order eta',
-  about:
+  summary: 'Under expected smoothness, strongly convex SGD converges linearly to a floor of order eta',
+  notes:
     'Of the slope along x - x*, strong convexity leaves more than the published proof uses: for short steps the sharper ' +
     'bound halves the floor.',
   source: ['gower2019, Theorem 3.1', 'derived here: the sharper bound'],
@@ -37,26 +37,32 @@ export default theorem({
     published: {
       claim: 'E[distSquared] <= start + noise',
       proof: { potential: { x: '1', '1': '-noise' }, step },
-      near: { 0.31: on(pair(1, 0.1, 1, 0), { h: 1, T: 7 }) },
-      wrong: {
+      tightness: { 0.31: on(pair(1, 0.1, 1, 0), { h: 1, T: 7 }) },
+      mutants: {
         start: 'no floor',
         'start + noise/4': 'a quarter of the floor',
-        '(1 - 4*eta*mu)^k*D^2 + noise': { fails: on(pair(1, 1, 0, 1), { h: 0.2, T: 20 }), why: 'four times the rate' },
+        '(1 - 4*eta*mu)^k*D^2 + noise': {
+          counterexample: on(pair(1, 1, 0, 1), { h: 0.2, T: 20 }),
+          reason: 'four times the rate',
+        },
       },
     },
     sharper: {
       claim: 'E[distSquared] <= (1 - eta*pace)^k*D^2 + 2*eta*sigma2/pace',
-      says: 'for short steps twice as fast, to half the floor',
+      summary: 'for short steps twice as fast, to half the floor',
       proof: { potential: { x: '1', '1': '-2*eta*sigma2/pace' }, step },
-      near: { 0.36: on(pair(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
-      wrong: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of this floor' },
+      tightness: { 0.36: on(pair(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
+      mutants: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of this floor' },
     },
   },
   without: {
-    'expected-smoothness': { fails: on(pair(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }), why: 'a tenth of what there is' },
+    'expected-smoothness': {
+      counterexample: on(pair(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }),
+      reason: 'a tenth of what there is',
+    },
     'strongly-convex': {
-      fails: on(pair(0.1, 0.1, 0, 1), { h: 0.1, T: 20, L: 1, mu: 1 }),
-      why: 'less curvature than told',
+      counterexample: on(pair(0.1, 0.1, 0, 1), { h: 0.1, T: 20, L: 1, mu: 1 }),
+      reason: 'less curvature than told',
     },
   },
 });

@@ -4,7 +4,7 @@ const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigm
 
 export default theorem({
   title: 'Implicit SGD on a quadratic',
-  says: 'On a quadratic, implicit SGD is stable with steps of any length',
+  summary: 'On a quadratic, implicit SGD is stable with steps of any length',
   source: ['toulis2017', 'derived here: the closed form'],
 
   assumes: ['isotropic(h)', 'proximable', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
@@ -15,10 +15,12 @@ export default theorem({
   claim: 'E[distSquared] = left*D^2 + (1 - left)*eta*sigma2/(h*(2 + q))',
   proof: { potential: { x: '1', '1': '-eta*sigma2/(h*(2 + q))' }, step: { additive: '(eta/(1 + q))^2' } },
 
-  tried: run,
-  wrong: {
+  examples: run,
+  mutants: {
     'left*D^2 + (1 - left)*eta*sigma2/(h*(2 - q))': 'the floor of explicit steps',
     'left*D^2 + (1 - left)*eta*sigma2/(2*h)': 'the floor of short steps, for all',
   },
-  without: { 'the implicit step': { method: stochasticGradientDescent, why: 'explicit steps of this length diverge' } },
+  without: {
+    'the implicit step': { method: stochasticGradientDescent, reason: 'explicit steps of this length diverge' },
+  },
 });

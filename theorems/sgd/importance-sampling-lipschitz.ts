@@ -19,8 +19,8 @@ const steepOne = (tilts: number[], start: number, h: number, T: number) =>
 
 export default theorem({
   title: 'SGD that draws steep examples more often',
-  says: 'If steep examples are drawn more often, the mean curvature sets the step, not the largest',
-  about:
+  summary: 'If steep examples are drawn more often, the mean curvature sets the step, not the largest',
+  notes:
     'On equal draws this step can diverge. sigma^2 is that of the reweighted gradients, which flat examples can make large: the ' +
     'source therefore draws half of the examples with equal chances.',
   source: 'needell2014, Theorem 2.1, for the reweighted sum',
@@ -39,16 +39,16 @@ export default theorem({
   symbols: { start: 'the start, soon forgotten', noise: 'the noise, which stays' },
   claim: 'E[distSquared] <= start + noise',
 
-  tried: steepOne([0, 0, 0], 1, 0.5, 4),
-  wrong: {
-    start: { fails: steepOne([1, 0, 0], 0, 0.3, 4), why: 'no floor' },
-    'start + noise/4': { fails: steepOne([0, 1, 0], 0, 0.05, 60), why: 'a quarter of the floor' },
+  examples: steepOne([0, 0, 0], 1, 0.5, 4),
+  mutants: {
+    start: { counterexample: steepOne([1, 0, 0], 0, 0.3, 4), reason: 'no floor' },
+    'start + noise/4': { counterexample: steepOne([0, 1, 0], 0, 0.05, 60), reason: 'a quarter of the floor' },
   },
   without: {
     'draws by curvature': {
       method: stochasticGradientDescent,
-      fails: on(steepOne([0, 0, 0], 1, 0.95, 4), uniformSampling({})),
-      why: 'the steep example overshoots when drawn as often as the others',
+      counterexample: on(steepOne([0, 0, 0], 1, 0.95, 4), uniformSampling({})),
+      reason: 'the steep example overshoots when drawn as often as the others',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Best probabilities for drawing examples',
-  says: 'Noise is least if examples are drawn in proportion to the length of their gradients',
-  about: 'The sample g_i/(n p_i), drawn with the chance p_i, has the gradient as its mean.',
+  summary: 'Noise is least if examples are drawn in proportion to the length of their gradients',
+  notes: 'The sample g_i/(n p_i), drawn with the chance p_i, has the gradient as its mean.',
   source: ['zhao2015', 'folklore: the inequality of Cauchy and Schwarz'],
 
   parameters: { n: '1..6', d: '1..3', g: '[-2, 2]^(n x d)', w: '[0.05, 1]^n' },
@@ -21,14 +21,14 @@ export default theorem({
     least: {
       claim: 'V(q) <= V(w/|w|_1)',
       scale: '|g|_F^2/n',
-      attained: on({ g: [[0.4], [-0.8], [2]], w: [0.2, 0.4, 1] }),
-      wrong: { 'V(w/|w|_1)/1.05': 'always a twentieth better' },
+      attainedAt: on({ g: [[0.4], [-0.8], [2]], w: [0.2, 0.4, 1] }),
+      mutants: { 'V(w/|w|_1)/1.05': 'always a twentieth better' },
     },
     optimal: {
       claim: 'V(q) = (mean_i |g_i|)^2 - |mean_i g_i|^2',
       scale: '|g|_F^2/n',
-      says: 'that least variance',
-      wrong: { 'mean_i |g_i|^2 - |mean_i g_i|^2': 'no gain over equal probabilities' },
+      summary: 'that least variance',
+      mutants: { 'mean_i |g_i|^2 - |mean_i g_i|^2': 'no gain over equal probabilities' },
     },
   },
 });

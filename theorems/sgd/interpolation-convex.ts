@@ -2,23 +2,23 @@ import {
   interpolatingQuadratics,
   on,
   stochasticGradientDescent,
+  tabulate,
   theorem,
   tiltedQuadratics,
-  times,
   uniformSampling,
 } from 'boundlab';
 
 /** One curved component among flat ones: a full step on it, sooner or later, ends at the minimizer. */
 const oneCurved = (n: number, h: number, T: number) =>
   on(
-    interpolatingQuadratics({ curvatures: times(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
+    interpolatingQuadratics({ curvatures: tabulate(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
     uniformSampling({}),
     { h, T },
   );
 
 export default theorem({
   title: 'SGD under interpolation, convex',
-  says: 'If one model fits all smooth convex losses, averaged SGD has rate 1/k with constant steps',
+  summary: 'If one model fits all smooth convex losses, averaged SGD has rate 1/k with constant steps',
   source: ['ma2018', 'vaswani2019', 'derived here: the constants'],
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'interpolation', 'minimizer', 'uniform-sampling'],
@@ -28,18 +28,18 @@ export default theorem({
   claim: 'E[meanGap] <= D^2/(2*eta*k) when k >= 1',
   proof: { potential: { x: '1' }, step: { 'each x*, x': '2*eta' }, scale: '2*eta' },
 
-  attained: oneCurved(1, 1, 3),
-  near: { 0.98: oneCurved(2, 1, 7) },
-  wrong: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'a gain from n that is not there' },
+  attainedAt: oneCurved(1, 1, 3),
+  tightness: { 0.98: oneCurved(2, 1, 7) },
+  mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'a gain from n that is not there' },
   without: {
     interpolation: {
-      fails: on(
+      counterexample: on(
         tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[1], [0]], minimizer: [0], start: [0.5] }),
         uniformSampling({}),
         { h: 1, T: 6 },
       ),
-      why: 'two minimizers: every step jumps to one of them',
+      reason: 'two minimizers: every step jumps to one of them',
     },
-    h: { fails: oneCurved(1, 1.9, 30), why: 'steps near 2/L hardly advance' },
+    h: { counterexample: oneCurved(1, 1.9, 30), reason: 'steps near 2/L hardly advance' },
   },
 });

@@ -7,8 +7,8 @@ const oneCurved = (h: number, b: number, T: number) =>
 
 export default theorem({
   title: 'Mini-batch SGD under interpolation',
-  says: 'If one model fits all examples, SGD’s linear rate hardly gains from batches beyond some size',
-  about:
+  summary: 'If one model fits all examples, SGD’s linear rate hardly gains from batches beyond some size',
+  notes:
     'The best step, h = 1, leaves 1 - mu/Lb. That gain grows about like the batch up to the size Li/L, and by a ' +
     'factor 2 at most beyond it.',
   source: ['ma2018, Theorem 1', 'derived here: every step, and the distance'],
@@ -51,19 +51,23 @@ export default theorem({
     },
   ],
 
-  attained: [oneCurved(1, 1, 4), oneCurved(1, 2, 4), oneCurved(0.3, 3, 2)],
-  wrong: {
+  attainedAt: [oneCurved(1, 1, 4), oneCurved(1, 2, 4), oneCurved(0.3, 3, 2)],
+  mutants: {
     '(1 - 1.05*eta*mu*(2 - h))^k*D^2': 'a rate larger by a twentieth',
     '(1 - b*eta*mu*(2 - h))^k*D^2': 'as if every example of the batch counted in full',
   },
   without: {
     interpolation: {
-      fails: on(tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[1], [0]], minimizer: [0], start: [1] }), sampled, {
-        h: 0.5,
-        b: 1,
-        T: 6,
-      }),
-      why: 'two minimizers: the noise stays',
+      counterexample: on(
+        tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[1], [0]], minimizer: [0], start: [1] }),
+        sampled,
+        {
+          h: 0.5,
+          b: 1,
+          T: 6,
+        },
+      ),
+      reason: 'two minimizers: the noise stays',
     },
   },
 });

@@ -5,7 +5,7 @@ const exact = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'Last iterate of SGD, fading steps',
-  says: 'On convex losses, SGD’s last iterate has the rate of its average up to a logarithm',
+  summary: 'On convex losses, SGD’s last iterate has the rate of its average up to a logarithm',
   source: 'shamir2013, Theorem 2',
 
   assumes: ['convex', 'lipschitz(G)@set', 'constrained', 'feasible-radius(R)', 'unbiased', 'bounded-second-moment(G)'],
@@ -13,18 +13,18 @@ export default theorem({
   parameters: { T: '1..20', c: '[0.1, 10]' },
   claim: 'E[gap] <= 2*R*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
 
-  near: { 0.1: on(interval(1), exact, { c: 1, T: 1 }) },
-  wrong: {
+  tightness: { 0.1: on(interval(1), exact, { c: 1, T: 1 }) },
+  mutants: {
     '0.2*R*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
     '2*R*G*c*(2 + log(k + 1))/sqrt(k + 1)': {
-      fails: on(interval(1), exact, { c: 0.1, T: 3 }),
-      why: 'no price for short steps',
+      counterexample: on(interval(1), exact, { c: 0.1, T: 3 }),
+      reason: 'no price for short steps',
     },
   },
   without: {
     'lipschitz, bounded-second-moment': {
-      fails: on(interval(1), exact, { c: 1, T: 100, G: 0.01 }),
-      why: 'slopes larger than told',
+      counterexample: on(interval(1), exact, { c: 1, T: 100, G: 0.01 }),
+      reason: 'slopes larger than told',
     },
   },
 });

@@ -9,7 +9,7 @@ const parabolas = (curvatures: number[], start: number, h: number, T: number) =>
 
 export default theorem({
   title: 'SGD on a finite sum, strongly convex',
-  says: 'On strongly convex losses, only the noise at the solution sets the noise floor of SGD',
+  summary: 'On strongly convex losses, only the noise at the solution sets the noise floor of SGD',
   source: 'needell2014, Theorem 2.1',
 
   assumes: [
@@ -36,19 +36,22 @@ export default theorem({
     },
   },
 
-  tried: parabolas([1, 0.1], 0, 0.05, 12),
-  wrong: {
+  examples: parabolas([1, 0.1], 0, 0.05, 12),
+  mutants: {
     start: 'no floor',
     '(1 - 2*eta*mu*(1 - h))^(2*k)*D^2 + noise': {
-      fails: parabolas([2, 1], 3, 0.3, 8),
-      why: 'the exponent of the fourth moment',
+      counterexample: parabolas([2, 1], 3, 0.3, 8),
+      reason: 'the exponent of the fourth moment',
     },
-    'start + noise*mu/L': { fails: parabolas([2, 0.1, 0.1], 0, 0.1, 60), why: 'the floor with L in place of mu' },
+    'start + noise*mu/L': {
+      counterexample: parabolas([2, 0.1, 0.1], 0, 0.1, 60),
+      reason: 'the floor with L in place of mu',
+    },
   },
   without: {
     'variance-at-minimizer': {
-      fails: on(parabolas([1, 0.1], 0, 0.5, 12), { sigma2: 0.01 }),
-      why: 'less than there is',
+      counterexample: on(parabolas([1, 0.1], 0, 0.5, 12), { sigma2: 0.01 }),
+      reason: 'less than there is',
     },
   },
 });

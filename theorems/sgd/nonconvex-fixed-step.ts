@@ -6,8 +6,8 @@ const noisy = (sigma2: number) => on(steepest, gaussian({ sigma2 }));
 
 export default theorem({
   title: 'SGD, smooth non-convex, constant step',
-  says: 'On smooth losses, the mean squared gradient of SGD falls to a noise floor set by the step',
-  about:
+  summary: 'On smooth losses, the mean squared gradient of SGD falls to a noise floor set by the step',
+  notes:
     'The average over the first k iterates is also the value at an iterate chosen uniformly at random. For eta <= 1/L the ' +
     'bound is at most 2 Delta/(eta k) + L eta sigma^2.',
   source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
@@ -25,21 +25,21 @@ export default theorem({
   claims: {
     general: {
       claim: 'E[meanGradSquared] <= start + noise when k >= 1',
-      because: [
+      proofSketch: [
         {
-          that: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
-          by: '$f$ is smooth, and the noise unbiased',
-          needs: ['smooth', 'unbiased'],
+          statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
+          reason: '$f$ is smooth, and the noise unbiased',
+          uses: ['smooth', 'unbiased'],
         },
         {
-          that: 'E[|g(x)|^2] <= |∇f(x)|^2 + sigma^2',
-          by: 'the variance is bounded',
-          needs: ['bounded-variance', 'unbiased'],
+          statement: 'E[|g(x)|^2] <= |∇f(x)|^2 + sigma^2',
+          reason: 'the variance is bounded',
+          uses: ['bounded-variance', 'unbiased'],
         },
         {
-          that: 'eta*(1 - L*eta/2)*sum_{t<k} E[|∇f(x_t)|^2] <= Delta + k*L*eta^2*sigma^2/2',
-          by: 'added up over the steps: $f$ can fall by no more than $\\Delta$',
-          needs: ['bounded-below'],
+          statement: 'eta*(1 - L*eta/2)*sum_{t<k} E[|∇f(x_t)|^2] <= Delta + k*L*eta^2*sigma^2/2',
+          reason: 'added up over the steps: $f$ can fall by no more than $\\Delta$',
+          uses: ['bounded-below'],
         },
       ],
       proof: {
@@ -49,9 +49,9 @@ export default theorem({
         scale: 'eta*(1 - L*eta/2)',
       },
 
-      attained: on(steepest, { h: 1.9, c: 1000, T: 40 }),
-      near: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
-      wrong: {
+      attainedAt: on(steepest, { h: 1.9, c: 1000, T: 40 }),
+      tightness: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
+      mutants: {
         start: 'no noise floor',
         'start + noise/2': 'half the floor',
         'start/2 + noise': 'half the first term',
@@ -67,25 +67,28 @@ export default theorem({
         end: { 'below x': '1' },
         scale: 'eta*(1 - L*eta/2)',
       },
-      wrong: {
+      mutants: {
         'L*Delta/(2*h*T) + sqrt(8*L*Delta*sigma2/T)*(c + 1/c)/2': {
-          fails: on(steepest, { h: 1, c: 1, T: 1 }),
-          why: 'a quarter of the first term',
+          counterexample: on(steepest, { h: 1, c: 1, T: 1 }),
+          reason: 'a quarter of the first term',
         },
-        '2*L*Delta/(h*T)': { fails: on(noisy(1), { h: 1, c: 1, T: 60 }), why: 'no price for the noise' },
+        '2*L*Delta/(h*T)': { counterexample: on(noisy(1), { h: 1, c: 1, T: 60 }), reason: 'no price for the noise' },
       },
     },
   },
   without: {
     'bounded-variance': {
-      fails: on(noisy(1), { h: 1, c: 1000, T: 100, sigma2: 0.01 }),
-      why: 'a hundred times the noise that is claimed',
+      counterexample: on(noisy(1), { h: 1, c: 1000, T: 100, sigma2: 0.01 }),
+      reason: 'a hundred times the noise that is claimed',
     },
     h: {
-      fails: on(steepest, { h: 2.1, c: 1000, T: 100 }),
-      instead: '2*Delta / (eta*k) + L*eta*sigma2',
-      why: 'a step beyond 2/L diverges, and beats the form of the bound that still has a meaning',
+      counterexample: on(steepest, { h: 2.1, c: 1000, T: 100 }),
+      claim: '2*Delta / (eta*k) + L*eta*sigma2',
+      reason: 'a step beyond 2/L diverges, and beats the form of the bound that still has a meaning',
     },
-    smooth: { fails: on(steepest, { h: 1.5, c: 1000, T: 20, L: 0.5 }), why: 'twice the curvature that is claimed' },
+    smooth: {
+      counterexample: on(steepest, { h: 1.5, c: 1000, T: 20, L: 0.5 }),
+      reason: 'twice the curvature that is claimed',
+    },
   },
 });

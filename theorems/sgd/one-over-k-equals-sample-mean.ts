@@ -4,8 +4,8 @@ const run = on(isotropicQuadratic({ curvature: 0.5, start: [1] }), gaussian({ si
 
 export default theorem({
   title: 'Steps 1/(hk) compute the sample mean',
-  says: 'On a quadratic of one curvature h, SGD with steps 1/(h k) computes the mean of its samples',
-  about: 'The first step lands on the minimizer but for its noise: the start is forgotten at once.',
+  summary: 'On a quadratic of one curvature h, SGD with steps 1/(h k) computes the mean of its samples',
+  notes: 'The first step lands on the minimizer but for its noise: the start is forgotten at once.',
   source: ['robbins1951', 'folklore'],
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
@@ -18,7 +18,12 @@ export default theorem({
     step: { additive: '1/h^2' },
   },
 
-  tried: run,
-  wrong: { 'sigma2/(h^2*(k + 1))': 'one sample too many', 'sigma2/(h^2*k^2)': 'a rate 1/k^2' },
-  without: { isotropic: { fails: on(run, { h: 2 }), why: 'four times the true curvature: steps too short to forget' } },
+  examples: run,
+  mutants: { 'sigma2/(h^2*(k + 1))': 'one sample too many', 'sigma2/(h^2*k^2)': 'a rate 1/k^2' },
+  without: {
+    isotropic: {
+      counterexample: on(run, { h: 2 }),
+      reason: 'four times the true curvature: steps too short to forget',
+    },
+  },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Stationary covariance of SGD',
-  says: 'On a quadratic, the covariance S of SGD at rest solves H S + S H - eta H S H = eta C',
-  about:
+  summary: 'On a quadratic, the covariance S of SGD at rest solves H S + S H - eta H S H = eta C',
+  notes:
     'From the minimizer 0, for any Hessian and any covariance of the noise; for stable steps M^k fades. The diffusion approximation has no term eta H S H: along the curvature h its variance is too small by the factor 1 - eta h/2.',
   source: ['mandt2017', 'folklore: the discrete equation'],
 
@@ -43,14 +43,14 @@ export default theorem({
     lyapunov: {
       claim: 'H*S + S*H - eta*H*S*H = eta*(C - M^k*C*M^k)',
       scale: '|C|_F + |S|_F',
-      wrong: { 'H*S + S*H = eta*(C - M^k*C*M^k)': 'the equation of the diffusion' },
+      mutants: { 'H*S + S*H = eta*(C - M^k*C*M^k)': 'the equation of the diffusion' },
     },
     covariance: {
       claim: "E[<u, x_k>^2] = u'*S*u",
       scale: '|u|^2*|S|_F',
-      says: 'S is the covariance',
-      wrong: { "k*eta^2*u'*C*u": 'noise that is never forgotten' },
+      summary: 'S is the covariance',
+      mutants: { "k*eta^2*u'*C*u": 'noise that is never forgotten' },
     },
   },
-  tried: on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), u: [1, 0.5], eta: 0.7, k: 3 }),
+  examples: on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), u: [1, 0.5], eta: 0.7, k: 3 }),
 });

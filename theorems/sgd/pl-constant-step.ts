@@ -17,8 +17,8 @@ const steady = (sigma2: number) => on(parabola(0), gaussian({ sigma2 }));
 
 export default theorem({
   title: 'SGD under PL, constant step',
-  says: 'Under PL, SGD with a constant step converges linearly to a floor set by the noise',
-  about:
+  summary: 'Under PL, SGD with a constant step converges linearly to a floor set by the noise',
+  notes:
     'The published bound asks for C2 >= E||g_k||^2 along the run. C2 is the value that the descent lemma and ' +
     '||grad f||^2 <= 2 L (f - f*) give for it when eta < 2/L; the last claim checks it.',
   source: ['karimi2016', 'bottou2018, Theorem 4.6', 'derived here: C2'],
@@ -41,21 +41,25 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[gap] <= start + noise',
-      because: [
+      proofSketch: [
         {
-          that: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
-          by: '$f$ is smooth, and the noise unbiased',
-          needs: ['smooth', 'unbiased'],
+          statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
+          reason: '$f$ is smooth, and the noise unbiased',
+          uses: ['smooth', 'unbiased'],
         },
         {
-          that: 'E[|g(x)|^2] <= 2*L*E[f(x) - f*] + sigma^2 <= C^2',
-          by: 'smoothness and the variance bound it, and the mean gap stays below its start or its floor',
-          needs: ['smooth', 'bounded-variance'],
+          statement: 'E[|g(x)|^2] <= 2*L*E[f(x) - f*] + sigma^2 <= C^2',
+          reason: 'smoothness and the variance bound it, and the mean gap stays below its start or its floor',
+          uses: ['smooth', 'bounded-variance'],
         },
-        { that: '|∇f(x)|^2 >= 2*mu*(f(x) - f*)', by: 'PL: the higher the gap, the steeper the slope', needs: ['pl'] },
         {
-          that: 'E[f(x+) - f*] <= (1 - 2*mu*eta)*E[f(x) - f*] + L*C^2*eta^2/2',
-          by: 'the three together; over $k$ steps this is a geometric series',
+          statement: '|∇f(x)|^2 >= 2*mu*(f(x) - f*)',
+          reason: 'PL: the higher the gap, the steeper the slope',
+          uses: ['pl'],
+        },
+        {
+          statement: 'E[f(x+) - f*] <= (1 - 2*mu*eta)*E[f(x) - f*] + L*C^2*eta^2/2',
+          reason: 'the three together; over $k$ steps this is a geometric series',
         },
       ],
       proof: {
@@ -69,11 +73,14 @@ export default theorem({
           invariant: 'L^2*eta^2',
         },
       },
-      attained: [on(steady(25), { q: 0.5, T: 40 }), on(steady(1), { q: 0.99, T: 20 })],
-      wrong: {
+      attainedAt: [on(steady(25), { q: 0.5, T: 40 }), on(steady(1), { q: 0.99, T: 20 })],
+      mutants: {
         start: 'no floor',
         'start + noise/2': 'half the floor',
-        '(1 - 4*mu*eta)^k*Delta + noise': { fails: on(parabola(1), { q: 0.04, T: 50 }), why: 'twice the rate' },
+        '(1 - 4*mu*eta)^k*Delta + noise': {
+          counterexample: on(parabola(1), { q: 0.04, T: 50 }),
+          reason: 'twice the rate',
+        },
       },
     },
     sharper: {
@@ -82,29 +89,32 @@ export default theorem({
         potential: { gap: '1', 1: '-eta*L*sigma2/(2*mu)' },
         step: { 'x, x+': '1', 'pl x': 'eta*mu', variance: 'L*eta^2/2' },
       },
-      says: 'needs no bound on the gradients',
-      attained: on(steady(1), { q: 0.5, T: 1 }),
-      wrong: {
+      summary: 'needs no bound on the gradients',
+      attainedAt: on(steady(1), { q: 0.5, T: 1 }),
+      mutants: {
         '(1 - eta*mu)^k*Delta': 'no floor',
         'floor/2 + (1 - eta*mu)^k*(Delta - floor/2)': 'half the floor',
         'floor + (1 - 2*eta*mu)^k*(Delta - floor)': {
-          fails: on(parabola(1), { q: 0.04, T: 50 }),
-          why: 'twice the rate',
+          counterexample: on(parabola(1), { q: 0.04, T: 50 }),
+          reason: 'twice the rate',
         },
       },
     },
     gradients: {
       claim: 'E[gradSquared] <= C2 - sigma2',
       proof: { invariant, scale: '1', end: { 'below x': '2*L', invariant: '2*L' } },
-      says: 'with unbiased noise, the stochastic gradient is as large as assumed',
-      near: { 0.9: on(steady(1), { q: 0.5, T: 40 }) },
+      summary: 'with unbiased noise, the stochastic gradient is as large as assumed',
+      tightness: { 0.9: on(steady(1), { q: 0.5, T: 40 }) },
     },
   },
   without: {
     pl: {
-      fails: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { q: 0.2, T: 60, mu: 0.5 }),
-      why: 'linear far from its minimum: the gap falls by steps of one size',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { q: 0.2, T: 60, mu: 0.5 }),
+      reason: 'linear far from its minimum: the gap falls by steps of one size',
     },
-    smooth: { fails: on(parabola(1), { q: 0.9, T: 20, L: 0.1, mu: 0.1 }), why: 'ten times the curvature claimed' },
+    smooth: {
+      counterexample: on(parabola(1), { q: 0.9, T: 20, L: 0.1, mu: 0.1 }),
+      reason: 'ten times the curvature claimed',
+    },
   },
 });

@@ -4,21 +4,21 @@ const aimingAt = (loss: string) => ['i ~ 1..n', `x+ = x - max(f_i(x) - ${loss}, 
 
 export default theorem({
   title: 'Stochastic Polyak steps, known losses',
-  says: 'On convex losses whose values at the solution are known, SGD needs no step size',
-  about:
+  summary: 'On convex losses whose values at the solution are known, SGD needs no step size',
+  notes:
     'The step size is (f_i(x) - f_i(x*))/|g_i|^2, or 0 where that is negative. With a lower loss to aim at there is a floor.',
   source: 'garrigos2023',
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer'],
   method: aimingAt('f_i(x*)'),
   parameters: { T: '1..12' },
   claim: 'E[avgGap] <= G*D/sqrt(k) when k >= 1',
-  attained: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }),
-  wrong: { 'G*D/sqrt(2*k)': 'twice as many points' },
+  attainedAt: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }),
+  mutants: { 'G*D/sqrt(2*k)': 'twice as many points' },
   without: {
     'the loss at the solution': {
       method: aimingAt('(f_i(x*) - 100*G*D)'),
-      fails: on(tugOfWar({ points: [-1, 1], start: 0.01 }), { T: 3 }),
-      why: 'a lower loss in its place',
+      counterexample: on(tugOfWar({ points: [-1, 1], start: 0.01 }), { T: 3 }),
+      reason: 'a lower loss in its place',
     },
   },
 });

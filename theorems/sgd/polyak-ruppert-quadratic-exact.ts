@@ -4,8 +4,8 @@ const run = on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), z: [2, 1],
 
 export default theorem({
   title: 'Averaged SGD on a quadratic, exactly',
-  says: 'On a quadratic, the error of a long average of the iterates hardly depends on the step size',
-  about:
+  summary: 'On a quadratic, the error of a long average of the iterates hardly depends on the step size',
+  notes:
     'For any positive definite Hessian and any covariance of the noise, with the minimizer 0. For stable steps M^t fades: the start is forgotten like 1/k^2, and the noise tends to tr(H^-1 C)/(2 k), that of the minimizer of k samples.',
   source: ['polyak1992', 'derived here: the closed form'],
 
@@ -47,8 +47,8 @@ export default theorem({
   },
   claim: 'E[f(1/k*sum_{t=0}^{k-1} x_t)] = S + N',
 
-  tried: run,
-  wrong: {
+  examples: run,
+  mutants: {
     'S + tr(H^-1*C)/(2*k)': 'the limit of many steps after any number',
     'S + eta*tr(C)/(2*k)': 'a noise that a shorter step would shrink',
     N: 'the start forgotten at once',
@@ -56,8 +56,8 @@ export default theorem({
   without: {
     'independent noise': {
       where: { xi_t: '1_d' },
-      fails: run,
-      why: 'the same error in each step does not average out',
+      counterexample: run,
+      reason: 'the same error in each step does not average out',
     },
   },
 });

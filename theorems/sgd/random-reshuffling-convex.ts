@@ -5,8 +5,8 @@ const oneCurved = coveringQuadratics({ curvatures: [[1], [0], [0]], minimizer: [
 
 export default theorem({
   title: 'Random reshuffling, convex',
-  says: 'On smooth convex sums, the floor of shuffled SGD is at most of the order of a squared step',
-  about: 'k counts epochs; the gap at the mean of their ends is no larger.',
+  summary: 'On smooth convex sums, the floor of shuffled SGD is at most of the order of a squared step',
+  notes: 'k counts epochs; the gap at the mean of their ends is no larger.',
   source: 'mishchenko2020, Theorem 3',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
@@ -15,16 +15,16 @@ export default theorem({
   symbols: { h: 'step size in units of the longest one' },
   claim: 'E[mean_{j<k} (f(x_{j+1}) - f*)] <= D^2/(2*eta*n*k) + eta^2*L*n*sigma2/4 when k >= 1',
 
-  near: { 0.3: on(oneCurved, { h: 1, T: 30 }) },
-  wrong: {
+  tightness: { 0.3: on(oneCurved, { h: 1, T: 30 }) },
+  mutants: {
     'D^2/(8*eta*n*k) + eta^2*L*n*sigma2/4': 'a quarter of the start',
-    'D^2/(2*eta*n*k)': { fails: on(apart, { h: 1, T: 4 }), why: 'no floor' },
+    'D^2/(2*eta*n*k)': { counterexample: on(apart, { h: 1, T: 4 }), reason: 'no floor' },
   },
   without: {
     'variance-at-minimizer': {
-      fails: on(apart, { h: 1, T: 4, sigma2: 0.01 }),
-      why: 'components that disagree more than told',
+      counterexample: on(apart, { h: 1, T: 4, sigma2: 0.01 }),
+      reason: 'components that disagree more than told',
     },
-    h: { fails: on(oneCurved, { h: 12, T: 20 }), why: 'steps beyond 2/L diverge' },
+    h: { counterexample: on(oneCurved, { h: 12, T: 20 }), reason: 'steps beyond 2/L diverge' },
   },
 });

@@ -12,8 +12,8 @@ const apart = on(sum([1, 1], [1, 0], 1), { h: 1, T: 4 });
 
 export default theorem({
   title: 'Random reshuffling, strongly convex',
-  says: 'On strongly convex sums, shuffling lowers SGD’s floor from the step to its square',
-  about:
+  summary: 'On strongly convex sums, shuffling lowers SGD’s floor from the step to its square',
+  notes:
     'k counts epochs. The floor is at most of the order of the squared step; with examples drawn anew, of the order of the step.',
   source: 'mishchenko2020, Theorem 1 and Proposition 1',
 
@@ -30,21 +30,24 @@ export default theorem({
   symbols: { start: 'the start, soon forgotten', noise: 'what the order of the examples leaves' },
   claim: 'E[distSquared] <= start + noise',
 
-  attained: apart,
-  wrong: {
+  attainedAt: apart,
+  mutants: {
     start: 'no floor',
     'start + noise/n': 'the floor without n',
-    '(1 - eta*mu)^(3*n*k)*D^2 + noise': { fails: on(sum([1, 1], [0, 0], 1), { h: 0.5, T: 1 }), why: 'thrice the rate' },
+    '(1 - eta*mu)^(3*n*k)*D^2 + noise': {
+      counterexample: on(sum([1, 1], [0, 0], 1), { h: 0.5, T: 1 }),
+      reason: 'thrice the rate',
+    },
   },
   without: {
     shuffling: {
       method: stochasticGradientDescent,
-      fails: on(sum([1, 1], [1, 0], 0), uniformSampling({}), { h: 0.1, T: 40 }),
-      why: 'examples drawn anew keep a floor of the order of the step',
+      counterexample: on(sum([1, 1], [1, 0], 0), uniformSampling({}), { h: 0.1, T: 40 }),
+      reason: 'examples drawn anew keep a floor of the order of the step',
     },
     'strongly-convex': {
-      fails: on(sum([0.1, 0.1], [0, 0], 1), { h: 0.1, T: 10, mu: 1, L: 1 }),
-      why: 'ten times the convexity there is',
+      counterexample: on(sum([0.1, 0.1], [0, 0], 1), { h: 0.1, T: 10, mu: 1, L: 1 }),
+      reason: 'ten times the convexity there is',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Randomized Kaczmarz',
-  says: 'Projecting on one random linear equation at a time converges linearly in the mean square',
-  about:
+  summary: 'Projecting on one random linear equation at a time converges linearly in the mean square',
+  notes:
     'A step projects x on the equation <A_i, x> = b_i, and so multiplies x - x* by P_i. The trace of S is the mean squared distance to the solution. How many equations there are does not enter the rate.',
   source: 'strohmer2009, Theorem 2',
 
@@ -30,16 +30,16 @@ export default theorem({
   claim: 'tr(S_k) <= (1 - 1/kappa^2)^k*|e|^2',
   scale: '|e|^2',
 
-  attained: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }),
-  wrong: {
+  attainedAt: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }),
+  mutants: {
     '(1 - 1.05/kappa^2)^k*|e|^2': 'a rate larger by a twentieth',
     '(1 - 1/(kappa^2 - 1))^k*|e|^2': 'the least singular value left out of the norm',
   },
   without: {
     'longer rows more often': {
       where: { p_i: '1/n' },
-      fails: on({ A: rows('1 0; 1 0; 1 0; 0 1.9'), e: [0, 1], k: 3 }),
-      why: 'drawn alike, the long row comes too rarely',
+      counterexample: on({ A: rows('1 0; 1 0; 1 0; 0 1.9'), e: [0, 1], k: 3 }),
+      reason: 'drawn alike, the long row comes too rarely',
     },
   },
 });

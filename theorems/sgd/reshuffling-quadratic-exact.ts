@@ -5,8 +5,8 @@ const two = on({ b: [1, -1], h: 1, q: 0.5, k: 3 });
 
 export default theorem({
   title: 'Orders of the data on a quadratic',
-  says: 'With one Hessian and short steps, reshuffling has a noise floor of order eta^3, not eta',
-  about:
+  summary: 'With one Hessian and short steps, reshuffling has a noise floor of order eta^3, not eta',
+  notes:
     'Mean squared distances at the ends of epochs, from the minimizer 0; they add up over the eigenvalues h. For ' +
     'small eta h n the floor is eta^3 h V n (n + 1)/24 with reshuffling, eta^2 V (n + 1)/12 with one random order, ' +
     'and eta V/(2 h) with replacement. A chosen order can beat reshuffling.',
@@ -43,30 +43,37 @@ export default theorem({
   claims: {
     floor: {
       claim: 'E[x_{k,n}^2] <= eta^3*h*V*n*(n + 1)/8 when eta*h*n <= 1',
-      near: { 0.7: two },
-      wrong: { 'eta^3*h*V*n*(n + 1)/24': { fails: two, why: 'the constant of the shortest steps, for all' } },
+      tightness: { 0.7: two },
+      mutants: {
+        'eta^3*h*V*n*(n + 1)/24': { counterexample: two, reason: 'the constant of the shortest steps, for all' },
+      },
     },
     lower: {
       claim: 'E[x_{k,n}^2] <= E[y_{k,n}^2] when eta*h <= 1',
-      says: 'one random order for ever is no better',
-      attained: on(short, { k: 1 }),
-      wrong: {
-        'when eta*h <= 1.5': { fails: on(short, { q: 1.5 }), why: 'long steps, with which an epoch undoes the last' },
+      summary: 'one random order for ever is no better',
+      attainedAt: on(short, { k: 1 }),
+      mutants: {
+        'when eta*h <= 1.5': {
+          counterexample: on(short, { q: 1.5 }),
+          reason: 'long steps, with which an epoch undoes the last',
+        },
       },
     },
     anew: {
       claim: 'E[x_{k,n}^2] = W*(1 - c^(2*n*k))/(1 - c^(2*n))',
-      says: 'with a new order in each epoch',
+      summary: 'with a new order in each epoch',
       // W is a difference of numbers of this size.
       scale: 'eta^2*V',
-      wrong: { 'eta^2*V*(1 - c^(2*n*k))/(1 - c^2)': 'no better than drawing with replacement' },
+      mutants: { 'eta^2*V*(1 - c^(2*n*k))/(1 - c^2)': 'no better than drawing with replacement' },
     },
     once: {
       claim: 'E[y_{k,n}^2] = W*(1 - c^(n*k))^2/(1 - c^n)^2',
       scale: 'eta^2*V',
-      says: 'with one order for ever',
-      wrong: { 'W*(1 - c^(2*n*k))/(1 - c^(2*n))': { why: 'as good as a new order in each epoch', fails: short } },
+      summary: 'with one order for ever',
+      mutants: {
+        'W*(1 - c^(2*n*k))/(1 - c^(2*n))': { reason: 'as good as a new order in each epoch', counterexample: short },
+      },
     },
   },
-  tried: short,
+  examples: short,
 });

@@ -4,8 +4,8 @@ const top = hilltop({ curvature: 1, start: [0] });
 
 export default theorem({
   title: 'Escape from a saddle by noise',
-  says: 'Along the downward directions of a quadratic saddle, noise drives SGD away exponentially',
-  about:
+  summary: 'Along the downward directions of a quadratic saddle, noise drives SGD away exponentially',
+  notes:
     'There f is -b/2 ||x||^2. Even from the top, the mean squared distance reaches R^2 after about log(R/(eta sigma))/(eta b) steps ' +
     'at most, if these are short.',
   source: ['jin2017', 'derived here: the recursion of second moments'],
@@ -18,15 +18,15 @@ export default theorem({
   claim: 'E[normSquared] = growth*normSquared0 + eta^2*sigma2*(growth - 1)/((1 + q)^2 - 1)',
   proof: { potential: { x: '1', '1': 'eta^2*sigma2/((1 + q)^2 - 1)' }, step: { additive: 'eta^2' } },
 
-  tried: on(top, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
-  wrong: {
+  examples: on(top, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
+  mutants: {
     'growth*normSquared0 + eta^2*sigma2*(growth - 1)/(2*q)': 'the form for short steps',
     'growth*normSquared0 + eta^2*sigma2*k': 'noise that only adds up',
   },
   without: {
     'additive-noise': {
-      fails: on(top, noNoise({ sigma2: 0 }), { q: 0.5, T: 6, sigma2: 1 }),
-      why: 'without noise it stays on top',
+      counterexample: on(top, noNoise({ sigma2: 0 }), { q: 0.5, T: 6, sigma2: 1 }),
+      reason: 'without noise it stays on top',
     },
   },
 });

@@ -6,7 +6,7 @@ const exact = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'SGD, smooth convex: average gap',
-  says: 'On smooth convex losses, averaged SGD has the rate 1/k to a floor in proportion to its step',
+  summary: 'On smooth convex losses, averaged SGD has the rate 1/k to a floor in proportion to its step',
   source: ['lan2012', 'derived here: the constants'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -18,10 +18,10 @@ export default theorem({
     short: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 when k >= 1 and eta*L <= 1',
       proof: { potential: { x: '1' }, step: { 'x*, x': '2*eta', variance: 'eta^2' }, scale: '2*eta' },
-      says: 'for steps up to 1/L',
-      attained: on(huber({ L: 1, kink: 0.1, start: 1 }), exact, { h: 1, c: 1000, T: 10 }),
-      wrong: {
-        'D^2/(2*eta*k)': { fails: settled(1, 40, 100), why: 'no floor' },
+      summary: 'for steps up to 1/L',
+      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), exact, { h: 1, c: 1000, T: 10 }),
+      mutants: {
+        'D^2/(2*eta*k)': { counterexample: settled(1, 40, 100), reason: 'no floor' },
         'D^2/(4*eta*k) + eta*sigma2/2': 'half the first term',
       },
     },
@@ -32,9 +32,9 @@ export default theorem({
         step: { 'x*, x': '2*eta', 'x, x*': '2*eta*(eta*L - 1)', variance: 'eta^2' },
         scale: '2*eta*(2 - eta*L)',
       },
-      says: 'for steps up to 2/L',
-      near: { 0.98: settled(1.9, 400) },
-      wrong: { 'D^2/(2*eta*k) + eta*sigma2/2': 'the form of short steps' },
+      summary: 'for steps up to 2/L',
+      tightness: { 0.98: settled(1.9, 400) },
+      mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'the form of short steps' },
     },
     tuned: {
       claim: 'E[meanGap] <= L*D^2/(2*h*T) + D*sqrt(sigma2/T)*(c + 1/c)/2 when k == T and h <= 1',
@@ -44,11 +44,17 @@ export default theorem({
         step: { 'x*, x': '2*eta', variance: 'eta^2' },
         scale: '2*eta',
       },
-      wrong: { 'L*D^2/(8*h*T) + D*sqrt(sigma2/T)*(c + 1/c)/2': 'a quarter of the first term' },
+      mutants: { 'L*D^2/(8*h*T) + D*sqrt(sigma2/T)*(c + 1/c)/2': 'a quarter of the first term' },
     },
   },
   without: {
-    convex: { fails: on(gaussianDip({ start: 6 }), exact, { h: 1, c: 1000, T: 100 }), why: 'far away it is flat' },
-    'bounded-variance': { fails: on(settled(1, 40), { sigma2: 0.1 }), why: 'ten times the noise that is claimed' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, c: 1000, T: 100 }),
+      reason: 'far away it is flat',
+    },
+    'bounded-variance': {
+      counterexample: on(settled(1, 40), { sigma2: 0.1 }),
+      reason: 'ten times the noise that is claimed',
+    },
   },
 });

@@ -7,7 +7,7 @@ const apart = on(pair(1, 1, 1), { c: 0.5, h: 1, T: 6 });
 
 export default theorem({
   title: 'Stochastic Polyak steps',
-  says: 'On strongly convex sums, stochastic Polyak steps need no L to converge linearly to a floor',
+  summary: 'On strongly convex sums, stochastic Polyak steps need no L to converge linearly to a floor',
   source: 'loizou2021, Theorems 3.1 and 3.4',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)'],
@@ -25,14 +25,16 @@ export default theorem({
     distance: {
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2 + noise/mu',
       assumes: ['strongly-convex(mu)'],
-      attained: apart,
-      wrong: { '(1 - mu*A)^k*D^2': 'no floor', '(1 - mu*A)^k*D^2 + noise/(2*mu)': 'half the floor' },
+      attainedAt: apart,
+      mutants: { '(1 - mu*A)^k*D^2': 'no floor', '(1 - mu*A)^k*D^2 + noise/(2*mu)': 'half the floor' },
     },
     average: {
       claim: 'E[avgGap] <= c/(2*c - 1)*(D^2/(A*k) + noise) when k >= 1 and c > 0.5',
-      says: 'needs no strong convexity',
-      wrong: { 'D^2/(8*A*k)': 'no floor, and an eighth of the start' },
+      summary: 'needs no strong convexity',
+      mutants: { 'D^2/(8*A*k)': 'no floor, and an eighth of the start' },
     },
   },
-  without: { 'component-minima': { fails: on(apart, { S: 0.1 }), why: 'components that disagree more than told' } },
+  without: {
+    'component-minima': { counterexample: on(apart, { S: 0.1 }), reason: 'components that disagree more than told' },
+  },
 });

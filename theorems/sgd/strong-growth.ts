@@ -5,8 +5,8 @@ const bowl = (spectrum: number[], size: number, T: number) =>
 
 export default theorem({
   title: 'SGD under strong growth',
-  says: 'If the noise vanishes with the gradient, SGD finds stationary points at the rate 1/k',
-  about: 'The rate is that of the mean squared gradient.',
+  summary: 'If the noise vanishes with the gradient, SGD finds stationary points at the rate 1/k',
+  notes: 'The rate is that of the mean squared gradient.',
   source: 'vaswani2019, Theorems 3 and 4',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'strong-growth(rho)'],
@@ -22,21 +22,21 @@ export default theorem({
         end: { 'below x': '1' },
         scale: 'eta/2',
       },
-      near: { 0.95: bowl([1], 0.5, 8) },
-      wrong: { '2*L*Delta/k': 'no price for the noise' },
+      tightness: { 0.95: bowl([1], 0.5, 8) },
+      mutants: { '2*L*Delta/k': 'no price for the noise' },
     },
     values: {
       claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
       proof: { potential: { gap: '1' }, step: { 'x, x+': '1', growth: 'L*eta^2/2', 'pl x': 'mu*eta' }, scale: '1' },
       assumes: ['pl(mu)', 'minimizer'],
-      attained: bowl([1], 1, 8),
-      wrong: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate larger by a tenth' },
+      attainedAt: bowl([1], 1, 8),
+      mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate larger by a tenth' },
     },
   },
   without: {
     'strong-growth': {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
-      why: 'noise that stays keeps a floor',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
+      reason: 'noise that stays keeps a floor',
     },
   },
 });

@@ -6,8 +6,8 @@ const kink = on(stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1, lean: 0, start:
 
 export default theorem({
   title: 'Projected SGD, strongly convex',
-  says: 'On strongly convex losses, SGD with steps 1/(mu k) has a mean squared error of order 1/k',
-  about: 'The sources have the same rates with the constants 4, 17 and, for the second half, 4 + 5 log(2).',
+  summary: 'On strongly convex losses, SGD with steps 1/(mu k) has a mean squared error of order 1/k',
+  notes: 'The sources have the same rates with the constants 4, 17 and, for the second half, 4 + 5 log(2).',
   source: [
     'rakhlin2012, Lemma 1 and Theorem 5',
     'shamir2013, Theorem 1',
@@ -20,22 +20,27 @@ export default theorem({
   claims: {
     distance: {
       claim: 'E[distSquared] <= G^2/(mu^2*k) when k >= 1',
-      near: { 0.24: on(kink, { T: 2 }) },
-      wrong: { 'G^2/(mu^2*k^2)': { fails: on(bowl(1, 1), rademacher({ B: 1 }), { T: 8 }), why: 'a rate 1/k^2' } },
+      tightness: { 0.24: on(kink, { T: 2 }) },
+      mutants: {
+        'G^2/(mu^2*k^2)': { counterexample: on(bowl(1, 1), rademacher({ B: 1 }), { T: 8 }), reason: 'a rate 1/k^2' },
+      },
     },
     last: {
       claim: 'E[gap] <= G^2*(3/2 + log(k))/(mu*(k + 1)) when k >= 1',
-      says: 'the gap of the last point, up to a logarithm',
-      near: { 0.49: on(kink, { T: 2 }) },
+      summary: 'the gap of the last point, up to a logarithm',
+      tightness: { 0.49: on(kink, { T: 2 }) },
     },
     suffix: {
       claim:
         'E[2/T*sum_{j<k} (f(x_j) - f* if j >= T/2 else 0)] <= (1 + log(2))*G^2/(mu*T) when k == T and mod(T, 2) == 0',
-      says: 'and without it the mean gap of the second half, so that of its average',
-      near: { 0.4: on(kink, { T: 2 }) },
+      summary: 'and without it the mean gap of the second half, so that of its average',
+      tightness: { 0.4: on(kink, { T: 2 }) },
     },
   },
   without: {
-    'strongly-convex': { fails: on(bowl(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }), why: 'steps fade early' },
+    'strongly-convex': {
+      counterexample: on(bowl(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
+      reason: 'steps fade early',
+    },
   },
 });

@@ -7,8 +7,8 @@ const rocking = valley(1, 1.01, 0.01);
 
 export default theorem({
   title: 'SGD, strongly convex, plain average',
-  says: 'On strongly convex losses, the plain average of SGD has the rate log(k)/k',
-  about:
+  summary: 'On strongly convex losses, the plain average of SGD has the rate log(k)/k',
+  notes:
     'The logarithm is real, even without noise: next to a kink, every other point may stay 1/k to one side of the ' +
     'minimum, and the gap comes to G^2 log(k)/(8 mu k). Averages of the second half, or that weigh late points ' +
     'more, have none.',
@@ -20,17 +20,23 @@ export default theorem({
 
   claim: 'E[avgGap] <= G^2*(1 + log(k))/(2*mu*k) when k >= 1',
 
-  attained: on(valley(1, 0, 1), { T: 1 }),
-  wrong: {
-    'G^2/(2*mu*k)': { fails: on(rocking, { T: 100 }), why: 'what it is after one step, without the logarithm' },
-    'G^2/(mu*k)': { fails: on(rocking, { T: 3000 }), why: 'a larger constant in the place of the logarithm' },
-    'G^2*(1 + log(k))/(2*mu*k^1.5)': { fails: on(rocking, { T: 100 }), why: 'a faster rate' },
+  attainedAt: on(valley(1, 0, 1), { T: 1 }),
+  mutants: {
+    'G^2/(2*mu*k)': {
+      counterexample: on(rocking, { T: 100 }),
+      reason: 'what it is after one step, without the logarithm',
+    },
+    'G^2/(mu*k)': {
+      counterexample: on(rocking, { T: 3000 }),
+      reason: 'a larger constant in the place of the logarithm',
+    },
+    'G^2*(1 + log(k))/(2*mu*k^1.5)': { counterexample: on(rocking, { T: 100 }), reason: 'a faster rate' },
   },
   without: {
-    'strongly-convex': { fails: on(valley(0.1, 0, 1), { T: 20, mu: 1 }), why: 'steps fade too early' },
+    'strongly-convex': { counterexample: on(valley(0.1, 0, 1), { T: 20, mu: 1 }), reason: 'steps fade too early' },
     unbiased: {
-      fails: on(valley(1, 0, 1), constantBias({ bias: 0.5 }), { T: 100 }),
-      why: 'SGD settles where the wrong gradient vanishes',
+      counterexample: on(valley(1, 0, 1), constantBias({ bias: 0.5 }), { T: 100 }),
+      reason: 'SGD settles where the wrong gradient vanishes',
     },
   },
 });

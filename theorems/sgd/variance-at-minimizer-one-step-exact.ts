@@ -8,8 +8,8 @@ const attaining = (h: number, tilt: number) => {
 
 export default theorem({
   title: 'One step of SGD, strongly convex: exact',
-  says: 'The exact worst case of one SGD step exceeds contraction plus variance',
-  about:
+  summary: 'The exact worst case of one SGD step exceeds contraction plus variance',
+  notes:
     'Without variance the factor of gradient descent is left, max(|1 - eta mu|, |1 - eta L|)^2. With it a component can push ' +
     'away from x* by its curvature in the direction in which its gradient at x* points.',
   source: ['derived here: the triangle inequality in mean square', 'taylor2019'],
@@ -28,14 +28,20 @@ export default theorem({
   symbols: { c: 'what a mean curvature leaves of the distance', r: 'what the spread of curvatures adds' },
   claim: 'E[distSquared] <= (sqrt(c^2*D^2 + eta^2*sigma2) + r*D)^2 when k == 1',
 
-  attained: [attaining(1, 1), attaining(0.3, 1), attaining(1.5, 0.3), attaining(1, 0)],
-  wrong: {
+  attainedAt: [attaining(1, 1), attaining(0.3, 1), attaining(1.5, 0.3), attaining(1, 0)],
+  mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^2*D^2 + eta^2*sigma2': 'contraction and variance simply added up',
     '(abs(c) + r)^2*D^2': 'no variance',
     'c^2*D^2 + eta^2*sigma2': 'the spread of curvatures forgotten',
   },
   without: {
-    'variance-at-minimizer': { fails: on(attaining(1, 2), { sigma2: 1 }), why: 'four times the variance claimed' },
-    'strongly-convex': { fails: on(attaining(0.3, 0), { mu: 0.9 }), why: 'nine times the convexity there is' },
+    'variance-at-minimizer': {
+      counterexample: on(attaining(1, 2), { sigma2: 1 }),
+      reason: 'four times the variance claimed',
+    },
+    'strongly-convex': {
+      counterexample: on(attaining(0.3, 0), { mu: 0.9 }),
+      reason: 'nine times the convexity there is',
+    },
   },
 });

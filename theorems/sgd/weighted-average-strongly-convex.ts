@@ -5,7 +5,7 @@ const bowl = (mu: number, T: number) =>
 
 export default theorem({
   title: 'SGD, strongly convex, weighted average',
-  says: 'On strongly convex losses, SGD’s average has the rate 1/k if late iterates weigh more',
+  summary: 'On strongly convex losses, SGD’s average has the rate 1/k if late iterates weigh more',
   source: 'lacoste2012',
 
   assumes: ['strongly-convex(mu)', 'constrained', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
@@ -13,15 +13,21 @@ export default theorem({
   parameters: { T: '1..20' },
   claim: 'E[f((sum_{j<k} (j + 1)*x_j)/(sum_{j<k} (j + 1))) - f*] <= 2*G^2/(mu*(k + 1)) when k >= 1',
 
-  near: { 0.49: bowl(1, 1) },
-  wrong: {
+  tightness: { 0.49: bowl(1, 1) },
+  mutants: {
     'G^2/(2.1*mu*(k + 1))': 'less than a quarter',
     '2*G^2/(mu*(k + 1)^2)': {
-      fails: on(stronglyConvexOnBox({ mu: 1, radius: 1, kink: 4, lean: 0.8, start: [1] }), noNoise({ sigma2: 0 }), {
-        T: 100,
-      }),
-      why: 'a rate 1/k^2',
+      counterexample: on(
+        stronglyConvexOnBox({ mu: 1, radius: 1, kink: 4, lean: 0.8, start: [1] }),
+        noNoise({ sigma2: 0 }),
+        {
+          T: 100,
+        },
+      ),
+      reason: 'a rate 1/k^2',
     },
   },
-  without: { 'strongly-convex': { fails: on(bowl(0.1, 100), { mu: 1 }), why: 'ten times the convexity there is' } },
+  without: {
+    'strongly-convex': { counterexample: on(bowl(0.1, 100), { mu: 1 }), reason: 'ten times the convexity there is' },
+  },
 });

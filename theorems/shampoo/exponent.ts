@@ -5,8 +5,8 @@ const apart = (small: number) => on({ G: [rows('1 0; 0 0'), rows(`0 0; 0 ${small
 
 export default theorem({
   title: 'Shampoo’s exponent',
-  says: 'Shampoo’s matrices are the best Kronecker factors of AdaGrad’s, up to sqrt(m n) in error',
-  about:
+  summary: 'Shampoo’s matrices are the best Kronecker factors of AdaGrad’s, up to sqrt(m n) in error',
+  notes:
     'No Kronecker product is nearer to H than L ⊗ R/tr(L) by more than the factor sqrt(m n). For their roots ' +
     'that is false. This suggests the powers -1/2 for AdaGrad’s H^(-1/2), where Shampoo was published with -1/4.',
   source: ['morwani2024, for L and R as one step of power iteration', 'derived here: the bound'],
@@ -36,13 +36,13 @@ export default theorem({
   claim: 'e(L/tr(L), R) <= sqrt(m*n)*e(A_s, B_s)',
   scale: 'tr(L)',
 
-  attained: apart(0.01),
-  wrong: { 'e(A_s, B_s)': { fails: apart(0.5), why: 'the nearest product itself' } },
+  attainedAt: apart(0.01),
+  mutants: { 'e(A_s, B_s)': { counterexample: apart(0.5), reason: 'the nearest product itself' } },
   without: {
     'L and R themselves': {
       where: { L: "(sum_t G_t*G_t')^(1/2)", R: "(sum_t G_t'*G_t)^(1/2)" },
-      fails: apart(0.1),
-      why: 'their roots, as the published exponent has it',
+      counterexample: apart(0.1),
+      reason: 'their roots, as the published exponent has it',
     },
   },
 });

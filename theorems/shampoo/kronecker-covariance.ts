@@ -4,8 +4,8 @@ const uneven = on({ P: rows('1 0; 0 0'), Q: rows('1 0.5; 0 1'), X: rows('1 1; 1 
 
 export default theorem({
   title: 'Shampoo on a Kronecker covariance',
-  says: 'For second moments H = A ⊗ B, Shampoo with square roots applies a multiple of H^(-1/2)',
-  about:
+  summary: 'For second moments H = A ⊗ B, Shampoo with square roots applies a multiple of H^(-1/2)',
+  notes:
     'H^p takes a matrix X to A^p X B^p. So the first claim is (L ⊗ R/tr(L))^(-1/2) = H^(-1/2), the preconditioner of ' +
     'full-matrix AdaGrad. The published fourth roots give a multiple of H^(-1/4).',
   source: 'morwani2024',
@@ -35,18 +35,20 @@ export default theorem({
   claims: {
     squareRoots: {
       claim: 'sqrt(tr(L))*L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)',
-      wrong: {
-        'L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)': { fails: uneven, why: 'without the trace' },
+      mutants: {
+        'L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)': { counterexample: uneven, reason: 'without the trace' },
         'L^(-1/4)*X*R^(-1/4)*|A^(-1/2)*X*B^(-1/2)|_F = A^(-1/2)*X*B^(-1/2)*|L^(-1/4)*X*R^(-1/4)|_F': {
-          fails: uneven,
-          why: 'the same direction from fourth roots',
+          counterexample: uneven,
+          reason: 'the same direction from fourth roots',
         },
       },
     },
     fourthRoots: {
       claim: 'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/4)*X*B^(-1/4)',
-      wrong: { 'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/2)*X*B^(-1/2)': { fails: uneven, why: 'AdaGrad’s power' } },
+      mutants: {
+        'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/2)*X*B^(-1/2)': { counterexample: uneven, reason: 'AdaGrad’s power' },
+      },
     },
   },
-  tried: uneven,
+  examples: uneven,
 });

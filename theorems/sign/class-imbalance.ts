@@ -4,8 +4,8 @@ const rare = (d: number, q: number, eta: number, T: number) => on({ d, q, eta, T
 
 export default theorem({
   title: 'Rare classes: GD and sign descent',
-  says: 'Descent learns a class ten times rarer ten times later; sign descent learns all alike',
-  about:
+  summary: 'Descent learns a class ten times rarer ten times later; sign descent learns all alike',
+  notes:
     'A linear softmax model of d classes, each with an input of its own, orthogonal to the others. Then each class has logits of ' +
     'its own and is learned alone: here the first, whose share in the data is q. f/q is its loss. y follows sign descent.',
   source: ['kunstner2024, the simple imbalanced setting', 'derived here: steps in the place of flows'],
@@ -22,20 +22,20 @@ export default theorem({
   claims: {
     slow: {
       claim: 'f(x)/q >= log(1 + (d - 1)/(1 + d*eta*q*k))',
-      says: 'gradient descent: the loss falls like 1/(q k), no faster',
-      near: { 0.97: rare(2, 1, 0.5, 1000) },
-      wrong: { 'log(1 + (d - 1)/(1 + eta*q*k))': 'the upper bound' },
+      summary: 'gradient descent: the loss falls like 1/(q k), no faster',
+      tightness: { 0.97: rare(2, 1, 0.5, 1000) },
+      mutants: { 'log(1 + (d - 1)/(1 + eta*q*k))': 'the upper bound' },
     },
     sure: {
       claim: 'f(x)/q <= log(1 + (d - 1)/(1 + eta*q*k))',
-      says: 'and no slower',
-      wrong: { 'log(1 + (d - 1)/(1 + eta*k))': 'a time that does not depend on the share' },
+      summary: 'and no slower',
+      mutants: { 'log(1 + (d - 1)/(1 + eta*k))': 'a time that does not depend on the share' },
     },
     sign: {
       claim: 'f(y)/q = log(1 + (d - 1)*exp(-2*eta*k))',
-      says: 'sign descent: it falls exponentially, whatever q is',
+      summary: 'sign descent: it falls exponentially, whatever q is',
       scale: '1',
-      wrong: { 'log(1 + (d - 1)*exp(-2*eta*q*k))': 'a pace in proportion to the share' },
+      mutants: { 'log(1 + (d - 1)*exp(-2*eta*q*k))': 'a pace in proportion to the share' },
     },
   },
 });

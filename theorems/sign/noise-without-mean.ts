@@ -20,8 +20,8 @@ const parabola = (c: number, T: number) => on(quadratic({ spectrum: [1], start: 
 
 export default theorem({
   title: 'Sign descent in Cauchy noise',
-  says: 'Sign descent finds stationary points of smooth losses in Cauchy noise, which has no mean',
-  about:
+  summary: 'Sign descent finds stationary points of smooth losses in Cauchy noise, which has no mean',
+  notes:
     'phi(g) is the sum of 2/pi g_i arctan(g_i/s): about 2 |g|^2/(pi s) for small gradients, and |g|_1 for large ones. With eta of ' +
     'order 1/sqrt(k) it falls like 1/sqrt(k). No batch would help SGD: the mean of many such gradients is as noisy as one.',
   source: ['armacki2025', 'derived here: the bound for this noise'],
@@ -41,16 +41,16 @@ export default theorem({
   },
   claim: 'progress <= Delta/(eta*k) + L*eta*d/2',
 
-  near: { 0.95: parabola(0.3, 150) },
-  wrong: {
+  tightness: { 0.95: parabola(0.3, 150) },
+  mutants: {
     'Delta/(eta*k)': 'no floor',
-    'Delta/(2*eta*k) + L*eta*d/2': { fails: parabola(0.1, 30), why: 'half the start' },
+    'Delta/(2*eta*k) + L*eta*d/2': { counterexample: parabola(0.1, 30), reason: 'half the start' },
   },
   without: {
     'noise with the median 0': {
-      but: { median: 1 },
-      fails: parabola(0.3, 150),
-      why: 'it settles where the gradient is -1',
+      variant: { median: 1 },
+      counterexample: parabola(0.3, 150),
+      reason: 'it settles where the gradient is -1',
     },
   },
 });

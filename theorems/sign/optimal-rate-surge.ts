@@ -1,12 +1,13 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** Six weights that share all their curvature: the peak is at a batch of 31. */
-const alike = (B: number) => on({ A: [times(6, () => 1)], g: times(6, () => 0.1), sigma: times(6, () => 1), B });
+const alike = (B: number) =>
+  on({ A: [tabulate(6, () => 1)], g: tabulate(6, () => 0.1), sigma: tabulate(6, () => 1), B });
 
 export default theorem({
   title: 'Best rate of sign steps against batch size',
-  says: 'While signs are noisy, their best rate grows like sqrt(batch) to a peak, and then falls',
-  about:
+  summary: 'While signs are noisy, their best rate grows like sqrt(batch) to a peak, and then falls',
+  notes:
     'One step -eta s on a quadratic, with independent signs s_i. As in the source, their means are taken to grow like sqrt(B): that is the first order under normal noise. The mean gain eta <g, m> - eta^2 tr(H C)/2 is largest at the left side. Beyond the peak, signs agree enough to push all weights at once.',
   source: 'li2024',
 
@@ -35,8 +36,8 @@ export default theorem({
     peak: '$\\eta_{\\max}$ best rate there',
   },
   claim: '<g, m>/tr(H*C) = 2*peak/(sqrt(b/B) + sqrt(B/b))',
-  errata: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
+  falseClaims: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
 
-  tried: [alike(4), alike(100)],
-  wrong: { '2*peak*sqrt(B/b)': { fails: alike(100), why: 'the square-root rule for all batches' } },
+  examples: [alike(4), alike(100)],
+  mutants: { '2*peak*sqrt(B/b)': { counterexample: alike(100), reason: 'the square-root rule for all batches' } },
 });

@@ -14,8 +14,8 @@ const flip = (T: number, w: number) => on(signs, { T, h: 1, w, v: 0 });
 
 export default theorem({
   title: 'Decentralized SGD: uniform stability',
-  says: 'On smooth convex losses and any graph, decentralized SGD has SGD’s bound on mean stability',
-  about:
+  summary: 'On smooth convex losses and any graph, decentralized SGD has SGD’s bound on mean stability',
+  notes:
     'The rows and columns of the mixing matrix sum to one; rings are tried, also directed ones. Earlier bounds grew with a poor ' +
     'network. A single node can be less stable, by as much as the number of nodes.',
   source: ['lebars2024', 'derived here: mixing brings two runs no further apart'],
@@ -34,22 +34,22 @@ export default theorem({
   claims: {
     average: {
       claim: 'separation <= 2*G*eta*T/(M*n)',
-      attained: [flip(1, 0.5), flip(4, 0.1)],
-      wrong: { 'G*eta*T/(M*n)': 'half of it', 'first <= 2*G*eta*T/(M*n)': 'the same for each node' },
+      attainedAt: [flip(1, 0.5), flip(4, 0.1)],
+      mutants: { 'G*eta*T/(M*n)': 'half of it', 'first <= 2*G*eta*T/(M*n)': 'the same for each node' },
     },
     node: {
       claim: 'first <= 2*G*eta*T/n',
-      says: 'at the node that has it, an example counts as if the node were alone, at most',
-      attained: flip(4, 0),
-      wrong: { '4/3*G*eta*T/n': 'two thirds of it' },
+      summary: 'at the node that has it, an example counts as if the node were alone, at most',
+      attainedAt: flip(4, 0),
+      mutants: { '4/3*G*eta*T/n': 'two thirds of it' },
     },
   },
   without: {
     'weights that add up to one from both sides': {
-      but: { mixing: (to, from) => (to === 0 ? Number(from === 0) : 0.5) },
-      fails: flip(4, 0.5),
-      why: 'a node that only talks',
+      variant: { mixing: (to, from) => (to === 0 ? Number(from === 0) : 0.5) },
+      counterexample: flip(4, 0.5),
+      reason: 'a node that only talks',
     },
-    convex: { fails: on(hill, { T: 5, h: 2, w: 0.5, v: 0 }), why: 'a hilltop' },
+    convex: { counterexample: on(hill, { T: 5, h: 2, w: 0.5, v: 0 }), reason: 'a hilltop' },
   },
 });

@@ -1,4 +1,4 @@
-import { experiment, linearLosses, meanVector, norm, on, plus, theorem, times } from 'boundlab';
+import { addScaled, experiment, linearLosses, meanVector, norm, on, tabulate, theorem } from 'boundlab';
 import { examplesOf } from './examples.js';
 import { minimizer } from './minimizer.js';
 
@@ -11,15 +11,15 @@ const neighbours = experiment({
     const mu = penalty * told;
     const best = (examples: readonly number[]): number[] =>
       minimizer(
-        (w) => plus(meanVector(examples.map((z) => slope(z % count, w))), mu, w),
+        (w) => addScaled(meanVector(examples.map((z) => slope(z % count, w))), mu, w),
         number('d'),
         (2 * number('G')) / mu,
       );
     const [one, two] = [best(sample), best(sample.with(0, by))];
     return {
       n: sample.length,
-      moved: norm(plus(one, -1, two)),
-      change: Math.max(...times(count, (z) => Math.abs(loss(z, one) - loss(z, two)))),
+      moved: norm(addScaled(one, -1, two)),
+      change: Math.max(...tabulate(count, (z) => Math.abs(loss(z, one) - loss(z, two)))),
     };
   },
 });
@@ -28,12 +28,12 @@ const neighbours = experiment({
 const flip = (n: number) =>
   on(
     linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-    neighbours({ sample: times(n, () => 0), by: 1, mu: 0.5 }),
+    neighbours({ sample: tabulate(n, () => 0), by: 1, mu: 0.5 }),
   );
 
 export default theorem({
   title: 'Regularized risk minimization: stability',
-  says: 'On convex losses with decay mu, one of n examples moves the solution by at most 2 G/(mu n)',
+  summary: 'On convex losses with decay mu, one of n examples moves the solution by at most 2 G/(mu n)',
   source: ['bousquet2002', 'shalev2010'],
   assumes: ['finite-sum', 'convex@each', 'lipschitz(G)@each'],
   experiment: neighbours,
@@ -50,15 +50,15 @@ export default theorem({
   claims: {
     weights: {
       claim: 'moved <= 2*G/(mu*n)',
-      attained: [flip(1), flip(8)],
-      wrong: { 'G/(mu*n)': 'the constant for an example left out', '2*G/(mu*(n + 1))': 'one example more' },
+      attainedAt: [flip(1), flip(8)],
+      mutants: { 'G/(mu*n)': 'the constant for an example left out', '2*G/(mu*(n + 1))': 'one example more' },
     },
     loss: {
       claim: 'change <= 2*G^2/(mu*n)',
-      says: 'so it is uniformly stable',
-      attained: flip(4),
-      wrong: { '2*G^2/(mu*n^2)': 'one more factor 1/n' },
+      summary: 'so it is uniformly stable',
+      attainedAt: flip(4),
+      mutants: { '2*G^2/(mu*n^2)': 'one more factor 1/n' },
     },
   },
-  without: { 'the penalty': { but: { penalty: 0.001 }, fails: flip(8), why: 'a thousandth of it' } },
+  without: { 'the penalty': { variant: { penalty: 0.001 }, counterexample: flip(8), reason: 'a thousandth of it' } },
 });

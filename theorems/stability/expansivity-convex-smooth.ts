@@ -1,11 +1,11 @@
-import { gaussianDip, gradientDescent, on, quadratic, theorem, twoStarts } from 'boundlab';
+import { coupledRuns, gaussianDip, gradientDescent, on, quadratic, theorem } from 'boundlab';
 
-const runs = twoStarts(gradientDescent);
+const runs = coupledRuns(gradientDescent);
 const parabola = (h: number, T: number) => on(quadratic({ spectrum: [1], start: [1] }), runs({ other: [0] }), { h, T });
 
 export default theorem({
   title: 'Gradient steps are nonexpansive',
-  says: 'On smooth convex losses, gradient steps of at most 2/L never drive two runs apart',
+  summary: 'On smooth convex losses, gradient steps of at most 2/L never drive two runs apart',
   source: 'hardt2016, Lemma 3.7',
 
   assumes: ['convex', 'smooth(L)'],
@@ -18,13 +18,13 @@ export default theorem({
   claim: 'apart <= apart0',
   proof: { terms: { '|x - y|^2': '1' }, step: { 'curvature x, y': '2*eta', 'curvature y, x': '2*eta' } },
 
-  attained: parabola(2, 5),
-  wrong: { '(1 - h/50)^k*apart0': 'a contraction without strong convexity' },
+  attainedAt: parabola(2, 5),
+  mutants: { '(1 - h/50)^k*apart0': 'a contraction without strong convexity' },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 2 }), runs({ other: [2.2] }), { h: 1, T: 3 }),
-      why: 'where the loss bends down',
+      counterexample: on(gaussianDip({ start: 2 }), runs({ other: [2.2] }), { h: 1, T: 3 }),
+      reason: 'where the loss bends down',
     },
-    h: { fails: parabola(2.5, 3), why: 'steps beyond 2/L' },
+    h: { counterexample: parabola(2.5, 3), reason: 'steps beyond 2/L' },
   },
 });

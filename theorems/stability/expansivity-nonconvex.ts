@@ -1,10 +1,10 @@
-import { absoluteValues, gradientDescent, on, saddle, theorem, twoStarts } from 'boundlab';
+import { absoluteValues, coupledRuns, gradientDescent, on, saddle, theorem } from 'boundlab';
 
-const runs = twoStarts(gradientDescent);
+const runs = coupledRuns(gradientDescent);
 
 export default theorem({
   title: 'Expansion of a gradient step',
-  says: 'Without convexity, each step can drive two runs apart, by a factor of at most 1 + eta L',
+  summary: 'Without convexity, each step can drive two runs apart, by a factor of at most 1 + eta L',
   source: 'hardt2016, Lemma 3.7',
 
   assumes: ['smooth(L)'],
@@ -17,16 +17,16 @@ export default theorem({
   claim: 'apart <= (1 + eta*L)^k*apart0',
   proof: { terms: { '|x - y|^2': '1' }, step: { 'smooth x, y': 'eta^2 + eta/L' } },
 
-  attained: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
-  wrong: { apart0: 'a step said never to part two runs', 'exp(eta*L/2)^k*apart0': 'half of the growth' },
+  attainedAt: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
+  mutants: { apart0: 'a step said never to part two runs', 'exp(eta*L/2)^k*apart0': 'half of the growth' },
   without: {
     smooth: {
-      fails: on(absoluteValues({ weights: [1], center: [0], start: [0.1] }), runs({ other: [-0.1] }), {
+      counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.1] }), runs({ other: [-0.1] }), {
         L: 1,
         h: 1,
         T: 1,
       }),
-      why: 'a kink parts the runs on its two sides',
+      reason: 'a kink parts the runs on its two sides',
     },
   },
 });

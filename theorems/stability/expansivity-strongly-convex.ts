@@ -1,14 +1,14 @@
-import { gradientDescent, huber, on, quadratic, theorem, twoStarts } from 'boundlab';
+import { coupledRuns, gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
 
-const runs = twoStarts(gradientDescent);
+const runs = coupledRuns(gradientDescent);
 /** Two starts that differ along one of two curvatures. */
 const along = (spectrum: number[], other: number[], h: number, T: number) =>
   on(quadratic({ spectrum, start: [1, 1] }), runs({ other }), { h, T });
 
 export default theorem({
   title: 'Gradient steps contract',
-  says: 'On smooth strongly convex losses, steps below 2/L bring two runs together at a linear rate',
-  about: 'The lemma of the source has the factor 1 - eta mu L/(mu + L) for steps up to 2/(mu + L); this one is exact.',
+  summary: 'On smooth strongly convex losses, steps below 2/L bring two runs together at a linear rate',
+  notes: 'The lemma of the source has the factor 1 - eta mu L/(mu + L) for steps up to 2/(mu + L); this one is exact.',
   source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)'],
@@ -33,15 +33,15 @@ export default theorem({
     },
   ],
 
-  attained: [along([0.1, 1], [0, 1], 1, 5), along([0.1, 1], [1, 0], 1.95, 5)],
-  wrong: {
+  attainedAt: [along([0.1, 1], [0, 1], 1, 5), along([0.1, 1], [1, 0], 1.95, 5)],
+  mutants: {
     'abs(1 - eta*mu)^k*apart0': 'the factor of short steps for all steps',
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*apart0': 'the factor of the square',
   },
   without: {
     'strongly-convex': {
-      fails: on(huber({ L: 1, kink: 0.1, start: 3 }), runs({ other: [2] }), { mu: 0.5, h: 1, T: 3 }),
-      why: 'on a slope without curvature two runs keep their distance',
+      counterexample: on(huber({ L: 1, kink: 0.1, start: 3 }), runs({ other: [2] }), { mu: 0.5, h: 1, T: 3 }),
+      reason: 'on a slope without curvature two runs keep their distance',
     },
   },
 });

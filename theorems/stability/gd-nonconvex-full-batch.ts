@@ -6,8 +6,8 @@ const hill = (tilts: number[], h: number, T: number) =>
 
 export default theorem({
   title: 'Full-batch GD, non-convex: stability',
-  says: 'Without convexity, what one example changes can grow exponentially with the steps',
-  about: 'x learns from all examples but the last, y from all but the first. On a hilltop the bound is attained.',
+  summary: 'Without convexity, what one example changes can grow exponentially with the steps',
+  notes: 'x learns from all examples but the last, y from all but the first. On a hilltop the bound is attained.',
   source: ['hardt2016', 'derived here'],
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)'],
   method: [
@@ -21,10 +21,15 @@ export default theorem({
   when: 'n >= 2',
   symbols: { zeta2: '$\\zeta^2$ variance of the gradients of the examples [F^2/X^2]' },
   claim: '|x - y| <= sqrt(2*n*zeta2)/(L*(n - 1))*((1 + eta*L)^k - 1)',
-  attained: [hill([1, 0, -1], 0.1, 30), hill([1, 0, 0, -1], 1, 5)],
-  wrong: {
+  attainedAt: [hill([1, 0, -1], 0.1, 30), hill([1, 0, 0, -1], 1, 5)],
+  mutants: {
     'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'the linear growth of convex losses',
     'sqrt(n*zeta2/2)/(L*(n - 1))*((1 + eta*L)^k - 1)': 'half of it',
   },
-  without: { smooth: { fails: on(hill([1, 0, -1], 0.1, 5), { L: 0.1 }), why: 'a hill ten times as sharp as claimed' } },
+  without: {
+    smooth: {
+      counterexample: on(hill([1, 0, -1], 0.1, 5), { L: 0.1 }),
+      reason: 'a hill ten times as sharp as claimed',
+    },
+  },
 });

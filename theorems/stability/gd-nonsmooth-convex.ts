@@ -4,8 +4,8 @@ const many = on({ n: 100000, d: 32, T: 16, eta: 1 });
 
 export default theorem({
   title: 'Subgradient descent: instability',
-  says: 'With kinks, one of n examples can part two runs by order sqrt(T) steps, whatever n is',
-  about:
+  summary: 'With kinks, one of n examples can part two runs by order sqrt(T) steps, whatever n is',
+  notes:
     'All n examples have the loss max_j w_j; in the second run one is replaced by a linear loss of the first half of ' +
     'the weights. All are convex and 1-Lipschitz. The source shows that no such losses do worse than the second ' +
     'claim. On smooth losses its first term is not needed, for steps up to 2/L.',
@@ -34,26 +34,28 @@ export default theorem({
   claims: {
     below: {
       claim: '|w_T - v_T| >= (1 - 1/n)*eta*sqrt(T - 1)',
-      near: { 0.7: many },
-      wrong: { '(1 - 1/n)*eta*sqrt(2*T)': { fails: many, why: 'the first step counted, in which both runs agree' } },
+      tightness: { 0.7: many },
+      mutants: {
+        '(1 - 1/n)*eta*sqrt(2*T)': { counterexample: many, reason: 'the first step counted, in which both runs agree' },
+      },
       without: {
         kinks: {
           where: {
             'w_{t+1}': 'w_t - eta*exp(w_t)/|exp(w_t)|_1',
             'v_{t+1}': 'v_t - eta*((n - 1)*exp(v_t)/|exp(v_t)|_1 + a)/n',
           },
-          fails: many,
-          why: 'a soft maximum',
+          counterexample: many,
+          reason: 'a soft maximum',
         },
       },
     },
     above: {
       claim: '|w_T - v_T| <= 2*eta*sqrt(T) + 4*eta*T/n',
-      says: 'which meets the general upper bound, up to a factor',
-      near: { 0.68: many },
-      wrong: {
-        '2*eta*T/n': { fails: many, why: 'the bound of smooth losses' },
-        '2*eta + 4*eta*T/n': { fails: many, why: 'one kink counted for all steps' },
+      summary: 'which meets the general upper bound, up to a factor',
+      tightness: { 0.68: many },
+      mutants: {
+        '2*eta*T/n': { counterexample: many, reason: 'the bound of smooth losses' },
+        '2*eta + 4*eta*T/n': { counterexample: many, reason: 'one kink counted for all steps' },
       },
     },
   },

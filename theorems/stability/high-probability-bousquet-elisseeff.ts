@@ -4,8 +4,8 @@ const fair = on({ p: 0.5, m: 1000, n: 60, delta: 0.1 });
 
 export default theorem({
   title: 'Stability with high probability',
-  says: 'If no example changes bounded losses by over O(1/n), the gap is likely O(1/sqrt(n))',
-  about:
+  summary: 'If no example changes bounded losses by over O(1/n), the gap is likely O(1/sqrt(n))',
+  notes:
     'The gap is risk less training risk. The bound says nothing once beta is of the order 1/sqrt(n). Tried on shrunken means of coins.',
   source: 'bousquet2002, Theorem 12',
 
@@ -30,13 +30,13 @@ export default theorem({
   },
   claim: 'P[G <= 2*beta + (4*n*beta + 1)*sqrt(log(1/delta)/(2*n))] >= 1 - delta',
 
-  tried: fair,
-  wrong: {
-    '2*beta': { fails: fair, why: 'no room for an unlucky sample' },
-    '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { fails: fair, why: 'a rate 1/n' },
+  examples: fair,
+  mutants: {
+    '2*beta': { counterexample: fair, reason: 'no room for an unlucky sample' },
+    '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { counterexample: fair, reason: 'a rate 1/n' },
   },
   without: {
-    'independent examples': { where: { Z: '(U_1 < p)*1_n' }, fails: fair, why: 'copies of one toss' },
-    'losses in [0, 1]': { where: { 'l(z)': '10*|w - z|' }, fails: fair, why: 'losses up to 10' },
+    'independent examples': { where: { Z: '(U_1 < p)*1_n' }, counterexample: fair, reason: 'copies of one toss' },
+    'losses in [0, 1]': { where: { 'l(z)': '10*|w - z|' }, counterexample: fair, reason: 'losses up to 10' },
   },
 });

@@ -13,8 +13,8 @@ const flip = (T: number) => on(signs, { T, h: 1, H: 2 });
 
 export default theorem({
   title: 'Local SGD: uniform stability',
-  says: 'On smooth convex losses, local SGD has the stability bound of SGD on a single machine',
-  about:
+  summary: 'On smooth convex losses, local SGD has the stability bound of SGD on a single machine',
+  notes:
     'M workers take steps of SGD on n examples each, and average their weights every H steps. The bound is that of one machine with M n examples, whatever H is.',
   source: ['hardt2016', 'derived here: averaging brings two runs no further apart'],
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
@@ -28,14 +28,14 @@ export default theorem({
       "$\\mathbb{E}[\\|w_T - w'_T\\|]$ mean distance of the averaged weights of two samples that differ in one example [X]",
   },
   claim: 'ofMean <= 2*G*eta*T/(M*n)',
-  attained: [flip(1), flip(4)],
-  wrong: { 'G*eta*T/(M*n)': 'each worker counted twice', '2*G*eta*(T - 1)/(M*n)': 'the last step forgotten' },
+  attainedAt: [flip(1), flip(4)],
+  mutants: { 'G*eta*T/(M*n)': 'each worker counted twice', '2*G*eta*(T - 1)/(M*n)': 'the last step forgotten' },
   without: {
     'equal shares in the average': {
-      but: { mixing: (_, from) => (from === 0 ? 0.9 : 0.1) },
-      fails: flip(2),
-      why: 'the worker with the replaced example counts more',
+      variant: { mixing: (_, from) => (from === 0 ? 0.9 : 0.1) },
+      counterexample: flip(2),
+      reason: 'the worker with the replaced example counts more',
     },
-    convex: { fails: on(hill, { T: 5, h: 2, H: 1 }), why: 'a hilltop' },
+    convex: { counterexample: on(hill, { T: 5, h: 2, H: 1 }), reason: 'a hilltop' },
   },
 });

@@ -1,4 +1,4 @@
-import { dot, experiment, mean, norm, on, outcomes, plus, type Rows, rows, theorem, times } from 'boundlab';
+import { addScaled, dot, experiment, mean, norm, on, outcomes, type Rows, rows, tabulate, theorem } from 'boundlab';
 import { smoothed } from './smoothed.js';
 
 /**
@@ -13,8 +13,8 @@ const neighbours = experiment({
     const all = inputs.map((a) => a.map((ai) => ai / norm(a)));
     const [n, c] = [all.length - 1, number('c')];
     const last = (sample: Rows, order: readonly number[]) =>
-      order.reduce((w, i, t) => plus(w, (-c / (t + 1)) * slope(dot(w, sample[i])), sample[i]), start);
-    const ends = outcomes(times(n, Number), number('T')).map((order) => [
+      order.reduce((w, i, t) => addScaled(w, (-c / (t + 1)) * slope(dot(w, sample[i])), sample[i]), start);
+    const ends = outcomes(tabulate(n, Number), number('T')).map((order) => [
       last(all, order),
       last(all.with(0, all[n]), order),
     ]);
@@ -31,8 +31,8 @@ const stuck = on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), 
 
 export default theorem({
   title: 'LPF-SGD: uniform stability',
-  says: 'On a loss averaged over noise in the weights, SGD is stable even where there were kinks',
-  about:
+  summary: 'On a loss averaged over noise in the weights, SGD is stable even where there were kinks',
+  notes:
     'It is the stability of SGD, with the curvature that smoothing leaves: the wider the noise, the smaller the power of T. Tried ' +
     'on linear models with piecewise linear losses of up to three kinks.',
   source: ['bisla2022', 'hardt2016, Theorem 3.12'],
@@ -51,19 +51,19 @@ export default theorem({
   claims: {
     stable: {
       claim: 'change <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
-      near: { 0.5: stuck },
-      wrong: {
+      tightness: { 0.5: stuck },
+      mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
-          fails: stuck,
-          why: 'one more factor 1/n',
+          counterexample: stuck,
+          reason: 'one more factor 1/n',
         },
       },
     },
     smooth: {
       claim: 'curvature <= sqrt(2/pi)/s',
-      says: 'since that is the most curvature that smoothing leaves',
-      attained: on(stuck, neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
-      wrong: { '1/(sqrt(2*pi)*s)': 'that of a single ramp' },
+      summary: 'since that is the most curvature that smoothing leaves',
+      attainedAt: on(stuck, neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
+      mutants: { '1/(sqrt(2*pi)*s)': 'that of a single ramp' },
     },
   },
 });

@@ -1,15 +1,15 @@
-import { apply, applyTransposed, identityMatrix, norm, outer, plus, plusRows, times } from 'boundlab';
+import { addScaled, apply, applyTransposed, identityMatrix, norm, outer, plusRows, tabulate } from 'boundlab';
 
 /** The minimizer of a convex function within this distance of 0, from its subgradients: the ellipsoid method. */
 export function minimizer(slope: (w: readonly number[]) => number[], d: number, radius: number): number[] {
   // The ellipsoid is w + B u with |u| <= 1.
-  let [w, B] = [times(d, () => 0), identityMatrix(d).map((row) => row.map((entry) => radius * entry))];
+  let [w, B] = [tabulate(d, () => 0), identityMatrix(d).map((row) => row.map((entry) => radius * entry))];
   const [along, across] = [d / (d + 1), d > 1 ? d / Math.sqrt(d * d - 1) : 1];
   for (let i = 0; i < 70 * d * d; i++) {
     const cut = applyTransposed(B, slope(w));
     if (!(norm(cut) > 0)) break;
     const u = cut.map((entry) => entry / norm(cut));
-    w = plus(w, -1 / (d + 1), apply(B, u));
+    w = addScaled(w, -1 / (d + 1), apply(B, u));
     B = plusRows(
       B.map((row) => row.map((entry) => across * entry)),
       along - across,

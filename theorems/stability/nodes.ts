@@ -1,4 +1,4 @@
-import { experiment, mean, meanVector, norm, outcomes, plus, times } from 'boundlab';
+import { addScaled, experiment, mean, meanVector, norm, outcomes, tabulate } from 'boundlab';
 import { examplesOf } from './examples.js';
 
 /** The share of its weights that one of M nodes takes from another after step t. */
@@ -17,28 +17,28 @@ export const nodes = (mixing: Mixing) =>
       const { count, slope } = examplesOf(machine);
       const [M, n, T, eta] = [sample.length, sample[0].length, number('T'), number('eta')];
       const { start } = world.objective!;
-      const draws = outcomes(times(n, Number), M);
+      const draws = outcomes(tabulate(n, Number), M);
       const stepped = (
         examples: typeof sample,
         x: readonly (readonly number[])[],
         drawn: readonly number[],
         t: number,
       ) => {
-        const alone = x.map((w, node) => plus(w, -eta, slope(examples[node][drawn[node]] % count, w)));
-        return times(M, (to) =>
+        const alone = x.map((w, node) => addScaled(w, -eta, slope(examples[node][drawn[node]] % count, w)));
+        return tabulate(M, (to) =>
           alone.reduce(
-            (all, w, from) => plus(all, mixing(to, from, M, t, number), w),
+            (all, w, from) => addScaled(all, mixing(to, from, M, t, number), w),
             start.map(() => 0),
           ),
         );
       };
       const other = sample.with(0, sample[0].with(0, by));
-      let pairs = [times(2, () => times(M, () => start))];
+      let pairs = [tabulate(2, () => tabulate(M, () => start))];
       for (let t = 0; t < T; t++)
         pairs = pairs.flatMap(([x, y]) =>
           draws.map((drawn) => [stepped(sample, x, drawn, t), stepped(other, y, drawn, t)]),
         );
-      const apart = pairs.map(([x, y]) => x.map((w, node) => plus(w, -1, y[node])));
+      const apart = pairs.map(([x, y]) => x.map((w, node) => addScaled(w, -1, y[node])));
       return {
         ...{ M, n },
         separation: mean(apart.map((ways) => mean(ways.map(norm)))),

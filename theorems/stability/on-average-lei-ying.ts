@@ -1,13 +1,13 @@
-import { on, rows, theorem, times } from 'boundlab';
+import { on, rows, tabulate, theorem } from 'boundlab';
 
 /** Two examples to either side of 0, and the models learned from the first samples. */
 const apart = (n: number, models: number[], gamma: number) =>
-  on({ n, x: rows('0.02; -0.02'), a: [1, 1], W: times(27, (S) => [0.02 * (models[S] ?? 0)]), L: 1, gamma });
+  on({ n, x: rows('0.02; -0.02'), a: [1, 1], W: tabulate(27, (S) => [0.02 * (models[S] ?? 0)]), L: 1, gamma });
 
 export default theorem({
   title: 'On-average model stability',
-  says: 'The mean generalization gap is bounded by training loss and on-average stability',
-  about:
+  summary: 'The mean generalization gap is bounded by training loss and on-average stability',
+  notes:
     'For any smooth losses that are not negative, here waves, and any algorithm: a table with a row for each sample.',
   source: 'lei2020, Theorem 2',
 
@@ -43,20 +43,23 @@ export default theorem({
   scale: 'L/1000',
 
   // One example, learned by heart; and half a step to the mean of two.
-  near: { 0.98: apart(1, [1, -1], 0.01), 0.7: apart(2, [0.5, 0, 0, -0.5], 2.2) },
-  wrong: {
-    '(L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]': { fails: apart(1, [0.1, -0.1], 1), why: 'the training loss left out' },
+  tightness: { 0.98: apart(1, [1, -1], 0.01), 0.7: apart(2, [0.5, 0, 0, -0.5], 2.2) },
+  mutants: {
+    '(L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]': {
+      counterexample: apart(1, [0.1, -0.1], 1),
+      reason: 'the training loss left out',
+    },
     'L/gamma*E[R]': 'the movement of the model left out',
   },
   without: {
     'losses that are not negative': {
       where: { 'l(w, z)': '-L*a_z*sum_{j<=d} cos(w_j - x_{z,j})' },
-      why: 'the same losses, lowered',
+      reason: 'the same losses, lowered',
     },
     'smooth losses': {
       where: { 'l(w, z)': 'L*|w - x_z|' },
-      fails: apart(1, [1, -1], 1),
-      why: 'a kink',
+      counterexample: apart(1, [1, -1], 1),
+      reason: 'a kink',
     },
   },
 });

@@ -1,4 +1,4 @@
-import { contradictingLabels, cosines, experiment, mean, meanVector, on, plus, theorem, times } from 'boundlab';
+import { addScaled, contradictingLabels, cosines, experiment, mean, meanVector, on, tabulate, theorem } from 'boundlab';
 import { examplesOf } from './examples.js';
 
 /** The components are the population. SGD on a sample of m of them: the risk of the average of its iterates above the least. */
@@ -12,10 +12,10 @@ const learner = experiment({
     while (points.length < number('T')) {
       const [place, x] = [copies ? 0 : random.index(number('m')), points.at(-1)!];
       sample[place] ??= random.index(count);
-      points.push(plus(x, -number('eta'), slope(sample[place], x)));
+      points.push(addScaled(x, -number('eta'), slope(sample[place], x)));
     }
     const [average, best] = [meanVector(points), world.objective!.minimizer!];
-    return { excess: mean(times(count, (i) => loss(i, average) - loss(i, best))) };
+    return { excess: mean(tabulate(count, (i) => loss(i, average) - loss(i, best))) };
   },
 });
 
@@ -25,8 +25,8 @@ const labels = (start: number, m: number, h: number, T: number) =>
 
 export default theorem({
   title: 'Learning by SGD: excess risk',
-  says: 'On smooth convex losses, SGD’s excess risk is at most optimization error plus instability',
-  about: 'With T = m, eta of order 1/sqrt(m) leaves an excess of order 1/sqrt(m).',
+  summary: 'On smooth convex losses, SGD’s excess risk is at most optimization error plus instability',
+  notes: 'With T = m, eta of order 1/sqrt(m) leaves an excess of order 1/sqrt(m).',
   source: ['hardt2016, Section 5', 'derived here: the constants'],
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'minimizer'],
   experiment: learner,
@@ -36,17 +36,27 @@ export default theorem({
     excess: '$f(\\bar x_T) - f^\\star$ risk of the average iterate above the least [F]',
   },
   claim: 'E[excess] <= D^2/(2*eta*T) + eta*G^2/2 + eta*G^2*(T - 1)/m',
-  given: '0 <= excess <= G*(D + eta*G*T)',
-  near: { 0.4: labels(4, 100, 2, 1) },
-  wrong: {
-    'D^2/(2*eta*T) + eta*G^2*(T - 1)/m': { fails: labels(0, 100, 2, 2), why: 'the length of the steps forgotten' },
-    'D^2/(2*eta*T) + eta*G^2/2': { fails: labels(0, 1, 0.1, 100), why: 'the price of using examples again' },
+  samplingBound: '0 <= excess <= G*(D + eta*G*T)',
+  tightness: { 0.4: labels(4, 100, 2, 1) },
+  mutants: {
+    'D^2/(2*eta*T) + eta*G^2*(T - 1)/m': {
+      counterexample: labels(0, 100, 2, 2),
+      reason: 'the length of the steps forgotten',
+    },
+    'D^2/(2*eta*T) + eta*G^2/2': {
+      counterexample: labels(0, 1, 0.1, 100),
+      reason: 'the price of using examples again',
+    },
   },
   without: {
     convex: {
-      fails: on(cosines({ rows: [[1]], minimizer: [0], start: [Math.PI] }), { m: 100, h: 0.1, T: 60 }),
-      why: 'a flat hilltop at the start',
+      counterexample: on(cosines({ rows: [[1]], minimizer: [0], start: [Math.PI] }), { m: 100, h: 0.1, T: 60 }),
+      reason: 'a flat hilltop at the start',
     },
-    'independent examples': { but: { copies: true }, fails: labels(0, 100, 0.05, 100), why: 'copies of one example' },
+    'independent examples': {
+      variant: { copies: true },
+      counterexample: labels(0, 100, 0.05, 100),
+      reason: 'copies of one example',
+    },
   },
 });

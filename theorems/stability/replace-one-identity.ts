@@ -1,12 +1,12 @@
-import { on, theorem, times } from 'boundlab';
+import { on, tabulate, theorem } from 'boundlab';
 
 /** The first example is learned by heart. */
-const rote = on({ n: 2, c: times(27, (S) => times(3, (z) => Number(S % 3 !== z))) });
+const rote = on({ n: 2, c: tabulate(27, (S) => tabulate(3, (z) => Number(S % 3 !== z))) });
 
 export default theorem({
   title: 'Generalization gap is instability',
-  says: 'The mean generalization gap is how much an example’s loss rises when it is replaced',
-  about:
+  summary: 'The mean generalization gap is how much an example’s loss rises when it is replaced',
+  notes:
     'For any algorithm and loss: here any table of losses, with a row for each sample from three possible examples.',
   source: ['bousquet2002', 'shalev2010'],
 
@@ -28,11 +28,15 @@ export default theorem({
   claim: 'E[l(Z, Y) - mean_i l(Z, Z_i)] = E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]',
   scale: '1',
 
-  wrong: {
-    'E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]/2': { fails: rote, why: 'half of it' },
-    '0': { fails: rote, why: 'no overfitting' },
+  mutants: {
+    'E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]/2': { counterexample: rote, reason: 'half of it' },
+    '0': { counterexample: rote, reason: 'no overfitting' },
   },
   without: {
-    'independent examples': { where: { U: '~ 1..3', 'Z_{i<=n}': 'U' }, fails: rote, why: 'copies of one example' },
+    'independent examples': {
+      where: { U: '~ 1..3', 'Z_{i<=n}': 'U' },
+      counterexample: rote,
+      reason: 'copies of one example',
+    },
   },
 });

@@ -1,6 +1,6 @@
-import { decayedSgd, linearLosses, neighbours, on, theorem } from 'boundlab';
+import { linearLosses, neighbouringDatasetRuns, on, sgdWithWeightDecay, theorem } from 'boundlab';
 
-const heavy = (lambda: string) => neighbours(decayedSgd({ lambda, beta: 'beta' }));
+const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
 const sgd = heavy('mu');
 
 /** Two examples +w, one of them replaced by -w. */
@@ -14,8 +14,8 @@ const signs = (beta: number) =>
 
 export default theorem({
   title: 'SGD with momentum: uniform stability',
-  says: 'With strong convexity and short steps, SGD with any momentum stays stable for ever',
-  about:
+  summary: 'With strong convexity and short steps, SGD with any momentum stays stable for ever',
+  notes:
     'The losses are f_i(x) + mu/2 |x|^2, with convex f_i whose slopes are at most G. Momentum costs the factor (1 + theta)/(1 - theta), which ' +
     'tends to 1 for short steps. On general convex losses Nesterov’s can part two runs ' +
     'exponentially.',
@@ -40,12 +40,16 @@ export default theorem({
       "$\\mathbb{E}[\\|w_T - w'_T\\|]$ distance of the runs on two samples that differ in one example, on average over their orders [X]",
   },
   claim: 'separation <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
-  near: { 0.99: signs(0) },
-  wrong: {
-    '2*G/(mu*n)': { fails: signs(0.2), why: 'the bound without momentum' },
+  tightness: { 0.99: signs(0) },
+  mutants: {
+    '2*G/(mu*n)': { counterexample: signs(0.2), reason: 'the bound without momentum' },
     '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'one more factor 1/n',
   },
   without: {
-    'strong convexity': { experiment: heavy('0*mu'), fails: signs(0), why: 'linear losses: the runs part for ever' },
+    'strong convexity': {
+      experiment: heavy('0*mu'),
+      counterexample: signs(0),
+      reason: 'linear losses: the runs part for ever',
+    },
   },
 });

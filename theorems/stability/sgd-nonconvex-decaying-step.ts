@@ -5,8 +5,8 @@ const opposed = on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }
 
 export default theorem({
   title: 'SGD, non-convex: uniform stability',
-  says: 'Without convexity, T steps c/t make SGD stable to the order T^(L c/(L c + 1))/m',
-  about:
+  summary: 'Without convexity, T steps c/t make SGD stable to the order T^(L c/(L c + 1))/m',
+  notes:
     'x learns from m examples, y from the same with another in the place of the first. For losses between 0 and B the minimum on ' +
     'the left does nothing, and B = 1 is the theorem of the source.',
   source: 'hardt2016, Theorem 3.12',
@@ -22,6 +22,6 @@ export default theorem({
     b: 'the same in units of G^2/L',
   },
   claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
-  near: { 0.45: opposed },
-  wrong: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of it' },
+  tightness: { 0.45: opposed },
+  mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of it' },
 });

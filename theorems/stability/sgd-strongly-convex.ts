@@ -1,6 +1,6 @@
-import { decayedSgd, hilltops, linearLosses, neighbours, on, theorem } from 'boundlab';
+import { hilltops, linearLosses, neighbouringDatasetRuns, on, sgdWithWeightDecay, theorem } from 'boundlab';
 
-const sgd = neighbours(decayedSgd({ lambda: 'mu' }));
+const sgd = neighbouringDatasetRuns(sgdWithWeightDecay({ lambda: 'mu' }));
 /** All n examples +w, one of them replaced by -w. */
 const signs = (n: number, q: number, T: number) =>
   on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: Array(n).fill(0), place: 0, by: 1 }), {
@@ -11,8 +11,8 @@ const signs = (n: number, q: number, T: number) =>
 
 export default theorem({
   title: 'SGD, strongly convex: uniform stability',
-  says: 'On smooth strongly convex losses, one of n examples moves SGD by order 1/n on average',
-  about:
+  summary: 'On smooth strongly convex losses, one of n examples moves SGD by order 1/n on average',
+  notes:
     'The losses are f_i(x) + mu/2 |x|^2 with convex f_i of slopes up to G. The source bounds the slopes of the whole ' +
     'losses, and so needs a projection.',
   source: ['hardt2016, Theorem 3.9', 'derived here: every number of steps'],
@@ -29,26 +29,26 @@ export default theorem({
   claims: {
     finite: {
       claim: 'separation <= 2*G/(mu*n)*(1 - (1 - eta*mu)^T)',
-      attained: [signs(3, 0.1, 3), signs(2, 10, 3)],
-      wrong: {
+      attainedAt: [signs(3, 0.1, 3), signs(2, 10, 3)],
+      mutants: {
         'G/(mu*n)*(1 - (1 - eta*mu)^T)': 'half of it',
         '2*G/(mu*n^2)*(1 - (1 - eta*mu)^T)': 'one more factor 1/n',
       },
     },
     gap: {
       claim: 'gap <= 2*G^2/(mu*n)',
-      near: { 0.49: signs(2, 10, 3) },
-      wrong: { 'G^2/(2*mu*n)': 'a quarter of it' },
+      tightness: { 0.49: signs(2, 10, 3) },
+      mutants: { 'G^2/(2*mu*n)': 'a quarter of it' },
     },
   },
   without: {
     convex: {
-      fails: on(hilltops({ tilts: [0, 0.5, -0.5], start: 0 }), sgd({ sample: [0, 0, 1], place: 2, by: 2 }), {
+      counterexample: on(hilltops({ tilts: [0, 0.5, -0.5], start: 0 }), sgd({ sample: [0, 0, 1], place: 2, by: 2 }), {
         h: 1,
         q: 0.01,
         T: 6,
       }),
-      why: 'beside a hilltop two runs part, whichever example comes next',
+      reason: 'beside a hilltop two runs part, whichever example comes next',
     },
   },
 });

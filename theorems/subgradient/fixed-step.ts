@@ -6,8 +6,8 @@ const kink = absoluteValues({ weights: [1], center: [0], start: [0.5] });
 
 export default theorem({
   title: 'Subgradient method, constant step',
-  says: 'On convex Lipschitz losses, T tuned subgradient steps reach a gap of at most D G/sqrt(T)',
-  about:
+  summary: 'On convex Lipschitz losses, T tuned subgradient steps reach a gap of at most D G/sqrt(T)',
+  notes:
     'At the best of the points x_0, ..., x_{k-1}, or at their average; the last of k steps only makes the next one.',
   source: ['shor1985', 'nesterov2018, Section 3.2.3', 'drori2016, Appendix A'],
 
@@ -21,8 +21,8 @@ export default theorem({
     best: {
       claim: 'bestGap <= bound when k >= 1',
       proof: { potential: { x: '1' }, step: { 'x*, x': '2*eta', 'lipschitz x': 'eta^2' }, scale: '2*eta' },
-      attained: [4, 16, 25].map(resisting),
-      wrong: {
+      attainedAt: [4, 16, 25].map(resisting),
+      mutants: {
         'bound/2': 'half the bound',
         'D^2 / (2*k*eta)': 'no noise floor: a constant step does not converge',
         '(D^2 + k*eta^2*G^2/4) / (2*k*eta)': 'a quarter of the floor',
@@ -31,7 +31,7 @@ export default theorem({
     average: {
       claim: 'avgGap <= bound when k >= 1',
       proof: { potential: { x: '1' }, step: { 'x*, x': '2*eta', 'lipschitz x': 'eta^2' }, scale: '2*eta' },
-      wrong: { 'eta*G^2/2': 'the floor alone, before the start is forgotten' },
+      mutants: { 'eta*G^2/2': 'the floor alone, before the start is forgotten' },
     },
     tuned: {
       claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
@@ -41,11 +41,11 @@ export default theorem({
         step: { 'x*, x': '2*eta', 'lipschitz x': 'eta^2' },
         scale: '2*eta',
       },
-      says: 'a step off by a factor 2 adds a quarter to the bound',
-      attained: resisting(9),
-      wrong: {
+      summary: 'a step off by a factor 2 adds a quarter to the bound',
+      attainedAt: resisting(9),
+      mutants: {
         'G*D/T * (scale + 1/scale)/2': 'the rate of smooth functions',
-        'G*D/sqrt(T)': { fails: on(kink, { scale: 4, T: 4 }), why: 'that factor forgotten' },
+        'G*D/sqrt(T)': { counterexample: on(kink, { scale: 4, T: 4 }), reason: 'that factor forgotten' },
       },
     },
     tunedAverage: {
@@ -56,14 +56,17 @@ export default theorem({
         step: { 'x*, x': '2*eta', 'lipschitz x': 'eta^2' },
         scale: '2*eta',
       },
-      wrong: { 'G*D/(2*sqrt(T)) * (scale + 1/scale)/2': 'half the constant, for the mean' },
+      mutants: { 'G*D/(2*sqrt(T)) * (scale + 1/scale)/2': 'half the constant, for the mean' },
     },
   },
   without: {
-    lipschitz: { fails: on(kink, { eta: 1, scale: 1, T: 50, G: 0.5 }), why: 'twice the slope that is claimed' },
+    lipschitz: {
+      counterexample: on(kink, { eta: 1, scale: 1, T: 50, G: 0.5 }),
+      reason: 'twice the slope that is claimed',
+    },
     convex: {
-      fails: on(gaussianDip({ start: 6 }), { scale: 1, T: 1000 }),
-      why: 'far from the dip the gradient vanishes',
+      counterexample: on(gaussianDip({ start: 6 }), { scale: 1, T: 1000 }),
+      reason: 'far from the dip the gradient vanishes',
     },
   },
 });

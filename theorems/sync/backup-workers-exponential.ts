@@ -4,8 +4,8 @@ const ten = on({ M: 10, N: 8, theta: 2 });
 
 export default theorem({
   title: 'Backup workers: expected time of a round',
-  says: 'With exponential times, not waiting for the two slowest of ten halves the mean wait',
-  about:
+  summary: 'With exponential times, not waiting for the two slowest of ten halves the mean wait',
+  notes:
     'The mean of the first N gradients is unbiased, with the variance of N samples, if times say nothing of the data.',
   source: ['chen2016', 'folklore: order statistics of exponential times'],
 
@@ -20,19 +20,19 @@ export default theorem({
     t: 'times of the answers, in their order',
   },
   claim: 'E[t_N] = theta*sum_{i=M-N+1}^{M} 1/i',
-  given: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
+  samplingBound: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
 
-  tried: ten,
-  wrong: {
-    'theta*sum_{i=1}^{M} 1/i': { fails: ten, why: 'the wait for all of them' },
-    'theta*sum_{i=1}^{N} 1/i': { fails: ten, why: 'N workers in all' },
-    '0.9*theta*sum_{i=M-N+1}^{M} 1/i': { fails: ten, why: 'a tenth less' },
+  examples: ten,
+  mutants: {
+    'theta*sum_{i=1}^{M} 1/i': { counterexample: ten, reason: 'the wait for all of them' },
+    'theta*sum_{i=1}^{N} 1/i': { counterexample: ten, reason: 'N workers in all' },
+    '0.9*theta*sum_{i=M-N+1}^{M} 1/i': { counterexample: ten, reason: 'a tenth less' },
   },
   without: {
     'exponential times': {
       where: { t: 'sort(2*theta*exp(-X))' },
-      fails: on(ten, { N: 10 }),
-      why: 'times spread evenly up to twice the mean',
+      counterexample: on(ten, { N: 10 }),
+      reason: 'times spread evenly up to twice the mean',
     },
   },
 });

@@ -1,12 +1,12 @@
-import { coupledLayers, layerwiseDescent, noNoise, on, spike, theorem, times } from 'boundlab';
+import { coupledLayers, layerwiseDescent, noNoise, on, spike, tabulate, theorem } from 'boundlab';
 
 /** Layers of one weight each with curvature 1, that all start from x and move by eta: s = 1. */
 const alike = (layers: number, x: number, eta: number, T: number) =>
   on(
     coupledLayers({
-      curvatures: times(layers, () => 1),
-      start: times(layers, () => [x]),
-      shared: times(layers, () => [0]),
+      curvatures: tabulate(layers, () => 1),
+      start: tabulate(layers, () => [x]),
+      shared: tabulate(layers, () => [0]),
     }),
     noNoise({ sigma2: 0 }),
     { eta, r: Math.SQRT2 / x, R: 1, T },
@@ -14,8 +14,8 @@ const alike = (layers: number, x: number, eta: number, T: number) =>
 
 export default theorem({
   title: 'LARS: normalized descent layer by layer',
-  says: 'Steps in proportion to each layer’s clipped norm make gradients small, down to a floor',
-  about:
+  summary: 'Steps in proportion to each layer’s clipped norm make gradients small, down to a floor',
+  notes:
     'A layer moves by eta times its norm, clipped to [s, R s]. |.|_* adds up the lengths of the layers’ gradients; C is the sum ' +
     'of their curvatures if they are independent, and rho the root of their number. With steps of the order 1/sqrt(T) and batches ' +
     'of T examples, as in the source, all three terms are of the order 1/sqrt(T).',
@@ -35,20 +35,20 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*s*k) + eta*s*R^2*C/2 + noise when k >= 1',
 
-  near: { 0.99: [alike(4, 0.05, 0.1, 120), alike(1, 2.05, 0.1, 20)] },
-  wrong: {
+  tightness: { 0.99: [alike(4, 0.05, 0.1, 120), alike(1, 2.05, 0.1, 20)] },
+  mutants: {
     'Delta/(eta*s*k) + eta*s*R^2*C/8 + noise': 'the curvature of one layer of four',
     'Delta/(eta*s*k) + eta*s*R^2*C/4 + noise': 'half the second term',
     'Delta/(2*eta*s*k) + eta*s*R^2*C/2 + noise': 'half the first term',
     'Delta/(eta*s*k) + eta*s*R^2*C/2': {
-      fails: on(alike(1, 1, 0.1, 200), spike({ m: 17, sigma2: 4 })),
-      why: 'the noise forgotten',
+      counterexample: on(alike(1, 1, 0.1, 200), spike({ m: 17, sigma2: 4 })),
+      reason: 'the noise forgotten',
     },
   },
   without: {
     'norm-smooth': {
-      fails: on(alike(4, 0.05, 0.1, 120), { C: 1 }),
-      why: 'the curvature of the steepest layer for that of all together',
+      counterexample: on(alike(4, 0.05, 0.1, 120), { C: 1 }),
+      reason: 'the curvature of the steepest layer for that of all together',
     },
   },
 });

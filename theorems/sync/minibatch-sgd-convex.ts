@@ -5,7 +5,7 @@ const parabola = (start: number, h: number, T: number, sigma2: number, M = 1) =>
 
 export default theorem({
   title: 'Data-parallel SGD, smooth convex',
-  says: 'In the convex bound, M workers divide the noise floor by M, but do not speed up the start',
+  summary: 'In the convex bound, M workers divide the noise floor by M, but do not speed up the start',
   source: ['dekel2012', 'derived here: steps up to 2/L'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -28,25 +28,25 @@ export default theorem({
     },
   ],
 
-  attained: parabola(10, 1, 1, 0.001),
-  near: { 0.97: [parabola(1e-3, 1, 60, 1), parabola(1e-3, 1, 60, 1, 4)] },
-  wrong: {
+  attainedAt: parabola(10, 1, 1, 0.001),
+  tightness: { 0.97: [parabola(1e-3, 1, 60, 1), parabola(1e-3, 1, 60, 1, 4)] },
+  mutants: {
     'D^2/(4*eta*k) + eta*sigma2/(2*M*b)': 'half of the first term',
     'D^2/(2*eta*k) + eta*sigma2/(4*M*b)': 'half of the noise',
     'D^2/(2*eta*k) + eta*sigma2/(2*M^2*b)': 'a speedup of M^2',
     'D^2/(2*eta*k) + eta*sigma2/(2*M*b)': {
-      fails: parabola(1, 1.5, 40, 0.001),
-      why: 'the form of short steps, for all',
+      counterexample: parabola(1, 1.5, 40, 0.001),
+      reason: 'the form of short steps, for all',
     },
   },
   without: {
     convex: {
-      fails: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { h: 1, T: 400, M: 1, b: 1 }),
-      why: 'far from the minimum the gradient vanishes, and the gap stays',
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { h: 1, T: 400, M: 1, b: 1 }),
+      reason: 'far from the minimum the gradient vanishes, and the gap stays',
     },
     'independent workers': {
       method: minibatchSgd({ M: '1' }),
-      why: 'workers that draw the same samples are one worker',
+      reason: 'workers that draw the same samples are one worker',
     },
   },
 });

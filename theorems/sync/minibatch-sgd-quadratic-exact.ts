@@ -5,8 +5,8 @@ const four = (T: number) =>
 
 export default theorem({
   title: 'Data-parallel SGD on a quadratic: exact',
-  says: 'On a quadratic, more workers lower the noise floor, but the start fades no faster',
-  about: 'One direction of curvature h, or several of the same; sigma^2 is the variance in total over them.',
+  summary: 'On a quadratic, more workers lower the noise floor, but the start fades no faster',
+  notes: 'One direction of curvature h, or several of the same; sigma^2 is the variance in total over them.',
   source: ['derived here: the recursion of second moments', 'dekel2012'],
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
@@ -25,8 +25,8 @@ export default theorem({
     step: { 'all additive': '(eta/(M*b))^2' },
   },
 
-  tried: [four(1), four(12)],
-  wrong: {
+  examples: [four(1), four(12)],
+  mutants: {
     'start + eta^2*sigma2/b*sum': 'no speedup',
     'start + eta^2*sigma2/(M^2*b)*sum': 'a speedup of M^2',
     'start + eta*sigma2/(M*b*h)*sum': 'eta for eta^2',
@@ -36,11 +36,11 @@ export default theorem({
   without: {
     'independent workers': {
       method: minibatchSgd({ M: '1' }),
-      why: 'workers that draw the same samples are one worker, and the floor is M times larger',
+      reason: 'workers that draw the same samples are one worker, and the floor is M times larger',
     },
     isotropic: {
-      fails: on(four(12), quadratic({ spectrum: [1, 0.5], start: [1.5, 0] }), { h: 1 }),
-      why: 'the noise in a flatter direction is forgotten more slowly',
+      counterexample: on(four(12), quadratic({ spectrum: [1, 0.5], start: [1.5, 0] }), { h: 1 }),
+      reason: 'the noise in a flatter direction is forgotten more slowly',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Gradient clipping',
-  says: 'Gradient clipping never moves two gradients further apart',
-  about:
+  summary: 'Gradient clipping never moves two gradients further apart',
+  notes:
     'It is firmly nonexpansive, as every projection on a convex set is. So it never adds variance, and the clipped gradient of a ' +
     'smooth loss is as Lipschitz as the gradient. Normalizing all gradients to one length has neither property.',
   source: ['pascanu2013, for the method', 'folklore: projections are firmly nonexpansive'],
@@ -20,20 +20,20 @@ export default theorem({
   claims: {
     nonexpansive: {
       claim: '|u - v| <= |x - y|',
-      attained: on({ x: [0.1, 0.2], y: [0.3, 0.1], c: 1 }),
-      wrong: {
+      attainedAt: on({ x: [0.1, 0.2], y: [0.3, 0.1], c: 1 }),
+      mutants: {
         'min(|x - y|, c)': 'two clipped gradients can still point apart',
         '|c*x/|x| - c*y/|y|| <= |x - y|': {
-          fails: on({ x: [0.1], y: [-0.1], c: 1 }),
-          why: 'short gradients made long',
+          counterexample: on({ x: [0.1], y: [-0.1], c: 1 }),
+          reason: 'short gradients made long',
         },
       },
     },
     firmly: {
       claim: '|u - v|^2 + |(x - u) - (y - v)|^2 <= |x - y|^2',
-      says: 'with room for the difference of what it removes',
-      attained: on({ x: [2], y: [3], c: 1 }),
-      wrong: { '|u - v|^2 + 2*|(x - u) - (y - v)|^2 <= |x - y|^2': 'twice that room' },
+      summary: 'with room for the difference of what it removes',
+      attainedAt: on({ x: [2], y: [3], c: 1 }),
+      mutants: { '|u - v|^2 + 2*|(x - u) - (y - v)|^2 <= |x - y|^2': 'twice that room' },
     },
   },
 });

@@ -2,14 +2,14 @@ import {
   apply,
   dot,
   experiment,
+  gaussianExpectation,
   identityMatrix,
   mean,
-  overNormals,
   plusRows,
   rows,
   sum,
+  tabulate,
   theorem,
-  times,
 } from 'boundlab';
 
 /** Linear attention to n examples y = <w, x>. The mean over w and the query is a sum over unit vectors. */
@@ -18,8 +18,8 @@ const prompt = experiment({
   run({ n, Q }) {
     const d = Q.length;
     const I = identityMatrix(d);
-    const error = overNormals(n * d, (all) => {
-      const inputs = times(n, (i) => all.slice(i * d, (i + 1) * d));
+    const error = gaussianExpectation(n * d, (all) => {
+      const inputs = tabulate(n, (i) => all.slice(i * d, (i + 1) * d));
       return sum(
         I.flatMap((w) => I.map((q) => (mean(inputs.map((x) => dot(w, x) * dot(x, apply(Q, q)))) - dot(w, q)) ** 2)),
       );
@@ -30,8 +30,8 @@ const prompt = experiment({
 
 export default theorem({
   title: 'In-context learning as a gradient step',
-  says: 'On normal data, the best linear attention layer is a gradient step of size n/(n + d + 1)',
-  about: 'Q = eta I answers as a step of size eta from 0 does. The sources let keys and values mix inputs and labels.',
+  summary: 'On normal data, the best linear attention layer is a gradient step of size n/(n + d + 1)',
+  notes: 'Q = eta I answers as a step of size eta from 0 does. The sources let keys and values mix inputs and labels.',
   source: ['ahn2023', 'mahankali2023', 'derived here: the error of any Q'],
 
   experiment: prompt,
@@ -43,6 +43,6 @@ export default theorem({
     away: '$\\|Q - \\frac{n}{n + d + 1} I\\|_F^2$ squared distance from that step',
   },
   claim: 'error = d*(d + 1)/(n + d + 1) + (n + d + 1)/n*away',
-  wrong: { away: 'inputs taken for orthogonal', 'd^2/(n + d) + (n + d)/n*away': 'one dimension forgotten' },
-  tried: prompt({ n: 3, Q: rows('1 0.5; 0 1') }),
+  mutants: { away: 'inputs taken for orthogonal', 'd^2/(n + d) + (n + d)/n*away': 'one dimension forgotten' },
+  examples: prompt({ n: 3, Q: rows('1 0.5; 0 1') }),
 });

@@ -4,8 +4,8 @@ const three = on({ X: [[1], [0.5]], z: [1], sigma: 1, k: 3 });
 
 export default theorem({
   title: 'Model collapse',
-  says: 'In linear regression, training on own output makes errors unbounded, unless old data stay',
-  about:
+  summary: 'In linear regression, training on own output makes errors unbounded, unless old data stay',
+  notes:
     'Linear regression on the same inputs in each generation, whose labels are the answers of the model before, plus noise.',
   source: ['gerstgrasser2024', 'dohmatob2024', 'derived here: the exact values for fixed inputs'],
 
@@ -32,21 +32,25 @@ export default theorem({
   claims: {
     replaced: {
       claim: 'E[|w_k - z|^2] = k*R',
-      wrong: { R: 'a model as good as the first', 'k^2*R': 'errors that add up without chance' },
+      mutants: { R: 'a model as good as the first', 'k^2*R': 'errors that add up without chance' },
     },
     kept: {
       claim: 'E[|v_k - z|^2] = R*sum_{j=1}^{k} 1/j^2',
-      says: 'generation k adds 1/k^2 of the first error',
-      wrong: { 'k*R': 'old data that do not help', R: 'no harm at all' },
+      summary: 'generation k adds 1/k^2 of the first error',
+      mutants: { 'k*R': 'old data that do not help', R: 'no harm at all' },
     },
     bounded: {
       claim: 'E[|v_k - z|^2] <= pi^2/6*R',
-      near: { 0.88: on({ X: [[1]], z: [1], sigma: 1, k: 6 }) },
-      says: 'so it never grows by more than 65 percent',
+      tightness: { 0.88: on({ X: [[1]], z: [1], sigma: 1, k: 6 }) },
+      summary: 'so it never grows by more than 65 percent',
     },
   },
-  tried: three,
+  examples: three,
   without: {
-    'noise without a mean': { where: { xi_t: '1_n' }, fails: three, why: 'labels that are off the same way each time' },
+    'noise without a mean': {
+      where: { xi_t: '1_n' },
+      counterexample: three,
+      reason: 'labels that are off the same way each time',
+    },
   },
 });

@@ -5,8 +5,8 @@ const linear = on({ a: rows('1 2; 0 -1'), b: [-0.5], c: [-1], G: 0.5 });
 
 export default theorem({
   title: 'Contraction lemma',
-  says: 'A G-Lipschitz function of the outputs multiplies Rademacher complexity by at most G',
-  about:
+  summary: 'A G-Lipschitz function of the outputs multiplies Rademacher complexity by at most G',
+  notes:
     'On finitely many outputs, every G-Lipschitz function is such a minimum of cones. With the absolute value of the correlation the lemma needs phi(0) = 0, and a factor 2.',
   source: 'ledoux1991, Theorem 4.12',
 
@@ -26,15 +26,15 @@ export default theorem({
   claim: 'E[max_h sum_i sigma_i*phi(a_hi)] <= G*E[max_h sum_i sigma_i*a_hi]',
   scale: '1',
 
-  attained: linear,
-  wrong: {
-    'G^2*E[max_h sum_i sigma_i*a_hi]': { fails: linear, why: 'the slope squared' },
+  attainedAt: linear,
+  mutants: {
+    'G^2*E[max_h sum_i sigma_i*a_hi]': { counterexample: linear, reason: 'the slope squared' },
     'E[max_h |sum_i sigma_i*phi(a_hi)|] <= G*E[max_h |sum_i sigma_i*a_hi|]': {
-      fails: on(linear, { b: [2] }),
-      why: 'the same for absolute correlations',
+      counterexample: on(linear, { b: [2] }),
+      reason: 'the same for absolute correlations',
     },
   },
   without: {
-    'a Lipschitz function': { where: { 'phi(t)': '2*sign(t)' }, fails: linear, why: 'a jump' },
+    'a Lipschitz function': { where: { 'phi(t)': '2*sign(t)' }, counterexample: linear, reason: 'a jump' },
   },
 });

@@ -11,8 +11,8 @@ const thresholds = experiment({
 
 export default theorem({
   title: 'Dvoretzky-Kiefer-Wolfowitz inequality',
-  says: 'An empirical distribution function obeys Hoeffding’s bound at all thresholds at once',
-  about:
+  summary: 'An empirical distribution function obeys Hoeffding’s bound at all thresholds at once',
+  notes:
     'Neither the logarithm nor the large constant of the Vapnik-Chervonenkis inequality is needed. The risks of ' +
     'threshold classifiers obey it if the labels come from a threshold; with noisy labels they need not.',
   source: 'massart1990',
@@ -26,13 +26,13 @@ export default theorem({
   },
   claim: 'tail <= 2*exp(-2*n*t^2)',
 
-  near: { 0.91: on(thresholds({}), { n: 50, t: 0.12 }) },
-  wrong: { 'exp(-2*n*t^2)': 'the two sides counted once', '2*exp(-2.2*n*t^2)': 'a tenth more in the exponent' },
+  tightness: { 0.91: on(thresholds({}), { n: 50, t: 0.12 }) },
+  mutants: { 'exp(-2*n*t^2)': 'the two sides counted once', '2*exp(-2.2*n*t^2)': 'a tenth more in the exponent' },
   without: {
     'thresholds on a line': {
-      but: { allSets: true },
-      why: 'all finite sets: the one that holds just the examples is wrong everywhere else',
+      variant: { allSets: true },
+      reason: 'all finite sets: the one that holds just the examples is wrong everywhere else',
     },
-    'independent examples': { but: { copies: true }, why: 'copies of one example' },
+    'independent examples': { variant: { copies: true }, reason: 'copies of one example' },
   },
 });

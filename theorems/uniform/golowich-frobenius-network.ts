@@ -1,15 +1,15 @@
 import {
   activations,
+  addScaled,
   dot,
   experiment,
   layers,
   norm,
-  overSigns,
-  plus,
   type Rows,
+  rademacherExpectation,
   randomWeights,
+  tabulate,
   theorem,
-  times,
 } from 'boundlab';
 
 /** The unit vectors u of the plane among which sum_i sigma_i relu(<u, x_i>) is largest and least. */
@@ -22,7 +22,7 @@ function bestUnits(points: Rows, sigma: readonly number[]): number[][] {
   // Between two kinks the sum is linear in u: largest along its own coefficients, or at a kink.
   const inside = kinks.flatMap((angle, i) => {
     const middle = unit((angle + (kinks[i + 1] ?? kinks[0] + 2 * Math.PI)) / 2);
-    const slope = points.reduce((s, x, j) => plus(s, dot(middle, x) > 0 ? sigma[j] : 0, x), [0, 0]);
+    const slope = points.reduce((s, x, j) => addScaled(s, dot(middle, x) > 0 ? sigma[j] : 0, x), [0, 0]);
     return norm(slope) > 0 ? [1, -1].map((sign) => slope.map((s) => (sign * s) / norm(slope))) : [];
   });
   return [...kinks.map(unit), ...inside];
@@ -36,28 +36,28 @@ const networks = experiment({
   run({ points, M, width }, { random, variant: { bias } }) {
     const [n, N] = [points.length, M.length];
     const norms = M.reduce((all, one) => all * one);
-    const wide = times(4, () => {
-      const drawn = randomWeights([2, ...times(N - 1, () => width), 1], random, { variance: () => 1 });
+    const wide = tabulate(4, () => {
+      const drawn = randomWeights([2, ...tabulate(N - 1, () => width), 1], random, { variance: () => 1 });
       const weights = drawn.map((W, l) => W.map((row) => row.map((w) => (M[l] * w) / norm(W.flat()))));
       const network = layers(
         weights,
-        times(N, (l) => (l < N - 1 ? activations.relu : activations.linear)),
+        tabulate(N, (l) => (l < N - 1 ? activations.relu : activations.linear)),
       );
       return points.map((x) => network.pass(x).output[0]);
     });
-    const fit = overSigns(n, (sigma) => {
+    const fit = rademacherExpectation(n, (sigma) => {
       const narrow = bestUnits(points, sigma).map((u) => points.map((x) => norms * Math.max(0, dot(u, x)) + bias));
       return Math.max(...[...narrow, ...wide].map((outputs) => Math.abs(dot(sigma, outputs)) / n));
     });
     return { n, N, norms, fit, R: Math.max(...points.map(norm)) };
   },
 });
-const copies = (n: number, M: number[]) => networks({ points: times(n, () => [1, 0]), M, width: 2 });
+const copies = (n: number, M: number[]) => networks({ points: tabulate(n, () => [1, 0]), M, width: 2 });
 
 export default theorem({
   title: 'Rademacher complexity: ReLU networks',
-  says: 'At any width, a ReLU network fits noise at most like its norms times sqrt(depth/n)',
-  about:
+  summary: 'At any width, a ReLU network fits noise at most like its norms times sqrt(depth/n)',
+  notes:
     'The maximum is tried over all networks with one unit in each layer, which is exact for two layers, and over some wide ones.',
   source: 'golowich2018, Theorem 1',
 
@@ -71,15 +71,19 @@ export default theorem({
   },
   claim: 'fit <= R*(sqrt(2*log(2)*N) + 1)*norms/sqrt(n)',
 
-  near: { 0.37: copies(1, [1, 1]) },
-  wrong: {
-    'R*norms/n': { fails: copies(5, [1, 1]), why: 'a rate 1/n' },
+  tightness: { 0.37: copies(1, [1, 1]) },
+  mutants: {
+    'R*norms/n': { counterexample: copies(5, [1, 1]), reason: 'a rate 1/n' },
     'R*(sqrt(2*log(2)*N) + 1)*norms^(1/N)/sqrt(n)': {
-      fails: copies(1, [5, 5, 5]),
-      why: 'the geometric mean of the norms',
+      counterexample: copies(1, [5, 5, 5]),
+      reason: 'the geometric mean of the norms',
     },
   },
   without: {
-    'no biases': { but: { bias: 1 }, fails: copies(1, [0.3, 0.3]), why: 'a bias needs no weight to carry a signal' },
+    'no biases': {
+      variant: { bias: 1 },
+      counterexample: copies(1, [0.3, 0.3]),
+      reason: 'a bias needs no weight to carry a signal',
+    },
   },
 });

@@ -1,4 +1,4 @@
-import { experiment, norm, on, sum, theorem, times } from 'boundlab';
+import { experiment, norm, on, sum, tabulate, theorem } from 'boundlab';
 
 /**
  * Inputs that are orthogonal to each other, each of length 1 and times its label: a classifier knows nothing of those it
@@ -10,7 +10,7 @@ const learned = experiment({
   run({ inputs }, { random, number, variant: { norm: B, copies } }) {
     const [n, margin] = [number('n'), number('margin')];
     const counts: Record<number, number> = {};
-    for (const draw of copies ? times(n, () => 0) : times(n, () => random.index(inputs)))
+    for (const draw of copies ? tabulate(n, () => 0) : tabulate(n, () => random.index(inputs)))
       counts[draw] = (counts[draw] ?? 0) + 1;
     const seen = Object.values(counts);
     return [seen.map(() => 1), seen].map((w, model) => ({
@@ -24,8 +24,8 @@ const at = (inputs: number, n: number, margin: number) => on(learned({ inputs })
 
 export default theorem({
   title: 'Margin bound for linear classifiers',
-  says: 'Linear classifiers with a wide margin on many examples rarely err on new ones',
-  about: 'Many is far more than 1/gamma^2, for inputs and weights of length at most 1.',
+  summary: 'Linear classifiers with a wide margin on many examples rarely err on new ones',
+  notes: 'Many is far more than 1/gamma^2, for inputs and weights of length at most 1.',
   source: 'koltchinskii2002',
 
   experiment: learned,
@@ -39,18 +39,22 @@ export default theorem({
   },
   claim: 'P[for all model: risk <= ramp + 2/(margin*sqrt(n)) + sqrt(log(1/delta)/(2*n))] >= 1 - delta',
 
-  tried: at(400, 100, 0.1),
-  wrong: {
+  examples: at(400, 100, 0.1),
+  mutants: {
     'ramp + sqrt(log(1/delta)/(2*n))': 'the price of choosing among classifiers',
     'ramp + 2/sqrt(n) + sqrt(log(1/delta)/(2*n))': 'the margin forgotten',
     'ramp + 2/(margin*n) + sqrt(log(1/delta)/(2*n))': 'a rate 1/n',
   },
   without: {
     'weights of norm 1': {
-      but: { norm: 10 },
-      fails: at(400, 100, 1),
-      why: 'weights ten times as long reach any margin',
+      variant: { norm: 10 },
+      counterexample: at(400, 100, 1),
+      reason: 'weights ten times as long reach any margin',
     },
-    'independent examples': { but: { copies: true }, fails: at(400, 100, 1), why: 'a hundred copies of one input' },
+    'independent examples': {
+      variant: { copies: true },
+      counterexample: at(400, 100, 1),
+      reason: 'a hundred copies of one input',
+    },
   },
 });

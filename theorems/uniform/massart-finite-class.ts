@@ -1,11 +1,11 @@
-import { on, outcomes, rows, theorem, times } from 'boundlab';
+import { on, outcomes, rows, tabulate, theorem } from 'boundlab';
 
 /** The vertices of the cube [-1, 1]^n: every sign vector has its own vertex, and the ratio is 1/sqrt(2 log 2). */
-const cube = (n: number) => on({ a: outcomes([-1, 1], n), c: times(n, () => 0) });
+const cube = (n: number) => on({ a: outcomes([-1, 1], n), c: tabulate(n, () => 0) });
 
 export default theorem({
   title: 'Massart’s lemma',
-  says: 'The fit of N models to random signs grows at most like the root of log(N)',
+  summary: 'The fit of N models to random signs grows at most like the root of log(N)',
   source: ['massart2000', 'shalev2014'],
 
   parameters: { N: '2..8', n: '1..6', a: '[-1, 1]^(N x n)', c: '[-1, 1]^n' },
@@ -21,20 +21,20 @@ export default theorem({
   claim: 'E[max_j (<sigma, a_j>/n)] <= r*sqrt(2*log(N))/n',
   scale: '|a|_F',
 
-  near: { 0.84: [cube(1), cube(2), cube(3)] },
-  wrong: {
+  tightness: { 0.84: [cube(1), cube(2), cube(3)] },
+  mutants: {
     'r*sqrt(log(N))/n': 'the factor 2 forgotten',
     'r*sqrt(2*log(N))/n^(3/2)': 'divided by sqrt(n) once more',
     '(mean_j |a_j - c|)*sqrt(2*log(N))/n': {
-      fails: on({ a: rows('1; -1; 0; 0; 0; 0; 0; 0'), c: [0] }),
-      why: 'the mean distance instead of the largest',
+      counterexample: on({ a: rows('1; -1; 0; 0; 0; 0; 0; 0'), c: [0] }),
+      reason: 'the mean distance instead of the largest',
     },
   },
   without: {
     'independent signs': {
       where: { sigma: '1_n' },
-      fails: on({ a: rows('1 1 1; -1 -1 -1'), c: [0, 0, 0] }),
-      why: 'one sign for all points adds up',
+      counterexample: on({ a: rows('1 1 1; -1 -1 -1'), c: [0, 0, 0] }),
+      reason: 'one sign for all points adds up',
     },
   },
 });

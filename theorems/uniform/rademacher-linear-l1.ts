@@ -5,7 +5,7 @@ const allPatterns = (n: number) => on({ B: 1, X: transpose(outcomes([1, -1], n).
 
 export default theorem({
   title: 'Rademacher complexity: sparse linear',
-  says: 'With a bounded l1 norm, the fit to noise grows at most like the root of log(features)',
+  summary: 'With a bounded l1 norm, the fit to noise grows at most like the root of log(features)',
   source: ['kakade2008', 'massart2000'],
 
   parameters: { n: '1..6', d: '1..8', X: '[-1, 1]^(n x d)', B: '[0.1, 10]' },
@@ -22,8 +22,8 @@ export default theorem({
   },
   claim: 'E[F] <= B*R*sqrt(2*log(2*d)/n)',
 
-  near: { 0.849: [allPatterns(2), allPatterns(4)] },
-  wrong: {
+  tightness: { 0.849: [allPatterns(2), allPatterns(4)] },
+  mutants: {
     'B*R*sqrt(log(2*d)/n)': 'a factor 1/sqrt(2)',
     'B*R*sqrt(2*log(d)/n) when d > 1': 'one sign of each feature',
     'B*R*sqrt(2*log(2*d))/n': 'a rate 1/n',
@@ -31,7 +31,7 @@ export default theorem({
   without: {
     'the l1 norm': {
       where: { F: "B*|X'*sigma|/n" },
-      why: 'weights of Euclidean norm at most B use all features at once',
+      reason: 'weights of Euclidean norm at most B use all features at once',
     },
   },
 });

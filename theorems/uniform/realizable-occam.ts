@@ -1,4 +1,4 @@
-import { binomial, experiment, on, theorem, times } from 'boundlab';
+import { binomial, experiment, on, tabulate, theorem } from 'boundlab';
 
 /** m independent hypotheses of risks from 0 to the given one: the worst that makes no error on n examples. */
 const consistent = experiment({
@@ -6,7 +6,7 @@ const consistent = experiment({
   variant: { forgiven: 0, copies: false },
   run({ risk }, { random, number, variant: { forgiven, copies } }) {
     const [m, n] = [number('m'), number('n')];
-    const risks = times(m, (h) => (risk * (h + 1)) / m);
+    const risks = tabulate(m, (h) => (risk * (h + 1)) / m);
     const fits = risks.filter((r) => random.uniform() < binomial(copies ? 1 : n, r).atMost(forgiven));
     return { worst: Math.max(0, ...fits) };
   },
@@ -15,7 +15,7 @@ const at = (risk: number, m: number, n: number) => on(consistent({ risk }), { m,
 
 export default theorem({
   title: 'Occam bound: consistent learners',
-  says: 'Of m models, one that fits all n examples likely has a risk of at most about log(m)/n',
+  summary: 'Of m models, one that fits all n examples likely has a risk of at most about log(m)/n',
   source: 'blumer1987',
 
   experiment: consistent,
@@ -25,16 +25,20 @@ export default theorem({
     worst: '$R$ largest risk of those that fit all examples',
   },
   claim: 'P[worst <= (log(m) + log(1/delta))/n] >= 1 - delta',
-  wrong: {
-    'log(1/delta)/n': { fails: at(0.05, 100, 100), why: 'the length of the list forgotten' },
-    '(log(m) + log(1/delta))/(2*n)': { fails: at(0.05, 100, 100), why: 'half of it' },
+  mutants: {
+    'log(1/delta)/n': { counterexample: at(0.05, 100, 100), reason: 'the length of the list forgotten' },
+    '(log(m) + log(1/delta))/(2*n)': { counterexample: at(0.05, 100, 100), reason: 'half of it' },
     '(log(m) + log(1/delta))/n^1.5': {
-      fails: at(0.05, 20, 100),
-      why: 'examples said to help more than they do',
+      counterexample: at(0.05, 20, 100),
+      reason: 'examples said to help more than they do',
     },
   },
   without: {
-    'a perfect fit': { but: { forgiven: 3 }, fails: at(0.15, 20, 100), why: 'three errors forgiven' },
-    'independent examples': { but: { copies: true }, fails: at(0.5, 20, 100), why: 'a hundred copies of one example' },
+    'a perfect fit': { variant: { forgiven: 3 }, counterexample: at(0.15, 20, 100), reason: 'three errors forgiven' },
+    'independent examples': {
+      variant: { copies: true },
+      counterexample: at(0.5, 20, 100),
+      reason: 'a hundred copies of one example',
+    },
   },
 });

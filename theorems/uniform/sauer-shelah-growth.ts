@@ -5,8 +5,8 @@ const atMost = (d: number, n: number) => on({ Y: outcomes([0, 1], n).filter((y) 
 
 export default theorem({
   title: 'Sauer-Shelah lemma',
-  says: 'A class of finite VC dimension labels n points in only polynomially many ways',
-  about: 'A set of points is shattered if all its labellings occur.',
+  summary: 'A class of finite VC dimension labels n points in only polynomially many ways',
+  notes: 'A set of points is shattered if all its labellings occur.',
   source: ['sauer1972', 'vapnik1971'],
 
   parameters: { m: '1..16', n: '1..5', Y: '{0, 1}^(m x n)' },
@@ -31,29 +31,29 @@ export default theorem({
   claims: {
     binomials: {
       claim: 'N(1_n) <= sum_{i=0}^{d} C_i',
-      attained: [atMost(1, 5), atMost(2, 5)],
-      wrong: {
-        'sum_{i=0}^{d} C_i - 1': { fails: atMost(2, 4), why: 'the empty set forgotten' },
-        C_d: { fails: atMost(2, 4), why: 'only the last binomial coefficient' },
+      attainedAt: [atMost(1, 5), atMost(2, 5)],
+      mutants: {
+        'sum_{i=0}^{d} C_i - 1': { counterexample: atMost(2, 4), reason: 'the empty set forgotten' },
+        C_d: { counterexample: atMost(2, 4), reason: 'only the last binomial coefficient' },
       },
       without: {
         'the VC dimension': {
           where: { d: '1' },
-          fails: atMost(3, 3),
-          why: 'the number of parameters in its place: one frequency of a sine wave fits all labels',
+          counterexample: atMost(3, 3),
+          reason: 'the number of parameters in its place: one frequency of a sine wave fits all labels',
         },
       },
     },
     shattered: {
       claim: 'N(1_n) <= sum_{j<=2^n} s_j',
-      says: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
-      attained: atMost(2, 4),
-      wrong: { '2^d': { fails: atMost(2, 4), why: 'only the subsets of one shattered set' } },
+      summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
+      attainedAt: atMost(2, 4),
+      mutants: { '2^d': { counterexample: atMost(2, 4), reason: 'only the subsets of one shattered set' } },
     },
     power: {
       claim: 'N(1_n) <= (exp(1)*n/d)^d when d >= 1',
-      near: { 0.73: atMost(1, 1) },
-      wrong: { '(n/d)^d': { fails: atMost(1, 1), why: 'Euler’s number forgotten' } },
+      tightness: { 0.73: atMost(1, 1) },
+      mutants: { '(n/d)^d': { counterexample: atMost(1, 1), reason: 'Euler’s number forgotten' } },
     },
   },
 });

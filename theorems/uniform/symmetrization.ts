@@ -1,4 +1,4 @@
-import { experiment, mean, outcomes, overSigns, type Rows, rows, sum, theorem, times } from 'boundlab';
+import { experiment, mean, outcomes, type Rows, rademacherExpectation, rows, sum, tabulate, theorem } from 'boundlab';
 
 /** A few functions on two atoms, of which the second has probability p: how far the best of them misleads, and fits signs. */
 const fitted = experiment({
@@ -11,7 +11,7 @@ const fitted = experiment({
     const best = (f: (value: readonly number[]) => number): number => Math.max(...values.map(f));
     const risk = ([a, b]: readonly number[]): number => (1 - p) * a + p * b;
     const samples = outcomes([0, 1], n).map((sample) => ({
-      sample: sample.flatMap((x) => times(copies, () => x)),
+      sample: sample.flatMap((x) => tabulate(copies, () => x)),
       chance: sample.reduce((all, x) => all * [1 - p, p][x], 1),
     }));
     const over = (f: (sample: readonly number[]) => number): number =>
@@ -19,7 +19,7 @@ const fitted = experiment({
     const misled = (sample: readonly number[]): number =>
       best((value) => risk(value) - mean(sample.map((x) => value[x])));
     const noise = over((sample) =>
-      overSigns(n * copies, (signs) => best((value) => mean(sample.map((x, i) => signs[i] * value[x])))),
+      rademacherExpectation(n * copies, (signs) => best((value) => mean(sample.map((x, i) => signs[i] * value[x])))),
     );
     return {
       worstGap: over(misled),
@@ -35,7 +35,7 @@ const alike = fitted({ values: rows('0 1; 0 0.98') satisfies Rows, n: 1, p: 0.5,
 
 export default theorem({
   title: 'Symmetrization',
-  says: 'The largest gap of a class is on average at most twice its Rademacher complexity',
+  summary: 'The largest gap of a class is on average at most twice its Rademacher complexity',
   source: ['gine1984', 'bartlett2002'],
 
   experiment: fitted,
@@ -50,14 +50,14 @@ export default theorem({
   claims: {
     mean: {
       claim: 'worstGap <= 2*rademacher',
-      near: { 0.98: rare(1, 0.01), 0.87: rare(4, 0.05) },
-      wrong: { rademacher: 'the factor 2 forgotten', '2*rademacher/sqrt(n)': 'the sample size counted twice' },
+      tightness: { 0.98: rare(1, 0.01), 0.87: rare(4, 0.05) },
+      mutants: { rademacher: 'the factor 2 forgotten', '2*rademacher/sqrt(n)': 'the sample size counted twice' },
     },
     tail: {
       claim: 'tail <= exp(-2*n*t^2)',
-      says: 'and rarely much more on one sample',
-      wrong: { 'exp(-4*n*t^2)': { fails: alike, why: 'twice the exponent' } },
+      summary: 'and rarely much more on one sample',
+      mutants: { 'exp(-4*n*t^2)': { counterexample: alike, reason: 'twice the exponent' } },
     },
   },
-  without: { 'independent examples': { but: { copies: 12 }, why: 'a dozen copies of one example' } },
+  without: { 'independent examples': { variant: { copies: 12 }, reason: 'a dozen copies of one example' } },
 });

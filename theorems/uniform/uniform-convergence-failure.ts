@@ -1,12 +1,12 @@
-import { dot, experiment, normalCdf, on, plus, theorem, times } from 'boundlab';
+import { addScaled, dot, experiment, normalCdf, on, tabulate, theorem } from 'boundlab';
 
 /** Inputs (2y/sqrt(n), noise of variance 32/D in each of D directions) with a fair label y, and one gradient step from 0. */
 const step = experiment({
   run(_, { random, number }) {
     const [n, D] = [number('n'), number('D')];
     // Each noise times its label.
-    const noise = times(n, () => times(D, () => Math.sqrt(32 / D) * random.normal()));
-    const learned = noise.reduce((sum, x) => plus(sum, 1, x));
+    const noise = tabulate(n, () => tabulate(D, () => Math.sqrt(32 / D) * random.normal()));
+    const learned = noise.reduce((sum, x) => addScaled(sum, 1, x));
     // y <w, x> is 4 for the signal alone.
     const twin = noise.filter((x) => 4 - dot(learned, x) <= 0).length / n;
     return { twin, risk: normalCdf(-4 / Math.sqrt((32 / D) * dot(learned, learned))) };
@@ -15,8 +15,8 @@ const step = experiment({
 
 export default theorem({
   title: 'Where uniform convergence fails',
-  says: 'A classifier can generalize although every two-sided uniform bound on its gap is near 1',
-  about:
+  summary: 'A classifier can generalize although every two-sided uniform bound on its gap is near 1',
+  notes:
     'A linear classifier takes one gradient step, on n inputs with a weak signal and D directions of noise. The twin ' +
     'of the sample has every noise turned around. For delta < 1/4, any set of samples of probability 1 - delta contains some with their twins. A bound that is ' +
     'uniform over it and the models learned there is at least 1 - eps.',
@@ -34,23 +34,26 @@ export default theorem({
     twin: '$\\tilde R$ its error on the twin of the sample',
   },
   claims: {
-    gap: { claim: 'P[twin - risk >= 1 - eps] >= 1 - 2*delta', wrong: { '1': 'no risk at all' } },
+    gap: { claim: 'P[twin - risk >= 1 - eps] >= 1 - 2*delta', mutants: { '1': 'no risk at all' } },
     twin: {
       claim: 'P[twin >= 1] >= 1 - delta',
-      says: 'wrong on every example of an equally likely sample',
-      wrong: { 'P[twin <= risk] >= 1 - delta': 'a sample that is as likely judged like fresh data' },
+      summary: 'wrong on every example of an equally likely sample',
+      mutants: { 'P[twin <= risk] >= 1 - delta': 'a sample that is as likely judged like fresh data' },
       without: {
         ratio: {
-          fails: on({ n: 4, ratio: 0.1, delta: 0.05 }),
-          why: 'few directions: the other examples drown its own noise',
+          counterexample: on({ n: 4, ratio: 0.1, delta: 0.05 }),
+          reason: 'few directions: the other examples drown its own noise',
         },
       },
     },
     learns: {
       claim: 'P[risk <= eps] >= 1 - delta',
-      says: 'and yet hardly ever wrong on fresh data, if D is many times n',
-      wrong: {
-        'exp(-D/(50*n))': { fails: on({ n: 4, ratio: 60, delta: 0.05 }), why: 'two and a half times the exponent' },
+      summary: 'and yet hardly ever wrong on fresh data, if D is many times n',
+      mutants: {
+        'exp(-D/(50*n))': {
+          counterexample: on({ n: 4, ratio: 60, delta: 0.05 }),
+          reason: 'two and a half times the exponent',
+        },
       },
     },
   },

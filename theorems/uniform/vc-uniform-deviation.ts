@@ -1,4 +1,4 @@
-import { experiment, on, theorem, times } from 'boundlab';
+import { experiment, on, tabulate, theorem } from 'boundlab';
 
 /**
  * Of all classifiers of [0, 1] that begin with the label 0 and change it at most d times, a class of VC dimension d: by how much
@@ -12,7 +12,7 @@ function largestDeviation(points: readonly number[], d: number): number {
     0,
   ];
   const largest = (sign: number): number => {
-    const best = times(d + 1, () => 0);
+    const best = tabulate(d + 1, () => 0);
     for (const value of ahead)
       for (let j = 1; j <= d; j++) best[j] = Math.max(best[j], best[j - 1] + sign * (j % 2 ? -value : value));
     return Math.max(...best);
@@ -24,15 +24,15 @@ function largestDeviation(points: readonly number[], d: number): number {
 const sample = experiment({
   variant: { allSets: false },
   run(_, { number, random, variant: { allSets } }) {
-    const points = times(number('n'), () => random.uniform());
+    const points = tabulate(number('n'), () => random.uniform());
     return { deviation: allSets ? 1 : largestDeviation(points, number('d')) };
   },
 });
 
 export default theorem({
   title: 'Vapnik-Chervonenkis inequality',
-  says: 'For VC dimension d and n examples, all risks are likely known to order sqrt(d log(n)/n)',
-  about: 'Tried on unions of intervals. For thresholds without label noise, uniform/dkw-inequality is sharper.',
+  summary: 'For VC dimension d and n examples, all risks are likely known to order sqrt(d log(n)/n)',
+  notes: 'Tried on unions of intervals. For thresholds without label noise, uniform/dkw-inequality is sharper.',
   source: ['vapnik1971', 'anthony1999'],
 
   experiment: sample,
@@ -44,7 +44,7 @@ export default theorem({
   },
   claim: 'P[deviation <= sqrt(8*(d*log(2*exp(1)*n/d) + log(4/delta))/n)] >= 1 - delta',
 
-  tried: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
-  wrong: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'the rate 1/n of classifiers that make no error' },
-  without: { 'a finite VC dimension': { but: { allSets: true }, why: 'all finite sets' } },
+  examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
+  mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'the rate 1/n of classifiers that make no error' },
+  without: { 'a finite VC dimension': { variant: { allSets: true }, reason: 'all finite sets' } },
 });

@@ -1,19 +1,19 @@
-import { experiment, on, theorem, times } from 'boundlab';
+import { experiment, on, tabulate, theorem } from 'boundlab';
 
 /** Sums of fair signs, each time that one is added. */
 const walk = experiment({
   instance: { T: '{10, 100, 300}' },
   run({ T }, { random }) {
     let S = 0;
-    return times(T, (i) => ({ k: i + 1, size: Math.abs((S += random.sign())) }));
+    return tabulate(T, (i) => ({ k: i + 1, size: Math.abs((S += random.sign())) }));
   },
 });
 const long = walk({ T: 300 });
 
 export default theorem({
   title: 'Bounds that allow peeking',
-  says: 'Error bars that hold at all times at once are wider by the root of a logarithm only',
-  about:
+  summary: 'Error bars that hold at all times at once are wider by the root of a logarithm only',
+  notes:
     'For sums of k independent terms between -1 and 1 with mean 0, here fair signs. Relative to sqrt(k), the bars are narrowest somewhat beyond k = 2 rho log(1/delta).',
   source: ['robbins1970', 'chugg2023'],
 
@@ -21,8 +21,11 @@ export default theorem({
   parameters: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },
   claim: 'P[for all k: size <= sqrt((k + rho)*log((k + rho)/(rho*delta^2)))] >= 1 - delta',
-  tried: on(long, { rho: 10, delta: 0.1 }),
-  wrong: {
-    'sqrt(2*k*log(2/delta))': { why: 'the bars for one time, at all', fails: on(long, { rho: 10, delta: 0.1 }) },
+  examples: on(long, { rho: 10, delta: 0.1 }),
+  mutants: {
+    'sqrt(2*k*log(2/delta))': {
+      reason: 'the bars for one time, at all',
+      counterexample: on(long, { rho: 10, delta: 0.1 }),
+    },
   },
 });

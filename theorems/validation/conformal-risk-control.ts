@@ -5,8 +5,8 @@ const steps = on({ c: rows('1 0 0 0; 1 1 0 0; 1 1 1 0; 1 1 1 1'), alpha: 0.5 });
 
 export default theorem({
   title: 'Conformal risk control',
-  says: 'On exchangeable data, the calibrated threshold keeps the expected new loss at most alpha',
-  about:
+  summary: 'On exchangeable data, the calibrated threshold keeps the expected new loss at most alpha',
+  notes:
     'For any losses in [0, B] that fall to 0 as a threshold rises. By exchangeability each of the m examples is equally likely to be the new one, and the others calibrate.',
   source: 'angelopoulos2022, Theorem 1',
 
@@ -31,15 +31,19 @@ export default theorem({
   },
   claim: 'E[L_i(lambda)] <= alpha',
 
-  attained: steps,
-  wrong: { 'alpha/2': { fails: steps, why: 'half of it' } },
+  attainedAt: steps,
+  mutants: { 'alpha/2': { counterexample: steps, reason: 'half of it' } },
   without: {
-    B: { parameters: { B: '0' }, fails: steps, why: 'nothing set aside for the new example' },
-    'exchangeable examples': { where: { i: 'm' }, fails: steps, why: 'a new example that is harder than all before' },
+    B: { parameters: { B: '0' }, counterexample: steps, reason: 'nothing set aside for the new example' },
+    'exchangeable examples': {
+      where: { i: 'm' },
+      counterexample: steps,
+      reason: 'a new example that is harder than all before',
+    },
     'losses that fall': {
       where: { 'L_j(t)': 'c_jt if t <= K else 0' },
-      fails: on({ c: rows('1 0 0 1; 1 1 0 0; 0 1 1 0; 0 0 1 1'), alpha: 0.5 }),
-      why: 'the threshold that suits the others is one at which the new example fails',
+      counterexample: on({ c: rows('1 0 0 1; 1 1 0 0; 0 1 1 0; 0 0 1 1'), alpha: 0.5 }),
+      reason: 'the threshold that suits the others is one at which the new example fails',
     },
   },
 });

@@ -2,7 +2,7 @@ import { on, rows, theorem } from 'boundlab';
 
 export default theorem({
   title: 'Leave-one-out in closed form',
-  says: 'In ridge regression, all leave-one-out errors follow from a single fit',
+  summary: 'In ridge regression, all leave-one-out errors follow from a single fit',
   source: 'allen1974',
 
   parameters: { n: '2..8', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', lambda: '[0.01, 10]' },
@@ -26,8 +26,8 @@ export default theorem({
   claim: 'e = r/(1 - diag(H))',
   scale: '|y|',
 
-  tried: on({ X: rows('1 0; 1 1; 1 2'), y: [1, 0, 2], lambda: 1 }),
-  wrong: {
+  examples: on({ X: rows('1 0; 1 1; 1 2'), y: [1, 0, 2], lambda: 1 }),
+  mutants: {
     r: 'the training error for the validation error',
     'r/sqrt(1 - diag(H))': 'the standardized residual',
     'r/(1 - tr(H)/n)': 'the same leverage for all examples',
@@ -35,7 +35,7 @@ export default theorem({
   without: {
     'a penalty of the summed loss': {
       where: { w_i: "(X'*X - X_i*X_i' + lambda*(n - 1)/n*I)^-1*(X'*y - y_i*X_i)" },
-      why: 'a penalty of the mean loss changes with the number of examples',
+      reason: 'a penalty of the mean loss changes with the number of examples',
     },
   },
 });

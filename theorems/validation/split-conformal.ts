@@ -4,8 +4,8 @@ const four = on({ s: [0.1, 0.2, 0.3, 0.4], alpha: 0.5 });
 
 export default theorem({
   title: 'Split conformal prediction',
-  says: 'For any model, conformal sets cover exchangeable data with a chance of 1 - alpha or more',
-  about:
+  summary: 'For any model, conformal sets cover exchangeable data with a chance of 1 - alpha or more',
+  notes:
     'The set has all answers whose score is at most the r-th smallest of the m - 1 calibration scores. By exchangeability each of the m scores is equally likely to be the new one.',
   source: ['vovk2005', 'angelopoulos2021'],
 
@@ -24,25 +24,25 @@ export default theorem({
   claims: {
     promised: {
       claim: 'E[1 if s_i <= q_r else 0] >= 1 - alpha',
-      attained: four,
-      wrong: { 'r/(m - 1)': { fails: four, why: 'the share of the calibration scores' } },
+      attainedAt: four,
+      mutants: { 'r/(m - 1)': { counterexample: four, reason: 'the share of the calibration scores' } },
       without: {
         r: {
           parameters: { r: 'ceil((1 - alpha)*(m - 1))' },
-          fails: on(four, { alpha: 0.4 }),
-          why: 'the plain quantile of the calibration scores',
+          counterexample: on(four, { alpha: 0.4 }),
+          reason: 'the plain quantile of the calibration scores',
         },
         'exchangeable scores': {
           where: { i: 'argmax_j s_j' },
-          fails: four,
-          why: 'a new example that is harder than all before',
+          counterexample: four,
+          reason: 'a new example that is harder than all before',
         },
       },
     },
     exact: {
       claim: 'E[1 if s_i <= q_r else 0] = r/m when N == 1',
-      says: 'and without ties less than 1/m more',
-      wrong: { 'when m >= 2': { fails: on(four, { s: [0.5, 0.5, 0.5, 0.5] }), why: 'with ties, too' } },
+      summary: 'and without ties less than 1/m more',
+      mutants: { 'when m >= 2': { counterexample: on(four, { s: [0.5, 0.5, 0.5, 0.5] }), reason: 'with ties, too' } },
     },
   },
 });

@@ -1,4 +1,4 @@
-import { on, theorem, tiltedQuadratics, times } from 'boundlab';
+import { on, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 const parabolas = (curvatures: number[], T: number) =>
   on(
@@ -10,12 +10,12 @@ const parabolas = (curvatures: number[], T: number) =>
     }),
     { T },
   );
-const oneSteep = parabolas([1, ...times(3, () => 0.1)], 2);
+const oneSteep = parabolas([1, ...tabulate(3, () => 0.1)], 2);
 
 export default theorem({
   title: 'Loopless Katyusha',
-  says: 'With variance reduction and momentum together, conditioning enters by its root only',
-  about:
+  summary: 'With variance reduction and momentum together, conditioning enters by its root only',
+  notes:
     'A digit takes the order of n + sqrt(n L/mu) ' +
     'gradients. The reference w, whose full gradient is known, is renewed with probability 1/n.',
   source: 'kovalev2020',
@@ -46,13 +46,15 @@ export default theorem({
     q: 'the slowest of the three factors',
   },
   claims: {
-    linear: { claim: 'E[V] <= q^k*V0', wrong: { '(1 - theta)^k*V0': 'a rate that n does not limit' } },
+    linear: { claim: 'E[V] <= q^k*V0', mutants: { '(1 - theta)^k*V0': 'a rate that n does not limit' } },
     step: {
       claim: 'E[V+] <= Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W',
-      says: 'since each part shrinks by a factor of its own',
-      wrong: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': 'five percent less' },
+      summary: 'since each part shrinks by a factor of its own',
+      mutants: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': 'five percent less' },
     },
   },
-  tried: oneSteep,
-  without: { smooth: { fails: on(oneSteep, { L: 0.1, mu: 0.1 }), why: 'ten times the curvature that is claimed' } },
+  examples: oneSteep,
+  without: {
+    smooth: { counterexample: on(oneSteep, { L: 0.1, mu: 0.1 }), reason: 'ten times the curvature that is claimed' },
+  },
 });

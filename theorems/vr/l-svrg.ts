@@ -1,15 +1,18 @@
-import { looplessSvrg, on, theorem, tiltedQuadratics, times } from 'boundlab';
+import { looplessSvrg, on, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 const alike = (m: number, T: number) =>
-  on(tiltedQuadratics({ curvatures: times(4, () => [1]), tilts: times(4, () => [0]), minimizer: [0], start: [1] }), {
-    m,
-    T,
-  });
+  on(
+    tiltedQuadratics({ curvatures: tabulate(4, () => [1]), tilts: tabulate(4, () => [0]), minimizer: [0], start: [1] }),
+    {
+      m,
+      T,
+    },
+  );
 
 export default theorem({
   title: 'Loopless SVRG',
-  says: 'A coin toss can replace the inner loop of SVRG and keep the linear rate',
-  about:
+  summary: 'A coin toss can replace the inner loop of SVRG and keep the linear rate',
+  notes:
     'The reference point w is renewed with probability 1/m in each step; its spread is mean_i |∇f_i(w) - ' +
     '∇f_i(x*)|^2. With m = n a digit takes the order of n + L/mu gradients.',
   source: 'kovalev2020, Theorem 5',
@@ -25,13 +28,15 @@ export default theorem({
     step: { 'convex x*, x': '2*eta', 'each x, x*': '2*eta', 'largest 2: referenceSpread': '4*eta^2*m' },
   },
 
-  near: { 0.9: alike(2, 1) },
-  wrong: {
+  tightness: { 0.9: alike(2, 1) },
+  mutants: {
     'max(1 - 2*eta*mu, 1 - 1/m)^k*(D^2 + 4*eta^2*m*referenceSpread0)': 'twice the rate',
     '(1 - eta*mu)^k*(D^2 + 4*eta^2*m*referenceSpread0)': {
-      fails: alike(10, 40),
-      why: 'as if the reference were always fresh',
+      counterexample: alike(10, 40),
+      reason: 'as if the reference were always fresh',
     },
   },
-  without: { smooth: { fails: on(alike(2, 20), { L: 0.05 }), why: 'twenty times the curvature that is claimed' } },
+  without: {
+    smooth: { counterexample: on(alike(2, 20), { L: 0.05 }), reason: 'twenty times the curvature that is claimed' },
+  },
 });

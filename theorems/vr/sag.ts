@@ -1,12 +1,12 @@
-import { on, sag, theorem, tiltedQuadratics, times } from 'boundlab';
+import { on, sag, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 const alike = (n: number) =>
-  tiltedQuadratics({ curvatures: times(n, () => [1]), tilts: times(n, () => [0]), minimizer: [0], start: [1] });
+  tiltedQuadratics({ curvatures: tabulate(n, () => [1]), tilts: tabulate(n, () => [0]), minimizer: [0], start: [1] });
 
 export default theorem({
   title: 'SAG: stochastic average gradient',
-  says: 'On smooth convex sums, SAG’s stored gradients remove the noise floor: the rate is 1/k',
-  about: 'The table starts at zero.',
+  summary: 'On smooth convex sums, SAG’s stored gradients remove the noise floor: the rate is 1/k',
+  notes: 'The table starts at zero.',
   source: 'schmidt2017, Theorem 1',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
@@ -15,17 +15,19 @@ export default theorem({
   where: { start: 'Delta + 4*L*D^2/n + sigma2/(16*L)' },
   symbols: { start: 'what the start costs [F]' },
   claims: {
-    average: { claim: 'E[avgGap] <= 32*n/k*start when k >= 1', wrong: { '0.2*n/k*start': 'less than a hundredth' } },
+    average: { claim: 'E[avgGap] <= 32*n/k*start when k >= 1', mutants: { '0.2*n/k*start': 'less than a hundredth' } },
     linear: {
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       assumes: ['strongly-convex(mu)'],
-      near: { 0.3: on(alike(4), { T: 1 }) },
-      wrong: {
+      tightness: { 0.3: on(alike(4), { T: 1 }) },
+      mutants: {
         '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the start',
         '(1 - min(mu/L, 1/n))^k*start': 'a rate that is too good',
       },
     },
   },
-  tried: on(alike(2), { T: 40 }),
-  without: { smooth: { fails: on(alike(4), { T: 4, L: 0.005 }), why: '200 times the curvature that is claimed' } },
+  examples: on(alike(2), { T: 40 }),
+  without: {
+    smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: '200 times the curvature that is claimed' },
+  },
 });

@@ -1,12 +1,12 @@
-import { on, saga, theorem, tiltedQuadratics, times } from 'boundlab';
+import { on, saga, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 const alike = (n: number) =>
-  tiltedQuadratics({ curvatures: times(n, () => [1]), tilts: times(n, () => [0]), minimizer: [0], start: [1] });
+  tiltedQuadratics({ curvatures: tabulate(n, () => [1]), tilts: tabulate(n, () => [0]), minimizer: [0], start: [1] });
 
 export default theorem({
   title: 'SAGA, convex',
-  says: 'On smooth convex sums, SAGA has the rate 1/k and no noise floor',
-  about:
+  summary: 'On smooth convex sums, SAGA has the rate 1/k and no noise floor',
+  notes:
     'The source has (8 L D^2 + 4 n Delta)/k, for the average from x_1 on. Another potential gives smaller constants.',
   source: ['defazio2014', 'derived here: the constants'],
 
@@ -20,10 +20,12 @@ export default theorem({
     step: { 'each x*, x': '2', 'each x, x*': '1' },
   },
 
-  near: { 0.11: on(alike(2), { T: 1 }) },
-  wrong: {
+  tightness: { 0.11: on(alike(2), { T: 1 }) },
+  mutants: {
     '(3*L*D^2 + 4*n*Delta/3)/(7*k)': 'a seventh',
-    '(3*L*D^2 + 4*n*Delta/3)/k^3': { fails: on(alike(4), { T: 8 }), why: 'a rate 1/k^3' },
+    '(3*L*D^2 + 4*n*Delta/3)/k^3': { counterexample: on(alike(4), { T: 8 }), reason: 'a rate 1/k^3' },
   },
-  without: { smooth: { fails: on(alike(4), { T: 8, L: 0.1 }), why: 'ten times the curvature that is claimed' } },
+  without: {
+    smooth: { counterexample: on(alike(4), { T: 8, L: 0.1 }), reason: 'ten times the curvature that is claimed' },
+  },
 });

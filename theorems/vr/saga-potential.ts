@@ -1,4 +1,4 @@
-import { on, rememberedQuadratics, sagaFromMemory, theorem, times } from 'boundlab';
+import { on, rememberedQuadratics, sagaFromMemory, tabulate, theorem } from 'boundlab';
 
 /** Two identical components with curvatures 1/10 and 1, and a table that was filled at x*. */
 const forgotten = (start: [flat: number, steep: number]) => {
@@ -15,15 +15,15 @@ const forgotten = (start: [flat: number, steep: number]) => {
   );
 };
 /** A table that was filled far away, when the iterate has arrived: it fades by one entry of five a step, and pushes x away. */
-const [one, zero] = [times(5, () => [1]), times(5, () => [0])];
+const [one, zero] = [tabulate(5, () => [1]), tabulate(5, () => [0])];
 const stale = on(rememberedQuadratics({ curvatures: one, tilts: zero, minimizer: [0], start: [0], stored: one }), {
   T: 1,
 });
 
 export default theorem({
   title: 'SAGA: one step, whatever the table',
-  says: 'One SAGA step shrinks the Lyapunov function by a fixed factor, whatever the table',
-  about:
+  summary: 'One SAGA step shrinks the Lyapunov function by a fixed factor, whatever the table',
+  notes:
     'V = c |x - x*|^2 + mean_i (f_i(z_i) - f_i(x*) - <∇f_i(x*), z_i - x*>), where the table holds the gradients at the points z_i. As the bound holds from any table it can be repeated: a digit takes the order of n + L/mu gradients. The factor is attained.',
   source: 'defazio2014, Theorem 1',
 
@@ -47,17 +47,20 @@ export default theorem({
     },
   },
 
-  attained: forgotten([1, 0]),
-  wrong: {
+  attainedAt: forgotten([1, 0]),
+  mutants: {
     '(1 - 1.1*eta*mu)*V0': 'a rate larger by a tenth',
-    '(1 - mu/(3*L))*V0': { fails: stale, why: 'a rate that n does not limit' },
+    '(1 - mu/(3*L))*V0': { counterexample: stale, reason: 'a rate that n does not limit' },
   },
   without: {
-    'strongly-convex': { fails: on(forgotten([1, 0]), { mu: 0.5 }), why: 'five times the convexity there is' },
-    smooth: { fails: on(forgotten([0, 1]), { L: 0.1 }), why: 'the step overshoots tenfold' },
+    'strongly-convex': {
+      counterexample: on(forgotten([1, 0]), { mu: 0.5 }),
+      reason: 'five times the convexity there is',
+    },
+    smooth: { counterexample: on(forgotten([0, 1]), { L: 0.1 }), reason: 'the step overshoots tenfold' },
     'the weight of the distance': {
       parameters: { c: '1/(8*eta*(1 - eta*mu)*n)' },
-      why: 'at a quarter of it the new entry of the table outweighs the step',
+      reason: 'at a quarter of it the new entry of the table outweighs the step',
     },
   },
 });

@@ -1,4 +1,4 @@
-import { on, saga, theorem, tiltedQuadratics, times } from 'boundlab';
+import { on, saga, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 /** n components with the minimizer 0, one row of curvatures each, from 1 in the first direction. */
 const quadratics = (curvatures: number[][]) => {
@@ -11,12 +11,12 @@ const quadratics = (curvatures: number[][]) => {
   });
 };
 /** Two alike, from a start in the flat direction: the method is gradient descent there. */
-const flat = (mu: number, L: number) => quadratics(times(2, () => [mu, L]));
+const flat = (mu: number, L: number) => quadratics(tabulate(2, () => [mu, L]));
 
 export default theorem({
   title: 'SAGA, strongly convex',
-  says: 'On strongly convex sums, SAGA converges linearly with a step that needs no mu',
-  about:
+  summary: 'On strongly convex sums, SAGA converges linearly with a step that needs no mu',
+  notes:
     'The table starts at x_0, so that the initial memory is worth f(x_0) - f* = Delta. A digit takes the order of n + L/mu gradients. For the step that knows mu see vr/saga-potential.',
   source: 'defazio2014, Section 2',
 
@@ -44,23 +44,23 @@ export default theorem({
     },
   },
 
-  near: { 0.98: on(flat(0.1, 10), { T: 5 }) },
-  wrong: {
+  tightness: { 0.98: on(flat(0.1, 10), { T: 5 }) },
+  mutants: {
     '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'two and a half times the rate',
     '(1 - rate)^k*D^2/4': 'a quarter of the distance alone',
     '(1 - mu/(3*L))^k*(D^2 + memory*Delta)': {
-      fails: on(quadratics([[0.9], [1], [1], [1], [1]]), { T: 40 }),
-      why: 'a rate that n does not limit: the table fades more slowly than the iterate moves',
+      counterexample: on(quadratics([[0.9], [1], [1], [1], [1]]), { T: 40 }),
+      reason: 'a rate that n does not limit: the table fades more slowly than the iterate moves',
     },
   },
   without: {
     'strongly-convex': {
-      fails: on(flat(0.1, 2), { T: 6, mu: 1 }),
-      why: 'ten times the convexity there is',
+      counterexample: on(flat(0.1, 2), { T: 6, mu: 1 }),
+      reason: 'ten times the convexity there is',
     },
     smooth: {
-      fails: on(flat(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
-      why: 'twenty times the curvature that is claimed: every step overshoots',
+      counterexample: on(flat(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
+      reason: 'twenty times the curvature that is claimed: every step overshoots',
     },
   },
 });

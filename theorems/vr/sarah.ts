@@ -1,4 +1,4 @@
-import { on, sarah, theorem, tiltedQuadratics, times } from 'boundlab';
+import { on, sarah, tabulate, theorem, tiltedQuadratics } from 'boundlab';
 
 const parabolas = (curvatures: number[], h: number, m: number) =>
   on(
@@ -13,8 +13,8 @@ const parabolas = (curvatures: number[], h: number, m: number) =>
 
 export default theorem({
   title: 'SARAH',
-  says: 'With long enough inner loops, SARAH converges linearly on strongly convex sums',
-  about:
+  summary: 'With long enough inner loops, SARAH converges linearly on strongly convex sums',
+  notes:
     'k counts outer iterations. With eta = 1/(2 L) and m = 4.5 L/mu the factor is below 7/9: so a digit takes the ' +
     'order of n + L/mu gradients.',
   source: 'nguyen2017',
@@ -25,22 +25,22 @@ export default theorem({
   symbols: { m: 'inner steps' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
 
-  near: { 0.35: parabolas([1, 1], 0.3, 5) },
-  wrong: {
+  tightness: { 0.35: parabolas([1, 1], 0.3, 5) },
+  mutants: {
     'eta*L/(2 - eta*L)*gradSquared0': 'the second term alone',
     'gradSquared0/(mu*eta*(m + 1))': 'the first term alone',
   },
   without: {
     smooth: {
-      fails: on(
+      counterexample: on(
         parabolas(
-          times(4, () => 1),
+          tabulate(4, () => 1),
           0.75,
           6,
         ),
         { L: 0.3, mu: 0.3 },
       ),
-      why: 'the steps overshoot',
+      reason: 'the steps overshoot',
     },
   },
 });

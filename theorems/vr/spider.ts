@@ -5,8 +5,8 @@ const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
 
 export default theorem({
   title: 'SPIDER',
-  says: 'On finite sums, SPIDER has no noise floor, even without convexity',
-  about:
+  summary: 'On finite sums, SPIDER has no noise floor, even without convexity',
+  notes:
     'The estimate v is the full gradient every m steps, and between them follows its change on b samples. With m ' +
     'and b near sqrt(n), a mean squared gradient of epsilon takes the order of n + sqrt(n) L Delta/epsilon ' +
     'gradients of components.',
@@ -22,7 +22,7 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
 
-  near: { 0.95: on(two, { m: 1, b: 1, h: 1, T: 40 }), 0.7: on(two, { m: 2, b: 2, h: 1, T: 40 }) },
-  wrong: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
-  without: { h: { fails: on(two, { m: 1, b: 1, h: 1.9, T: 40 }), why: 'steps near 2/L hardly advance' } },
+  tightness: { 0.95: on(two, { m: 1, b: 1, h: 1, T: 40 }), 0.7: on(two, { m: 2, b: 2, h: 1, T: 40 }) },
+  mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
+  without: { h: { counterexample: on(two, { m: 1, b: 1, h: 1.9, T: 40 }), reason: 'steps near 2/L hardly advance' } },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 
 export default theorem({
   title: 'A coefficient for SVRG',
-  says: 'SVRG adds noise where old gradients correlate too little with the new ones',
-  about: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
+  summary: 'SVRG adds noise where old gradients correlate too little with the new ones',
+  notes: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
   source: 'yin2023',
 
   parameters: { n: '2..6', g: '[-3, 3]^n', h: '[-3, 3]^n', alpha: '[-2, 2]' },
@@ -24,16 +24,18 @@ export default theorem({
     best: {
       claim: 'V(g - alpha*h) >= (1 - r^2)*V(g)',
       scale: 'V(g)',
-      attained: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }),
-      wrong: { 'V(g)/2': { fails: on({ g: [1, -1], h: [1, -1], alpha: 1 }), why: 'half the noise at best' } },
+      attainedAt: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }),
+      mutants: {
+        'V(g)/2': { counterexample: on({ g: [1, -1], h: [1, -1], alpha: 1 }), reason: 'half the noise at best' },
+      },
     },
     worse: {
       claim: 'V(g - h) > V(g) <=> r < sqrt(V(h)/V(g))/2',
-      wrong: {
+      mutants: {
         'r < 0': 'only old gradients that point the other way',
         'V(g - h) <= V(g)': 'old gradients that always help',
       },
     },
   },
-  tried: on({ g: [1.3, -1.3, 0, 0], h: [1, -1, 1.7, -1.7], alpha: 1 }),
+  examples: on({ g: [1.3, -1.3, 0, 0], h: [1, -1, 1.7, -1.7], alpha: 1 }),
 });

@@ -5,8 +5,8 @@ const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
 
 export default theorem({
   title: 'SVRG, non-convex',
-  says: 'With epochs of m steps of size 2/(3 L m^(2/3)), SVRG has the rate 1/k without convexity',
-  about:
+  summary: 'With epochs of m steps of size 2/(3 L m^(2/3)), SVRG has the rate 1/k without convexity',
+  notes:
     'The snapshot w is renewed every m steps. With m = n, a mean squared gradient of epsilon takes the order of ' +
     'n + n^(2/3) L Delta/epsilon gradients of components; gradient descent takes n L Delta/epsilon.',
   source: ['reddi2016', 'derived here: the constants'],
@@ -17,10 +17,10 @@ export default theorem({
   symbols: { m: 'steps in an epoch', h: 'step size in units of the longest one' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
 
-  near: { 0.74: on(two, { h: 1, m: 1, T: 6 }) },
-  wrong: {
+  tightness: { 0.74: on(two, { h: 1, m: 1, T: 6 }) },
+  mutants: {
     'Delta/(eta*k)': 'half the bound',
-    '3*L*Delta/k': { fails: on(two, { h: 1, m: 6, T: 6 }), why: 'long epochs at no price' },
+    '3*L*Delta/k': { counterexample: on(two, { h: 1, m: 6, T: 6 }), reason: 'long epochs at no price' },
   },
-  without: { h: { fails: on(two, { h: 2.8, m: 1, T: 6 }), why: 'steps near 2/L hardly advance' } },
+  without: { h: { counterexample: on(two, { h: 2.8, m: 1, T: 6 }), reason: 'steps near 2/L hardly advance' } },
 });

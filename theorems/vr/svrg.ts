@@ -21,8 +21,8 @@ const alone = on(pulledQuadratics({ start: [1], workers: [{ spectrum: [1], tilt:
 
 export default theorem({
   title: 'SVRG: one epoch',
-  says: 'With a full gradient in each epoch, SVRG converges linearly on strongly convex sums',
-  about:
+  summary: 'With a full gradient in each epoch, SVRG converges linearly on strongly convex sums',
+  notes:
     'The next snapshot is a random inner iterate. The bound contracts only for steps below 1/(4 L) and long enough ' +
     'epochs; it holds for all lengths. With eta = 1/(10 L) and m = 50 L/mu each epoch at least halves the mean gap.',
   source: 'johnson2013, Theorem 1',
@@ -34,36 +34,36 @@ export default theorem({
   claims: {
     epoch: {
       claim: 'E[gap] <= (1/(mu*eta*(1 - 2*L*eta)*m) + 2*L*eta/(1 - 2*L*eta))^k*Delta',
-      because: [
+      proofSketch: [
         {
-          that: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',
-          by: 'for the corrected gradient $v_t$ at the inner point $y_t$, as each $f_i$ is convex and smooth',
-          needs: ['convex', 'smooth'],
+          statement: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',
+          reason: 'for the corrected gradient $v_t$ at the inner point $y_t$, as each $f_i$ is convex and smooth',
+          uses: ['convex', 'smooth'],
         },
         {
-          that: 'E[|y_t - eta*v_t - x*|^2] <= |y_t - x*|^2 - 2*eta*(f(y_t) - f*) + eta^2*E[|v_t|^2]',
-          by: 'its mean is the gradient, and $f$ is convex',
-          needs: ['convex'],
+          statement: 'E[|y_t - eta*v_t - x*|^2] <= |y_t - x*|^2 - 2*eta*(f(y_t) - f*) + eta^2*E[|v_t|^2]',
+          reason: 'its mean is the gradient, and $f$ is convex',
+          uses: ['convex'],
         },
         {
-          that: '2*eta*(1 - 2*L*eta)*m*E[f(x+) - f*] <= |x - x*|^2 + 4*L*m*eta^2*(f(x) - f*)',
-          by: 'added up over the epoch, of whose points $x_{k+1}$ is a random one',
+          statement: '2*eta*(1 - 2*L*eta)*m*E[f(x+) - f*] <= |x - x*|^2 + 4*L*m*eta^2*(f(x) - f*)',
+          reason: 'added up over the epoch, of whose points $x_{k+1}$ is a random one',
         },
-        { that: '|x - x*|^2 <= 2/mu*(f(x) - f*)', by: '$f$ is strongly convex', needs: ['strongly-convex'] },
+        { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
-      near: { 0.19: parabolas([1, 1], { h: 0.2, m: 3 }), 0.41: alone },
-      wrong: {
+      tightness: { 0.19: parabolas([1, 1], { h: 0.2, m: 3 }), 0.41: alone },
+      mutants: {
         '2*L*eta/(1 - 2*L*eta)*Delta': 'the first term forgotten',
         '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'as if the epoch counted twice',
         '(1/(L*eta*m) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'L in place of mu',
       },
     },
   },
-  tried: parabolas([1, 0.5], { h: 0.05, m: 64 }),
+  examples: parabolas([1, 0.5], { h: 0.05, m: 64 }),
   without: {
     'strongly-convex': {
-      fails: on(parabolas([0.1, 0.1], { h: 0.2, m: 4 }), { mu: 100, L: 1 }),
-      why: 'a thousand times the convexity there is',
+      counterexample: on(parabolas([0.1, 0.1], { h: 0.2, m: 4 }), { mu: 100, L: 1 }),
+      reason: 'a thousand times the convexity there is',
     },
   },
 });

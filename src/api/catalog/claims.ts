@@ -1,4 +1,4 @@
-import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { boundTerms, factorOf, fallOf } from './boundTerms.js';
@@ -24,7 +24,7 @@ export function kindsText(theorem: Theorem): string {
     'noise floor': falls.includes('to a floor'),
     'lower bound': method !== undefined && claims.some(({ is }) => is === '>='),
     stable: limits.length > 0,
-    'longest step': limits.some(({ left, right }) => [left, right].some((side) => symbolsOf(side).includes('eta'))),
+    'longest step': limits.some(({ left, right }) => [left, right].some((side) => freeSymbols(side).includes('eta'))),
     'high probability': has('with-probability'),
     'almost surely': has('almost-surely'),
     'false claim, counterexample': claims.some(({ expected }) => expected === 'violated'),
@@ -50,7 +50,7 @@ function letter(name: string, at: LetterValues): number {
 }
 
 function evaluate(formula: Formula, numberOf: (name: string) => number): number {
-  return compile(formula, float64)(Object.fromEntries(symbolsOf(formula).map((name) => [name, numberOf(name)])));
+  return compile(formula, float64)(Object.fromEntries(freeSymbols(formula).map((name) => [name, numberOf(name)])));
 }
 
 /** LetterValues with the parameters that a theorem chooses, and its steps as long as it allows, or halfway where that is open. */

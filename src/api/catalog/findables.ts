@@ -12,15 +12,15 @@ export function findables(library: Library): (id: string) => Findable {
   const bits = bitsOf(library);
   return (id) => {
     const theorem = library.theorems[id];
-    const { title, says, assumptions, claims, measures } = theorem;
+    const { title, summary, assumptions, claims, measures } = theorem;
     const { authors, titles } = sourcesOf(theorem, library);
     return {
-      ...{ id, title, says, method: nameOfMethod(theorem), ...authors },
+      ...{ id, title, says: summary, method: nameOfMethod(theorem), ...authors },
       kinds: kindsText(theorem),
       assumes: assumptions.map((text) => requirement(text).property.replaceAll('-', ' ')).join(', '),
       bounds: boundsText(theorem),
       area: areasOf([id])[0].title,
-      about: [...titles, ...claims.flatMap((claim) => claim.says ?? []), ...measures.map((one) => one.title)].join(
+      about: [...titles, ...claims.flatMap((claim) => claim.summary ?? []), ...measures.map((one) => one.title)].join(
         '. ',
       ),
       bits: Math.round(10 * bits(id)) / 10,

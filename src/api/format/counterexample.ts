@@ -5,16 +5,16 @@ import { spoken } from '../../simulation/describe.js';
 import type { Composed } from '../../simulation/experiment.js';
 import type { Relation } from '../../simulation/theorem.js';
 import { FLOAT_DIGITS } from '../../testing/claimResult.js';
-import type { CaseDescription, Refutation } from '../../testing/verdict.js';
+import type { CaseDescription, Counterexample } from '../../testing/verdict.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from './layout.js';
 
 /** Arrays with more entries than this are described by their size. */
 const MAX_ENTRIES = 25;
 
-type Sides = Pick<Refutation, 'measured' | 'bound'>;
+type Sides = Pick<Counterexample, 'measured' | 'bound'>;
 
 /** Formats a counterexample under a heading such as 'Counterexample to claim 1'. */
-export function counterexampleLines(heading: string, counterexample: Refutation): string[] {
+export function counterexampleLines(heading: string, counterexample: Counterexample): string[] {
   const { instance, description, relation, at } = counterexample;
   return [
     `  ${heading}${atText(at)} (${confirmation(counterexample)})`,
@@ -23,7 +23,8 @@ export function counterexampleLines(heading: string, counterexample: Refutation)
 }
 
 /** ' at k = 3', or nothing for a claim without an index. */
-export const atText = (at: Refutation['at']): string => (Object.keys(at).length > 0 ? ` at ${formatValues(at)}` : '');
+export const atText = (at: Counterexample['at']): string =>
+  Object.keys(at).length > 0 ? ` at ${formatValues(at)}` : '';
 
 /** Splits a sampled left side, 'mean 0.51' or 'frequency 0.2', into the statistic and its value. */
 function sampledStatistic(measured: string): { statistic?: string; value: string } {
@@ -31,7 +32,7 @@ function sampledStatistic(measured: string): { statistic?: string; value: string
   return { statistic, value };
 }
 
-function confirmation({ measured, digits }: Refutation): string {
+function confirmation({ measured, digits }: Counterexample): string {
   if (sampledStatistic(measured).statistic) return 'statistical test, confirmed with new random seeds';
   return digits > FLOAT_DIGITS ? `confirmed with ${digits}-digit arithmetic` : 'computed in float64 only';
 }

@@ -1,5 +1,12 @@
 /** Describes the evidence behind a verdict that found no counterexample, one labeled row for each stage. */
-import type { ClaimVerdict, ExactRecord, MutantVerdict, SampledInterval, Verdict } from '../../testing/verdict.js';
+import type {
+  ClaimVerdict,
+  ExactRecord,
+  MutantResult,
+  Outcome,
+  SampledInterval,
+  Verdict,
+} from '../../testing/verdict.js';
 import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from './layout.js';
 
 /** A ratio within this distance of 1 means that the bound is attained. */
@@ -12,8 +19,8 @@ export const assertedClaims = ({ claims }: Verdict): ClaimVerdict[] =>
 export const isClaimProved = ({ proofs }: Verdict, { index }: ClaimVerdict): boolean =>
   proofs.some(({ claim, region }) => claim === index && region !== undefined);
 
-export const countKilled = (variants: readonly Pick<MutantVerdict, 'verdict'>[]): number =>
-  variants.filter(({ verdict }) => verdict === 'violated').length;
+export const countKilled = (variants: readonly (MutantResult | { readonly verdict: Outcome })[]): number =>
+  variants.filter((one) => ('status' in one ? one.status === 'killed' : one.verdict === 'violated')).length;
 
 /** Names the claim that a sentence is about, if the theorem has several. */
 export const claimPrefix = ({ claims }: Verdict, index: number): string =>
@@ -27,9 +34,9 @@ export const maxRatio = ({ relation, tightness }: ClaimVerdict): number | undefi
 export function ratioText(claim: ClaimVerdict): string | undefined {
   const ratio = maxRatio(claim);
   if (ratio === undefined) return undefined;
-  if (claim.how === 'sampled probability') return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
+  if (claim.testMethod === 'sampled probability') return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
   const text = `largest ${claim.relation === '>=' ? 'bound/measured' : 'measured/bound'}: ${formatRatio(ratio)}`;
-  if (claim.how === 'sampled mean') return `${text} (sample mean)`;
+  if (claim.testMethod === 'sampled mean') return `${text} (sample mean)`;
   return Math.abs(ratio - 1) <= TOLERANCE ? `${text} (the bound is attained)` : text;
 }
 
@@ -46,24 +53,24 @@ export function evidenceRows(verdict: Verdict): LabeledRow[] {
 }
 
 function testLines(verdict: Verdict): string[] {
-  const { scenarios, searched, claims, statistics } = verdict;
+  const { scenarios, search, claims, statistics } = verdict;
   // The search may revisit the random instances, so the two counts are not added.
   const instances = Math.max(
-    searched?.trials ?? 0,
+    search?.trials ?? 0,
     scenarios.reduce((sum, scenario) => sum + scenario.instances, 0),
   );
   if (instances === 0) return [];
-  const families = Math.min(instances, Math.max(searched?.families ?? 0, scenarios.length));
+  const families = Math.min(instances, Math.max(search?.families ?? 0, scenarios.length));
   const origin = families > 1 ? ` from ${plural(families, 'scenario')}` : '';
   const ratio = claims.length === 1 ? ratioText(claims[0]) : undefined;
   const asserted = assertedClaims(verdict);
   const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
-  const longest = Math.max(searched?.longest ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
+  const longest = Math.max(search?.maxIterations ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
   const horizon = longest > 1 ? `, up to ${plural(longest, 'iteration')}` : '';
   return [
     `${plural(instances, 'instance')}${origin}${horizon}`,
     ...(ratio ? [ratio] : []),
-    ...(asserted.some(({ how }) => how.includes('exact expectation'))
+    ...(asserted.some(({ testMethod }) => testMethod.includes('exact expectation'))
       ? [`expectations computed exactly${intervals.length > 0 ? ' where possible' : ''}`]
       : []),
     ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
@@ -73,8 +80,8 @@ function testLines(verdict: Verdict): string[] {
 /** States the sample size, and the size of a violation that the confidence intervals leave possible. */
 function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]): string {
   const margins = intervals.map(({ claim, lower, upper }) => {
-    const { relation, how } = claims[claim];
-    if (relation === '<=' || how === 'sampled probability') return upper - 1;
+    const { relation, testMethod } = claims[claim];
+    if (relation === '<=' || testMethod === 'sampled probability') return upper - 1;
     return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
   });
   const margin = Math.max(...margins);
@@ -83,15 +90,15 @@ function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]
 }
 
 function worstCaseLines(verdict: Verdict): string[] {
-  const { rungs, why, worstCases } = verdict;
+  const { stages, stageReasons, worstCases } = verdict;
   // A PEP that contradicts a run is reported as the reason of the verdict.
-  if (rungs.exact === 'violated') return [];
+  if (stages.worstCase === 'violated') return [];
   const lines = assertedClaims(verdict).flatMap(({ index }) => {
     const records = worstCases.filter(({ claim }) => claim === index);
     return records.length > 0 ? [`${claimPrefix(verdict, index)}${worstCaseText(records)}`] : [];
   });
   if (lines.length > 0) return [...lines, 'computed numerically by performance estimation (PEP)'];
-  return rungs.exact === 'not-applicable' && why.exact ? [why.exact] : [];
+  return stages.worstCase === 'not-applicable' && stageReasons.worstCase ? [stageReasons.worstCase] : [];
 }
 
 function worstCaseText(records: readonly ExactRecord[]): string {
@@ -106,7 +113,7 @@ function worstCaseText(records: readonly ExactRecord[]): string {
         ? ` with ${formatValues(Object.fromEntries(fixed))}`
         : '';
   const ratios = records.map(({ boundOverWorst }) => worstOverBound(boundOverWorst));
-  const isExact = records.every(({ relaxed }) => relaxed === undefined);
+  const isExact = records.every(({ relaxationReason }) => relaxationReason === undefined);
   const result =
     isExact && ratios.every((ratio) => Math.abs(ratio - 1) <= TOLERANCE)
       ? 'equals the bound'
@@ -123,25 +130,25 @@ function mutantLines({ mutants }: Verdict): string[] {
   return [
     `${countKilled(mutants)} of ${mutants.length} killed (deliberately false variants of the claim)`,
     ...mutants
-      .filter(({ verdict }) => verdict !== 'violated')
-      .map(({ claim, reason }) => `survived: "${claim}" (${reason})`),
+      .filter(({ status }) => status === 'survived')
+      .map(({ claim, detail }) => `survived: "${claim}" (${detail})`),
   ];
 }
 
-function ablationLines({ counterexamples: ablations }: Verdict): string[] {
+function ablationLines({ ablations }: Verdict): string[] {
   if (ablations.length === 0) return [];
   return [
     `${countKilled(ablations)} of ${ablations.length} refuted as expected (the claim with one assumption removed)`,
     ...ablations
       .filter(({ verdict }) => verdict !== 'violated')
-      .map(({ drops, reason }) => `survived: without "${drops}" (${reason})`),
+      .map(({ removedAssumption, detail }) => `survived: without "${removedAssumption}" (${detail})`),
   ];
 }
 
 function certificateLines(verdict: Verdict): string[] {
-  const { rungs, why, level, worstCases } = verdict;
-  if (rungs.certified !== 'not-applicable') return why.certified ? [why.certified] : [];
-  const isUseful = rungs.exact === 'holds' && worstCases.length > 0 && rungs.proved !== 'holds';
+  const { stages, stageReasons, level, worstCases } = verdict;
+  if (stages.certificate !== 'not-applicable') return stageReasons.certificate ? [stageReasons.certificate] : [];
+  const isUseful = stages.worstCase === 'holds' && worstCases.length > 0 && stages.proof !== 'holds';
   return isUseful && level === 'quick' ? ['not run; use --level full'] : [];
 }
 
@@ -161,9 +168,9 @@ export function warnings(verdict: Verdict): string[] {
         ? `${claimPrefix(verdict, index)}vacuous in the tested range: the bound is never below the trivial bound ${vacuous}`
         : [],
     ),
-    ...verdict.mutants.flatMap(({ claim, refuters }) =>
-      refuters
-        ? `only ${formatCount(refuters)} of the random instances killed the mutant "${claim}", so it may survive with another seed; give it a test case with \`fails\``
+    ...verdict.mutants.flatMap(({ claim, killingTests }) =>
+      killingTests
+        ? `only ${formatCount(killingTests)} of the random instances killed the mutant "${claim}", so it may survive with another seed; give it a test case with \`fails\``
         : [],
     ),
   ];
@@ -171,7 +178,7 @@ export function warnings(verdict: Verdict): string[] {
 
 /** Names the constants of a bound that could be halved or doubled without any test failing. */
 export function insensitiveConstantsText(claim: ClaimVerdict): string | undefined {
-  const constants = [...new Set(claim.unguarded)];
+  const constants = [...new Set(claim.insensitiveConstants)];
   if (constants.length === 0) return undefined;
   const names = constants.join(', ').replace(/, ([^,]*)$/, ' or $1');
   return `the tests would also pass with the constant ${names} halved or doubled`;

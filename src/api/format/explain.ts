@@ -1,7 +1,7 @@
 /** Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command. */
-import { RUNGS } from '../../simulation/theorem.js';
+import { STAGES } from '../../simulation/theorem.js';
 import { shellWord } from '../../testing/counterexample.js';
-import type { ClaimVerdict, Refutation, Verdict } from '../../testing/verdict.js';
+import type { ClaimVerdict, Counterexample, Verdict } from '../../testing/verdict.js';
 import { counterexampleLines } from './counterexample.js';
 import {
   assertedClaims,
@@ -16,9 +16,9 @@ import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from './layo
 /** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
 export type Standing = 'as expected' | 'wrong' | 'inconclusive';
 
-export function standing({ claims, rungs }: Verdict): Standing {
+export function verdictStatus({ claims, stages }: Verdict): Standing {
   const off = claims.filter(({ verdict, expected }) => verdict !== expected);
-  const outcomes = Object.values(rungs);
+  const outcomes = Object.values(stages);
   if (off.some(({ verdict }) => verdict !== 'inconclusive') || outcomes.includes('violated')) return 'wrong';
   return off.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
 }
@@ -42,17 +42,17 @@ const wasTested = ({ scenarios, claims }: Verdict): boolean =>
   scenarios.some(({ comparisons }) => comparisons > 0) || claims.some(({ verdict }) => verdict === 'holds');
 
 export function headline(verdict: Verdict): Headline {
-  const { claims, rungs, mutants } = verdict;
+  const { claims, stages, mutants } = verdict;
   if (isViolated(verdict)) return VIOLATED;
   if (claims.some((claim) => claim.expected === 'violated' && claim.verdict === 'holds'))
     return { label: 'NOT REFUTED', remark: 'a claim that is declared false has no counterexample' };
-  if (rungs.proved === 'violated')
+  if (stages.proof === 'violated')
     return { label: 'PROOF REJECTED', remark: 'no counterexample found, but the proof does not check' };
-  if (rungs.sensitive === 'violated')
-    return mutants.some((mutant) => mutant.verdict !== 'violated')
+  if (stages.mutation === 'violated')
+    return mutants.some((mutant) => mutant.status === 'survived')
       ? { label: 'MUTANT SURVIVED', remark: 'a variant that is declared false was not refuted' }
       : { label: 'ABLATION SURVIVED', remark: 'an assumption was not shown to be necessary' };
-  const state = standing(verdict);
+  const state = verdictStatus(verdict);
   if (state === 'wrong') return { label: 'CHECK FAILED', remark: 'no counterexample found, but a stage failed' };
   if (state === 'inconclusive') return INCONCLUSIVE;
   const asserted = assertedClaims(verdict);
@@ -80,7 +80,7 @@ export function headlineLines({ label, remark }: Headline, name: string, highlig
 }
 
 /** Formats a verdict as `boundlab check` prints it. */
-export function explanation(verdict: Verdict, { name, inferred = [], highlight }: ExplanationOptions = {}): string {
+export function explainVerdict(verdict: Verdict, { name, inferred = [], highlight }: ExplanationOptions = {}): string {
   const header = [
     ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
     ...claimLines(verdict),
@@ -118,12 +118,12 @@ function claimResult(verdict: Verdict, claim: ClaimVerdict): string {
 }
 
 /** Stages whose results have rows of their own, or are repeated in the reason of a claim. */
-const STAGES_WITH_ROWS: readonly string[] = ['sensitive', 'certified', 'proved'];
-const STAGES_OF_CLAIMS: readonly string[] = ['searched', 'exact'];
+const STAGES_WITH_ROWS: readonly string[] = ['mutation', 'certificate', 'proof'];
+const STAGES_OF_CLAIMS: readonly string[] = ['search', 'worstCase'];
 
 /** Explains each unexpected result that neither the counterexample nor the evidence shows. */
 function reasonsOf(verdict: Verdict): string[] {
-  const { claims, rungs, why, counterexample } = verdict;
+  const { claims, stages, stageReasons, counterexample } = verdict;
   const unexpected = claims.filter((claim) => claim.verdict !== claim.expected);
   const explained = unexpected.filter(({ index, reason }) => reason && index !== counterexample?.claim);
   const isCommon = explained.length === claims.length && explained.every(({ reason }) => reason === claims[0].reason);
@@ -131,8 +131,8 @@ function reasonsOf(verdict: Verdict): string[] {
     ? [claims[0].reason!]
     : explained.map(({ index, reason }) => `${claimPrefix(verdict, index)}${reason}`);
   if (isViolated(verdict)) return ofClaims;
-  const ofStages = RUNGS.flatMap((stage) => {
-    const [outcome, reason] = [rungs[stage], why[stage]];
+  const ofStages = STAGES.flatMap((stage) => {
+    const [outcome, reason] = [stages[stage], stageReasons[stage]];
     if (!reason || STAGES_WITH_ROWS.includes(stage) || ofClaims.some((text) => text.includes(reason))) return [];
     const isRepeated = STAGES_OF_CLAIMS.includes(stage) && ofClaims.length > 0;
     return outcome === 'violated' || (outcome === 'inconclusive' && !isRepeated) ? reason : [];
@@ -156,7 +156,7 @@ function counterexampleSection({ claims, counterexample }: Verdict): string[] {
 }
 
 /** The command that recomputes a saved counterexample. */
-export function replayCommand({ file }: Pick<Refutation, 'file'>): string | undefined {
+export function replayCommand({ file }: Pick<Counterexample, 'file'>): string | undefined {
   if (file === undefined) return undefined;
   return `boundlab replay ${/^[\w./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
 }
@@ -177,10 +177,10 @@ function nextSteps(verdict: Verdict): string[] {
     ];
   }
   if (label === INCONCLUSIVE.label) {
-    const { rungs, why } = verdict;
-    const isUntested = why.simulated !== undefined || !wasTested(verdict);
+    const { stages, stageReasons } = verdict;
+    const isUntested = stageReasons.randomTests !== undefined || !wasTested(verdict);
     if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
-    if (rungs.exact === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
+    if (stages.worstCase === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
     return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'quick' ? 'full' : 'deep'}`))];
   }
   if (label === HOLDS.label)
@@ -189,9 +189,9 @@ function nextSteps(verdict: Verdict): string[] {
 }
 
 const HINTS: Readonly<Record<string, string>> = {
-  'NOT REFUTED': 'if the claim is false, add a test case that violates it with `tried: on(...)`.',
+  'NOT REFUTED': 'if the claim is false, add a test case that violates it with `examples: on(...)`.',
   'PROOF REJECTED': 'correct the proof, or remove it and run `boundlab prove` to search for a new one.',
   'MUTANT SURVIVED':
-    'if the mutant is true, remove it. If it is false, the tests are too weak: give it a test case with `fails: on(...)`.',
-  'ABLATION SURVIVED': 'choose a test case for `fails` that violates the claim and only the named assumption.',
+    'if the mutant is true, remove it. If it is false, the tests are too weak: give it a test case with `counterexample: on(...)`.',
+  'ABLATION SURVIVED': 'choose a test case for `counterexample` that violates the claim and only the named assumption.',
 };

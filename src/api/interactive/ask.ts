@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Answer } from '../../inference/answer.js';
 import { answering } from '../../inference/answering.js';
 import { proved } from '../../inference/confirm.js';
@@ -55,7 +55,8 @@ export class AskedQuestions {
         found: { ...foundOf(question, answer), attaining, ...(math && { math }) },
       };
     } catch (error) {
-      if (error instanceof BoundlabError || error instanceof Refusal) return { ...base, trouble: sentenceFrom(error) };
+      if (error instanceof BoundlabError || error instanceof UnsupportedError)
+        return { ...base, trouble: sentenceFrom(error) };
       throw error;
     }
   }
@@ -85,7 +86,7 @@ function answerOf(about: Subject): { readonly question: Question; readonly answe
   const questions = openQuestions(about);
   let asked = questions.next();
   for (;;) {
-    if (asked.done) throw new Refusal('nothing was asked');
+    if (asked.done) throw new UnsupportedError('nothing was asked');
     const question = asked.value;
     const work = answering(question);
     let next = work.next();
@@ -125,7 +126,7 @@ function worstIfAny(...asked: Parameters<typeof worstValue>): AskedValue | undef
     const value = worstValue(...asked);
     return typeof value === 'string' ? undefined : value;
   } catch (error) {
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

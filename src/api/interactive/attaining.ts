@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
 import { seriesOf } from '../series.js';
 import { type Curve, pictureOf } from './picture.js';
@@ -41,7 +41,7 @@ export function attainingCurve(about: Subject, k: number): AttainingCurve | unde
     const picture = kink === undefined ? undefined : pictureOf(about, trialAt(kink), 1, false);
     return picture?.kind === 'curve' ? { k, picture } : undefined;
   } catch (error) {
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
-import { symbolsOf } from '../../language/check/formula.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
 import { scenarioNamed } from '../../simulation/registry.js';
 import { seriesOf } from '../series.js';
@@ -15,7 +15,7 @@ export function fromAfar(about: Subject, trial: Trial, claim: number, seed: numb
   const { id, theorem, library } = about;
   const data = trial.instance.objective?.instance as { readonly start?: unknown } | undefined;
   const start = Array.isArray(data?.start) ? (data.start as readonly number[]) : [];
-  const speaksOfStart = symbolsOf(theorem.claims[claim].right).some((name) => name === 'D' || name === 'Delta');
+  const speaksOfStart = freeSymbols(theorem.claims[claim].right).some((name) => name === 'D' || name === 'Delta');
   if (!speaksOfStart || start.length === 0 || start.some((xi) => xi !== 0)) return trial;
   const seen = (one: Trial) =>
     seriesOf(id, theorem, library, {
@@ -39,7 +39,7 @@ export function fromAfar(about: Subject, trial: Trial, claim: number, seed: numb
     return seen(moved).broken.includes(true) ? trial : moved;
   } catch (error) {
     // Some problems have no start so far away.
-    if (error instanceof BoundlabError || error instanceof Refusal) return trial;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return trial;
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import type { Shape, ShapeForm } from '../../problems/generators.js';
+import type { InstanceGenerator, ShapeForm } from '../../problems/generators.js';
 import type { Control, ControlValue, Group } from './control.js';
 import { lengthOf, resized, withLargest, withMagnitude, withSpread } from './lists.js';
 import { symbolText } from './symbols.js';
@@ -15,7 +15,7 @@ export interface Knob {
  * Knobs for data of a shape: one for each number and each choice of a record, for its lengths, and for lists their
  * largest item and, where they are positive, their spread. Data in tables and in lists of records have none.
  */
-export function knobsOf(shape: Shape<unknown>, data: unknown, at: { group: Group }): Knob[] {
+export function knobsOf(shape: InstanceGenerator<unknown>, data: unknown, at: { group: Group }): Knob[] {
   const { form } = shape;
   if (form.kind !== 'record') return [];
   const entries = data as Readonly<Record<string, unknown>>;
@@ -33,7 +33,7 @@ type RecordForm = Extract<ShapeForm, { kind: 'record' }>;
 type At = { readonly group: Group };
 
 function lengthKnob(
-  shape: Shape<unknown>,
+  shape: InstanceGenerator<unknown>,
   form: RecordForm,
   data: unknown,
   size: string,

@@ -1,8 +1,8 @@
 import { hash } from '../../numerics/random.js';
-import { type Shape, type Sizes, sample } from '../../problems/generators.js';
+import { type InstanceGenerator, type Sizes, sample } from '../../problems/generators.js';
 
 /** The length that data give to a size, found in the first list of it. */
-export function lengthOf(shape: Shape<unknown>, value: unknown, size: string): number | undefined {
+export function lengthOf(shape: InstanceGenerator<unknown>, value: unknown, size: string): number | undefined {
   const { form } = shape;
   if (form.kind === 'list') {
     const items = value as readonly unknown[];
@@ -19,7 +19,7 @@ export function lengthOf(shape: Shape<unknown>, value: unknown, size: string): n
 }
 
 /** The data with another length for a size: items at the end are dropped, or drawn, the same ones each time. */
-export function resized(shape: Shape<unknown>, value: unknown, sizes: Sizes, size: string): unknown {
+export function resized(shape: InstanceGenerator<unknown>, value: unknown, sizes: Sizes, size: string): unknown {
   const { form } = shape;
   if (form.kind === 'list') {
     const items = (value as readonly unknown[]).map((item) => resized(form.item, item, sizes, size));

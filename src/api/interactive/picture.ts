@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { plainKernels } from '../../numerics/kernels.js';
 import { seededStreams } from '../../numerics/random.js';
@@ -203,7 +203,7 @@ export function pictureIfAny(...asked: Parameters<typeof pictureOf>): Picture | 
   try {
     return pictureOf(...asked);
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

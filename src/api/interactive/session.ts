@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { buildWorld, type Subject, subject } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { everythingDropped } from '../../simulation/userTestCase.js';
@@ -181,7 +181,7 @@ export class Session {
         share: Math.min(1, Math.max(0, ...ratio.filter(Number.isFinite))),
       };
     } catch (error) {
-      if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+      if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
       throw error;
     }
   }

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
 import { seriesOf } from '../series.js';
 import { type Slider, valueAt } from './control.js';
@@ -60,7 +60,7 @@ function rowAt({ id, theorem, library }: Subject, { instance, parameters }: Tria
       isOutside: outside !== undefined,
     };
   } catch (error) {
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

@@ -1,11 +1,11 @@
-import { BoundlabError, InstanceError, Refusal } from '../../common/errors.js';
+import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import { AXES } from '../../problems/assumption.js';
 import { closureOfNames } from '../../problems/facts.js';
 import { changedSubject, singled } from '../../simulation/applyMutant.js';
 import { placeName, type Subject, type Trial, trialOf } from '../../simulation/experiment.js';
 import { drawTrial, NeverFits, type Setting, settings } from '../../simulation/generateTestCase.js';
 import { candidates, type Library, requirementsOf, rules } from '../../simulation/registry.js';
-import type { Counterexample } from '../../simulation/theorem.js';
+import type { Ablation } from '../../simulation/theorem.js';
 import { outsideTheorem } from '../../simulation/userTestCase.js';
 import { type Series, seriesOf } from '../series.js';
 import type { PlaceGroup } from './testCaseGroup.js';
@@ -108,7 +108,7 @@ export class Places {
 
   private counterexamples(): Openable[] {
     const { about } = this;
-    return about.theorem.counterexamples.flatMap((example, index) => {
+    return about.theorem.ablations.flatMap((example, index) => {
       const trials = [example.on].flat().map((place) => trialOf(about.library, place));
       if (trials.length === 0) return [];
       const words = `without ${example.drops}`;
@@ -170,8 +170,8 @@ function firstSpoken(about: Subject, trials: readonly Trial[], claim: number): T
 }
 
 /** A counterexample may break any of the claims, on any of its cases: the one that is looked at, or the first that is seen to break. */
-function whereItFails(about: Subject, example: Counterexample, trials: readonly Trial[], claim: number): OpenedPlace {
-  const isOther = (one: Counterexample): number => Number(one.claim !== claim);
+function whereItFails(about: Subject, example: Ablation, trials: readonly Trial[], claim: number): OpenedPlace {
+  const isOther = (one: Ablation): number => Number(one.claim !== claim);
   const each = singled(about.theorem, example).toSorted((a, b) => isOther(a) - isOther(b));
   const tried = each.flatMap((one) => {
     const other = changedSubject(about, one);
@@ -189,7 +189,7 @@ function shortSeries(about: Subject, trial: Trial, claim: number, runs: number):
   try {
     return seriesOf(id, theorem, library, { instance, params, outside: true, claim, runs, faint: 0 });
   } catch (error) {
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

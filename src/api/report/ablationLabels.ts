@@ -1,4 +1,4 @@
-import type { Counterexample, Theorem } from '../../simulation/theorem.js';
+import type { Ablation, Theorem } from '../../simulation/theorem.js';
 import { prose } from './prose.js';
 
 /** What a function, or its gradients, are like that lack a property. */
@@ -40,7 +40,7 @@ const LACKING: Readonly<Record<string, string>> = {
 const SHORT = 36;
 
 /** What breaks a claim, in a few words: 'f with a kink', 'h beyond 1', 'a dozen copies of one example', 'without momentum'. */
-export function breaksOf({ drops, why }: Pick<Counterexample, 'drops' | 'why'>, { parameters }: Theorem): string {
+export function breaksOf({ drops, why }: Pick<Ablation, 'drops' | 'why'>, { parameters }: Theorem): string {
   const rule = Object.hasOwn(parameters, drops) ? parameters[drops] : undefined;
   if (rule?.kind === 'range') return prose(`${drops} beyond ${rule.high}`);
   if (rule) return prose(`other values of ${drops}`);

@@ -1,4 +1,4 @@
-import { ratesOf, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
+import { learningRates, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
 import type { Findable } from '../catalog/findable.js';
 import { findables } from '../catalog/findables.js';
 import { Session } from '../interactive/session.js';
@@ -70,7 +70,7 @@ const ENDS: Readonly<Record<string, ShapeOptions>> = { wsd: { warmup: 0.1 } };
 function shapes(): Record<string, ScheduleShape> {
   return Object.fromEntries(
     Object.entries(SHAPES).map(([name, { says }]) => {
-      const rates = Array.from(ratesOf(name, STEPS, ENDS[name]));
+      const rates = Array.from(learningRates(name, STEPS, ENDS[name]));
       const peak = Math.max(...rates);
       return [name, { says, rates: rates.map((rate) => rounded(rate / peak)) }];
     }),

@@ -1,4 +1,4 @@
-import { latexOf } from '../../language/print/latex.js';
+import { toLatex } from '../../language/print/latex.js';
 import { meaningsOf } from '../../simulation/claimLatex.js';
 import { citation } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
@@ -33,7 +33,7 @@ export function citedLatex(
 /** '$D$: distance from the start to the minimizer; ...' */
 export function lettersText(names: readonly string[], theorem: Theorem): string {
   const letters = meaningsOf(theorem);
-  return names.map((name) => `$${latexOf(name, letters)}$: ${wordsOf(name, theorem)}`).join('; ');
+  return names.map((name) => `$${toLatex(name, letters)}$: ${wordsOf(name, theorem)}`).join('; ');
 }
 
 interface Cited {

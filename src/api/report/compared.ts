@@ -1,4 +1,4 @@
-import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { floatField } from '../../simulation/experiment.js';
 import { allFacts, type Library } from '../../simulation/registry.js';
@@ -41,7 +41,7 @@ const unitsAt = (kappa: number): UnitValues => ({
 /** The claim of a theorem that is a number once the units are set. */
 function comparable({ claims, parameters, method, where }: Theorem): Claim | undefined {
   const known = new Set([...Object.keys(unitsAt(1)), 'k', 'T', ...Object.keys(parameters)]);
-  const isKnown = (text: string): boolean => symbolsOf(text).every((name) => known.has(name));
+  const isKnown = (text: string): boolean => freeSymbols(text).every((name) => known.has(name));
   if (![...Object.values(parameters).flatMap(formulasIn), ...where].every(isKnown)) return undefined;
   return claims.find(
     ({ left, is, right, when, expected, quantifier, assumes }) =>
@@ -197,7 +197,7 @@ export function comparisons(input: ReportInput): (id: string) => Compared | unde
 }
 
 function symbolsUsed({ theorem: { parameters }, claim }: BoundOfClass): string[] {
-  return [claim.right, ...Object.values(parameters).flatMap(formulasIn)].flatMap((formula) => symbolsOf(formula));
+  return [claim.right, ...Object.values(parameters).flatMap(formulasIn)].flatMap((formula) => freeSymbols(formula));
 }
 
 /** 'L = D = 1, κ = 100' */

@@ -1,5 +1,5 @@
-import type { Rung } from '../../simulation/theorem.js';
-import type { ExactRecord, Outcome, RungOutcome, SampledInterval, SettingReport } from '../../testing/verdict.js';
+import type { Stage } from '../../simulation/theorem.js';
+import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
 import type { Reach } from '../interactive/iterationsToTarget.js';
 import type { Curve } from '../interactive/picture.js';
 import type { LiveAnswer } from '../interactive/protocol.js';
@@ -275,7 +275,7 @@ export interface ClaimEntry {
   readonly reason?: string;
   readonly flags: readonly string[];
   /** Numbers of the bound that could be generous by a factor 2, or wrong, in words. */
-  readonly unguarded?: string;
+  readonly insensitiveConstants?: string;
   readonly why?: WhyEntry;
   /** In its place the idea of the argument, which no machine has checked: sentences as HTML. */
   readonly idea?: readonly string[];
@@ -369,7 +369,7 @@ export interface MutantEntry {
   /** What else it changes, in words. */
   readonly extra?: string;
   readonly why: string;
-  readonly verdict?: Outcome;
+  readonly status?: 'killed' | 'survived';
   readonly ratio: number | null;
   readonly scenario?: string;
   readonly reason?: string;
@@ -389,13 +389,13 @@ export interface CounterexampleEntry {
 export interface VerdictEntry {
   readonly expected: 'holds' | 'violated';
   readonly seconds: number;
-  readonly rungs: Readonly<Record<Rung, RungOutcome>>;
-  readonly why: Readonly<Partial<Record<Rung, string>>>;
+  readonly stages: Readonly<Record<Stage, StageOutcome>>;
+  readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
   readonly scenarios: readonly Pick<SettingReport, 'name' | 'instances' | 'comparisons' | 'maxRatio'>[];
-  readonly worstCases: readonly Pick<ExactRecord, 'claim' | 'says' | 'boundOverWorst'>[];
+  readonly worstCases: readonly Pick<ExactRecord, 'claim' | 'exactness' | 'boundOverWorst'>[];
   readonly runs: number;
   /** Largest e-value against a sampled claim, and the level it would have to pass. */
-  readonly evalue: number | null;
+  readonly logEValue: number | null;
   readonly level: number | null;
   /** The sampled mean closest to its bound, in units of it. */
   readonly interval?: SampledInterval;

@@ -1,4 +1,4 @@
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { areasOf, familyOf, OF_MANY } from './areas.js';
 import {
@@ -65,7 +65,7 @@ function candidatesOf({ ids, library, verdicts }: ReportInput): BoundOfClass[] {
     const { parameters, where, claims, method, assumptions } = theorem;
     const rules = Object.values(parameters);
     const isKnown = (text: string): boolean =>
-      symbolsOf(text).every((name) => units.has(name) || Object.hasOwn(parameters, name));
+      freeSymbols(text).every((name) => units.has(name) || Object.hasOwn(parameters, name));
     if (!method || ofMany.has(familyOf(id)) || rules.some((rule) => rule.kind === 'range' && rule.whole)) return [];
     if (![...rules.flatMap(formulasIn), ...where].every(isKnown)) return [];
     return claims.flatMap((claim, i): BoundOfClass[] => {
@@ -139,7 +139,7 @@ function remembered(): typeof promises {
   return (one, units) => {
     const { theorem, claim } = one;
     const texts = [claim.right, claim.when, ...theorem.where, ...Object.values(theorem.parameters).flatMap(formulasIn)];
-    const used = new Set(texts.flatMap((text) => (text === undefined ? [] : symbolsOf(text))));
+    const used = new Set(texts.flatMap((text) => (text === undefined ? [] : freeSymbols(text))));
     const turned = ['mu', 'kappa', 'sigma2'].map((name) => (used.has(name) ? units[name] : ''));
     const key = [one.id, theorem.claims.indexOf(claim), ...turned].join();
     if (!known.has(key)) known.set(key, promises(one, units));

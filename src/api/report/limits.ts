@@ -1,4 +1,4 @@
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { anyFirstOrder } from '../../library/methods/anyFirstOrder.js';
 import { greedyFirstOrder } from '../../library/methods/greedyFirstOrder.js';
 import { requirement } from '../../problems/assumption.js';
@@ -28,7 +28,7 @@ export function lowerBounds({ ids, library, verdicts }: ReportInput, example: Un
     const known = new Set([...Object.keys(example), ...Object.keys(theorem.parameters), 'k', 'd']);
     return theorem.claims.flatMap(({ left, is, right, when = '1', expected, assumes }, claim): LowerBound[] => {
       const holds = expected === 'holds' && (verdicts.get(id)?.claims[claim]?.verdict ?? 'holds') === 'holds';
-      const isNumber = [right, when].flatMap((formula) => symbolsOf(formula)).every((name) => known.has(name));
+      const isNumber = [right, when].flatMap((formula) => freeSymbols(formula)).every((name) => known.has(name));
       if (left !== 'gap' || is !== '>=' || !holds || !isNumber) return [];
       const [bound, speaks] = [numberOf(right), numberOf(when)];
       const after = (k: number, units: UnitValues): number => {

@@ -3,7 +3,7 @@ import { citation, type Work } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
-import { standing } from '../format/explain.js';
+import { verdictStatus } from '../format/explain.js';
 import { breaksOf } from './ablationLabels.js';
 import { familyOf } from './areas.js';
 import { type FunctionSetting, firstClaim, type Listed, type State } from './data.js';
@@ -19,7 +19,7 @@ import { writtenClaim } from './written.js';
 export function listed(id: string, { library, verdicts }: ReportInput): Listed {
   const theorem = library.theorems[id];
   const verdict = verdicts.get(id);
-  const { title, says, claims, counterexamples, sources } = theorem;
+  const { title, summary, claims, ablations, sources } = theorem;
   const by = authors(theorem, library);
   // With high probability it is a share of failures, not of the bound.
   const known = (verdict?.claims ?? []).flatMap(({ tightness, expected }, i) =>
@@ -33,7 +33,7 @@ export function listed(id: string, { library, verdicts }: ReportInput): Listed {
     id,
     area: familyOf(id),
     title: prose(title),
-    says: says && prose(says),
+    says: summary && prose(summary),
     by,
     math: math(claims[firstClaim(claims)]),
     refuted: erratum && math(erratum),
@@ -44,15 +44,15 @@ export function listed(id: string, { library, verdicts }: ReportInput): Listed {
     state: stateOf(verdict),
     isProved: verdict !== undefined && isProved(verdict),
     tight: known.length > 0 ? rounded(Math.max(...known)) : null,
-    breaks: counterexamples[0] && breaksOf(counterexamples[0], theorem),
+    breaks: ablations[0] && breaksOf(ablations[0], theorem),
     ...settingOf(theorem, library),
     textbook: textbookPlace(id),
   };
 }
 
 /** 'Kingma, Ba 2015, Corollary 4.2' of a false claim that stands in a work. */
-function workOf({ says = '' }: Claim, { works }: Library): string | undefined {
-  const { work, at } = citation(says.replace(/^published: /, ''), works);
+function workOf({ summary = '' }: Claim, { works }: Library): string | undefined {
+  const { work, at } = citation(summary.replace(/^published: /, ''), works);
   return work && prose([workText(work), at].filter(Boolean).join(', '));
 }
 
@@ -64,7 +64,7 @@ function isProved({ claims, proofs }: Verdict): boolean {
 
 function stateOf(verdict: Verdict | undefined): State {
   if (!verdict) return 'not judged';
-  const state = standing(verdict);
+  const state = verdictStatus(verdict);
   if (state !== 'as expected') return state;
   return verdict.expected === 'violated' ? 'refuted' : 'holds';
 }

@@ -1,5 +1,5 @@
-import { symbolsOf } from '../../language/check/formula.js';
-import { latexOf, latexOfEach } from '../../language/print/latex.js';
+import { freeSymbols } from '../../language/check/formula.js';
+import { latexOfEach, toLatex } from '../../language/print/latex.js';
 import type { Meanings } from '../../language/print/meanings.js';
 import { type Line, parts, type Tree } from '../../language/syntax/tree.js';
 import { everyLine, partsIn } from '../../simulation/compile/nameResolution.js';
@@ -34,10 +34,10 @@ export function methodTextOf(
     letter: lines ? name : usual,
     formula: formulas[name] ?? usual,
   }));
-  const needed = [...new Set(settings.flatMap(({ formula }) => symbolsOf(formula)))];
+  const needed = [...new Set(settings.flatMap(({ formula }) => freeSymbols(formula)))];
   for (const name of needed) {
     const rule = Object.hasOwn(parameters, name) ? parameters[name] : undefined;
-    if (rule?.kind === 'formula') needed.push(...symbolsOf(rule.formula).filter((inner) => !needed.includes(inner)));
+    if (rule?.kind === 'formula') needed.push(...freeSymbols(rule.formula).filter((inner) => !needed.includes(inner)));
   }
   // A parameter that a theorem calls by a word has a letter there.
   const inLetters = (line: string): string =>
@@ -52,7 +52,7 @@ export function methodTextOf(
         .filter(
           ({ letter, formula }) => /^\w+$/.test(letter) && letter !== formula && !Object.hasOwn(parameters, letter),
         )
-        .map(({ letter, formula }) => ({ latex: `${latexOf(letter, letters)} = ${latexOf(formula, letters)}` })),
+        .map(({ letter, formula }) => ({ latex: `${toLatex(letter, letters)} = ${toLatex(formula, letters)}` })),
       ...needed
         .filter((name) => Object.hasOwn(parameters, name))
         .map((name) => ({ latex: parameterLatex(name, parameters[name], letters), name })),

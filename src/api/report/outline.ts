@@ -1,5 +1,5 @@
-import { symbolsOf } from '../../language/check/formula.js';
-import { latexOf } from '../../language/print/latex.js';
+import { freeSymbols } from '../../language/check/formula.js';
+import { toLatex } from '../../language/print/latex.js';
 import { requirement } from '../../problems/assumption.js';
 import { type Argument, type ArgumentStep, argumentOf, type Factored, negated } from '../../proofs/argument.js';
 import { cellOf } from '../../proofs/cell.js';
@@ -204,7 +204,7 @@ function measuredBy({ potential = {} }: Proof): string | undefined {
 
 /** The letters of an argument's own that are left where its squares are not shown. */
 function definedIn({ steps, definitions }: Argument): Argument['definitions'] {
-  const spoken = new Set(steps.flatMap(({ difference }) => difference.flatMap(([factor]) => symbolsOf(factor))));
+  const spoken = new Set(steps.flatMap(({ difference }) => difference.flatMap(([factor]) => freeSymbols(factor))));
   return definitions.filter(([letter]) => spoken.has(letter));
 }
 
@@ -215,7 +215,7 @@ function closingOf(theorem: Theorem, claim: Claim, proofs: readonly Proof[], arg
   const where = [
     ...Object.entries(proofs.length > 1 ? (proof.region ?? {}) : {}).map(([name, rule]) => parameterLatex(name, rule)),
     ...Object.entries(given).flatMap(([name, value]) =>
-      typeof value === 'number' ? `${latexOf(name)} = ${value}` : [],
+      typeof value === 'number' ? `${toLatex(name)} = ${value}` : [],
     ),
   ];
   const isOne = proofs.length === 1 && cases.length === 0;
@@ -224,7 +224,7 @@ function closingOf(theorem: Theorem, claim: Claim, proofs: readonly Proof[], arg
     ...(isOne
       ? []
       : [`This is ${where.length > 0 ? `the case $${where.join(',\\; ')}$` : 'the first of several cases'}.`]),
-    ...definedIn(argument).map(([letter, formula]) => `Here $${letter} = ${latexOf(formula)}$.`),
+    ...definedIn(argument).map(([letter, formula]) => `Here $${letter} = ${toLatex(formula)}$.`),
     ...(isOnline(theorem) ? ['Here $f$ is the loss of round $k$, and $x^\\star$ any fixed decision.'] : []),
     ...spokenOf(proof).filter((note) => !note.includes('\\mathrm')),
   ];

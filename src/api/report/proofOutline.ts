@@ -13,14 +13,14 @@ const LONGEST = 260;
 
 /** Why a claim holds: as its author tells it, or else from its proof, if that has short lines without words for symbols. */
 export function outlineFor(theorem: Theorem, claim: Claim): Outline | undefined {
-  const { because, proof } = claim;
+  const { proofSketch, proof } = claim;
   const letters = meaningsOf(theorem);
-  if (because)
+  if (proofSketch)
     return {
-      lines: because.map(({ that, by, needs = [] }) => ({
-        latex: latexOfTree(inFull(read(that), letters)),
-        by,
-        needs,
+      lines: proofSketch.map(({ statement, reason, uses = [] }) => ({
+        latex: latexOfTree(inFull(read(statement), letters)),
+        by: reason,
+        needs: uses,
       })),
     };
   const outline = proof && outlineOf(theorem, claim, proof);
@@ -32,7 +32,7 @@ export function outlineFor(theorem: Theorem, claim: Claim): Outline | undefined 
 export function whyEntry(theorem: Theorem, claim: Claim): WhyEntry | undefined {
   const outline = outlineFor(theorem, claim);
   if (!outline) return undefined;
-  const dropped = theorem.counterexamples.map(({ drops }) => drops.split(', ').map((one) => one.replace(/[(@].*/, '')));
+  const dropped = theorem.ablations.map(({ drops }) => drops.split(', ').map((one) => one.replace(/[(@].*/, '')));
   return {
     lines: outline.lines.map(({ latex, by, needs }) => ({
       math: mathml(latex, { display: true }),

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Claim } from '../../simulation/theorem.js';
 import type { LiveAnswer } from '../interactive/protocol.js';
 import type { Session } from '../interactive/session.js';
@@ -47,7 +47,7 @@ export function reachedFrom(
     };
   } catch (error) {
     // A bound that speaks of what happens on the way can't be turned around.
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

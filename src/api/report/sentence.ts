@@ -1,4 +1,4 @@
-import { latexOf, latexOfTree } from '../../language/print/latex.js';
+import { latexOfTree, toLatex } from '../../language/print/latex.js';
 import type { Meanings } from '../../language/print/meanings.js';
 import { read } from '../../language/syntax/parser.js';
 import { parts } from '../../language/syntax/tree.js';
@@ -61,8 +61,8 @@ export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, set
 }
 
 /** What counterexamples to a claim do without. */
-function droppedFrom({ counterexamples, claims }: Theorem, claim: Claim): string[] {
-  const own = counterexamples.filter(({ claim: index = 0, anyClaim }) => anyClaim || claims[index] === claim);
+function droppedFrom({ ablations, claims }: Theorem, claim: Claim): string[] {
+  const own = ablations.filter(({ claim: index = 0, anyClaim }) => anyClaim || claims[index] === claim);
   return [...new Set(own.map(({ drops }) => drops.replaceAll('==', '=')))];
 }
 
@@ -113,7 +113,7 @@ function saidOf(text: string, library: Library, letters: Meanings): Said {
   }
   const [about, verb, words] = PHRASES[property];
   const symbols = (known.constants ?? []).map(({ symbol }, i) => needed.symbols[i] ?? symbol);
-  const inLetters = words.replaceAll(/#(\d)/g, (_, place) => latexOf(symbols[Number(place) - 1], letters));
+  const inLetters = words.replaceAll(/#(\d)/g, (_, place) => toLatex(symbols[Number(place) - 1], letters));
   return {
     about: subject === 'each' ? 'each $f_i$' : about === 'A' && subject ? `the operator $${subject}$` : SUBJECTS[about],
     verb,
@@ -156,7 +156,7 @@ function ownFunction({ given, method }: Theorem, letters: Meanings): SentencePar
     const [, name, range] = /^(\w+) in (.*)$/.exec(one) ?? [];
     return name === undefined
       ? latexOfTree(read(one), new Set(parts(read(one)).flatMap((part) => part.name ?? [])))
-      : `${latexOf(name, letters)} ${placeLatex(range)}`;
+      : `${toLatex(name, letters)} ${placeLatex(range)}`;
   });
   return [{ text: 'Let ' }, ...joined(said.map((latex) => [{ text: `$${latex}$` }])), { text: '. ' }];
 }
@@ -164,10 +164,10 @@ function ownFunction({ given, method }: Theorem, letters: Meanings): SentencePar
 /** Where a letter lies: '\in [0, 1]', '= 2', '\in \{1, \dots, 5\}', '= (2, 1)' */
 function placeLatex(range: string): string {
   const [, first, last] = /^(\S+)\.\.(\S+)$/.exec(range) ?? [];
-  if (last) return `\\in \\{${latexOf(first)}, \\dots, ${latexOf(last)}\\}`;
+  if (last) return `\\in \\{${toLatex(first)}, \\dots, ${toLatex(last)}\\}`;
   const sets = range.split(/, (?![^[({]*[\])}])/);
   if (sets.every((one) => !/^[[({]/.test(one)))
-    return sets.length === 1 ? `= ${latexOf(range)}` : `= (${sets.map((one) => latexOf(one)).join(', ')})`;
+    return sets.length === 1 ? `= ${toLatex(range)}` : `= (${sets.map((one) => toLatex(one)).join(', ')})`;
   const each = sets.map((one) => (/^[[({]/.test(one) ? one : `{${one}}`).replaceAll(/[{}]/g, '\\$&'));
   return `\\in ${each.join(' \\times ')}`;
 }
@@ -183,7 +183,7 @@ function methodParts(theorem: Theorem, claim: Claim, letters: Meanings): Sentenc
   const limits = theorem.where
     .filter((condition) => !SAYS_NOTHING.test(condition))
     .flatMap(conditions)
-    .map((condition) => [{ text: `$${latexOf(condition, letters)}$`, drops: condition }]);
+    .map((condition) => [{ text: `$${toLatex(condition, letters)}$`, drops: condition }]);
   const settings = [...chosen.map(({ latex, name }) => [{ text: `$${latex}$`, drops: name }]), ...limits];
   // A loop has commas within.
   const between = told.method.lines?.some(({ is }) => is === 'times') ? '; ' : ', ';

@@ -1,6 +1,6 @@
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { knownLetter } from '../../language/check/symbolTable.js';
-import { latexOf, latexOfTree } from '../../language/print/latex.js';
+import { latexOfTree, toLatex } from '../../language/print/latex.js';
 import type { Meanings } from '../../language/print/meanings.js';
 import { read } from '../../language/syntax/parser.js';
 import { requirement } from '../../problems/assumption.js';
@@ -32,7 +32,7 @@ export function unexplained(
   const introduced = new Set([...chosen, ...assumed, ...(method || iterated ? ['k'] : [])]);
   const spoken = chosen.flatMap((name) => {
     const rule = parameters[name];
-    return rule.kind === 'formula' ? symbolsOf(rule.formula) : [];
+    return rule.kind === 'formula' ? freeSymbols(rule.formula) : [];
   });
   const letters = meaningsOf(theorem);
   const isFormula = (name: string): boolean => SPEAKS.test(letterLatex(name, letters));
@@ -67,7 +67,7 @@ export function symbolEntries(
 
 /** A letter of data may have a star, which no formula of numbers has. */
 const letterLatex = (name: string, letters: Meanings): string =>
-  name.endsWith('*') ? latexOfTree(letters[name] ?? read(name)) : latexOf(name, letters);
+  name.endsWith('*') ? latexOfTree(letters[name] ?? read(name)) : toLatex(name, letters);
 
 /** A letter that is only called by itself has no words. */
 const saidOf = (words: string, name: string): string => (words === name ? '' : words);
@@ -93,7 +93,7 @@ function assumedWords(name: string, assumed: readonly string[]): string {
 function ruleMath(name: string, { parameters }: Theorem, letters: Meanings): string | undefined {
   const rule = parameters[name];
   if (!rule) return undefined;
-  const letter = latexOf(name, letters);
+  const letter = toLatex(name, letters);
   const text = parameterLatex(name, rule, letters);
   return mathml(text.startsWith(letter) ? text.slice(letter.length) : text);
 }

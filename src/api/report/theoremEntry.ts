@@ -1,4 +1,4 @@
-import { latexOf } from '../../language/print/latex.js';
+import { toLatex } from '../../language/print/latex.js';
 import { requirement } from '../../problems/assumption.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
 import { boundLatex, claimLatex, meaningsOf } from '../../simulation/claimLatex.js';
@@ -48,13 +48,13 @@ export function theoremEntry(
   const { library, verdicts } = input;
   const theorem = library.theorems[id];
   const verdict = verdicts.get(id);
-  const { about, sources, parameters, where } = theorem;
+  const { notes, sources, parameters, where } = theorem;
   const record = verdict?.tightness;
   const first = firstClaim(theorem.claims);
   const opening = openingOf(id, first, session, input.seed);
   return {
     ...listed(id, input),
-    about: about && prose(about),
+    about: notes && prose(notes),
     sources: sources.map((source) => {
       const { text, work, at } = citation(source, library.works);
       const short = work ? [workText(work), at].filter(Boolean).join(', ') : text;
@@ -65,7 +65,7 @@ export function theoremEntry(
     assumptions: assumed(library, theorem.assumptions),
     region: [
       ...Object.entries(parameters).map(([name, rule]) => mathml(parameterLatex(name, rule))),
-      ...where.flatMap(conditions).map((condition) => mathml(latexOf(condition))),
+      ...where.flatMap(conditions).map((condition) => mathml(toLatex(condition))),
     ],
     tightest: record ? { ...placeEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
     refutation: refutationEntry(id, theorem, verdict),
@@ -114,7 +114,7 @@ function claimEntries(
       symbols: symbolEntries(explained, theorem, claim, written),
       when: written.when.map((one) => mathml(one)),
       compared: written.compared.map((one) => mathml(one)),
-      says: claim.says && prose(claim.says),
+      says: claim.summary && prose(claim.summary),
       published: publishedOf(claim, library),
       unproved: claim.unproved && prose(claim.unproved),
       assumes: assumed(library, claim.assumes),
@@ -122,7 +122,7 @@ function claimEntries(
       verdict: judged?.verdict,
       expected: claim.expected,
       tightness: judged?.tightness == null ? null : rounded(judged.tightness),
-      how: judged?.how,
+      how: judged?.testMethod,
       reason: judged?.reason && prose(judged.reason),
       flags: judged?.flags ?? [],
       unguarded: judged && insensitiveConstantsText(judged),
@@ -135,8 +135,8 @@ function claimEntries(
 }
 
 /** The counterexample that does without a piece of a claim's sentence. */
-function withoutWhat({ counterexamples }: Theorem, claim: number, drops: string | undefined): number | undefined {
-  const found = counterexamples.findIndex(
+function withoutWhat({ ablations }: Theorem, claim: number, drops: string | undefined): number | undefined {
+  const found = ablations.findIndex(
     (example) =>
       drops !== undefined &&
       (example.anyClaim || (example.claim ?? 0) === claim) &&
@@ -148,12 +148,12 @@ function withoutWhat({ counterexamples }: Theorem, claim: number, drops: string 
 function extremeEntries(theorem: Theorem, verdict: Verdict | undefined): ExtremeEntry[] {
   const letters = meaningsOf(theorem);
   return theorem.extremes.map((extreme, i) => {
-    const { best, left, says, unproved } = extreme;
-    const worst = `${best ? `\\min_{${latexOf(best, letters)}}\\, ` : ''}\\sup\\, (${latexOf(left, letters)})`;
+    const { best, left, summary, unproved } = extreme;
+    const worst = `${best ? `\\min_{${toLatex(best, letters)}}\\, ` : ''}\\sup\\, (${toLatex(left, letters)})`;
     return {
       math: mathml(`${worst} ${boundLatex(extreme, letters)}`, { display: true }),
-      best: best && mathml(latexOf(best, letters)),
-      says: says && prose(says),
+      best: best && mathml(toLatex(best, letters)),
+      says: summary && prose(summary),
       unproved: unproved && prose(unproved),
       verdict: verdict?.claims[theorem.claims.length + i]?.verdict,
     };
@@ -194,10 +194,10 @@ function mutantEntry(theorem: Theorem, mutant: Mutant, judged: Verdict['mutants'
     math: mathml((mutant.left === undefined ? boundLatex : claimLatex)(claim, meaningsOf(theorem))),
     extra: extraOf(mutant, claim),
     why: prose(mutant.why),
-    verdict: judged?.verdict,
+    status: judged?.status,
     ratio: judged?.ratio == null ? null : rounded(judged.ratio),
     scenario: judged?.scenario,
-    reason: judged?.reason,
+    reason: judged?.detail,
   };
 }
 
@@ -208,9 +208,9 @@ function extraOf({ left: _, is: __, right: ___, ...change }: Mutant, claim: Clai
 }
 
 function counterexampleEntries(theorem: Theorem, verdict: Verdict | undefined): CounterexampleEntry[] {
-  const names = theorem.counterexamples.map((example) => breaksOf(example, theorem));
-  return theorem.counterexamples.map(({ drops, why, claim = 0 }, i) => {
-    const judged = verdict?.counterexamples[i];
+  const names = theorem.ablations.map((example) => breaksOf(example, theorem));
+  return theorem.ablations.map(({ drops, why, claim = 0 }, i) => {
+    const judged = verdict?.ablations[i];
     return {
       // Two that drop the same are told apart by what happens.
       breaks: names.indexOf(names[i]) < i ? prose(why) : names[i],
@@ -219,29 +219,37 @@ function counterexampleEntries(theorem: Theorem, verdict: Verdict | undefined): 
       claim,
       verdict: judged?.verdict,
       ratio: judged?.ratio == null ? null : rounded(judged.ratio),
-      reason: judged?.reason,
+      reason: judged?.detail,
     };
   });
 }
 
-function verdictEntry({ expected, seconds, rungs, why, scenarios, worstCases, statistics }: Verdict): VerdictEntry {
+function verdictEntry({
+  expected,
+  seconds,
+  stages,
+  stageReasons,
+  scenarios,
+  worstCases,
+  statistics,
+}: Verdict): VerdictEntry {
   return {
     expected,
     seconds: rounded(seconds),
-    rungs,
-    why,
+    stages,
+    stageReasons,
     scenarios: scenarios.map(({ name, instances, comparisons, maxRatio }) => ({
       name,
       instances,
       comparisons,
       maxRatio: maxRatio && rounded(maxRatio),
     })),
-    worstCases: worstCases.map(({ claim, says, boundOverWorst }) => ({
+    worstCases: worstCases.map(({ claim, exactness, boundOverWorst }) => ({
       claim,
-      says,
+      says: exactness,
       boundOverWorst: rounded(boundOverWorst),
     })),
-    evalue: statistics.evalue && rounded(statistics.evalue),
+    logEValue: statistics.logEValue && rounded(statistics.logEValue),
     level: statistics.level,
     runs: statistics.runs,
     interval: widest(statistics.intervals),

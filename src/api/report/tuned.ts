@@ -1,5 +1,5 @@
 import { symbolOf, treeOf } from '../../language/check/scalarExpression.js';
-import { latexOf, latexOfTree } from '../../language/print/latex.js';
+import { latexOfTree, toLatex } from '../../language/print/latex.js';
 import { textOf } from '../../language/print/printer.js';
 import { tidied } from '../../language/print/simplify.js';
 import { letter, number } from '../../language/syntax/astBuilders.js';
@@ -40,7 +40,7 @@ export function tunedBound({ theorem, claim }: BoundOfClass, scope: UnitValues):
   const displayed = roundedTo([2, 3, 4, 5, 6].find(isFaithful) ?? 8);
   return {
     latex: latexOfTree(claimTree(tuned, letters), claimNumbers(tuned, letters)),
-    chosen: chosen.map((name) => `${latexOf(name, letters)} = ${displayed[name]}`),
+    chosen: chosen.map((name) => `${toLatex(name, letters)} = ${displayed[name]}`),
   };
 }
 

@@ -1,20 +1,20 @@
 import type { Formula } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
-import { latexOf } from '../../language/print/latex.js';
+import { toLatex } from '../../language/print/latex.js';
 import type { Meanings } from '../../language/print/meanings.js';
 import { conjunctsOf } from '../../language/syntax/tree.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 
 /** 'h \in (0, 1]', '\eta = h/L', 'n \in \{2, 4, 8\}' */
 export function parameterLatex(name: string, rule: ParameterRule, letters: Meanings = {}): string {
-  const letter = latexOf(name, letters);
+  const letter = toLatex(name, letters);
   switch (rule.kind) {
     case 'formula':
-      return `${letter} = ${latexOf(rule.formula, letters)}`;
+      return `${letter} = ${toLatex(rule.formula, letters)}`;
     case 'choice':
       return `${letter} \\in \\{${rule.values.join(', ')}\\}`;
     case 'range': {
-      const [low, high] = [latexOf(rule.low, letters), latexOf(rule.high, letters)];
+      const [low, high] = [toLatex(rule.low, letters), toLatex(rule.high, letters)];
       const between = Number(high) === Number(low) + 1 ? ', ' : ', \\dots, ';
       if (rule.whole) return `${letter} \\in \\{${low}${between}${high}\\}`;
       return `${letter} \\in ${rule.open.low ? '(' : '['}${low},\\, ${high}${rule.open.high ? ')' : ']'}`;

@@ -1,4 +1,4 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import type { Answer } from '../../inference/answer.js';
 import { answering } from '../../inference/answering.js';
@@ -89,7 +89,7 @@ function answerable<T>(id: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: `question of ${id}`,
       expected: 'a theorem that has exact worst cases',

@@ -1,4 +1,4 @@
-import type { Rung } from '../../simulation/theorem.js';
+import type { Stage } from '../../simulation/theorem.js';
 import { handbook, handbookFinder } from '../handbook.js';
 import type { ListEntry } from '../listEntry.js';
 import { fileOf, isName, named, nameless } from '../names.js';
@@ -9,16 +9,16 @@ import { EXIT, UsageError } from '../usage.js';
 
 /** What is known of a theorem, as rows of a table. */
 const KNOWN: readonly (readonly [says: string, has: (entry: ListEntry) => boolean])[] = [
-  ['tried on families of problems', has('simulated')],
-  ['whose exact worst case can be posed', has('exact')],
-  ['whose exact worst case can be certified', has('certified')],
+  ['tested numerically', has('randomTests')],
+  ['with a PEP formulation', has('worstCase')],
+  ['whose worst case can be certified', has('certificate')],
   ['with a claim proved for every k', ({ claims }) => claims.some(({ proved }) => proved)],
   ['with the first claim proved for every k', ({ claims: [first] }) => first?.proved === true],
-  ['with all claims proved for every k', has('proved')],
+  ['with all claims proved for every k', has('proof')],
 ];
 
-function has(rung: Rung): (entry: ListEntry) => boolean {
-  return ({ rungs }) => rungs.includes(rung);
+function has(stage: Stage): (entry: ListEntry) => boolean {
+  return ({ stages }) => stages.includes(stage);
 }
 
 interface Listing {
@@ -99,13 +99,13 @@ function countsOf(entries: readonly ListEntry[]): string {
 const WIDTH = 116;
 const INDENT = '    ';
 
-function paragraph({ id, title, says, claims, assumptions, quantifiers, expected }: ListEntry): string {
+function paragraph({ id, title, summary, claims, assumptions, quantifiers, expected }: ListEntry): string {
   const claim = claims.find((one) => one.expected === expected);
   const assumes = assumptions.length > 0 ? `  assumes ${assumptions.join(', ')}` : '';
   return [
     `${bold(id)}  ${title}`,
     ...(claim ? [wrapped(`${expected === 'violated' ? 'false: ' : ''}${claim.text}`, WIDTH, INDENT)] : []),
-    ...(says ? [INDENT + says] : []),
+    ...(summary ? [INDENT + summary] : []),
     dim(`${INDENT}${quantifiers.map((kind) => kind.replaceAll('-', ' ')).join('; ')}${assumes}`),
   ].join('\n');
 }

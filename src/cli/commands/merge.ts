@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Exploration } from '../../testing/explore.js';
-import type { Refutation, Verdict } from '../../testing/verdict.js';
+import type { Counterexample, Verdict } from '../../testing/verdict.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
 import { counterexamplePath, withFile } from '../counterexampleFile.js';
 import { type OpenedLibrary, open } from '../loadTheoremFiles.js';
@@ -49,7 +49,7 @@ function reported(
 ): number {
   const { work, seed, seeds, level } = conditions;
   // The shard that found a counterexample saved it next to its results.
-  const locate = (counterexample: Refutation, { id }: { readonly id: string }): Refutation => {
+  const locate = (counterexample: Counterexample, { id }: { readonly id: string }): Counterexample => {
     const file = folders.map((folder) => counterexamplePath(folder, id)).find((path) => existsSync(path));
     return file === undefined ? counterexample : withFile(counterexample, file);
   };

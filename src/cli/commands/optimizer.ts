@@ -122,7 +122,7 @@ function theoremsOn({ is, changes, lines, complaints }: OptimizerVerdict): strin
   return handbook()
     .theorems.filter(({ expected }) => expected === 'holds')
     .filter((theorem) => methods.some((one) => one.method.title === theorem.method && canBeSet(one, theorem.with)))
-    .toSorted((a, b) => b.rungs.length - a.rungs.length)
+    .toSorted((a, b) => b.stages.length - a.stages.length)
     .map(({ id }) => id);
 }
 

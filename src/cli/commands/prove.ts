@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { cellOf } from '../../proofs/cell.js';
 import { potentialText, proofLatex } from '../../proofs/formatProof.js';
 import { pieceText, proofFile, proofText } from '../../proofs/proofFile.js';
@@ -96,7 +96,7 @@ function fileText(about: Parameters<typeof proofFile>[0], proofs: readonly Proof
   try {
     return proofText(proofFile(about, proofs));
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     throw new UsageError({
       where: '--out',
       expected: 'a proof that a file can hold',

@@ -1,4 +1,4 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { potentialText } from '../../proofs/formatProof.js';
 import { type BestRate, bestRate } from '../../proofs/search/rate.js';
 import type { Theorem } from '../../simulation/theorem.js';
@@ -37,7 +37,7 @@ export async function rate([argument, ...files]: string[], { set, json }: Option
     else stdout().write(`${page(id, theorem, numbers, found)}\n`);
     return EXIT.asExpected;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: `rate of ${id}`,
       expected: 'a potential that shrinks in every step',

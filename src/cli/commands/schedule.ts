@@ -4,9 +4,9 @@ import { scheduleFigure } from '../../api/format/plots/schedule.js';
 import { steps as counted } from '../../common/pluralize.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { isExpression, pythonRates } from '../../diagnostics/optimizers/program.js';
-import { type ScheduleCost, scheduleCost, wrongScaleCost } from '../../diagnostics/schedules/cost.js';
-import { type LoggedSchedule, scheduleOfLog } from '../../diagnostics/schedules/log.js';
-import { ratesOf, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
+import { mistuningCost, type ScheduleCost, scheduleCost } from '../../diagnostics/schedules/cost.js';
+import { type LoggedSchedule, parseScheduleLog } from '../../diagnostics/schedules/log.js';
+import { learningRates, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
 import { plotFormat, writeFigures } from '../plot.js';
 import { stderr, stdout } from '../streams.js';
 import { bold, columns, shortNumber, wrapped } from '../table.js';
@@ -96,7 +96,7 @@ export function named(name: string, options: ShapeOptions & { readonly steps: nu
       expected: 'warmup and cooldown of at most the whole run together',
       received: `${warmup} + ${cooldown}`,
     });
-  return ratesOf(name, options.steps, Object.fromEntries(takes.map((option) => [option, options[option]])));
+  return learningRates(name, options.steps, Object.fromEntries(takes.map((option) => [option, options[option]])));
 }
 
 function logged(path: string, options: Options): LoggedSchedule {
@@ -121,7 +121,7 @@ function logged(path: string, options: Options): LoggedSchedule {
       advice: didYouMean(path, names).trim(),
     });
   }
-  return scheduleOfLog(text, path, options);
+  return parseScheduleLog(text, path, options);
 }
 
 const factorText = (factor: number): string => `${factor.toFixed(3)} times the worst case`;
@@ -137,7 +137,7 @@ function page(title: string, { steps, factor, bestPeak, parts }: ScheduleCost, n
     [
       `${factorText(factor)} of the best schedule, linear decay`,
       `  best peak: ${shortNumber(bestPeak, 3)} times that of linear decay`,
-      `  a peak twice as high or half as high costs at most ${shortNumber(wrongScaleCost(2), 3)} times as much`,
+      `  a peak twice as high or half as high costs at most ${shortNumber(mistuningCost(2), 3)} times as much`,
     ].join('\n'),
     better.length === 0
       ? 'No tenth of the run could be much better by itself.'
@@ -161,7 +161,7 @@ function page(title: string, { steps, factor, bestPeak, parts }: ScheduleCost, n
 }
 
 function table({ steps = STEPS, json }: Options): number {
-  const all = Object.keys(SHAPES).map((name) => ({ name, cost: scheduleCost(ratesOf(name, steps)) }));
+  const all = Object.keys(SHAPES).map((name) => ({ name, cost: scheduleCost(learningRates(name, steps)) }));
   all.sort((a, b) => a.cost.factor - b.cost.factor);
   if (json) stdout().write(`${all.map(({ name, cost }) => JSON.stringify(record(name, cost))).join('\n')}\n`);
   else

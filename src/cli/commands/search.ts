@@ -2,7 +2,7 @@ import { atText, counterexampleLines, testCaseRows } from '../../api/format/coun
 import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
 import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
 import type { Exploration } from '../../testing/explore.js';
-import type { Refutation } from '../../testing/verdict.js';
+import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import type { Telling } from '../inlineTheorem.js';
@@ -114,7 +114,7 @@ interface About {
   readonly json?: boolean;
   readonly opened: OpenedLibrary;
   /** Returns a counterexample with the file that it is saved in. */
-  save(counterexample: Refutation, claim: { readonly id: string; readonly statement: string }): Refutation;
+  save(counterexample: Counterexample, claim: { readonly id: string; readonly statement: string }): Counterexample;
 }
 
 /** Prints the largest ratio that rounds found; returns the exit status. */

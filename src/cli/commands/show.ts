@@ -25,8 +25,8 @@ const SHOWN_CASES = 3;
 function page(s: Statement, worst: Glance, called: string): string {
   return [
     `${bold(s.id)}\n${s.title}`,
-    ...(s.says ? [s.says] : []),
-    ...(s.about ? [wrapped(s.about, WIDTH, '')] : []),
+    ...(s.summary ? [s.summary] : []),
+    ...(s.notes ? [wrapped(s.notes, WIDTH, '')] : []),
     ...(s.expected === 'violated' ? ['An erratum: a claim that is published, or told, and false.'] : []),
     section('claims', s.claims.map(claimLines)),
     section(
@@ -75,7 +75,7 @@ function page(s: Statement, worst: Glance, called: string): string {
     ),
     section(
       'fails without',
-      s.counterexamples.map(({ drops, why }) => `${drops}  (${why})`),
+      s.ablations.map(({ drops, why }) => `${drops}  (${why})`),
     ),
     section(
       'source',
@@ -101,10 +101,10 @@ function worstLines(s: Statement, { worstCases, whyNoWorstCases }: Glance): stri
   const at = named.filter(([symbol, value]) =>
     worstCases.every(({ claim, symbols }) => claim !== first.claim || symbols[symbol] === value),
   );
-  const rows = worstCases.map(({ claim, horizon, value, bound, boundOverWorst, relaxed }) => [
+  const rows = worstCases.map(({ claim, horizon, value, bound, boundOverWorst, relaxationReason }) => [
     ...(many(s) ? [String(claim)] : []),
     String(horizon),
-    `${relaxed === undefined ? '' : 'at most '}${shortNumber(value, 6)}`,
+    `${relaxationReason === undefined ? '' : 'at most '}${shortNumber(value, 6)}`,
     ...[bound, boundOverWorst].map((x) => shortNumber(x, 6)),
   ]);
   const header = [...(many(s) ? ['claim'] : []), 'steps', 'worst', 'bound', 'bound/worst'];
@@ -130,8 +130,8 @@ function claimLines(claim: Statement['claims'][number], index: number): string {
   return `${index}: ${text}  ${quantifierText(quantifier)}${condition}${needs}${erratum}${wordsOf(claim)}`;
 }
 
-function wordsOf({ says, unproved }: { readonly says?: string; readonly unproved?: string }): string {
-  return [...(says ? [says] : []), ...(unproved ? [`not proved, supported by numbers: ${unproved}`] : [])]
+function wordsOf({ summary, unproved }: { readonly summary?: string; readonly unproved?: string }): string {
+  return [...(summary ? [summary] : []), ...(unproved ? [`not proved, supported by numbers: ${unproved}`] : [])]
     .map((line) => `\n   ${line}`)
     .join('');
 }

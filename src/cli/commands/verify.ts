@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { BoundComparison } from '../../pep/certificate/bound.js';
 import { MalformedCertificate } from '../../pep/certificate/certificate.js';
-import { type Rechecked, recheck } from '../../pep/certificate/recheck.js';
+import { recheck, type VerificationResult } from '../../pep/certificate/recheck.js';
 import type { Library } from '../../simulation/registry.js';
 import { open } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
@@ -33,7 +33,7 @@ function read(path: string): string {
   }
 }
 
-function rechecked(path: string, content: string, library: Library): Rechecked {
+function rechecked(path: string, content: string, library: Library): VerificationResult {
   try {
     return recheck(content, library);
   } catch (error) {
@@ -42,7 +42,7 @@ function rechecked(path: string, content: string, library: Library): Rechecked {
   }
 }
 
-function text({ status, why, says: stated, id, tolerance, program, claim }: Rechecked): string {
+function text({ status, why, says: stated, id, tolerance, program, claim }: VerificationResult): string {
   if (status === 'not verified') return `not verified: ${why}\n(it states: ${stated})`;
   const off = tolerance === '0' ? 'coefficients as they are' : `coefficients up to ${tolerance} off`;
   return [

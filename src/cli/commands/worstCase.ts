@@ -1,11 +1,11 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { steps } from '../../common/pluralize.js';
 import { type Certified, certify as certified } from '../../pep/certificate/certify.js';
 import { verdictOf } from '../../pep/evidence.js';
 import { knownSides } from '../../pep/exactness.js';
 import type { Posed } from '../../pep/formulate.js';
 import { toSdpa } from '../../pep/gram/sdpa.js';
-import { answer, type WorstCase, type WorstCaseWishes } from '../../pep/worstCase.js';
+import { answer, type WorstCase, type WorstCaseOptions } from '../../pep/worstCase.js';
 import type { WorstFunction } from '../../pep/worstCaseFunction/worstFunction.js';
 import { subject } from '../../simulation/experiment.js';
 import { refusable } from '../../simulation/testRunner.js';
@@ -18,7 +18,7 @@ import { columns, shortNumber } from '../table.js';
 import { EXIT } from '../usage.js';
 import { claimLine } from './verify.js';
 
-interface Options extends Telling, WorstCaseWishes {
+interface Options extends Telling, WorstCaseOptions {
   readonly valueOnly?: boolean;
   readonly horizon?: number;
   readonly set?: Readonly<Record<string, number>>;
@@ -96,7 +96,7 @@ export async function worstCase(
     if (verdict === 'holds' || verdict === theorem.claims[worst.claim].expected) return EXIT.asExpected;
     return verdict === 'violated' ? EXIT.wrong : EXIT.inconclusive;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: `worst case of ${id}`,
       expected: 'a theorem that can be analysed exactly',
@@ -112,10 +112,10 @@ const USUAL = [10, 5, 2, 1];
 
 /** @throws Refusal if all are refused, with the reason of the first */
 function firstPossible<T>(horizons: readonly number[], solve: (horizon: number) => T): T {
-  let why: Refusal | undefined;
+  let why: UnsupportedError | undefined;
   for (const horizon of horizons) {
     const found = refusable(() => solve(horizon));
-    if (!(found instanceof Refusal)) return found;
+    if (!(found instanceof UnsupportedError)) return found;
     why ??= found;
   }
   throw why!;

@@ -3,7 +3,7 @@
  * that tampers with the leaves of the handbook, which it imports, deceives whoever asked about it, and nobody else.
  */
 import { readFileSync, writeSync } from 'node:fs';
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { faultOf } from '../serializeError.js';
 import { answerTo } from './answers/index.js';
 import { confine } from './confine.js';
@@ -26,6 +26,6 @@ confine();
 try {
   say({ answer: await answerTo(question, (progress) => say({ progress })) });
 } catch (error) {
-  if (error instanceof BoundlabError || error instanceof Refusal) say({ error: error.message });
+  if (error instanceof BoundlabError || error instanceof UnsupportedError) say({ error: error.message });
   else say({ error: faultOf(error).message });
 }

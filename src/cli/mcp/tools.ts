@@ -11,7 +11,7 @@ export default theorem({
   method: 'x+ = x - eta*∇f(x)',
   parameters: { eta: '(0, 1/L]' },
   claim: 'gap <= D^2 / (2*eta*k) when k >= 1',
-  wrong: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
+  mutants: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
 });`;
 
 const LANGUAGE = `A theorem is a text like this one:
@@ -27,7 +27,7 @@ bestGap, leastGradSquared (least so far), avgGap (of the average iterate), meanG
 prox(eta*h, x) a proximal step. Or one of the library, imported by its name: stochasticGradientDescent, nesterov, heavyBall, projectedSubgradient, proximalPoint and more; \
 gradientDescent({ eta: '1/(L*sqrt(k + 1))' }) for a step size of one's own.
 - parameters has a range or a formula for every letter that the lines leave open.
-- wrong: variants that must be refuted, so that the check shows it can fail; optional.
+- mutants: optional false variants of the bound, which must be refuted; they show that the test is able to fail.
 An unknown word is answered with the right one.`;
 
 const THEOREM = z

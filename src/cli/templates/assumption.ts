@@ -1,4 +1,4 @@
-import { assumption, gradientDescent, own, rule, theorem } from 'boundlab';
+import { assumption, custom, gradientDescent, rule, theorem } from 'boundlab';
 
 // An assumption of your own, with a theorem that makes it. Check both with:  boundlab check ./my-bound.ts
 // Its worst case over all functions that satisfy it:                         boundlab worst-case ./my-bound.ts
@@ -20,8 +20,8 @@ export const myAssumption = assumption({
 
 export default theorem({
   title: 'my-bound: gradient descent',
-  assumes: [own('my-assumption(M)'), 'minimizer'],
+  assumes: [custom('my-assumption(M)'), 'minimizer'],
   method: gradientDescent({ eta: '1/M' }),
   claim: 'gap <= M*D^2 / (4*k + 2)',
-  wrong: { 'M*D^2 / (4*k + 3)': 'just below the exact constant' },
+  mutants: { 'M*D^2 / (4*k + 3)': 'just below the exact constant' },
 });

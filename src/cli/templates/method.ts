@@ -15,6 +15,6 @@ export default theorem({
   method: myMethod,
   parameters: { beta: '[0, 0.9]', eta: '1/L', T: '1' },
   claim: 'gap <= L*D^2/6 when k == 1',
-  attained: on(huber({ L: 1, kink: 1 / 3, start: 1 }), { beta: 0, T: 1 }),
-  wrong: { 'L*D^2/6.1': 'just below the exact constant' },
+  attainedAt: on(huber({ L: 1, kink: 1 / 3, start: 1 }), { beta: 0, T: 1 }),
+  mutants: { 'L*D^2/6.1': 'just below the exact constant' },
 });

@@ -7,7 +7,7 @@ const kinked = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * h +
 // It is tried on every scenario that satisfies what it assumes. `boundlab words` lists what you can write here.
 export default theorem({
   title: 'my-bound: gradient descent, convex',
-  says: 'Ten times the steps, a tenth of the gap',
+  summary: 'Ten times the steps, a tenth of the gap',
   source: 'notes: where the claim stands, or how it was derived',
 
   // Properties of the problem, with the letters that formulas know their constants by.
@@ -22,13 +22,16 @@ export default theorem({
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
 
   // Where the bound is attained, if you know: then one a thousandth smaller must be refuted there.
-  attained: [kinked(1, 10), kinked(0.5, 4)],
+  attainedAt: [kinked(1, 10), kinked(0.5, 4)],
 
   // Optional mutants: false variants that the check must refute, which shows that it is able to fail.
-  wrong: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
+  mutants: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
 
   // What fails when an assumption is dropped, or a parameter leaves its range.
   without: {
-    h: { fails: on(quadratic({ spectrum: [1], start: [1] }), { h: 2.1, T: 5 }), why: 'steps beyond 2/L diverge' },
+    h: {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 2.1, T: 5 }),
+      reason: 'steps beyond 2/L diverge',
+    },
   },
 });

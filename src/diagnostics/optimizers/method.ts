@@ -4,7 +4,7 @@
  * It is no word of 'boundlab', so that only a file can start a program: what is typed into the page, or sent by an assistant, can't
  * import this.
  */
-import { Refusal, shown } from '../../common/errors.js';
+import { shown, UnsupportedError } from '../../common/errors.js';
 import { type Method, method } from '../../simulation/method.js';
 import { refusable } from '../../simulation/testRunner.js';
 import { ClosedRuns } from './closedRuns.js';
@@ -43,7 +43,7 @@ export function program(
   );
   const init: Method['init'] = (context, given) => {
     if (refusable(() => context.space.name) !== 'float64')
-      throw new Refusal('a program can only be run; boundlab optimizer tells which method it is');
+      throw new UnsupportedError('a program can only be run; boundlab optimizer tells which method it is');
     return runs.alone(context, given);
   };
   const latex = `\\texttt{${code.replace(/[\\^~]/g, ' ').replace(/[_{}$%&#]/g, '\\$&')}}`;

@@ -1,4 +1,4 @@
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { adamW, amsGrad, adam as handbookAdam } from '../../library/methods/adaptive.js';
 import { gradientDescent, stochasticGradientDescent } from '../../library/methods/gradientSteps.js';
 import {
@@ -358,7 +358,7 @@ export const canBeSet = (
   Object.entries(formulas).every(
     ([letter, formula]) =>
       method.parameters[letter][1] === letter &&
-      (!symbolsOf(formula).includes('k') || (letters[letter] === 'lr' && !isSteady)),
+      (!freeSymbols(formula).includes('k') || (letters[letter] === 'lr' && !isSteady)),
   );
 
 /** What the handbook calls an optimizer. */

@@ -64,7 +64,7 @@ export function scheduleCost(rates: ArrayLike<number>): ScheduleCost {
 }
 
 /** What rates that are all wrong by a factor cost at most, over the worst case at the best scale; exact if they are too high. */
-export function wrongScaleCost(by: number): number {
+export function mistuningCost(by: number): number {
   return (by + 1 / by) / 2;
 }
 

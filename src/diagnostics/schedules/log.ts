@@ -38,12 +38,16 @@ const MOST = 20_000_000;
  * @param where  name of the log, for errors
  * @throws InstanceError  that names the line or entry
  */
-export function ratesOfLog(text: string, where: string, options?: LogOptions): Float64Array {
-  return scheduleOfLog(text, where, options).rates;
+export function learningRatesFromLog(text: string, where: string, options?: LogOptions): Float64Array {
+  return parseScheduleLog(text, where, options).rates;
 }
 
-/** {@link ratesOfLog}, with what was read and what was assumed. */
-export function scheduleOfLog(text: string, where: string, { steps, column: wanted }: LogOptions = {}): LoggedSchedule {
+/** {@link learningRatesFromLog}, with what was read and what was assumed. */
+export function parseScheduleLog(
+  text: string,
+  where: string,
+  { steps, column: wanted }: LogOptions = {},
+): LoggedSchedule {
   if (text.includes('\0'))
     throw new InstanceError({
       where,

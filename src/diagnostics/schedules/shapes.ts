@@ -69,7 +69,7 @@ export const SHAPES: Readonly<Record<string, Shape>> = {
  * The rates of a schedule for each step: of a function of k and T, or of a named shape, with peak 1 but for what sampling
  * leaves out.
  */
-export function ratesOf(
+export function learningRates(
   schedule: string | ((k: number, T: number) => number),
   steps: number,
   options: ShapeOptions = {},

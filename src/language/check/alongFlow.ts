@@ -6,7 +6,7 @@ import { made, number } from '../syntax/astBuilders.js';
 import { readLines } from '../syntax/lines.js';
 import { read } from '../syntax/parser.js';
 import { isPoint, type Line, parts, type Tree } from '../syntax/tree.js';
-import type { Rules, Text } from './theoremSpec.js';
+import type { Rules, TheoremSpec } from './theoremSpec.js';
 
 type Setting = Extract<Line, { is: 'set' }>;
 
@@ -18,7 +18,7 @@ const isRate = (line: Line): line is Setting => line.is === 'set' && /'$/.test(l
  *
  * @throws DefinitionError for what has no derivative in terms of gradients
  */
-export function alongFlow(text: Text<Rules>, where: string): Text<Rules> {
+export function alongFlow(text: TheoremSpec<Rules>, where: string): TheoremSpec<Rules> {
   const lines = [text.method ?? []].flat();
   if (!lines.every((line) => typeof line === 'string') || !lines.some((line) => line.includes("'"))) return text;
   const all = readLines(lines as string[], { where: `${where}, method` });
@@ -50,17 +50,17 @@ export function alongFlow(text: Text<Rules>, where: string): Text<Rules> {
     ],
   });
   const flow: Method = Object.create(still, { latex: { value: latexOfLines(all) }, lines: { value: still.lines } });
-  const { claim, claims, wrong } = text;
+  const { claim, claims, mutants } = text;
   return {
     ...text,
     method: flow,
     ...(claim && { claim: said(claim) }),
-    ...(wrong && { wrong: keys(wrong) }),
+    ...(mutants && { mutants: keys(mutants) }),
     ...(claims && {
       claims: Object.fromEntries(
         Object.entries(claims).map(([name, one]) => [
           name,
-          { ...one, claim: said(one.claim), ...(one.wrong && { wrong: keys(one.wrong) }) },
+          { ...one, claim: said(one.claim), ...(one.mutants && { mutants: keys(one.mutants) }) },
         ]),
       ),
     }),

@@ -3,7 +3,7 @@ import { everyRun, type Quantifier, type Relation } from '../../simulation/theor
 import { textOf } from '../print/printer.js';
 import { read } from '../syntax/parser.js';
 import { parts, type Tree } from '../syntax/tree.js';
-import { symbolsOf } from './formula.js';
+import { freeSymbols } from './formula.js';
 
 /** What the text of a claim says: both sides, where it speaks, and how often it holds. */
 export interface ClaimParts {
@@ -30,7 +30,7 @@ export function claimOf(text: string, where: string): ClaimParts {
   const [statement, when] = split(text);
   const said = { ...statementOf(statement, where), when };
   // A formula that is none names the field it stands in.
-  for (const formula of [said.left, said.right, when ?? '1']) symbolsOf(formula, where);
+  for (const formula of [said.left, said.right, when ?? '1']) freeSymbols(formula, where);
   return said;
 }
 
@@ -121,7 +121,7 @@ export function variantOf(text: string, claim: ClaimParts, where: string): Parti
   const isWhole = claim.is === '<=>' ? is === '<=>' : is !== undefined && (isRelation(is) || is === '->');
   if (isWhole) return { when: claim.when, ...defined(claimOf(text, where)) };
   const right = statement && claim.quantifier.kind === 'in-expectation' ? withinMean(statement, where) : statement;
-  for (const formula of [right || '1', when ?? '1']) symbolsOf(formula, where);
+  for (const formula of [right || '1', when ?? '1']) freeSymbols(formula, where);
   return defined({ right: right || undefined, when });
 }
 

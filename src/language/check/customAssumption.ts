@@ -2,4 +2,4 @@
 export type OwnAssumption = string & { readonly own: true };
 
 /** An assumption of one's own among those of the handbook: assumes: [own('gentle(M)'), 'minimizer']. */
-export const own = (assumption: string): OwnAssumption => assumption as OwnAssumption;
+export const custom = (assumption: string): OwnAssumption => assumption as OwnAssumption;

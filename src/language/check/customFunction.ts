@@ -3,7 +3,7 @@ import { plainKernels } from '../../numerics/kernels.js';
 import { type Stream, stream } from '../../numerics/random.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import { written } from '../../problems/functions/fromFormula.js';
-import { choice, integer, list, record, type Shape, tuple } from '../../problems/generators.js';
+import { choice, type InstanceGenerator, integer, list, record, tuple } from '../../problems/generators.js';
 import type { Problem } from '../../problems/problem.js';
 import { type Scenario, scenario } from '../../problems/scenario.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
@@ -13,7 +13,7 @@ import { read } from '../syntax/parser.js';
 import { unread } from '../syntax/syntaxError.js';
 import { type Line, parts, replaced, type Tree } from '../syntax/tree.js';
 import type { OfCoordinates } from './coordinateMeasure.js';
-import { compile, symbolsOf } from './formula.js';
+import { compile, freeSymbols } from './formula.js';
 import { type FunctionText, functionText } from './functionText.js';
 import { listed, ruleOf, tableOf, wholeRange } from './parameters.js';
 import { symbolOf } from './scalarExpression.js';
@@ -76,7 +76,7 @@ export class OwnFunction {
         advice: 'Write x_i in a sum, |x| or <c, x>; or leave out d.',
       });
     const starts = listed(rules.x0).map((text) => ruleOf(this.entryOf('x0', text || START), at('parameters.x0')));
-    const isComputed = starts.some((one) => one.kind === 'formula' && symbolsOf(one.formula).length > 0);
+    const isComputed = starts.some((one) => one.kind === 'formula' && freeSymbols(one.formula).length > 0);
     this.start = isComputed ? listed(rules.x0).map((text) => read(text, { where: at('parameters.x0') })) : undefined;
     this.letters = [...numbers, ...lists, ...(isComputed ? [] : ['x0'])];
     const fields = this.letters.map((name) => {
@@ -97,7 +97,10 @@ export class OwnFunction {
     this.scenario = scenario<Data>({
       title: said['f(x)'] === undefined ? 'a start' : `f(x) = ${f}`,
       satisfies: said['x*'] === undefined ? '' : 'minimizer',
-      instance: record(Object.fromEntries(fields), dim === 1 ? {} : { d: [low, high] }) as unknown as Shape<Data>,
+      instance: record(
+        Object.fromEntries(fields),
+        dim === 1 ? {} : { d: [low, high] },
+      ) as unknown as InstanceGenerator<Data>,
       build: (data) => this.problem(data),
     }) as unknown as Scenario;
   }
@@ -256,12 +259,12 @@ export class OwnFunction {
     });
   }
 
-  private shapeOf(name: string, text?: string): Shape<number> {
+  private shapeOf(name: string, text?: string): InstanceGenerator<number> {
     const rule = text
       ? ruleOf(text, this.at(`parameters.${name}`))
       : this.rangeOf(name, name === 'x0' ? START : undefined);
     const number = (formula: string): number => {
-      if (symbolsOf(formula).length > 0)
+      if (freeSymbols(formula).length > 0)
         throw new DefinitionError({
           where: this.at(`parameters.${name}`),
           expected: 'numbers: the function is chosen before anything else',

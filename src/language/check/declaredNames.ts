@@ -2,7 +2,7 @@
 import { DefinitionError } from '../../common/errors.js';
 import { read } from '../syntax/parser.js';
 import { functions } from './functions.js';
-import type { Rules, Text } from './theoremSpec.js';
+import type { Rules, TheoremSpec } from './theoremSpec.js';
 
 /** Built-in names that take precedence over a declaration. */
 const CONSTANTS = ['pi', 'Infinity'];
@@ -14,7 +14,7 @@ const OF_METHODS = ['k', 'x'];
  * @throws DefinitionError if formulas would read a declared name as something else.
  */
 export function expectDeclarable(
-  { method, experiment, parameters = {}, where = {} }: Text<Rules>,
+  { method, experiment, parameters = {}, where = {} }: TheoremSpec<Rules>,
   at: (field: string) => string,
 ): void {
   const isOfData = !method && !experiment;

@@ -52,7 +52,7 @@ const applies = Object.fromEntries(Object.entries(functions).map(([name, { apply
 const symbols = new WeakMap<Tree, ReadonlySet<string>>();
 
 /** Free symbols of a formula, each once, in order of appearance. */
-export function symbolsOf(text: Formula, where = 'formula'): string[] {
+export function freeSymbols(text: Formula, where = 'formula'): string[] {
   const tree = treeOf(text, where);
   let found = symbols.get(tree);
   if (!found) symbols.set(tree, (found = new Set(parts(tree).flatMap((part) => symbolOf(part) ?? []))));

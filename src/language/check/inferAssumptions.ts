@@ -7,11 +7,11 @@ import type { Method } from '../../simulation/method.js';
 import { readLines } from '../syntax/lines.js';
 import { read } from '../syntax/parser.js';
 import { type Line, parts } from '../syntax/tree.js';
-import { symbolsOf } from './formula.js';
+import { freeSymbols } from './formula.js';
 import { renameIterate } from './iterateName.js';
 import { namedAsked } from './placeholders.js';
 import { letters } from './symbolTable.js';
-import type { AssumptionText, Text } from './theoremSpec.js';
+import type { AssumptionText, TheoremSpec } from './theoremSpec.js';
 
 /** A theorem as one line says it, to a program or to a page: about one method, with one claim. */
 export interface SaidTheorem {
@@ -26,7 +26,7 @@ export interface SaidTheorem {
 /** The same with what was left out. */
 export interface CompletedTheorem {
   /** What `theorem` takes. */
-  readonly text: Text<Readonly<Record<string, string>>>;
+  readonly text: TheoremSpec<Readonly<Record<string, string>>>;
   /** The file that says it. */
   readonly file: string;
   /** What nobody said, as it stands in the file: 'minimizer', 'eta: (0, 1/L]'. */
@@ -133,7 +133,7 @@ const namedMethod = (name: string): Method | undefined =>
 function lettersOf(method: string): string[] {
   const parameters = namedMethod(method)?.parameters;
   if (!parameters) return [...namedIn(readLines(method, { where: `method ${method}` })).open];
-  return Object.values(parameters).flatMap(([, formula]) => symbolsOf(formula));
+  return Object.values(parameters).flatMap(([, formula]) => freeSymbols(formula));
 }
 
 /** Open letters that a gradient is multiplied by: papers write alpha, gamma or t for eta. */
@@ -183,7 +183,7 @@ function fileOf({
   parameters,
   symbols,
   claim,
-}: SaidTheorem & Pick<Text<object>, 'symbols'>): string {
+}: SaidTheorem & Pick<TheoremSpec<object>, 'symbols'>): string {
   const name = namedMethod(method) && method;
   const record = (field: string, entries: object = {}): string[] => {
     const texts = Object.entries(entries).map(([key, text]) => `${key}: ${quoted(text)}`);

@@ -1,7 +1,7 @@
 import { DefinitionError } from '../../common/errors.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
-import { compile, symbolsOf } from './formula.js';
+import { compile, freeSymbols } from './formula.js';
 
 /**
  * How a parameter is chosen, as mathematics writes it: '(0, 2/L]' an interval, '1..6' whole numbers, '{0.1, 0.5}' one of
@@ -35,7 +35,7 @@ export function ruleOf(text: string | number, where: string): ParameterRule {
  */
 export function numberOf(text: string, where: string): number {
   if (text.trim() && !Number.isNaN(Number(text))) return Number(text);
-  const value = symbolsOf(text, where).length === 0 ? compile(text, float64, where)({}) : Number.NaN;
+  const value = freeSymbols(text, where).length === 0 ? compile(text, float64, where)({}) : Number.NaN;
   if (!Number.isNaN(value)) return value;
   throw new DefinitionError({
     where,

@@ -9,7 +9,7 @@ import { LINE_FIELDS } from './theoremSpec.js';
 const MOST = 4;
 
 /**
- * The lines of a claim's `because`, as they were written.
+ * The lines of a claim's `proofSketch`, as they were written.
  *
  * @param assumed  names of what the claim assumes
  * @throws DefinitionError for too many lines, one that is no formula, or one that needs what is not assumed
@@ -24,16 +24,16 @@ export function reasonedLines(
       where,
       expected: `${MOST} lines at most`,
       received: String(lines.length),
-      advice: 'A longer argument belongs in `about`.',
+      advice: 'A longer argument belongs in `notes`.',
     });
   for (const line of lines) {
-    checkDefinition(line, LINE_FIELDS, ['that', 'by'], where);
-    read(line.that, { where });
-    const strange = line.needs?.find((name) => !assumed.includes(name));
+    checkDefinition(line, LINE_FIELDS, ['statement', 'reason'], where);
+    read(line.statement, { where });
+    const strange = line.uses?.find((name) => !assumed.includes(name));
     if (strange !== undefined)
       throw new DefinitionError({
         where,
-        expected: `needs among what is assumed: ${assumed.join(', ') || 'nothing'}`,
+        expected: `\`uses\` to name only the assumptions: ${assumed.join(', ') || 'nothing'}`,
         received: `"${strange}"`,
         advice: didYouMean(strange, assumed).trim(),
       });

@@ -1,5 +1,14 @@
 import { DefinitionError } from '../../common/errors.js';
-import { choice, integer, list, positive, real, record, type Shape, where } from '../../problems/generators.js';
+import {
+  choice,
+  filter,
+  type InstanceGenerator,
+  integer,
+  list,
+  positive,
+  real,
+  record,
+} from '../../problems/generators.js';
 import { listed, numberOf, tableOf } from './parameters.js';
 
 type Item<L extends string> = L extends `${infer First}, ${infer Rest}`
@@ -25,14 +34,14 @@ export type Instance<F extends Fields> = { -readonly [K in Exclude<keyof F, Size
 export function shapeOf<F extends Fields>(
   fields: F,
   only: Readonly<Record<string, (instance: Instance<F>) => boolean>> = {},
-): Shape<Instance<F>> {
+): InstanceGenerator<Instance<F>> {
   const split = Object.entries(fields).map(([name, text]) => ({ name, ...tableOf(text) }));
   const sizes = new Set(split.flatMap(({ lengths }) => lengths));
   const data = split
     .filter(({ name }) => !sizes.has(name))
     .map(({ name, item, lengths }) => [
       name,
-      lengths.reduceRight((inner, length) => list(length, inner), itemOf(item, name) as Shape<unknown>),
+      lengths.reduceRight((inner, length) => list(length, inner), itemOf(item, name) as InstanceGenerator<unknown>),
     ]);
   const ranges = [...sizes].map((size) => {
     const [, low, high] =
@@ -40,11 +49,13 @@ export function shapeOf<F extends Fields>(
       misread(size, "a length such as '1..4'", fields[size]);
     return [size, [Number(low), Number(high)]];
   });
-  const whole = record(Object.fromEntries(data), Object.fromEntries(ranges)) as unknown as Shape<Instance<F>>;
-  return Object.entries(only).reduce((shape, [words, test]) => where(shape, words, test), whole);
+  const whole = record(Object.fromEntries(data), Object.fromEntries(ranges)) as unknown as InstanceGenerator<
+    Instance<F>
+  >;
+  return Object.entries(only).reduce((shape, [words, test]) => filter(shape, words, test), whole);
 }
 
-function itemOf(text: string, name: string): Shape<never> | Shape<number> {
+function itemOf(text: string, name: string): InstanceGenerator<never> | InstanceGenerator<number> {
   const number = (one: string): number => numberOf(one, `instance.${name}`);
   const [, options] = /^\{(.*)\}$/.exec(text) ?? [];
   if (options) {
@@ -65,11 +76,11 @@ export function between(
   low: number,
   high: number,
   open: { readonly low: boolean; readonly high: boolean },
-): Shape<number> {
+): InstanceGenerator<number> {
   const closed = low > 0 && high > 10 * low ? positive(low, high) : real(low, high);
   if (!open.low && !open.high) return closed;
   const isInside = (x: number): boolean => (!open.low || x > low) && (!open.high || x < high);
-  return where(closed, `a number in ${open.low ? '(' : '['}${low}, ${high}${open.high ? ')' : ']'}`, isInside);
+  return filter(closed, `a number in ${open.low ? '(' : '['}${low}, ${high}${open.high ? ')' : ']'}`, isInside);
 }
 
 function misread(name: string, expected: string, received = 'nothing'): never {

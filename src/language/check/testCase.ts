@@ -1,24 +1,24 @@
 import { DefinitionError, shown } from '../../common/errors.js';
 import { AXES } from '../../problems/assumption.js';
-import type { Placed } from '../../problems/scenario.js';
-import type { Case } from '../../simulation/theorem.js';
+import type { ScenarioInstance } from '../../problems/scenario.js';
+import type { TestCase } from '../../simulation/theorem.js';
 
 /** Values of symbols: parameters, T, and constants said to be other than they are. */
 export type Values = Readonly<Record<string, number>>;
 
 /** Where a theorem is tried: instances of scenarios or of its own experiment, and values of symbols. */
 export interface Place {
-  readonly placed: readonly Placed[];
+  readonly placed: readonly ScenarioInstance[];
   /** Coordinates, of letters that have them: x0. */
   readonly lists?: Lists;
   readonly own?: unknown;
   readonly values: Values;
 }
-export type Placeable = Placed | Place;
+export type Placeable = ScenarioInstance | Place;
 type Lists = Readonly<Record<string, Table>>;
 type Table = readonly number[] | readonly Table[];
 
-const isPlaced = (part: object): part is Placed => 'scenario' in part;
+const isPlaced = (part: object): part is ScenarioInstance => 'scenario' in part;
 export const isPlace = (part: object): part is Place => 'placed' in part;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
@@ -55,7 +55,7 @@ function expectPart(part: unknown): void {
 
 /** `on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { eta: 0.5, T: 10 })`; later values win. */
 export function on(...parts: readonly (Placeable | Readonly<Record<string, number | Lists[string]>>)[]): Place {
-  const placed: Placed[] = [];
+  const placed: ScenarioInstance[] = [];
   const values: Record<string, number> = {};
   const lists: Record<string, Lists[string]> = {};
   let own: unknown;
@@ -75,7 +75,7 @@ export function on(...parts: readonly (Placeable | Readonly<Record<string, numbe
 }
 
 /** The engine's case: parameters by name, and the rest told as constants. */
-export function caseOf(place: Placeable, parameters: readonly string[]): Case {
+export function caseOf(place: Placeable, parameters: readonly string[]): TestCase {
   const { placed, own, values } = on(place);
   const pick = (wanted: boolean): Values =>
     Object.fromEntries(Object.entries(values).filter(([name]) => parameters.includes(name) === wanted));

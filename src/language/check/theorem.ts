@@ -8,13 +8,13 @@ import { everyLine, namedIn, partsIn, proximalStep } from '../../simulation/comp
 import { type Measure, withoutPenalty } from '../../simulation/measure.js';
 import { expectParameters, type Method, type MethodText, methodOf, type Tuned } from '../../simulation/method.js';
 import {
+  type Ablation,
   averagedIn,
-  type Case,
   type Claim,
-  type Counterexample,
   type Extreme,
   type Mutant,
   type Proof,
+  type TestCase,
   type Theorem,
 } from '../../simulation/theorem.js';
 import { textOf } from '../print/printer.js';
@@ -34,7 +34,7 @@ import { FUNCTION_FIELDS, OwnFunction } from './customFunction.js';
 import { expectDeclarable } from './declaredNames.js';
 import { isOwnFunction } from './derivedSymbol.js';
 import { dimension } from './dimension.js';
-import { symbolsOf } from './formula.js';
+import { freeSymbols } from './formula.js';
 import { functions } from './functions.js';
 import { expectData, GivenData } from './givenData.js';
 import { renameIterate } from './iterateName.js';
@@ -48,20 +48,21 @@ import { treeOf } from './scalarExpression.js';
 import { type Letter, letterOf, letters } from './symbolTable.js';
 import { caseOf, isPlace, on, type Placeable, type Values } from './testCase.js';
 import {
+  type AblationSpec,
   type AnyExperiment,
   CLAIM_FIELDS,
-  type ClaimText,
-  ERRATUM_FIELDS,
-  type Erratum,
+  type ClaimSpec,
+  FALSE_CLAIM_FIELDS,
+  type FalseClaimSpec,
   INVARIANT_FIELDS,
+  MUTANT_FIELDS,
   PROOF_FIELDS,
-  type ProofText,
+  type ProofSpec,
   type Rules,
-  type Text,
+  type TestCases,
   THEOREM_FIELDS,
-  type TriedPlaces,
+  type TheoremSpec,
   WITHOUT_FIELDS,
-  type Without,
 } from './theoremSpec.js';
 
 /** A claim of which it is not yet known what is measured. */
@@ -71,7 +72,7 @@ type EngineClaim = Omit<Claim, 'nonNegative'>;
 interface Read extends ClaimParts {
   readonly name?: string;
   readonly at: string;
-  readonly text: ClaimText<Rules>;
+  readonly text: ClaimSpec<Rules>;
   /** Whether the sides were written the other way round. */
   readonly isTurned: boolean;
 }
@@ -82,7 +83,7 @@ const OPERANDS = /‹[^›]*›\w*|[\d.]+(?:e[-+]?\d+(?!\w))?|[a-z_]\w*'*/gi;
 /** Steps planned where a theorem does not say. */
 const HORIZON = '1..40';
 
-/** What `attained` promises: a bound that is a thousandth smaller is refuted there. */
+/** What `attainedAt` promises: a bound that is a thousandth smaller is refuted there. */
 const ATTAINED = 0.999;
 
 /** Points of a family of places that are tried. */
@@ -94,16 +95,16 @@ const FAMILY = 5;
  * @throws DefinitionError that names the field
  */
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
-  text: Text<P, V>,
+  text: TheoremSpec<P, V>,
 ): Theorem {
   checkFields(text, THEOREM_FIELDS, titled(text), 'the fields of a theorem');
   const spec = renameIterate({ ...text, ...namedAsked(text.method, text.parameters) });
   const named = { parameters: spelled(spec.parameters), symbols: spelled(spec.symbols), where: spelled(spec.where) };
-  return new Reader(alongFlow(defined({ ...spec, ...named }) as unknown as Text<Rules>, titled(text))).theorem();
+  return new Reader(alongFlow(defined({ ...spec, ...named }) as unknown as TheoremSpec<Rules>, titled(text))).theorem();
 }
 
 /** Letters that are above 0: constants of the assumptions, and parameters that say so. */
-const positiveIn = ({ assumes, parameters = {} }: Text<Rules>): ReadonlySet<string> =>
+const positiveIn = ({ assumes, parameters = {} }: TheoremSpec<Rules>): ReadonlySet<string> =>
   new Set([
     ...named(assumes).flatMap((one) => requirement(one).symbols),
     ...Object.entries(parameters).flatMap(([name, rule]) => (/^(\(0,|[\d.]+$)/.test(String(rule)) ? name : [])),
@@ -161,7 +162,7 @@ class Reader {
   /** What it is about, where it has neither method nor experiment. */
   private readonly data?: GivenData;
 
-  constructor(private readonly text: Text<Rules>) {
+  constructor(private readonly text: TheoremSpec<Rules>) {
     this.expectClaim();
     const { where: all = {}, parameters = {}, claims = {}, symbols = {} } = text;
     this.functions = madeOfOthers(all, named(text.assumes), (field) => this.at(field));
@@ -279,14 +280,14 @@ class Reader {
     const published = this.published();
     const evidence = claims.map((claim, index) => this.evidenceOf(claim, index));
     // Beside several claims, evidence is about any of them.
-    const shared = text.claims ? this.nearly(text.attained, ATTAINED, this.at('attained'), { anyClaim: true }) : [];
+    const shared = text.claims ? this.nearly(text.attainedAt, ATTAINED, this.at('attained'), { anyClaim: true }) : [];
     const mutants = [...evidence.flatMap((one) => one.mutants), ...shared];
     const spoken = [...claims, ...published, ...extremes, ...mutants].flatMap((said) =>
       [said.left, said.right, 'when' in said ? said.when : undefined].flatMap((formula) =>
-        formula ? symbolsOf(formula) : [],
+        formula ? freeSymbols(formula) : [],
       ),
     );
-    for (const { text, at } of claims) spoken.push(...symbolsOf(this.scaleOf(text.scale, at, text.claim) ?? '1'));
+    for (const { text, at } of claims) spoken.push(...freeSymbols(this.scaleOf(text.scale, at, text.claim) ?? '1'));
     const ends = method && spoken.some((symbol) => this.isOfEnds(symbol)) ? this.tuned(method) : undefined;
     if (method) this.refuseNames(ends ? spoken.filter((symbol) => !this.isOfEnds(symbol)) : spoken);
     const steps = ends ? undefined : method;
@@ -302,17 +303,17 @@ class Reader {
     const silent = this.silent([...spoken, ...this.parameters], measures);
     const tight = [
       ...evidence.flatMap((one) => one.tight),
-      ...shared.map(({ on }) => on as Case),
-      ...this.cases(text.tried, this.at('tried')),
+      ...shared.map(({ on }) => on as TestCase),
+      ...this.cases(text.examples, this.at('examples')),
     ];
     const sizes = new Set(measures.filter(({ signed }) => !signed).map(({ symbol }) => symbol));
     const judged = [...claims.map((claim) => this.judgedAs(claim)), ...published];
     const where = this.data?.where ?? [text.when ?? []].flat().map((condition) => this.said(condition, 'when'));
-    const named = [...spoken, ...where.flatMap((one) => symbolsOf(one)), ...this.parameters, ...this.constants];
+    const named = [...spoken, ...where.flatMap((one) => freeSymbols(one)), ...this.parameters, ...this.constants];
     return {
       title: text.title ?? text.claim ?? 'without a title',
-      says: text.says,
-      about: text.about,
+      summary: text.summary,
+      notes: text.notes,
       sources: [text.source ?? []].flat(),
       assumptions: this.assumed,
       ...(steps ? this.tuned(steps) : { with: {} }),
@@ -346,17 +347,17 @@ class Reader {
       extremes,
       tight,
       mutants,
-      counterexamples: [
+      ablations: [
         ...claims.flatMap((claim, index) => this.withouts(claim, tight, { claim: index })),
         ...(text.claims && claims.length > 0
           ? this.withouts(
-              { ...claims[0], at: this.at(''), text: { ...(text as ClaimText<Rules>), claim: claims[0].text.claim } },
+              { ...claims[0], at: this.at(''), text: { ...(text as ClaimSpec<Rules>), claim: claims[0].text.claim } },
               tight,
               { anyClaim: true },
             )
           : []),
       ],
-      why: text.why ?? {},
+      skipReasons: text.skipReasons ?? {},
     };
   }
 
@@ -377,10 +378,10 @@ class Reader {
   }
 
   private expectClaim(): void {
-    const { claim, claims: several, errata } = this.text;
+    const { claim, claims: several, falseClaims } = this.text;
     if (claim !== undefined && several !== undefined)
       this.refuse(this.at('claims'), 'either claim or claims', 'both', 'Give the one claim a name among the others.');
-    if (claim === undefined && Object.keys({ ...several, ...errata }).length === 0)
+    if (claim === undefined && Object.keys({ ...several, ...falseClaims }).length === 0)
       this.refuse(this.at(''), 'a claim', 'none', "Write claim: 'gap <= ...'.");
   }
 
@@ -393,13 +394,13 @@ class Reader {
     for (const { name, at, text } of [...one, ...named]) {
       if (typeof text.claim !== 'string') this.refuse(at, "a claim such as 'gap <= ...'", shown(text.claim));
       const written = this.said(text.claim!, name === undefined ? 'claim' : `claims.${name}`);
-      if (/^(min\[|sup\[)/.test(written)) extremes.push(this.extreme(written, name, at, text as ClaimText<Rules>));
+      if (/^(min\[|sup\[)/.test(written)) extremes.push(this.extreme(written, name, at, text as ClaimSpec<Rules>));
       else {
         const read = this.afterAStep(this.stepByStep(claimOf(written, at)), text.claim!, at);
         const said = this.decided(this.onData(read), read);
         const turned = this.turned(said);
         // Beside several claims, a scale is that of each equality which has none.
-        const own = { ...(said.is === '=' && { scale: this.text.scale }), ...text } as ClaimText<Rules>;
+        const own = { ...(said.is === '=' && { scale: this.text.scale }), ...text } as ClaimSpec<Rules>;
         claims.push({ name, at, text: own, ...turned, isTurned: turned !== said });
       }
     }
@@ -409,7 +410,7 @@ class Reader {
   /** What speaks of x+ is judged once that is known: not at the start. Where it speaks of the step before, too, that says so. */
   private afterAStep(said: ClaimParts, written: string, where: string): ClaimParts {
     const { left, right, when } = said;
-    const spoken = [left, right, when ?? '1'].flatMap((formula) => symbolsOf(formula));
+    const spoken = [left, right, when ?? '1'].flatMap((formula) => freeSymbols(formula));
     if (this.data || spoken.some((symbol) => symbol.endsWith('Prev')) || !aheadIn(written, where, this.speaker))
       return said;
     return { ...said, when: when ? `(${when}) and k >= 1` : 'k >= 1' };
@@ -419,7 +420,7 @@ class Reader {
   private stepByStep(said: ClaimParts): ClaimParts {
     const { quantifier, right } = said;
     const isBefore = (symbol: string): boolean => symbol.endsWith('Prev') && this.measureOf(base(symbol)) !== undefined;
-    if (quantifier.kind !== 'in-expectation' || !symbolsOf(right).some(isBefore)) return said;
+    if (quantifier.kind !== 'in-expectation' || !freeSymbols(right).some(isBefore)) return said;
     return { ...said, quantifier: { ...quantifier, isOfBothSides: true } };
   }
 
@@ -443,7 +444,8 @@ class Reader {
 
   /** A claim about where runs lead says nothing just where they stop leading there: there it is up to rounding. */
   private decided<S extends Partial<ClaimParts>>(said: S, { left, right, is }: ClaimParts): S {
-    const isAboutEnds = is === '<=>' && [left, right].some((side) => symbolsOf(side).some((one) => this.isOfEnds(one)));
+    const isAboutEnds =
+      is === '<=>' && [left, right].some((side) => freeSymbols(side).some((one) => this.isOfEnds(one)));
     if (!isAboutEnds) return said;
     const away = `abs(${RATE} - 1) > ${UNDECIDED}`;
     return { ...said, when: said.when ? `(${said.when}) and ${away}` : away };
@@ -469,7 +471,9 @@ class Reader {
     const other = { '<=': '>=', '>=': '<=' } as const;
     if (!this.text.method || quantifier.kind !== 'every-run' || (is !== '<=' && is !== '>=')) return said;
     const measured = (formula: string): boolean =>
-      symbolsOf(formula).some((symbol) => base(symbol) in this.sequences || this.measureOf(base(symbol)) !== undefined);
+      freeSymbols(formula).some(
+        (symbol) => base(symbol) in this.sequences || this.measureOf(base(symbol)) !== undefined,
+      );
     return measured(left) || !measured(right) ? said : { ...said, left: right, is: other[is], right: left };
   }
 
@@ -477,34 +481,34 @@ class Reader {
     written: string,
     name: string | undefined,
     at: string,
-    { wrong = {}, says, unproved }: ClaimText<Rules>,
+    { mutants = {}, summary, unproved }: ClaimSpec<Rules>,
   ): Extreme {
     const why = (reason: unknown): string =>
-      typeof reason === 'string' ? reason : this.refuse(`${at}.wrong`, 'words of what is wrong', shown(reason));
+      typeof reason === 'string' ? reason : this.refuse(`${at}.mutants`, 'words of what is wrong', shown(reason));
     return {
       ...extremalOf(written, at),
       name,
-      says,
+      summary,
       unproved,
-      wrong: Object.fromEntries(Object.entries(wrong).map(([right, reason]) => [this.written(right), why(reason)])),
+      mutants: Object.fromEntries(Object.entries(mutants).map(([right, reason]) => [this.written(right), why(reason)])),
     };
   }
 
   private published(): EngineClaim[] {
-    return Object.entries(this.text.errata ?? {}).map(([claim, one]) => {
-      const at = this.at(`errata["${claim}"]`);
-      const text: Erratum = typeof one === 'string' ? { source: one } : one;
-      checkFields(text, ERRATUM_FIELDS, at);
+    return Object.entries(this.text.falseClaims ?? {}).map(([claim, one]) => {
+      const at = this.at(`falseClaims["${claim}"]`);
+      const text: FalseClaimSpec = typeof one === 'string' ? { source: one } : one;
+      checkFields(text, FALSE_CLAIM_FIELDS, at);
       if (!text.source) this.refuse(at, 'a source', 'none', 'Say who published it.');
       const { source, assumes } = text;
-      const read = this.afterAStep(claimOf(this.said(claim, `errata["${claim}"]`), at), claim, at);
+      const read = this.afterAStep(claimOf(this.said(claim, `falseClaims["${claim}"]`), at), claim, at);
       const said = this.measured(read, text, at, claim);
       return {
         ...said,
         original: originalClaim(claim, said),
         assumes: named(assumes),
         expected: 'violated',
-        says: source.startsWith('folklore') ? source : `published: ${source}`,
+        summary: source.startsWith('folklore') ? source : `published: ${source}`,
       };
     });
   }
@@ -539,7 +543,7 @@ class Reader {
     if (next) this.ahead.set(name, next);
     const isMeasured = (symbol = ''): boolean =>
       sequences.includes(symbol) || (!this.valued.has(symbol) && this.measureOf(symbol) !== undefined);
-    const symbols = symbolsOf(meaning);
+    const symbols = freeSymbols(meaning);
     const then = (ending: string, step: string): void => {
       const tree = replaced(treeOf(meaning), (part) => {
         if (part.is !== 'name') return undefined;
@@ -601,7 +605,7 @@ class Reader {
     return { method: method.method, with: this.each(method.with) };
   }
 
-  private case(place: Placeable, where: string): Case {
+  private case(place: Placeable, where: string): TestCase {
     const [least, most] = this.horizon();
     const told = this.text.parameters?.T !== undefined && least === most ? on({ T: most }, place) : on(place);
     const whole = this.function?.placed(told, where) ?? this.data?.placed(told) ?? told;
@@ -613,7 +617,7 @@ class Reader {
   }
 
   /** The places of some evidence; of a family those at a few values of the parameters, all over their ranges. */
-  private cases(evidence: TriedPlaces<Rules> | undefined, where: string): Case[] {
+  private cases(evidence: TestCases<Rules> | undefined, where: string): TestCase[] {
     if (evidence === undefined) return [];
     if (typeof evidence !== 'function' || isPlace(evidence) || 'scenario' in evidence)
       return [evidence].flat().map((place) => this.case(place as Placeable, where));
@@ -626,42 +630,39 @@ class Reader {
   }
 
   /** Places where a bound smaller by a factor must be refuted. */
-  private nearly(
-    evidence: TriedPlaces<Rules> | undefined,
-    factor: number,
-    where: string,
-    of: Partial<Mutant>,
-  ): Mutant[] {
+  private nearly(evidence: TestCases<Rules> | undefined, factor: number, where: string, of: Partial<Mutant>): Mutant[] {
     const why = factor === ATTAINED ? 'attained there' : `measured/bound is at least ${factor} there`;
     return this.cases(evidence, where).map((on) => ({ ...of, factor, on, why }));
   }
 
-  private evidenceOf(claim: Read, index: number): { mutants: Mutant[]; tight: Case[] } {
+  private evidenceOf(claim: Read, index: number): { mutants: Mutant[]; tight: TestCase[] } {
     const { at, text } = claim;
-    const near = Object.entries(text.near ?? {}).flatMap(([ratio, evidence]) => {
+    const near = Object.entries(text.tightness ?? {}).flatMap(([ratio, evidence]) => {
       if (!(Number(ratio) > 0 && Number(ratio) < 1))
-        this.refuse(`${at}.near`, 'a ratio below 1 for each place', `"${ratio}"`, 'At 1 it is attained.');
-      return this.nearly(evidence, Number(ratio), `${at}.near`, { claim: index });
+        this.refuse(`${at}.tightness`, 'a ratio below 1 for each place', `"${ratio}"`, 'At 1 it is attained.');
+      return this.nearly(evidence, Number(ratio), `${at}.tightness`, { claim: index });
     });
-    const attained = this.nearly(text.attained, ATTAINED, `${at}.attained`, { claim: index });
-    const wrong = Object.entries(text.wrong ?? {}).map(([variant, reason]): Mutant => {
-      const { why, fails } = typeof reason === 'string' ? { why: reason, fails: undefined } : reason;
-      const edits = this.variantOf(variant, claim, `${at}.wrong`);
-      return { ...edits, claim: index, why, ...(fails && { on: this.case(fails, `${at}.wrong`) }) };
+    const attained = this.nearly(text.attainedAt, ATTAINED, `${at}.attainedAt`, { claim: index });
+    const wrong = Object.entries(text.mutants ?? {}).map(([variant, reason]): Mutant => {
+      if (typeof reason !== 'string') checkFields(reason, MUTANT_FIELDS, `${at}.mutants`);
+      const { reason: why, counterexample } =
+        typeof reason === 'string' ? { reason, counterexample: undefined } : reason;
+      const edits = this.variantOf(variant, claim, `${at}.mutants`);
+      return { ...edits, claim: index, why, ...(counterexample && { on: this.case(counterexample, `${at}.mutants`) }) };
     });
-    const tight = [...attained, ...near].map(({ on }) => on as Case);
+    const tight = [...attained, ...near].map(({ on }) => on as TestCase);
     // An equality is attained wherever it holds: there is no smaller bound to refute.
     const isBound = claim.is === '<=' || claim.is === '>=';
     return { tight, mutants: [...(isBound ? [...attained, ...near] : []), ...wrong] };
   }
 
   private judgedAs({ text, name, at, isTurned, ...said }: Read): EngineClaim {
-    const { says, unproved, assumes } = text;
-    const proof = text.proof && ([text.proof].flat() as ProofText[]).map((part) => this.proofOf(part, `${at}.proof`));
+    const { summary, unproved, assumes } = text;
+    const proof = text.proof && ([text.proof].flat() as ProofSpec[]).map((part) => this.proofOf(part, `${at}.proof`));
     // A single claim is the theorem: what it says and assumes stands there.
-    const own = name === undefined ? { assumes: [] } : { name, says, assumes: named(assumes) };
+    const own = name === undefined ? { assumes: [] } : { name, summary, assumes: named(assumes) };
     const assumed = [...this.assumed, ...own.assumes].map((one) => requirement(one).property);
-    const because = text.because && reasonedLines(text.because, assumed, `${at}.because`);
+    const because = text.proofSketch && reasonedLines(text.proofSketch, assumed, `${at}.proofSketch`);
     return defined({
       ...this.measured(said, text, at, text.claim),
       ...own,
@@ -669,22 +670,29 @@ class Reader {
       expected: 'holds' as const,
       unproved,
       proof,
-      because,
+      proofSketch: because,
     });
   }
 
   /** A claim with how closely it is measured, and against what. */
   private measured(
     said: ClaimParts,
-    { given, scale, tolerance, surrogate }: Pick<ClaimText<Rules>, 'given' | 'scale' | 'tolerance' | 'surrogate'>,
+    {
+      samplingBound,
+      scale,
+      tolerance,
+      finiteHorizonClaim,
+    }: Pick<ClaimSpec<Rules>, 'samplingBound' | 'scale' | 'tolerance' | 'finiteHorizonClaim'>,
     at: string,
     written?: string,
   ): ClaimParts & Pick<EngineClaim, 'scale' | 'tolerance'> {
-    const bound = (text: string): string => this.data?.said(text, `${at}.given`) ?? this.written(text);
-    const sure = given ? givenOf(given, said.quantifier, `${at}.given`, bound) : said.quantifier;
+    const bound = (text: string): string => this.data?.said(text, `${at}.samplingBound`) ?? this.written(text);
+    const sure = samplingBound
+      ? givenOf(samplingBound, said.quantifier, `${at}.samplingBound`, bound)
+      : said.quantifier;
     const quantifier =
-      surrogate && sure.kind === 'with-probability'
-        ? ({ kind: 'almost-surely', delta: sure.delta, surrogate } as const)
+      finiteHorizonClaim && sure.kind === 'with-probability'
+        ? ({ kind: 'almost-surely', delta: sure.delta, surrogate: finiteHorizonClaim } as const)
         : sure;
     if (tolerance !== undefined && said.is !== '=' && quantifier.kind !== 'rate')
       throw new DefinitionError({
@@ -701,7 +709,7 @@ class Reader {
     return scale ? this.saidAt(scale, `${at}.scale`, claim) : undefined;
   }
 
-  private proofOf(text: ProofText, where: string): Proof {
+  private proofOf(text: ProofSpec, where: string): Proof {
     checkFields(text, PROOF_FIELDS, where);
     const { region, scale, largest, invariant, ...formulas } = text;
     if (invariant) checkFields(invariant, INVARIANT_FIELDS, `${where}.invariant`);
@@ -717,25 +725,25 @@ class Reader {
   }
 
   /** @param tight  places that the theorem names, where a change to what is done fails if it says nowhere else */
-  private withouts(claim: Read, tight: readonly Case[], of: Partial<Counterexample>): Counterexample[] {
-    const asked = [claim.left, claim.right].flatMap((side) => symbolsOf(side));
+  private withouts(claim: Read, tight: readonly TestCase[], of: Partial<Ablation>): Ablation[] {
+    const asked = [claim.left, claim.right].flatMap((side) => freeSymbols(side));
     const isOfEnds = asked.some((symbol) => this.isOfEnds(symbol));
     return Object.entries(claim.text.without ?? {}).flatMap(([drops, examples]) =>
-      ([examples].flat() as Without[]).map((example) => {
+      ([examples].flat() as AblationSpec[]).map((example) => {
         const where = `${claim.at}.without["${drops}"]`;
         checkFields(example, WITHOUT_FIELDS, where);
-        const { why, fails, instead, method, but, parameters } = example;
-        const experiment = but
-          ? this.text.experiment?.but(but as never)
+        const { reason, counterexample, claim: instead, method, variant, parameters } = example;
+        const experiment = variant
+          ? this.text.experiment?.but(variant as never)
           : (this.remade(example, where) ?? example.experiment);
         const isChanged = method ?? experiment ?? parameters;
-        if (!fails && !(isChanged && tight.length > 0))
-          this.refuse(where, 'a place where the claim fails then', 'none', 'Write fails: on(...).');
+        if (!counterexample && !(isChanged && tight.length > 0))
+          this.refuse(where, 'a place where the claim fails then', 'none', 'Write counterexample: on(...).');
         return {
           ...of,
           drops,
-          why,
-          on: fails ? this.case(fails, where) : tight,
+          why: reason,
+          on: counterexample ? this.case(counterexample, where) : tight,
           ...(this.data?.when.includes(drops) && { when: this.whenWithout(drops, claim) }),
           ...(instead && this.variantOf(instead, claim, where)),
           ...(method && (isOfEnds ? { observe: settling(this.tuned(method), asked).observe } : this.tuned(method))),
@@ -754,7 +762,7 @@ class Reader {
   }
 
   /** The data of the theorem, where some of its letters are made in another way. */
-  private remade({ where: changes }: Without, at: string): AnyExperiment | undefined {
+  private remade({ where: changes }: AblationSpec, at: string): AnyExperiment | undefined {
     if (!changes) return undefined;
     if (!this.data)
       this.refuse(`${at}.where`, 'a theorem about data', 'one of a method', 'Change its method or parameters.');

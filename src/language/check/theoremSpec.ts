@@ -32,67 +32,68 @@ export type Source = Key | `${Key}, ${string}` | `${'derived here' | 'folklore' 
 export type Rules = Readonly<Record<string, string | number>>;
 
 /** A place, several, or a family with one for every value of the parameters, of which the engine tries a few. */
-export type TriedPlaces<P> =
+export type TestCases<P> =
   | Placeable
   | readonly Placeable[]
   | ((at: { readonly [K in keyof P | 'T']: number }) => Placeable);
 
 /** Words alone where the runs made anyway refute it; else where it fails as well. */
-type Reason = string | { readonly why: string; readonly fails: Placeable };
+type Reason = string | { readonly reason: string; readonly counterexample: Placeable };
 
-export interface ClaimText<P, V = object> {
+export interface ClaimSpec<P, V = object> {
   /** 'gap <= L*D^2 / (4*k*h + 2) when k >= 1'; E[...], P[...] >= 1 - delta, <=>, ->, min[c] sup[...] */
   readonly claim: string;
   /** What this claim says, in words. */
-  readonly says?: string;
+  readonly summary?: string;
   /** What of it only numbers support, without a proof: 'the margin for short runs'. */
   readonly unproved?: string;
   /** What this claim assumes beyond the theorem. */
   readonly assumes?: readonly AssumptionText[];
   /** 'E[x^2] <= ...', 'Var[x] <= ...' or 'a <= x <= b': what judging an expectation by samples needs. */
-  readonly given?: string;
+  readonly samplingBound?: string;
   /** Of a claim about the infinite run: what it comes to in a finite one. */
-  readonly surrogate?: string;
+  readonly finiteHorizonClaim?: string;
   /** What an equality is measured against. */
   readonly scale?: string;
   /** Relative accuracy of a limit. */
   readonly tolerance?: number;
   /** False variants, whole or only what differs, each with what is wrong in it. All must be refuted. */
-  readonly wrong?: Readonly<Record<string, Reason>>;
+  readonly mutants?: Readonly<Record<string, Reason>>;
   /** Where measured/bound is at least 0.999: a thousandth less must be refuted there. */
-  readonly attained?: TriedPlaces<P>;
+  readonly attainedAt?: TestCases<P>;
   /** Where measured/bound is at least this: { 0.9: place }. */
-  readonly near?: Readonly<Record<number, TriedPlaces<P>>>;
+  readonly tightness?: Readonly<Record<number, TestCases<P>>>;
   /** Why it holds for every k, checked in exact arithmetic. */
-  readonly proof?: ProofText | readonly ProofText[];
+  readonly proof?: ProofSpec | readonly ProofSpec[];
   /** Why it holds, for readers: four lines at most. Where they are missing, the page takes them from `proof`. */
-  readonly because?: readonly ReasonedLine[];
+  readonly proofSketch?: readonly ReasonedLine[];
   /** By what is dropped: an assumption or a parameter by its name, several with commas, or a part of the method. */
-  readonly without?: Readonly<Record<string, Without<V> | readonly Without<V>[]>>;
+  readonly without?: Readonly<Record<string, AblationSpec<V> | readonly AblationSpec<V>[]>>;
 }
 
 /** A published claim that is false, where its source is not all there is to say. */
-export interface Erratum extends Pick<ClaimText<never>, 'assumes' | 'given' | 'scale' | 'surrogate' | 'tolerance'> {
+export interface FalseClaimSpec
+  extends Pick<ClaimSpec<never>, 'assumes' | 'samplingBound' | 'scale' | 'finiteHorizonClaim' | 'tolerance'> {
   readonly source: Source;
 }
 
 /** A proof as a paper prints it: a potential that never grows, and by what the inequalities that show it are multiplied. */
-export interface ProofText extends Omit<Proof, 'region'> {
+export interface ProofSpec extends Omit<Proof, 'region'> {
   /** Of a part: the piece of a parameter's range that it is about, { eta: '(0, 2/(mu + L)]' }. */
   readonly region?: Rules;
 }
 
 /** What happens without an assumption, a condition or a part of the method. */
-export interface Without<V = object> {
-  readonly why: string;
+export interface AblationSpec<V = object> {
+  readonly reason: string;
   /** Where the claim fails then. Of a change to what is done it may be missing: one of the places that the theorem names will do. */
-  readonly fails?: Placeable;
+  readonly counterexample?: Placeable;
   /** What is otherwise in the theorem's experiment. */
-  readonly but?: NoInfer<Partial<V>>;
+  readonly variant?: NoInfer<Partial<V>>;
   /** Letters that are made in another way, in a theorem about data. */
   readonly where?: Readonly<Record<string, string>>;
   /** The claim in another form, where its own has no meaning or does not reach. */
-  readonly instead?: string;
+  readonly claim?: string;
   readonly method?: MethodText;
   readonly experiment?: AnyExperiment;
   readonly parameters?: Rules;
@@ -108,13 +109,13 @@ export type AnyExperiment<V = never> = Pick<Experiment, 'observe' | 'precision'>
  * A theorem with one claim holds its fields itself. With several, evidence that stands here is about any of them. What is
  * said for readers may be missing in a file of one's own; the handbook wants title, says, source, and words for each letter.
  */
-export interface Text<P, V = object> extends Partial<ClaimText<P, V>> {
+export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   /** At most 45 characters: lists show it. */
   readonly title?: string;
   /** What is claimed, as a headline without letters: a sentence one can disagree with. */
-  readonly says?: string;
+  readonly summary?: string;
   /** Notes for readers who want more. */
-  readonly about?: string;
+  readonly notes?: string;
   readonly source?: Source | readonly Source[];
   /** One of the library, or lines: 'x+ = x - eta*∇f(x)'. */
   readonly method?: MethodText;
@@ -129,13 +130,13 @@ export interface Text<P, V = object> extends Partial<ClaimText<P, V>> {
   readonly when?: string | readonly string[];
   /** Measures made in this file; those of the library are found by their symbols. */
   readonly measures?: readonly Measure[];
-  readonly claims?: Readonly<Record<string, ClaimText<P, V>>>;
+  readonly claims?: Readonly<Record<string, ClaimSpec<P, V>>>;
   /** Published claims that are false, each with its source, or { source, scale, ... } as in a claim. All must be refuted. */
-  readonly errata?: Readonly<Record<string, Source | Erratum>>;
+  readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
   /** More places to try and to show, of which nothing is promised. */
-  readonly tried?: TriedPlaces<P>;
-  /** Why a rung does not apply, where the engine can't know. */
-  readonly why?: Theorem['why'];
+  readonly examples?: TestCases<P>;
+  /** Why a stage does not apply, where the engine can't know. */
+  readonly skipReasons?: Theorem['skipReasons'];
 }
 
 const formulas = recordOf(formula, 'a formula');
@@ -157,36 +158,38 @@ const evidence: Check = either(
 );
 
 /** The fields of a claim with what each holds, for those who write without a compiler. */
-export const CLAIM_FIELDS: Readonly<Record<keyof ClaimText<Rules>, Check>> = {
+export const CLAIM_FIELDS: Readonly<Record<keyof ClaimSpec<Rules>, Check>> = {
   claim: text,
-  says: text,
+  summary: text,
   unproved: text,
   assumes: listOf(text, "a list such as ['convex', 'smooth(L)']"),
-  given: text,
-  surrogate: text,
+  samplingBound: text,
+  finiteHorizonClaim: text,
   scale: text,
   tolerance: number,
-  wrong: recordOf(either(text, record, ''), 'what is wrong'),
-  attained: evidence,
-  near: recordOf(evidence, 'a place'),
-  without: recordOf(either(record, listOf(record, ''), ''), '{ fails: place, why: text }'),
+  mutants: recordOf(either(text, record, ''), 'what is wrong'),
+  attainedAt: evidence,
+  tightness: recordOf(evidence, 'a place'),
+  without: recordOf(either(record, listOf(record, ''), ''), "{ counterexample: on(...), reason: '...' }"),
   proof: either(record, listOf(record, ''), '{ potential, step, end }, or a list of such parts'),
-  because: listOf(record, 'a list of lines { that, by, needs }'),
+  proofSketch: listOf(record, 'a list of lines { statement, reason, uses }'),
 };
+
+export const MUTANT_FIELDS: Readonly<Record<string, Check>> = { reason: text, counterexample: code };
 
 export const LINE_FIELDS: Readonly<Record<keyof ReasonedLine, Check>> = {
-  that: text,
-  by: text,
-  needs: listOf(text, "a list such as ['convex', 'smooth']"),
+  statement: text,
+  reason: text,
+  uses: listOf(text, "a list such as ['convex', 'smooth']"),
 };
 
-const { assumes, given, scale, surrogate, tolerance } = CLAIM_FIELDS;
-export const ERRATUM_FIELDS: Readonly<Record<keyof Erratum, Check>> = {
+const { assumes, samplingBound, scale, finiteHorizonClaim, tolerance } = CLAIM_FIELDS;
+export const FALSE_CLAIM_FIELDS: Readonly<Record<keyof FalseClaimSpec, Check>> = {
   source: text,
   assumes,
-  given,
+  samplingBound,
   scale,
-  surrogate,
+  finiteHorizonClaim,
   tolerance,
 };
 
@@ -196,7 +199,7 @@ export const INVARIANT_FIELDS: Readonly<Record<keyof Invariant, Check>> = {
   step: formulas,
 };
 
-export const PROOF_FIELDS: Readonly<Record<keyof ProofText, Check>> = {
+export const PROOF_FIELDS: Readonly<Record<keyof ProofSpec, Check>> = {
   ...INVARIANT_FIELDS,
   terms: formulas,
   always: formulas,
@@ -207,7 +210,7 @@ export const PROOF_FIELDS: Readonly<Record<keyof ProofText, Check>> = {
   largest: number,
 };
 
-export const THEOREM_FIELDS: Readonly<Record<keyof Text<Rules>, Check>> = {
+export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> = {
   title: text,
   source: texts,
   method: isMethod,
@@ -216,21 +219,21 @@ export const THEOREM_FIELDS: Readonly<Record<keyof Text<Rules>, Check>> = {
   when: texts,
   where: recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"),
   symbols: recordOf(text, 'words'),
-  about: text,
+  notes: text,
   measures: listOf(record, 'a list of measures'),
   claims: record,
-  errata: recordOf(either(text, record, ''), 'who published it'),
-  tried: evidence,
-  why: record,
+  falseClaims: recordOf(either(text, record, ''), 'who published it'),
+  examples: evidence,
+  skipReasons: record,
   ...CLAIM_FIELDS,
 };
 
-export const WITHOUT_FIELDS: Readonly<Record<keyof Without, Check>> = {
-  why: text,
-  fails: code,
-  but: record,
+export const WITHOUT_FIELDS: Readonly<Record<keyof AblationSpec, Check>> = {
+  reason: text,
+  counterexample: code,
+  variant: record,
   where: recordOf(text, 'a formula'),
-  instead: text,
+  claim: text,
   method: isMethod,
   experiment,
   parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),

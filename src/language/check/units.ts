@@ -9,7 +9,7 @@ import { symbolOf, treeOf, unknownSymbol } from './scalarExpression.js';
 export type Unit = Dimension | 'zero';
 
 /** Unit of a formula; throws a FormulaError that names the two sides that don't fit. */
-export function dimensionOf(text: string, symbols: Readonly<Record<string, string>>, where = 'formula'): Unit {
+export function unitsOf(text: string, symbols: Readonly<Record<string, string>>, where = 'formula'): Unit {
   return new Units(text, symbols, where).of(treeOf(text, where));
 }
 

@@ -35,7 +35,7 @@ interface Written {
 }
 
 /** LaTeX of a formula of numbers, with what its names stand for in their place. */
-export function latexOf(text: string, meanings: Meanings = {}): string {
+export function toLatex(text: string, meanings: Meanings = {}): string {
   const tree = treeOf(text);
   return latexOfTree(inFull(tree, meanings), numbersIn(tree, meanings));
 }

@@ -1,9 +1,9 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const boundedBelow = assumption({
   axis: 'objective',
   definition: 'f is bounded below, with f* known; it need not be attained.',
   holds: 'f(x) >= f*',
-  implies: [rule(['minimizer'], 'bounded-below', () => [])],
+  implies: [implication(['minimizer'], 'bounded-below', () => [])],
 });

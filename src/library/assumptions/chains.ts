@@ -1,6 +1,6 @@
 import type { Stream } from '../../numerics/random.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { World } from '../../problems/problemSetup.js';
 import { sampledPoints } from './pairs.js';
 
@@ -35,7 +35,7 @@ export const chain = assumption({
   latex:
     'f(x) = \\tfrac L8 \\bigl(y_1^2 + \\textstyle\\sum_i (y_i - y_{i+1})^2 + y_d^2\\bigr),\\; y = x - x^\\star,\\; x_i^\\star \\propto d + 1 - i',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'exact' }],
-  implies: [rule(['chain'], 'convex', () => []), rule(['chain'], 'smooth', ([L]) => [L])],
+  implies: [implication(['chain'], 'convex', () => []), implication(['chain'], 'smooth', ([L]) => [L])],
   audit(world, [L], stream) {
     const { dim, minimizer } = world.objective!;
     const bent = minimizer?.findIndex(
@@ -55,7 +55,10 @@ export const stiffChain = assumption({
     { symbol: 'L', dimension: 'F/X^2', is: 'exact' },
     { symbol: 'mu', dimension: 'F/X^2', is: 'exact' },
   ],
-  implies: [rule(['stiff-chain'], 'strongly-convex', ([, mu]) => [mu]), rule(['stiff-chain'], 'smooth', ([L]) => [L])],
+  implies: [
+    implication(['stiff-chain'], 'strongly-convex', ([, mu]) => [mu]),
+    implication(['stiff-chain'], 'smooth', ([L]) => [L]),
+  ],
   audit(world, [L, mu], stream) {
     const root = Math.sqrt(L / mu);
     const q = (root - 1) / (root + 1);
@@ -73,7 +76,7 @@ export const resisting = assumption({
     'x_0 - x* are equal. Of several largest the subgradient names the first, so that k of them say nothing about the others.',
   latex: 'f(x) = G \\max\\bigl(\\max_i (x - x^\\star)_i,\\; \\|x - x_0\\| - D\\bigr)',
   constants: [{ symbol: 'G', dimension: 'F/X', is: 'exact' }],
-  implies: [rule(['resisting'], 'convex', () => []), rule(['resisting'], 'lipschitz', ([G]) => [G])],
+  implies: [implication(['resisting'], 'convex', () => []), implication(['resisting'], 'lipschitz', ([G]) => [G])],
   audit(world, [G], stream) {
     const { minimizer, objective, start } = world.objective!;
     if (!objective || !minimizer) return 'the problem gives no minimizer';

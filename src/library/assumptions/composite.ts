@@ -2,7 +2,7 @@ import { plainKernels } from '../../numerics/kernels.js';
 import type { Stream } from '../../numerics/random.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
 import { rounding, sampledPoints, scalars } from './pairs.js';
 
@@ -76,7 +76,7 @@ export const constrained = assumption({
   axis: 'objective',
   definition: 'x* minimizes f over a closed convex set that contains x_0, and the projection onto it is exact.',
   latex: 'x^\\star \\in \\arg\\min_{x \\in X} f(x),\\quad x_0 \\in X \\text{ closed and convex}',
-  implies: [rule(['constrained'], 'composite', () => [])],
+  implies: [implication(['constrained'], 'composite', () => [])],
   audit(world, constants, stream, subject) {
     const problem = world.objective;
     if (!problem?.proximal) return 'the problem has no feasible set';

@@ -1,13 +1,13 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const convex = assumption({
   axis: 'objective',
   definition: 'f lies above its tangents, those of every subgradient.',
   holds: 'f(y) >= f(x) + <∇f(x), y - x>',
   implies: [
-    rule(['convex@each'], 'convex', () => []),
+    implication(['convex@each'], 'convex', () => []),
     // A minimizer leaves no direction in which it curves down.
-    rule(['quadratic', 'minimizer'], 'convex', () => []),
+    implication(['quadratic', 'minimizer'], 'convex', () => []),
   ],
 });

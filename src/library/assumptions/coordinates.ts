@@ -1,6 +1,6 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { auditPairs, rounding } from './pairs.js';
 
 export const coordinates = assumption({
@@ -19,7 +19,7 @@ export const coordinateSmooth = assumption({
     { symbol: 'L', dimension: 'F/X^2', is: 'upper' },
     { symbol: 'n', dimension: '1', is: 'exact' },
   ],
-  implies: [rule(['coordinate-smooth'], 'coordinates', ([, n]) => [n])],
+  implies: [implication(['coordinate-smooth'], 'coordinates', ([, n]) => [n])],
   audit(world, [L, n], stream, subject) {
     const { dim, objective } = world.objective ?? {};
     if (dim !== n) return `there are ${dim} coordinates, not ${n}`;

@@ -1,12 +1,12 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { sampledPoints } from './pairs.js';
 
 export const diagonalQuadratic = assumption({
   axis: 'objective',
   definition: 'f(x) = 1/2 sum_i lambda_i (x_i - c_i)^2: each coordinate is an eigendirection.',
   latex: 'f(x) = \\tfrac12 \\textstyle\\sum_i \\lambda_i (x_i - c_i)^2',
-  implies: [rule(['diagonal-quadratic'], 'quadratic', () => [])],
+  implies: [implication(['diagonal-quadratic'], 'quadratic', () => [])],
   audit(world, _constants, stream) {
     const problem = world.objective;
     const diagonal = problem?.objective?.diagonal;
@@ -27,7 +27,7 @@ export const distinctCurvatures = assumption({
   definition: 'f is a quadratic whose Hessian has at most m different eigenvalues.',
   latex: '|\\{\\lambda_i\\}| \\le m',
   constants: [{ symbol: 'm', dimension: '1', is: 'exact' }],
-  implies: [rule(['distinct-curvatures'], 'quadratic', () => [])],
+  implies: [implication(['distinct-curvatures'], 'quadratic', () => [])],
   audit({ objective }, [m]) {
     const spectrum = objective?.objective?.diagonal?.spectrum;
     if (!spectrum) return 'the problem gives no spectrum';

@@ -1,6 +1,6 @@
 import { smallestEigenvalue } from '../../numerics/spectrum.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { audited, rounding, sampledPoints } from './pairs.js';
 
 export const isotropic = assumption({
@@ -9,12 +9,12 @@ export const isotropic = assumption({
   holds: '∇f(x) - ∇f(y) = h*(x - y)',
   constants: { h: 'exact' },
   implies: [
-    rule(['isotropic'], 'quadratic', () => []),
-    rule(['isotropic'], 'strongly-convex', ([h]) => [h]),
-    rule(['isotropic'], 'smooth', ([h]) => [h]),
-    rule(['isotropic@each'], 'quadratic@each', () => []),
-    rule(['isotropic@each'], 'convex@each', () => []),
-    rule(['isotropic@each'], 'smooth@each', ([h]) => [h]),
+    implication(['isotropic'], 'quadratic', () => []),
+    implication(['isotropic'], 'strongly-convex', ([h]) => [h]),
+    implication(['isotropic'], 'smooth', ([h]) => [h]),
+    implication(['isotropic@each'], 'quadratic@each', () => []),
+    implication(['isotropic@each'], 'convex@each', () => []),
+    implication(['isotropic@each'], 'smooth@each', ([h]) => [h]),
   ],
 });
 
@@ -23,9 +23,9 @@ export const quadraticForm = assumption({
   definition: 'f(x) = 1/2 (x - b)^T A (x - b), with the positive definite matrix A and the center b given.',
   latex: 'f(x) = \\tfrac12 (x - b)^\\top A (x - b),\\; A \\succ 0',
   implies: [
-    rule(['quadratic-form'], 'quadratic', () => []),
-    rule(['quadratic-form@each'], 'quadratic@each', () => []),
-    rule(['quadratic-form@each'], 'convex@each', () => []),
+    implication(['quadratic-form'], 'quadratic', () => []),
+    implication(['quadratic-form@each'], 'quadratic@each', () => []),
+    implication(['quadratic-form@each'], 'convex@each', () => []),
   ],
   audit(world, _constants, stream, subject) {
     for (const objective of audited(world, subject)) {
@@ -53,7 +53,7 @@ export const meanSquaredSmooth = assumption({
   holds: 'mean_i |∇f_i(x) - ∇f_i(y)|^2 <= Lt^2*|x - y|^2',
   constants: { Lt: 'upper' },
   implies: [
-    rule(['mean-squared-smooth'], 'smooth', ([Lt]) => [Lt]),
-    rule(['smooth@each'], 'mean-squared-smooth', ([L]) => [L]),
+    implication(['mean-squared-smooth'], 'smooth', ([Lt]) => [Lt]),
+    implication(['smooth@each'], 'mean-squared-smooth', ([L]) => [L]),
   ],
 });

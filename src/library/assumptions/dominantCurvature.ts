@@ -1,6 +1,6 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 /** Shares of the largest curvature that the others keep between. */
 const OTHERS = [0.3, 0.75] as const;
@@ -14,9 +14,9 @@ export const dominantCurvature = assumption({
     'h = \\lambda_1 > \\tfrac43 \\lambda_2,\\; \\lambda_d \\ge 0.3\\, h,\\; \\langle x_0 - x^\\star, v_1\\rangle \\ne 0',
   constants: [{ symbol: 'h', dimension: 'F/X^2', is: 'exact' }],
   implies: [
-    rule(['dominant-curvature'], 'quadratic', () => []),
-    rule(['dominant-curvature'], 'smooth', ([h]) => [h]),
-    rule(['dominant-curvature'], 'strongly-convex', ([h]) => [OTHERS[0] * h]),
+    implication(['dominant-curvature'], 'quadratic', () => []),
+    implication(['dominant-curvature'], 'smooth', ([h]) => [h]),
+    implication(['dominant-curvature'], 'strongly-convex', ([h]) => [OTHERS[0] * h]),
   ],
   audit(world, [h], stream) {
     const problem = world.objective;

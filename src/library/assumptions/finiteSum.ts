@@ -1,6 +1,6 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
 import { dot, rounding, sampledPoints } from './pairs.js';
 
@@ -53,7 +53,7 @@ export const varianceAtMinimizer = assumption({
   definition: 'The gradients of the components at x* have mean square at most sigma^2.',
   holds: 'mean_i |∇f_i(x*)|^2 <= sigma2',
   constants: { sigma2: 'upper' },
-  implies: [rule(['interpolation'], 'variance-at-minimizer', () => [0])],
+  implies: [implication(['interpolation'], 'variance-at-minimizer', () => [0])],
 });
 
 export const storedPoints = assumption({
@@ -73,7 +73,7 @@ export const expectedSmoothness = assumption({
   definition: 'The closer f(x) is to f*, the closer the gradients of the components are to those at x*.',
   holds: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*L*(f(x) - f*)',
   constants: { L: 'upper' },
-  implies: [rule(['convex@each', 'smooth@each', 'minimizer'], 'expected-smoothness', (_convex, [L]) => [L])],
+  implies: [implication(['convex@each', 'smooth@each', 'minimizer'], 'expected-smoothness', (_convex, [L]) => [L])],
 });
 
 export const componentMinima = assumption({

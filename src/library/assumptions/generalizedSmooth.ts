@@ -1,10 +1,10 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const generalizedSmooth = assumption({
   axis: 'objective',
   definition: 'The curvature of f is at most L0 + L1 ||grad f(x)||: it may grow with the gradient.',
   holds: '|∇f(x) - ∇f(y)| <= (L0 + L1*|∇f(x)|)*exp(L1*|x - y|)*|x - y|',
   constants: { L0: 'upper', L1: 'upper' },
-  implies: [rule(['smooth'], 'generalized-smooth', ([L]) => [L, 0])],
+  implies: [implication(['smooth'], 'generalized-smooth', ([L]) => [L, 0])],
 });

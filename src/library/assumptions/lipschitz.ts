@@ -1,5 +1,5 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const lipschitz = assumption({
   axis: 'objective',
@@ -7,5 +7,8 @@ export const lipschitz = assumption({
   // Steps are measured in D/G. A constant function is Lipschitz for any G, and is to say one above 0.
   holds: ['|∇f(x)| <= G', 'G > 0'],
   constants: { G: 'upper' },
-  implies: [rule(['lipschitz'], 'lipschitz@set', ([G]) => [G]), rule(['lipschitz@each'], 'lipschitz', ([G]) => [G])],
+  implies: [
+    implication(['lipschitz'], 'lipschitz@set', ([G]) => [G]),
+    implication(['lipschitz@each'], 'lipschitz', ([G]) => [G]),
+  ],
 });

@@ -1,7 +1,7 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import type { Stream } from '../../numerics/random.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
 import { difference, dot } from './pairs.js';
 
@@ -26,7 +26,7 @@ export const nearestMinimizer = assumption({
   axis: 'objective',
   definition: 'Of all minimizers, x* is the one nearest to x_0.',
   latex: 'x^\\star = \\operatorname{argmin}\\{\\|x - x_0\\| : f(x) = f^\\star\\}',
-  implies: [rule(['strongly-convex', 'minimizer'], 'nearest-minimizer', () => [])],
+  implies: [implication(['strongly-convex', 'minimizer'], 'nearest-minimizer', () => [])],
   audit(world, _constants, stream) {
     const problem = world.objective;
     if (!problem?.minimizer || problem.minimum === undefined) return 'the problem gives no minimizer';

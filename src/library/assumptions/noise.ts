@@ -1,5 +1,5 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const unbiased = assumption({
   axis: 'noise',
@@ -12,14 +12,14 @@ export const boundedVariance = assumption({
   definition: 'The stochastic gradient is off by sigma at most in the mean square, in total over the coordinates.',
   holds: 'E[|g(x) - ∇f(x)|^2] <= sigma2',
   constants: { sigma2: 'upper' },
-  implies: [rule(['additive-noise'], 'bounded-variance', ([sigma2]) => [sigma2])],
+  implies: [implication(['additive-noise'], 'bounded-variance', ([sigma2]) => [sigma2])],
 });
 
 export const sameNoise = assumption({
   axis: 'noise',
   definition: 'One sample can be asked at two points, and has the same noise at both.',
   holds: 'g(x) - ∇f(x) = g(y) - ∇f(y)',
-  implies: [rule(['additive-noise'], 'same-noise', () => [])],
+  implies: [implication(['additive-noise'], 'same-noise', () => [])],
 });
 
 export const additiveNoise = assumption({

@@ -1,7 +1,7 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { difference, dot, sampledPoints, scalars } from './pairs.js';
 
 export const normSmooth = assumption({
@@ -12,9 +12,9 @@ export const normSmooth = assumption({
   latex: '\\|\\nabla f(x) - \\nabla f(y)\\|_* \\le C\\,\\|x - y\\|',
   constants: [{ symbol: 'C', dimension: 'F/X^2', is: 'upper' }],
   implies: [
-    rule(['norm-smooth'], 'curvature', ([C]) => [C]),
+    implication(['norm-smooth'], 'curvature', ([C]) => [C]),
     // Nesterov, Introductory lectures on convex optimization, 2004, Theorem 2.1.5, whose proof holds in any norm.
-    rule(['convex', 'curvature'], 'norm-smooth', (_, [C]) => [C]),
+    implication(['convex', 'curvature'], 'norm-smooth', (_, [C]) => [C]),
   ],
   /** Along steepest directions, vertices of the ball: what a Hessian makes of a step is largest at one of them. */
   audit(world, [C], stream) {

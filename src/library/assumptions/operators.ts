@@ -1,13 +1,13 @@
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
-import { type Rule, rule } from '../../problems/facts.js';
+import { implication, type Rule } from '../../problems/facts.js';
 import type { Operator } from '../../problems/problem.js';
 import { difference, scalars } from './pairs.js';
 
 /** The same implication for a bare property and for the operators A and B. */
-function implication(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule[] {
+function forEachOperator(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule[] {
   return ['', '@A', '@B'].map((subject) =>
-    rule(
+    implication(
       premises.map((premise) => premise + subject),
       conclusion + subject,
       constants,
@@ -26,7 +26,7 @@ export const stronglyMonotone = assumption({
   definition: 'The operator is maximal monotone, and still is without mu times the point.',
   holds: '<A(x) - A(y), x - y> >= mu*|x - y|^2',
   constants: { mu: 'lower' },
-  implies: implication(['strongly-monotone'], 'monotone', () => []),
+  implies: forEachOperator(['strongly-monotone'], 'monotone', () => []),
 });
 
 export const cocoercive = assumption({
@@ -35,8 +35,8 @@ export const cocoercive = assumption({
   holds: '<A(x) - A(y), x - y> >= beta*|A(x) - A(y)|^2',
   constants: { beta: 'lower' },
   implies: [
-    ...implication(['cocoercive'], 'monotone', () => []),
-    ...implication(['cocoercive'], 'lipschitz-operator', ([beta]) => [1 / beta]),
+    ...forEachOperator(['cocoercive'], 'monotone', () => []),
+    ...forEachOperator(['cocoercive'], 'lipschitz-operator', ([beta]) => [1 / beta]),
   ],
 });
 

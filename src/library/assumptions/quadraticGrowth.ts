@@ -1,5 +1,5 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { difference, dot, sampledPoints } from './pairs.js';
 
 export const quadraticGrowth = assumption({
@@ -8,7 +8,7 @@ export const quadraticGrowth = assumption({
     'f(x) - f* >= mu/2 dist(x, X*)^2 below the level of the start, for the distance to the set X* of minimizers.',
   latex: 'f(x) - f^\\star \\ge \\tfrac{\\mu}{2}\\,\\mathrm{dist}(x, X^\\star)^2 \\text{ where } f(x) \\le f(x_0)',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
-  implies: [rule(['pl', 'minimizer'], 'quadratic-growth', ([mu]) => [mu])],
+  implies: [implication(['pl', 'minimizer'], 'quadratic-growth', ([mu]) => [mu])],
   /** Problems with more minimizers than one grow because they are PL, which is tried itself. */
   audit(world, [mu], stream) {
     const { facts, minimizer, minimum, objective } = world.objective!;

@@ -1,12 +1,12 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const scaleInvariant = assumption({
   axis: 'objective',
   definition: 'Weights that feed a normalization: only their direction matters.',
   holds: 'f(c*x) = f(x) when c > 0',
   constants: {},
-  implies: [rule(['scale-invariant@each'], 'scale-invariant', () => [])],
+  implies: [implication(['scale-invariant@each'], 'scale-invariant', () => [])],
 });
 
 export const sphereSmooth = assumption({

@@ -3,7 +3,7 @@ import type { Stream } from '../../numerics/random.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
 import { dot, sampledPoints, scalars } from './pairs.js';
 
@@ -37,7 +37,9 @@ export const nondegenerateMinimizer = assumption({
   definition: 'A local minimizer x* is known, and f curves at least mu there: grad f(x*) = 0 and H(x*) >= mu I.',
   latex: '\\nabla f(x^\\star) = 0,\\; \\nabla^2 f(x^\\star) \\succeq \\mu I',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
-  implies: [rule(['strongly-convex', 'twice-differentiable', 'minimizer'], 'nondegenerate-minimizer', ([mu]) => [mu])],
+  implies: [
+    implication(['strongly-convex', 'twice-differentiable', 'minimizer'], 'nondegenerate-minimizer', ([mu]) => [mu]),
+  ],
   audit(world, [mu], stream) {
     const problem = world.objective;
     if (!problem?.objective || !problem.minimizer) return 'the problem gives no minimizer';

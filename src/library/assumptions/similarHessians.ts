@@ -1,10 +1,10 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const similarHessians = assumption({
   axis: 'objective',
   definition: 'Hessians of the components are within delta of their mean, in the mean square.',
   holds: 'mean_i |∇f_i(x) - ∇f_i(y) - ∇f(x) + ∇f(y)|^2 <= delta^2*|x - y|^2',
   constants: { delta: 'upper' },
-  implies: [rule(['strongly-convex@each', 'smooth@each'], 'similar-hessians', ([mu], [L]) => [(L - mu) / 2])],
+  implies: [implication(['strongly-convex@each', 'smooth@each'], 'similar-hessians', ([mu], [L]) => [(L - mu) / 2])],
 });

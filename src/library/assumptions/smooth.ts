@@ -1,10 +1,10 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const smooth = assumption({
   axis: 'objective',
   definition: 'The gradient is L-Lipschitz.',
   holds: '|∇f(x) - ∇f(y)| <= L*|x - y|',
   constants: { L: 'upper' },
-  implies: [rule(['smooth@each'], 'smooth', ([L]) => [L])],
+  implies: [implication(['smooth@each'], 'smooth', ([L]) => [L])],
 });

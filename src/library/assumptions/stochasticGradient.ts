@@ -1,6 +1,6 @@
 import type { Stream } from '../../numerics/random.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import type { World } from '../../problems/problemSetup.js';
 
 /** Draws in which signs are counted. */
@@ -19,7 +19,7 @@ export const boundedSecondMoment = assumption({
   definition: 'The stochastic gradient is at most G long in the mean square, at every (feasible) point.',
   holds: 'E[|g(x)|^2] <= G^2',
   constants: { G: 'upper' },
-  implies: [rule(['surely-bounded-gradient'], 'bounded-second-moment', ([G]) => [G])],
+  implies: [implication(['surely-bounded-gradient'], 'bounded-second-moment', ([G]) => [G])],
 });
 
 export const surelyBoundedGradient = assumption({
@@ -34,7 +34,7 @@ export const boundedNoise = assumption({
   definition: 'Every stochastic gradient is off by B at most, in every run.',
   holds: '|g(x) - ∇f(x)| <= B',
   constants: { B: 'upper' },
-  implies: [rule(['bounded-noise'], 'bounded-variance', ([B]) => [B * B * (1 + Number.EPSILON)])],
+  implies: [implication(['bounded-noise'], 'bounded-variance', ([B]) => [B * B * (1 + Number.EPSILON)])],
 });
 
 export const symmetricNoise = assumption({

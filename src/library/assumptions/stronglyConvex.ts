@@ -1,5 +1,5 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const stronglyConvex = assumption({
   axis: 'objective',
@@ -7,9 +7,9 @@ export const stronglyConvex = assumption({
   holds: 'f(y) >= f(x) + <∇f(x), y - x> + mu/2*|y - x|^2',
   constants: { mu: 'lower' },
   implies: [
-    rule(['strongly-convex'], 'convex', () => []),
-    rule(['strongly-convex'], 'pl', ([mu]) => [mu]),
-    rule(['strongly-convex@each'], 'strongly-convex', ([mu]) => [mu]),
-    rule(['strongly-convex@each'], 'convex@each', () => []),
+    implication(['strongly-convex'], 'convex', () => []),
+    implication(['strongly-convex'], 'pl', ([mu]) => [mu]),
+    implication(['strongly-convex@each'], 'strongly-convex', ([mu]) => [mu]),
+    implication(['strongly-convex@each'], 'convex@each', () => []),
   ],
 });

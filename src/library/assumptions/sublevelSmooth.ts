@@ -1,6 +1,6 @@
 import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 import { difference, dot, sampledPoints } from './pairs.js';
 
 /** Points looked at on a segment to see whether it stays below the level of the start. */
@@ -13,7 +13,7 @@ export const sublevelSmooth = assumption({
     'a gradient step of length below 2/L can not leave the set.',
   latex: '\\|\\nabla f(x) - \\nabla f(y)\\| \\le L\\,\\|x - y\\| \\text{ for } [x, y] \\subseteq \\{f \\le f(x_0)\\}',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
-  implies: [rule(['smooth'], 'sublevel-smooth', ([L]) => [L])],
+  implies: [implication(['smooth'], 'sublevel-smooth', ([L]) => [L])],
   audit(world, [L], stream) {
     const problem = world.objective;
     if (!problem?.objective) return 'the problem has no objective';

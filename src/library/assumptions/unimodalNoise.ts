@@ -1,5 +1,5 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 const DRAWS = 20000;
 /** Bins of |xi| in which the density is compared, up to four standard deviations. */
@@ -11,7 +11,7 @@ export const unimodalNoise = assumption({
     'Every coordinate of g - grad f(x) has a law that is symmetric and densest at 0, with a standard deviation of at most sigma.',
   latex: '\\xi_{k,i} \\sim -\\xi_{k,i} \\text{ unimodal},\\; \\mathbb E\\,\\xi_{k,i}^2 \\le \\sigma^2',
   constants: [{ symbol: 'sigma', dimension: 'F/X', is: 'upper' }],
-  implies: [rule(['unimodal-noise'], 'symmetric-noise', () => [])],
+  implies: [implication(['unimodal-noise'], 'symmetric-noise', () => [])],
   audit({ noise }, [sigma], stream) {
     const { additive } = noise ?? {};
     if (!additive) return 'the noise is not additive';

@@ -1,10 +1,10 @@
 import { assumption } from '../../problems/assumption.js';
-import { rule } from '../../problems/facts.js';
+import { implication } from '../../problems/facts.js';
 
 export const weaklyConvex = assumption({
   axis: 'objective',
   definition: 'f + rho/2 ||x||^2 is convex.',
   holds: 'f(y) >= f(x) + <∇f(x), y - x> - rho/2*|y - x|^2',
   constants: { rho: 'upper' },
-  implies: [rule(['smooth'], 'weakly-convex', ([L]) => [L])],
+  implies: [implication(['smooth'], 'weakly-convex', ([L]) => [L])],
 });

@@ -3,12 +3,12 @@ import type { Method, Tuned } from '../../simulation/method.js';
 import { gradientDescent } from '../methods/gradientSteps.js';
 import { experiment } from './experiment.js';
 import { outcomes } from './outcomes.js';
-import { times } from './vectors.js';
+import { tabulate } from './vectors.js';
 
 const tuned = (method: Method | Tuned): Tuned => ('method' in method ? method : { method, with: {} });
 
 /** Two runs of a method on one function, from its start and from another point: how far apart they are after each step. */
-export function twoStarts(of: Method | Tuned) {
+export function coupledRuns(of: Method | Tuned) {
   const { method, with: parameters } = tuned(of);
   const runs = experiment({
     instance: { other: '[-3, 3]^m', m: '1..3' },
@@ -34,7 +34,7 @@ export function twoStarts(of: Method | Tuned) {
  * and with the same random choices; and gradient descent on both. Means are taken over all orders in which examples may be
  * drawn, and `gap`, the risk less the empirical risk, also over all samples of two examples that are equally likely.
  */
-export function neighbours(of: Method | Tuned) {
+export function neighbouringDatasetRuns(of: Method | Tuned) {
   const { method, with: parameters } = tuned(of);
   return experiment({
     instance: { n: '2..3', sample: '0..2^n', place: '0..2', by: '0..2' },
@@ -44,7 +44,7 @@ export function neighbours(of: Method | Tuned) {
       const n = drawn.length;
       const sample = drawn.map((z) => z % oracle.components);
       const other = sample.with(place % n, by % oracle.components);
-      const orders = outcomes(times(n, Number), number('T'));
+      const orders = outcomes(tabulate(n, Number), number('T'));
       const add = (terms: readonly Scalar[]): Scalar => terms.reduce((sum, term) => A.add(sum, term), A.of(0));
       const mean = (terms: readonly Scalar[]): Scalar => A.div(add(terms), A.of(terms.length));
       // Where a run ends is a matter of the examples it draws, whichever sample they come from.
@@ -80,7 +80,7 @@ export function neighbours(of: Method | Tuned) {
         separation: mean(distances),
         largest: distances.reduce((most, distance) => (A.compare(distance, most) > 0 ? distance : most)),
         gap: mean(gaps),
-        sumEta: add(times(number('T'), (k) => formula(eta, { k }))),
+        sumEta: add(tabulate(number('T'), (k) => formula(eta, { k }))),
       };
     },
   });

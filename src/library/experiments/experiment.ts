@@ -5,13 +5,13 @@ import type { Stream, Streams } from '../../numerics/random.js';
 import { matrices } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
 import { slowestMode } from '../../numerics/spectrum.js';
-import type { Shape } from '../../problems/generators.js';
+import type { InstanceGenerator } from '../../problems/generators.js';
 import type { World } from '../../problems/problemSetup.js';
 import type { Method, Oracle } from '../../simulation/method.js';
 import type { Observation, ObserveContext, ObservedRow } from '../../simulation/theorem.js';
 import { stepMap } from '../methods/stepMap.js';
-import { apply, settledCovariance } from './matrices.js';
-import { plus, product, type Rows, sum } from './vectors.js';
+import { apply, stationaryCovariance } from './matrices.js';
+import { addScaled, product, type Rows, sum } from './vectors.js';
 
 /** What a run is given beside its instance. */
 export interface Setup<V> extends ObserveContext {
@@ -73,7 +73,7 @@ interface Definition<F extends Fields, V> {
 export interface Experiment<F extends Fields = never, V = never> {
   (instance: Instance<F>): Place;
   but(changes: Partial<V>): Experiment<F, V>;
-  readonly shape?: Shape<Instance<F>>;
+  readonly shape?: InstanceGenerator<Instance<F>>;
   readonly precision?: 'any';
   observe(world: World, context: ObserveContext): Observation;
 }
@@ -187,7 +187,7 @@ class Setting<V> implements Setup<V> {
         const strikes = noise().map((all) => kept.map((i) => A.toNumber(all[i])));
         const added = kept.map((_, i) => kept.map((_, j) => sum(strikes.map((one) => one[i] * one[j]))));
         const at = kept.indexOf(placeOf(name));
-        return settledCovariance(
+        return stationaryCovariance(
           kept.map((i) => kept.map((j) => M[i][j])),
           added,
         )[at][at];
@@ -263,11 +263,11 @@ function restOf(M: Rows, b: readonly number[], from: readonly number[], rate: nu
   let [power, added] = [M, b];
   let left = Math.max(M.length, Math.log(RESTS) / Math.log(rate));
   for (; left > 2 * M.length; left /= 2) {
-    added = plus(apply(power, added), 1, added);
+    added = addScaled(apply(power, added), 1, added);
     power = product(power, power);
   }
   let z = [...from];
-  for (; left > 0; left--) z = plus(apply(power, z), 1, added);
+  for (; left > 0; left--) z = addScaled(apply(power, z), 1, added);
   return z;
 }
 

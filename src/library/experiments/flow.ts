@@ -1,4 +1,4 @@
-import { plus, type RealVector } from './vectors.js';
+import { addScaled, type RealVector } from './vectors.js';
 
 /** Stages of Dormand and Prince, and what tells their two results apart. */
 const STAGES = [
@@ -44,11 +44,11 @@ export function flow(
       const h = Math.min(step, at[i] - t);
       const slopes = [first];
       for (let s = 1; s < STAGES.length; s++)
-        slopes.push(velocity(plus(x, h, combined(slopes, STAGES[s])), t + TIMES[s] * h));
+        slopes.push(velocity(addScaled(x, h, combined(slopes, STAGES[s])), t + TIMES[s] * h));
       const off = Math.max(...combined(slopes, ERROR).map((e) => Math.abs(h * e)));
       const allowed = accuracy * (1 + Math.max(...x.map(Math.abs)));
       if (off <= allowed) {
-        x = plus(x, h, combined(slopes.slice(0, -1), STAGES[6]));
+        x = addScaled(x, h, combined(slopes.slice(0, -1), STAGES[6]));
         // The last stage is at the end of the step: the next one begins with it.
         first = slopes[6];
         t = h < step ? at[i] : t + h;

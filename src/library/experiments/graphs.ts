@@ -1,21 +1,21 @@
 import { metropolis } from '../../problems/functions/mixingMatrix.js';
-import { mean, type RealVector, type Rows, singularValues, times } from './vectors.js';
+import { mean, type RealVector, type Rows, singularValues, tabulate } from './vectors.js';
 
 type Edges = readonly (readonly [number, number])[];
 
-const complete = (n: number): Edges => times(n, (i) => times(i, (j): [number, number] => [j, i])).flat();
+const complete = (n: number): Edges => tabulate(n, (i) => tabulate(i, (j): [number, number] => [j, i])).flat();
 
 /** a^dimension nodes, of which two are joined if they differ in one digit to the base a, by what `isJoined` allows. */
 const byDigits = (a: number, dimension: number, isJoined: (difference: number) => boolean): Edges =>
   complete(a ** dimension).filter((ends) => {
-    const [one, other] = ends.map((node) => times(dimension, (place) => Math.floor(node / a ** place) % a));
+    const [one, other] = ends.map((node) => tabulate(dimension, (place) => Math.floor(node / a ** place) % a));
     const differences = one.map((digit, place) => Math.abs(digit - other[place])).filter((by) => by > 0);
     return differences.length === 1 && isJoined(differences[0]);
   });
 
 /** The links of networks, of nodes that are numbered from 0. */
-export const links = {
-  star: (n: number): Edges => times(n - 1, (i) => [0, i + 1]),
+export const graphEdges = {
+  star: (n: number): Edges => tabulate(n - 1, (i) => [0, i + 1]),
   complete,
   /** A grid of a^dimension nodes, whose opposite sides are joined: a ring in one dimension. */
   torus: (a: number, dimension: number): Edges => byDigits(a, dimension, (by) => by === 1 || by === a - 1),

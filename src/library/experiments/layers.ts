@@ -1,6 +1,6 @@
 import type { Stream } from '../../numerics/random.js';
 import { apply, applyTransposed, outer } from './matrices.js';
-import { plus, type RealVector, type Rows, times, unitLaws } from './vectors.js';
+import { addScaled, type RealVector, type Rows, tabulate, unitVarianceDistributions } from './vectors.js';
 
 /** What a unit does to its sum, with the slope; the slope of a ReLU at 0 is 0. */
 export const activations = {
@@ -31,7 +31,7 @@ export function layers(
   const pass = (x: RealVector): Pass => {
     const inputs = [x];
     const sums = weights.map((W, l) => {
-      const sum = biases[l] ? plus(apply(W, inputs[l]), 1, biases[l]) : apply(W, inputs[l]);
+      const sum = biases[l] ? addScaled(apply(W, inputs[l]), 1, biases[l]) : apply(W, inputs[l]);
       inputs.push(sum.map(phi(l).value));
       return sum;
     });
@@ -70,10 +70,13 @@ export function layers(
 export function randomWeights(
   widths: readonly number[],
   random: Stream,
-  { law = 'normal', variance }: { law?: keyof typeof unitLaws; variance: (fanIn: number, fanOut: number) => number },
+  {
+    law = 'normal',
+    variance,
+  }: { law?: keyof typeof unitVarianceDistributions; variance: (fanIn: number, fanOut: number) => number },
 ): number[][][] {
   return widths.slice(1).map((fanOut, l) => {
     const deviation = Math.sqrt(variance(widths[l], fanOut));
-    return times(fanOut, () => times(widths[l], () => deviation * unitLaws[law](random)));
+    return tabulate(fanOut, () => tabulate(widths[l], () => deviation * unitVarianceDistributions[law](random)));
   });
 }

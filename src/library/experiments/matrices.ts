@@ -1,6 +1,6 @@
 import { EigenvalueDecomposition, inverse as inverted, LuDecomposition, Matrix } from 'ml-matrix';
 import { plainDecomposition } from '../../numerics/spaces/singularValues.js';
-import { dot, product, type RealVector, type Rows, times, transpose } from './vectors.js';
+import { dot, product, type RealVector, type Rows, tabulate, transpose } from './vectors.js';
 
 const held = (A: Rows): Matrix => new Matrix(A as number[][]);
 
@@ -16,7 +16,7 @@ export function applyTransposed(A: Rows, y: RealVector): number[] {
 /** A + a B */
 export const plusRows = (A: Rows, a: number, B: Rows): number[][] =>
   A.map((row, i) => row.map((entry, j) => entry + a * B[i][j]));
-export const identityMatrix = (n: number): number[][] => diagonal(times(n, () => 1));
+export const identityMatrix = (n: number): number[][] => diagonal(tabulate(n, () => 1));
 export const diagonal = (entries: RealVector): number[][] =>
   entries.map((entry, i) => entries.map((_, j) => (i === j ? entry : 0)));
 /** x y' */
@@ -45,10 +45,10 @@ export function eigenvectors(A: Rows): { value: number; vector: number[] }[] {
 export const eigenvalues = (A: Rows): number[] => eigenvectors(A).map(({ value }) => value);
 
 /** The covariance P = M P M' + Q that a state z <- M z + noise of covariance Q settles at; M must have radius below 1. */
-export function settledCovariance(M: Rows, Q: Rows): number[][] {
+export function stationaryCovariance(M: Rows, Q: Rows): number[][] {
   const n = M.length;
-  const pairs = times(n * n, (ij) => [Math.floor(ij / n), ij % n]);
+  const pairs = tabulate(n * n, (ij) => [Math.floor(ij / n), ij % n]);
   const rest = pairs.map(([i, j], ij) => pairs.map(([k, l], kl) => Number(ij === kl) - M[i][k] * M[j][l]));
   const entries = solve(rest, Q.flat());
-  return times(n, (i) => entries.slice(i * n, (i + 1) * n));
+  return tabulate(n, (i) => entries.slice(i * n, (i + 1) * n));
 }

@@ -13,7 +13,7 @@ const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
  * The iterates x_0, ..., x_steps of a method of the handbook on a function of plain numbers, of which it is told the
  * gradient. What the method is called with are numbers or formulas in k: `gradientDescent({ eta: 0.1 })`.
  */
-export function trained(
+export function runMethod(
   { method, with: given }: Tuned,
   gradient: (x: RealVector) => RealVector,
   start: RealVector,
@@ -53,13 +53,13 @@ export function trained(
 }
 
 /** The weights of a network as one vector, row by row. */
-export function flat(weights: readonly Rows[]): number[] {
+export function flatten(weights: readonly Rows[]): number[] {
   const all: number[] = [];
   for (const W of weights) for (const row of W) for (let j = 0; j < row.length; j++) all.push(row[j]);
   return all;
 }
 /** Such a vector as weights of the shape of others. */
-export function shapedLike(weights: readonly Rows[], all: RealVector): number[][][] {
+export function unflatten(weights: readonly Rows[], all: RealVector): number[][][] {
   let at = 0;
   return weights.map((W) =>
     W.map((row) => {
@@ -86,11 +86,11 @@ export function lossGradients(
   pull: (error: number) => number = (error) => error,
 ): number[][] {
   const network = layers(weights, activation);
-  return rows.map((x, i) => flat(network.gradients(x, ([output]) => [pull(output - targets[i])])));
+  return rows.map((x, i) => flatten(network.gradients(x, ([output]) => [pull(output - targets[i])])));
 }
 
 /** The gradient of the mean of these losses, as `trained` asks for it; `start` gives the shape of the network. */
-export const networkSlope =
+export const networkGradient =
   (
     start: readonly Rows[],
     activation: RealActivation | readonly RealActivation[],
@@ -98,4 +98,4 @@ export const networkSlope =
     pull?: (error: number) => number,
   ) =>
   (w: RealVector): number[] =>
-    meanVector(lossGradients(shapedLike(start, w), activation, examples, pull));
+    meanVector(lossGradients(unflatten(start, w), activation, examples, pull));

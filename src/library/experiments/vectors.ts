@@ -11,7 +11,7 @@ export type Rows = readonly RealVector[];
 
 // Experiments spend their time here: loops take a third of the time of the array's own functions.
 
-export function times<T>(count: number, make: (i: number) => T): T[] {
+export function tabulate<T>(count: number, make: (i: number) => T): T[] {
   const made: T[] = [];
   for (let i = 0; i < count; i++) made.push(make(i));
   return made;
@@ -24,7 +24,7 @@ export function sum(x: RealVector): number {
 export const mean = (x: RealVector): number => sum(x) / x.length;
 export { dot };
 export const meanSquare = (x: RealVector): number => dot(x, x) / x.length;
-export function plus(x: RealVector, a: number, y: RealVector): number[] {
+export function addScaled(x: RealVector, a: number, y: RealVector): number[] {
   const out: number[] = [];
   for (let i = 0; i < x.length; i++) out.push(x[i] + a * y[i]);
   return out;
@@ -69,7 +69,7 @@ export function singularValues(A: Rows): RealVector {
 export const polar = (A: Rows): number[][] => polarFactor(FLOAT, A as unknown as Scalar[][]) as unknown as number[][];
 
 /** Symmetric laws of variance one. */
-export const unitLaws = {
+export const unitVarianceDistributions = {
   signs: (random: Stream): number => random.sign(),
   uniform: (random: Stream): number => Math.sqrt(3) * (2 * random.uniform() - 1),
   normal: (random: Stream): number => random.normal(),

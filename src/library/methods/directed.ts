@@ -22,7 +22,7 @@ interface Directed {
  * @param before  what m is before the first step: 0, as implementations have it, or g_0, as theorems do
  * @param direct  m becomes s(m), a direction of descent
  */
-export function directed(
+export function directionalMethod(
   { space, oracle, streams }: MethodContext,
   { eta: stepSize, beta, lambda }: Directed,
   before: 'zero' | 'gradient',

@@ -166,7 +166,7 @@ export const decayedGradientDescent = method({
 });
 
 /** On samples, and with momentum if a theorem says so. */
-export const decayedSgd = method({
+export const sgdWithWeightDecay = method({
   title: 'SGD with weight decay',
   steps: 'x+ = x - eta*(g(x) + lambda*x) + beta*(x - x-)',
   where: { beta: '0' },

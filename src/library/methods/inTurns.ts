@@ -2,7 +2,7 @@ import { averaging } from '../../numerics/spaces/combine.js';
 import { method } from '../../simulation/method.js';
 
 /** Elastic averaging with the workers one after the other; a step is one turn of each. The center is the iterate. */
-export const easgdInTurns = method({
+export const roundRobinEasgd = method({
   title: 'Elastic averaging in turns',
   latex: '(x^i, x) \\leftarrow (x^i - \\eta g^i - \\alpha (x^i - x),\\; x + \\alpha (x^i - x)),\\; i = 1, \\dots, p',
   parameters: { eta: ['schedule', 'eta'], al: ['scalar', 'al'], p: ['integer', 'p'] },
@@ -27,7 +27,7 @@ export const easgdInTurns = method({
 });
 
 /** ADMM with gradient steps and the workers one after the other; a step is one turn of each. The center is the iterate. */
-export const linearizedAdmmInTurns = method({
+export const roundRobinLinearizedAdmm = method({
   title: 'Linearized ADMM in turns',
   latex:
     '\\lambda^i \\leftarrow \\lambda^i - (x^i - x),\\; x^i \\leftarrow \\frac{x^i - \\eta g^i + \\eta\\rho(\\lambda^i + x)}{1 + \\eta\\rho},\\; x \\leftarrow \\frac1p \\sum_j (x^j - \\lambda^j)',

@@ -3,7 +3,7 @@ import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/mat
 import { polarFactor } from '../../numerics/spaces/singularValues.js';
 import type { Vector } from '../../numerics/spaces/space.js';
 import { type MethodContext, method } from '../../simulation/method.js';
-import { directed, directedParameters } from './directed.js';
+import { directedParameters, directionalMethod } from './directed.js';
 
 /** Each matrix of a point becomes minus an orthogonal one near it. */
 function orthogonalized({ space, oracle }: MethodContext, orthogonal: (m: Matrix) => Matrix): (m: Vector) => void {
@@ -29,7 +29,7 @@ export const muon = method({
   init(context, parameters) {
     const { field } = context.space.coordinates;
     const direct = orthogonalized(context, (m) => polarFactor(field, m));
-    return directed(context, parameters, 'zero', direct);
+    return directionalMethod(context, parameters, 'zero', direct);
   },
 });
 
@@ -63,6 +63,6 @@ export const newtonSchulzMuon = method({
       }
       return Y;
     });
-    return directed(context, parameters, 'zero', direct);
+    return directionalMethod(context, parameters, 'zero', direct);
   },
 });

@@ -1,9 +1,9 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Arithmetic } from '../arithmetic.js';
 import * as Q from './rational.js';
 
 const refuse = (what: string) => (): never => {
-  throw new Refusal(`${what} is no rational`);
+  throw new UnsupportedError(`${what} is no rational`);
 };
 
 function power(a: Q.Rational, b: Q.Rational): Q.Rational {

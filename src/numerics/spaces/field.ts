@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { fieldCoordinates, floatField, scalarsOf } from './float64.js';
 import type { CoordinateOperations, Field, Scalar, Space, Vector } from './space.js';
 
@@ -30,7 +30,8 @@ function ownNumbersOnly(A: Field, coordinates: CoordinateOperations): Coordinate
   return {
     ...coordinates,
     write(x, values) {
-      if (values.some((value) => typeof value === 'number')) throw new Refusal('the method computes in plain numbers');
+      if (values.some((value) => typeof value === 'number'))
+        throw new UnsupportedError('the method computes in plain numbers');
       coordinates.write(x, values);
     },
   };

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { compile } from '../../language/check/formula.js';
 import { keptNumber } from './float64.js';
 import type { CoordinateOperations, Field, Scalar, Scalars, Space, Vector } from './space.js';
@@ -42,7 +42,7 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
   const isUnknown = (a: Scalar): boolean => (a as unknown) instanceof Expectation;
   const wrap = (a: Scalar, unknown: boolean): Scalar => (unknown ? (new Expectation(a) as unknown as Scalar) : a);
   const constant = (a: Scalar, use: string): Scalar => {
-    if (isUnknown(a)) throw new Refusal(`${use} a number that depends on the noise`);
+    if (isUnknown(a)) throw new UnsupportedError(`${use} a number that depends on the noise`);
     return a;
   };
   const scalar: Scalars = {
@@ -116,7 +116,7 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
       return wrap(sum, p.noises.length > 0 || q.noises.length > 0);
     },
     get coordinates(): CoordinateOperations {
-      throw new Refusal('single coordinates are used, and moments know only inner products');
+      throw new UnsupportedError('single coordinates are used, and moments know only inner products');
     },
     addNoise(x) {
       const row = new Array<Scalar>(dim).fill(one);

@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { compile, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { compile, freeSymbols } from '../../language/check/formula.js';
 import {
   absolute,
   compared,
@@ -72,11 +72,11 @@ function exactBound(subject: Subject, { claim, symbols }: Posed): Rational | und
     }
     const { right } = claimNumber(subject, claim);
     // Others, such as the weights of an acceleration, come from the run and are known in float64 only.
-    return symbolsOf(right, where).every((symbol) => symbol in scope)
+    return freeSymbols(right, where).every((symbol) => symbol in scope)
       ? compile(right, rationals, where)(scope)
       : undefined;
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

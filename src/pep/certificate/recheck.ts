@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { exactProgram } from '../../numerics/sdp/exact/exactData.js';
 import { subject } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
@@ -10,7 +10,7 @@ import { statementOf } from './statement.js';
 import { verify } from './verify.js';
 
 /** A certificate that was checked again. */
-export interface Rechecked {
+export interface VerificationResult {
   readonly status: 'verified' | 'not verified';
   /** Why not. */
   readonly why?: string;
@@ -32,7 +32,7 @@ export interface Rechecked {
  * @param text  the certificate as JSON
  * @throws MalformedCertificate  naming the field
  */
-export function recheck(text: string, library: Library): Rechecked {
+export function recheck(text: string, library: Library): VerificationResult {
   const { certificate, program, proof } = readCertificate(text);
   const known = Object.hasOwn(library.theorems, certificate.id);
   // With spaces, what reads as the id could be a sentence.
@@ -40,7 +40,7 @@ export function recheck(text: string, library: Library): Rechecked {
     throw new MalformedCertificate('id has spaces, and is no theorem known here');
   const { id, claim, horizon, symbols, says: stated, upper, tolerance } = certificate;
   const about = { says: stated, id, upper, tolerance };
-  const no = (why: string): Rechecked => ({ status: 'not verified', why, ...about });
+  const no = (why: string): VerificationResult => ({ status: 'not verified', why, ...about });
   const verification = verify(program, proof);
   if (!verification.verified) return no(verification.why);
   if (stated !== says(certificate, proof)) return no('its words are not those that its numbers lead to');
@@ -59,7 +59,7 @@ export function recheck(text: string, library: Library): Rechecked {
     if (!alike || says(statement, proof) !== stated) return no(`its words are not about ${id}`);
     return { status: 'verified', ...about, program: 'of the theorem', claim: comparison(theorem, posed, proof.upper) };
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof BoundlabError)) throw error;
+    if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     return no(`the program of ${id} can't be posed to compare it: ${error.message}`);
   }
 }

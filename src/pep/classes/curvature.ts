@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { Affine } from '../gram/affine.js';
 import { minus } from '../gram/gramRow.js';
 import type { InterpolationConditions, InterpolationPoint } from './functionClass.js';
@@ -17,7 +17,7 @@ export function belowTangent(a: InterpolationPoint, b: InterpolationPoint): Affi
  *         methods, 2017, Theorem 4; f - mu/2 ||.||^2 is convex and (L - mu)-smooth, whatever the sign of mu
  */
 export function curvatureBetween(mu: number, L: number): InterpolationConditions {
-  if (!(mu < L)) throw new Refusal(`the class of curvatures between ${mu} and ${L} needs mu < L`);
+  if (!(mu < L)) throw new UnsupportedError(`the class of curvatures between ${mu} and ${L} needs mu < L`);
   // The larger part is taken as known, so that the rest is not the difference of large numbers.
   if (mu > L / 2)
     return { ...curvatureBetween(0, L - mu), curvature: [mu, L], beyond: { mu, rest: L - mu }, floor: aboveInfimum(L) };

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { isCondition } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';
 import { Affine } from '../gram/affine.js';
@@ -112,7 +112,7 @@ export function classOf(
   if (closest && declared.length > 0) return joined(closest.one, facts, closest.rest, own);
   const words = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
   const known = among.map(({ needs }) => needs.join(' + ')).join(', ');
-  throw new Refusal(`${words} no known interpolation condition`, `Those that have one are ${known}`);
+  throw new UnsupportedError(`${words} no known interpolation condition`, `Those that have one are ${known}`);
 }
 
 /** A class with what other assumptions say beside it. */

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { Affine } from '../gram/affine.js';
 import { minus, sizeOf, times } from '../gram/gramRow.js';
 import type { Condition, InterpolationConditions, InterpolationPoint } from './functionClass.js';
@@ -17,7 +17,7 @@ import type { Condition, InterpolationConditions, InterpolationPoint } from './f
  *         estimation problems, 2024
  */
 export function quadraticBetween(mu: number, L: number): InterpolationConditions {
-  if (!(mu < L)) throw new Refusal(`quadratics with curvatures between ${mu} and ${L} need mu < L`);
+  if (!(mu < L)) throw new UnsupportedError(`quadratics with curvatures between ${mu} and ${L} need mu < L`);
   if (mu > L / 2) return { ...quadraticBetween(0, L - mu), quadratic: [mu, L], beyond: { mu, rest: L - mu } };
   return {
     quadratic: [mu, L],

@@ -1,4 +1,4 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';
 import { placeName, type Subject } from '../../simulation/experiment.js';
 import { drawTrial, settings } from '../../simulation/generateTestCase.js';
@@ -43,7 +43,7 @@ function possible<T>(make: () => T): T | undefined {
   try {
     return make();
   } catch (error) {
-    if (error instanceof BoundlabError || error instanceof Refusal) return undefined;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { OperatorLetter } from '../../problems/problem.js';
@@ -31,13 +31,13 @@ export class Reality {
   ) {
     const { noise } = world;
     const problem = world.objective!;
-    if (problem.losses) throw new Refusal('the best decision of a sequence of losses is not known as a point');
+    if (problem.losses) throw new UnsupportedError('the best decision of a sequence of losses is not known as a point');
     const random = stream(plan.seed, 'origin');
     const far = Math.max(...problem.start.map((x, i) => Math.abs(x - (problem.minimizer?.[i] ?? 0)))) || 1;
     const origin = problem.start.map(() => A.of(far * units.length * (1 + random.uniform())));
     const arity = noise?.sampling ? problem.components!.length : 2;
     const count = !plan.sampled && (noise?.additive || noise?.sampling) ? arity ** plan.calls : 1;
-    if (count > PATHS) throw new Refusal(`there are more than ${PATHS} sample paths`);
+    if (count > PATHS) throw new UnsupportedError(`there are more than ${PATHS} sample paths`);
     this.paths = Array.from({ length: isProbe ? 1 : count }, (_, path) =>
       displaced(A, world, origin, units, { ...plan, path, arity }),
     );

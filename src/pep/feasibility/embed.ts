@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { dimension, scaleOf } from '../../language/check/dimension.js';
 import type { Field } from '../../numerics/spaces/space.js';
 import {
@@ -64,7 +64,7 @@ export function embed(
 function embedIn(A: Field, about: Subject, trial: Trial, claim: number, seed: number, units: InstanceUnits): Embedding {
   const world = buildWorld(about, trial.instance);
   if ((world.objective?.components?.length ?? 0) > COMPONENTS)
-    throw new Refusal(`there are more than ${COMPONENTS} components`);
+    throw new UnsupportedError(`there are more than ${COMPONENTS} components`);
   const sampled = about.theorem.assumptions.some((fact) => fact.startsWith('uniform-sampling'));
   for (let calls = 1; ; calls++)
     try {
@@ -176,7 +176,7 @@ function symbolsOf(about: Subject, trial: Trial, index: number, { A, world, unit
   const scope = scopeOf(speaking, trial, everywhere(A, world), A);
   const { needs, spoken } = readClaim(about, claimNumber(about, index));
   const missing = needs.find(({ fact }) => !(`@${fact}` in scope));
-  if (missing) throw new Refusal(`the claim assumes ${missing.fact}, which the instance does not have`);
+  if (missing) throw new UnsupportedError(`the claim assumes ${missing.fact}, which the instance does not have`);
   const { parameters } = about.theorem;
   const names = [
     ...needs.flatMap(({ symbols }) => symbols),

@@ -1,4 +1,4 @@
-import { Refusal, refusing } from '../../common/errors.js';
+import { refusing, UnsupportedError } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../simulation/method.js';
@@ -22,7 +22,7 @@ export function listener(unknowns: LearntUnknowns): Listener {
   const at = (x: Vector): Real => {
     if (!unknowns.place(rowOf(x))) unknowns.separate({ functions: asked });
     const place = unknowns.place(rowOf(x));
-    if (!place) throw new Refusal('a vector of the run is made of answers that no instance tells apart');
+    if (!place) throw new UnsupportedError('a vector of the run is made of answers that no instance tells apart');
     return place;
   };
 
@@ -67,7 +67,7 @@ export function listener(unknowns: LearntUnknowns): Listener {
       unknowns.learn(to, plus(A, x, A.neg(lineSearch(x, direction)), direction), 'a line search');
     };
     const lineSearch = (x: Real, along: Real): Scalar => {
-      if (reality.paths.length > 1) throw new Refusal('a line search sees one sample path at a time');
+      if (reality.paths.length > 1) throw new UnsupportedError('a line search sees one sample path at a time');
       return lengthOf(A, along) === 0
         ? A.of(0)
         : reality.mean((oracle, on) => oracle.exactLineSearch(on(x), on(along)));

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Posed } from '../formulate.js';
 import { everyOne } from '../functions/functions.js';
 import type { Affine } from '../gram/affine.js';
@@ -81,7 +81,7 @@ export class LearntUnknowns {
         const at = this.isKnown(point.g) ? undefined : this.place([1, ...point.x]);
         // Of a kink at x*, one subgradient balances those of the other functions, and the oracle may give another.
         if (at && point.of.chosen.conditions.setValued && point.name === `${point.of.letter}*`)
-          throw new Refusal('an instance does not tell which subgradient makes x* a minimizer');
+          throw new UnsupportedError('an instance does not tell which subgradient makes x* a minimizer');
         if (at && this.solve(point.g, this.reality.gradient(point.of, at))) {
           more = true;
           break;

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { textOf } from '../../language/print/printer.js';
 import { read } from '../../language/syntax/parser.js';
 import type { Tree } from '../../language/syntax/tree.js';
@@ -25,7 +25,7 @@ export function sumsOfLetters(
   for (const [letter, text] of Object.entries(made)) {
     const where = `${letter}(x) = ${text}`;
     const refuse = (): never => {
-      throw new Refusal(`${where} is no sum of functions of which something is assumed, each times a number`);
+      throw new UnsupportedError(`${where} is no sum of functions of which something is assumed, each times a number`);
     };
     const number = (one: Tree): number => (isOfX(one) ? refuse() : valueIn(textOf(one), symbols, where));
     const termsIn = (tree: Tree, by: number): readonly Summand[] => {

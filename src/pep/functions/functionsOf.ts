@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Requirement } from '../../problems/assumption.js';
 import { OPERATOR_LETTERS, type OperatorLetter } from '../../problems/problem.js';
 import type { InterpolationPoint } from '../classes/functionClass.js';
@@ -136,7 +136,7 @@ function proximalClass(premises: Premises, constrained: boolean): Chosen | undef
   const ofPart = premises.ofLetters.h;
   if (premises.states('composite')) return ofPart ? premises.classOf(ofPart) : chosen(PROXIMAL, {});
   if (ofPart)
-    throw new Refusal(
+    throw new UnsupportedError(
       'h is the proximal part of f + h, and it assumes no such problem: another function has another letter',
     );
   return undefined;

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { SaidOfMap } from '../../language/check/derivedSymbol.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
@@ -39,10 +39,11 @@ export class LinearMap {
     private readonly space: GramSpace,
   ) {
     if (bounded === undefined)
-      throw new Refusal(`nothing bounds the linear map ${letter}, as |${letter}*x| <= s*|x| would`);
-    if (skew && symmetric) throw new Refusal(`the linear map ${letter} is symmetric and skew-symmetric, which is 0`);
+      throw new UnsupportedError(`nothing bounds the linear map ${letter}, as |${letter}*x| <= s*|x| would`);
+    if (skew && symmetric)
+      throw new UnsupportedError(`the linear map ${letter} is symmetric and skew-symmetric, which is 0`);
     if (above !== undefined && !(symmetric && above < bounded))
-      throw new Refusal(
+      throw new UnsupportedError(
         `<${letter}*x, x> is bounded below, which is known for a symmetric map with a larger norm only`,
       );
     this.transposed = skew || symmetric ? this.images : new Map();

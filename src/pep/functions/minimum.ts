@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
 import { accumulate, type GramRow, times } from '../gram/gramRow.js';
@@ -49,7 +49,7 @@ export function minimize(functions: Functions, space: GramSpace, interpolation: 
 
 /** mean ||g_i||^2 <= sigma2 for the gradients of the components at x*, which are their first answers. */
 export function varianceAtMinimizer({ components }: Functions, sigma2: number): Condition {
-  if (components.length === 0) throw new Refusal('a variance at x* is assumed, but nothing of the components');
+  if (components.length === 0) throw new UnsupportedError('a variance at x* is assumed, but nothing of the components');
   const form = new Affine(-sigma2);
   for (const { points } of components) form.plusInner(1 / components.length, points[0].g, points[0].g);
   return { form, is: '<=', name: 'variance at x*' };

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
 import { type GramRow, sameVector } from '../gram/gramRow.js';
@@ -35,7 +35,7 @@ export class PolyakStep {
   length(from: GramRow, { g, factor, gap, curvature }: StepFrom, imposed: Condition[]): number {
     if (this.taken) {
       if (sameVector(this.taken.from, from)) return this.taken.length;
-      throw new Refusal(
+      throw new UnsupportedError(
         'the lengths of several Polyak steps depend on each other in no linear way: one step can be analysed',
       );
     }
@@ -49,7 +49,7 @@ export class PolyakStep {
   /** Smoothness makes lengths at least factor/(2 L), strong convexity at most factor/(2 mu). */
   private chosen(factor: number, [mu, L]: readonly [number, number] = [0, 1]): number {
     if (!this.spokenOf)
-      throw new Refusal(
+      throw new UnsupportedError(
         `the length of a Polyak step depends on the function, and the worst case is taken at one length: it can be given as ${TAKEN}`,
       );
     const [shortest, longest] = [factor / (2 * L), mu > 0 ? factor / (2 * mu) : (4 * factor) / (2 * L)];

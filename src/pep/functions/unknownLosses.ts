@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Facts } from '../../problems/facts.js';
 import { convex } from '../classes/convex.js';
 import { convexLipschitz } from '../classes/convexLipschitz.js';
@@ -30,7 +30,8 @@ export class UnknownLosses {
   /** @throws Refusal if something is assumed that has no condition in terms of inner products */
   static from(facts: Facts, declared: readonly string[], space: GramSpace): UnknownLosses {
     const strange = declared.find((property) => !KNOWN.has(property));
-    if (strange) throw new Refusal(`it assumes ${strange} of losses or decisions, for which no condition is known`);
+    if (strange)
+      throw new UnsupportedError(`it assumes ${strange} of losses or decisions, for which no condition is known`);
     const { 'lipschitz-losses': lipschitz } = facts;
     return new UnknownLosses(
       space,
@@ -52,7 +53,7 @@ export class UnknownLosses {
   /** The loss of the best fixed decision in the first rounds. */
   best(rounds: number): Affine {
     if (rounds > 0 && (this.compared ?? rounds) !== rounds)
-      throw new Refusal('each number of rounds has a best decision of its own');
+      throw new UnsupportedError('each number of rounds has a best decision of its own');
     if (rounds > 0) this.compared = rounds;
     return new Affine();
   }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import type { LinearForm } from '../../numerics/sdp/sdp.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
@@ -125,7 +125,7 @@ const outside = (a: GramScalar): Scalar => a as unknown as Scalar;
 const isKnown = (a: GramScalar): a is number => typeof a === 'number';
 
 function refuse(what: string): never {
-  throw new Refusal(`it needs ${what} an inner product or function value, which the worst case chooses`);
+  throw new UnsupportedError(`it needs ${what} an inner product or function value, which the worst case chooses`);
 }
 
 /** Two sides of a condition as forms: lengths are compared by their squares. */
@@ -135,7 +135,7 @@ export function comparable(a: GramScalar, b: GramScalar): readonly [Affine, Affi
     if (typeof side === 'number') return new Affine(isLength ? side * Math.abs(side) : side);
     if (side instanceof Root) return side.square;
     if (side instanceof Affine && !isLength) return side;
-    throw new Refusal('a condition compares lengths with something else than lengths');
+    throw new UnsupportedError('a condition compares lengths with something else than lengths');
   };
   return [form(a), form(b)];
 }
@@ -149,8 +149,9 @@ export function known(a: Scalar, use: string): number {
 function affine(a: GramScalar, use: string): Affine {
   if (isKnown(a)) return new Affine(a);
   if (a instanceof Affine) return a;
-  if (a instanceof LineStep) throw new Refusal('a step of an exact line search is used otherwise than along its line');
-  throw new Refusal(
+  if (a instanceof LineStep)
+    throw new UnsupportedError('a step of an exact line search is used otherwise than along its line');
+  throw new UnsupportedError(
     `${use} ${a instanceof Root ? 'a distance or norm' : 'a minimum'}: only its own worst case is taken`,
   );
 }
@@ -164,7 +165,7 @@ function scaled(a: GramScalar, factor: number): GramScalar {
   if (isKnown(a)) return a * factor;
   if (a instanceof Affine) return simple(new Affine().plus(factor, a));
   if (a instanceof LineStep && Math.abs(factor) === 1) return new LineStep(a.from, a.direction, a.sign * factor);
-  if (factor < 0 || a instanceof LineStep) throw new Refusal('a negative multiple of a norm or a minimum');
+  if (factor < 0 || a instanceof LineStep) throw new UnsupportedError('a negative multiple of a norm or a minimum');
   if (a instanceof Root) return new Root(new Affine().plus(factor * factor, a.square));
   return new Least(a.among.map((one) => scaled(one, factor) as number | Affine | Root));
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { type Oracle, oracleOf } from '../../problems/oracle.js';
 import type { Evaluated, Share, SumToMinimize, UnknownProblem } from '../../problems/oracleDefinition.js';
@@ -65,12 +65,12 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   const stepping = (letter: string): readonly Summand[] => {
     const sum = named(letter);
     if (sum.some(({ map }) => map))
-      throw new Refusal(`it takes a proximal step of ${letter}, which is made with a linear map`);
+      throw new UnsupportedError(`it takes a proximal step of ${letter}, which is made with a linear map`);
     return sum;
   };
   const named = (letter: string): readonly Summand[] => {
     const sum = knownAs(letter);
-    if (!sum) throw new Refusal(`there is no ${CALLED[letter] ?? `function ${letter}`}`);
+    if (!sum) throw new UnsupportedError(`there is no ${CALLED[letter] ?? `function ${letter}`}`);
     return sum;
   };
   /** Shares of functions as one of each unknown function. */
@@ -89,7 +89,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   const sharing = (letter: string, index: number | undefined): readonly Summand[] => {
     if (index === undefined) return stepping(letter);
     const part = letter === 'l' ? losses?.round(index) : components[index];
-    if (!part) throw new Refusal(`there is no function ${letter} with an index`);
+    if (!part) throw new UnsupportedError(`there is no function ${letter} with an index`);
     return [{ part, weight: 1 }];
   };
   /** Imposes that the gradient at a point is orthogonal to some directions. */
@@ -147,7 +147,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     },
     argmin({ shares, slope, center, pull }: SumToMinimize, out) {
       const sum = summandsIn(shares);
-      if (sum.length === 0) throw new Refusal('it minimizes a sum in which there is no function');
+      if (sum.length === 0) throw new UnsupportedError('it minimizes a sum in which there is no function');
       if (!center) return put(out, steps.balance(slope ? rowOf(slope) : [], sum));
       const strength = known(pull!, 'a proximal step that depends on');
       const from = [...rowOf(center)];
@@ -190,7 +190,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
       return new LineStep(rowOf(x).slice(), rowOf(along).slice()) as unknown as Scalar;
     },
     polyakStep(x, g, factor) {
-      if (!f || h) throw new Refusal('it takes a Polyak step on a sum of functions');
+      if (!f || h) throw new UnsupportedError('it takes a Polyak step on a sum of functions');
       const { curvature } = f.chosen.conditions;
       const times = known(factor, 'a Polyak step with a factor that depends on');
       const from = { g: rowOf(g).slice(1), factor: times, gap: valueAt(rowOf(x)), curvature };

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { scalarsOf } from '../../numerics/spaces/float64.js';
 import type { CoordinateOperations, Space, Vector } from '../../numerics/spaces/space.js';
 import { Affine, gramField, inside, known, LineStep, least, simple } from './affine.js';
@@ -52,13 +52,13 @@ export interface GramSpace extends Space {
 
 /** The coefficients of a direction over the basis, without that of x*. */
 export function direction(x: GramRow, use: string): GramRow {
-  if (x[0]) throw new Refusal(`${use} depends on where the origin is`);
+  if (x[0]) throw new UnsupportedError(`${use} depends on where the origin is`);
   return x.slice(1);
 }
 
 /** The coefficients of a point relative to x*. */
 export function point(x: GramRow, use: string): GramRow {
-  if (x[0] !== 1) throw new Refusal(`${use} depends on where the origin is`);
+  if (x[0] !== 1) throw new UnsupportedError(`${use} depends on where the origin is`);
   return x.slice(1);
 }
 
@@ -88,7 +88,7 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
       Math.abs(a) * (doubts.get(x) ?? 0) + Math.abs(b) * (doubts.get(y) ?? 0) + ROUNDING * (Math.abs(p) + Math.abs(q));
     const lost = Math.min(Math.abs(p), Math.abs(q));
     if (lost > 0 && lost <= doubt)
-      throw new Refusal(
+      throw new UnsupportedError(
         'an iterate is added with a coefficient that is not told from rounding, and x* may be anywhere',
       );
     for (let i = 1; i < Math.max(x.length, y.length); i++) x[i] = sumOf(a * (x[i] ?? 0), b * (y[i] ?? 0));
@@ -104,7 +104,7 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
     }
     const from = rowOf(x).slice();
     if (step.sign * sign !== -1 || !sameVector(step.from, from) || !sameVector(step.direction, rowOf(y)))
-      throw new Refusal('a step of an exact line search is used otherwise than along its line');
+      throw new UnsupportedError('a step of an exact line search is used otherwise than along its line');
     const end = space.freshPoint();
     rowOf(x).splice(0, from.length, ...end);
     space.onLineStep(from, end, step.direction);
@@ -129,7 +129,7 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
       return simple(new Affine().plusInner(1, direction(rowOf(x), use), direction(rowOf(y), use))) as never;
     },
     get coordinates(): CoordinateOperations {
-      throw new Refusal(NO_COORDINATES);
+      throw new UnsupportedError(NO_COORDINATES);
     },
     fresh: (size = units.gradient) => freshOf(size),
     freshStep: (length = 1) => freshOf(units.length / (Math.abs(length) || 1)),

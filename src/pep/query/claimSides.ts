@@ -1,5 +1,5 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
-import { compile, symbolsOf } from '../../language/check/formula.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { compile, freeSymbols } from '../../language/check/formula.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { enumeratePaths } from '../../simulation/enumerate.js';
@@ -37,19 +37,22 @@ export function sidesOf(
   const { where, claim, method, measures, previous } = read;
   const scope = Object.fromEntries(Object.entries(symbols).map(([symbol, value]) => [symbol, A.of(value)]));
   const beside = [claim.left, claim.when ?? '0']
-    .flatMap((text) => symbolsOf(text))
+    .flatMap((text) => freeSymbols(text))
     .find((symbol) => STARTS.some((one) => one === symbol) && !(symbol in symbols));
-  if (beside) throw new Refusal(`it speaks of ${beside} beside its bound, which worst cases are measured against`);
+  if (beside)
+    throw new UnsupportedError(`it speaks of ${beside} beside its bound, which worst cases are measured against`);
   const parameters = methodParameters(method!, read.with, scope, A);
   const plan = { method: method!, parameters, measures, at: [symbols.T], horizon: symbols.T, previous, floors: false };
   const [left, right] = [claim.left, claim.right].map((text) => compile(text, A, where));
   const when = claim.when ? compile(claim.when, A, where) : undefined;
   const compared = ({ initial, rows }: Trajectory): ClaimSides => {
     const last = rows.filter(({ k }) => k === symbols.T);
-    if (last.length !== 1) throw new Refusal('the claim is about each entry of a list, such as coordinates');
+    if (last.length !== 1) throw new UnsupportedError('the claim is about each entry of a list, such as coordinates');
     const all = { ...scope, ...start, ...initial, ...last[0], k: A.of(symbols.T) } as Record<string, Scalar>;
     if (when && A.toNumber(when(all)) === 0)
-      throw new Refusal(`the claim does not speak of this point: "${claim.when}" is false at k = ${symbols.T}`);
+      throw new UnsupportedError(
+        `the claim does not speak of this point: "${claim.when}" is false at k = ${symbols.T}`,
+      );
     return { left: left(all), right: right(all) };
   };
   let total: ClaimSides | undefined;
@@ -65,7 +68,7 @@ export function sidesOf(
       if (!path) return;
       if (probability === 1) total = path;
       else if (claim.quantifier.kind !== 'in-expectation')
-        throw new Refusal('the claim is about every one of several sample paths');
+        throw new UnsupportedError('the claim is about every one of several sample paths');
       else
         total = {
           left: added(total?.left, probability, path.left),
@@ -86,7 +89,7 @@ export function isStartMeasured({ claim, measures, inSteps }: ReadClaim, given: 
   const { right, is } = claim;
   if (is !== '<=') return false;
   const measured = measures.map(({ symbol }) => `${symbol}0`);
-  const said = symbolsOf(right).filter((symbol) => [...STARTS, ...measured].includes(symbol));
+  const said = freeSymbols(right).filter((symbol) => [...STARTS, ...measured].includes(symbol));
   if (said.length < 2 || !STARTS.some((symbol) => said.includes(symbol))) return false;
   if (STARTS.some((symbol) => symbol in given || inSteps.has(symbol))) return false;
   const known = Object.entries(symbols).map(([symbol, value]) => [symbol, gramField.of(value)]);
@@ -101,8 +104,8 @@ export function isStartMeasured({ claim, measures, inSteps }: ReadClaim, given: 
     return true;
   } catch (error) {
     // Another mean of the two than a sum, or a bound on what is measured, too.
-    if (error instanceof Refusal) return false;
-    if (error instanceof BoundlabError && !symbolsOf(right).every((symbol) => symbol in scope)) return false;
+    if (error instanceof UnsupportedError) return false;
+    if (error instanceof BoundlabError && !freeSymbols(right).every((symbol) => symbol in scope)) return false;
     throw error;
   }
 }

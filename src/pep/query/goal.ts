@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Claim } from '../../simulation/theorem.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine, type GramScalar, gramField, inside, Least, Root } from '../gram/affine.js';
@@ -32,15 +32,15 @@ export type IsSize = (side: 'left' | 'right') => boolean;
  */
 export function goalOf(is: Claim['is'], sides: ClaimSides, isSize: IsSize, space: GramSpace): Goal {
   const [left, right] = [inside(sides.left), inside(sides.right)];
-  if (!isFiniteForm(right)) throw new Refusal('its bound is not finite at this step');
+  if (!isFiniteForm(right)) throw new UnsupportedError('its bound is not finite at this step');
   // Of a number that may be negative 0 says nothing of the size, which accuracy is relative to.
   const isSign = right === 0 && left instanceof Affine && !isSize('left');
   if (typeof right === 'number' && !isSign) return { ...aimed(is, left, space), bound: right, measuredRight: 'none' };
   if (!isSign && is !== '>=' && (isSize('right') || (isSize('left') && typeof left !== 'number'))) {
     const goal = aimed(is, left, space);
-    if (right instanceof Least) throw new Refusal('a bound that is a minimum of what the worst case chooses');
+    if (right instanceof Least) throw new UnsupportedError('a bound that is a minimum of what the worst case chooses');
     if (right instanceof Root !== goal.squared)
-      throw new Refusal('a norm is compared with what is measured and no norm, and they do not scale alike');
+      throw new UnsupportedError('a norm is compared with what is measured and no norm, and they do not scale alike');
     return {
       ...goal,
       bound: 1,
@@ -70,12 +70,12 @@ function aimed(
     const objective = new Affine().plus(least ? -1 : 1, left instanceof Affine ? left : new Affine(left));
     return { objective, left: least ? (x) => -x : identity, least, squared: false, extra: [] };
   }
-  if (least) throw new Refusal('the least value of a norm or of a minimum is no convex problem');
+  if (least) throw new UnsupportedError('the least value of a norm or of a minimum is no convex problem');
   const root = (optimum: number): number => Math.sqrt(Math.max(0, optimum));
   if (left instanceof Root) return { objective: left.square, left: root, least, squared: true, extra: [] };
-  if (!(left instanceof Least)) throw new Refusal('the claim is about a step of a line search');
+  if (!(left instanceof Least)) throw new UnsupportedError('the claim is about a step of a line search');
   const roots = left.among.filter((one) => one instanceof Root).length;
-  if (roots > 0 && roots < left.among.length) throw new Refusal('a minimum of norms and other numbers');
+  if (roots > 0 && roots < left.among.length) throw new UnsupportedError('a minimum of norms and other numbers');
   const lowest = space.freshValue();
   const extra = left.among.map((one, i): Condition => {
     const form = new Affine().plus(1, lowest);

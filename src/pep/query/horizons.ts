@@ -1,4 +1,4 @@
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import type { Subject } from '../../simulation/experiment.js';
 import { valueIn } from './symbols.js';
 
@@ -13,7 +13,7 @@ export function spokenHorizons({ theorem }: Subject, claim: number, wanted: read
   const [low, high] = theorem.horizon;
   const { when } = theorem.claims[claim];
   // What depends on more than the steps is found out when the program is posed.
-  const isKnown = when !== undefined && symbolsOf(when).every((symbol) => symbol === 'k' || symbol === 'T');
+  const isKnown = when !== undefined && freeSymbols(when).every((symbol) => symbol === 'k' || symbol === 'T');
   const most = theorem.lasting ? Number.POSITIVE_INFINITY : high;
   const speaks = (k: number): boolean =>
     k >= low && k <= most && (!isKnown || valueIn(when, { k, T: k }, 'when') !== 0);

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { linearMapIn } from '../../language/check/derivedSymbol.js';
 import { parts } from '../../language/syntax/tree.js';
 import { type Assumption, conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
@@ -84,7 +84,7 @@ export class Premises {
       );
       if (said.every((one) => !one)) continue;
       const other = needs[said.indexOf(undefined)];
-      if (other) throw new Refusal(`it assumes ${other.fact}, and ${letter} is a linear map`);
+      if (other) throw new UnsupportedError(`it assumes ${other.fact}, and ${letter} is a linear map`);
       maps[letter] = Object.fromEntries(
         said.map((one, i) => [one!.says, this.constants(needs[i])[0] ?? Number(one!.factor)]),
       );
@@ -102,20 +102,22 @@ export class Premises {
     for (const need of [...this.needs, ...Object.values(this.ofLetters).flat()]) {
       const { axis } = this.assumption(need);
       if (axis !== 'objective' && !STRUCTURE.has(need.property) && !NOISE.has(need.property))
-        throw new Refusal(`the ${axis} assumption ${need.fact} has no interpolation condition`);
+        throw new UnsupportedError(`the ${axis} assumption ${need.fact} has no interpolation condition`);
       this.expectMinimizer(need);
     }
     if (this.components > 0 && this.states('bounded-below') && !this.implies('minimizer'))
-      throw new Refusal('it bounds a mean of functions from below, which no conditions between points express');
+      throw new UnsupportedError(
+        'it bounds a mean of functions from below, which no conditions between points express',
+      );
   }
 
   /** @throws Refusal if something is said of x* that there is not, or of the least value of another function than f */
   private expectMinimizer(need: Requirement): void {
     const speaks = (this.assumption(need).holds ?? []).some(({ tree }) => parts(tree).some(({ mark }) => mark === '*'));
     if (speaks && isOwnLetter(need.subject))
-      throw new Refusal(`it assumes ${need.fact}, and x* and f* are about f alone`);
+      throw new UnsupportedError(`it assumes ${need.fact}, and x* and f* are about f alone`);
     if (speaks && isCondition(need.property) && !['minimizer', 'composite'].some((fact) => this.implies(fact)))
-      throw new Refusal(`it assumes ${need.fact}, and no minimizer`);
+      throw new UnsupportedError(`it assumes ${need.fact}, and no minimizer`);
   }
 
   /** Whether a property is assumed of something, in these words. */

@@ -1,5 +1,5 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
-import { symbolsOf } from '../../language/check/formula.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Subject } from '../../simulation/experiment.js';
 import type { Claim } from '../../simulation/theorem.js';
@@ -16,7 +16,7 @@ import { neverNegative } from './signs.js';
 import { completed, type Draw, STARTS, type Symbols, unitsOf, valueIn } from './symbols.js';
 
 /** Which worst case is asked for. */
-export interface WorstCaseQuestion {
+export interface WorstCaseQuery {
   readonly horizon: number;
   /** Values of constants and parameters; defaults for the rest. */
   readonly symbols?: Symbols;
@@ -53,12 +53,12 @@ export interface ReadQuestion {
  * @throws Refusal        where the claim has no worst case over a class of functions
  * @throws InstanceError  for a horizon or symbols that are out of range
  */
-export function readQuestion(subject: Subject, question: WorstCaseQuestion): ReadQuestion {
+export function readQuestion(subject: Subject, question: WorstCaseQuery): ReadQuestion {
   const { horizon, symbols: given = {}, draw, silent } = question;
   const { theorem, id } = subject;
   expectHorizon(id, horizon);
-  if (!theorem.method) throw new Refusal('the theorem has no `method`');
-  if (theorem.problem) throw new Refusal('the theorem is about one function, not a class');
+  if (!theorem.method) throw new UnsupportedError('the theorem has no `method`');
+  if (theorem.problem) throw new UnsupportedError('the theorem is about one function, not a class');
   const { [TAKEN]: taken, ...others } = given;
   const speaks = (one: Claim): boolean => speaksOf(readClaim(subject, one), horizon, others);
   const index = question.claim ?? (theorem.claims.length > 1 ? Math.max(0, theorem.claims.findIndex(speaks)) : 0);
@@ -95,10 +95,10 @@ export function readQuestion(subject: Subject, question: WorstCaseQuestion): Rea
  * @throws Refusal unless the claim is one that a worst case over functions decides
  */
 function expectJudgeable({ is, quantifier: { kind } }: Claim, certain = false): void {
-  if (is !== '<=' && is !== '>=') throw new Refusal('the claim is not an inequality');
+  if (is !== '<=' && is !== '>=') throw new UnsupportedError('the claim is not an inequality');
   const decided = ['every-run', 'in-expectation', ...(certain ? ['with-probability', 'almost-surely'] : [])];
   if (!decided.includes(kind))
-    throw new Refusal(
+    throw new UnsupportedError(
       `the claim holds ${kind.replaceAll('-', ' ')}, which a worst case over functions does not decide`,
     );
 }
@@ -110,10 +110,10 @@ function speaksOf(read: ReadClaim, horizon: number, given: Symbols): boolean {
     expectJudgeable(claim);
     const symbols = completed(read, horizon, given);
     const known = { ...symbols, k: horizon };
-    const names = claim.when ? symbolsOf(claim.when) : [];
+    const names = claim.when ? freeSymbols(claim.when) : [];
     return names.some((name) => !(name in known)) || !claim.when || valueIn(claim.when, known, 'claim') !== 0;
   } catch (error) {
-    if (error instanceof Refusal || error instanceof InstanceError) return false;
+    if (error instanceof UnsupportedError || error instanceof InstanceError) return false;
     throw error;
   }
 }

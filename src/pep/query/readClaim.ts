@@ -1,5 +1,5 @@
-import { BoundlabError, Refusal } from '../../common/errors.js';
-import { type Formula, symbolsOf } from '../../language/check/formula.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import { type Assumption, type Requirement, requirement } from '../../problems/assumption.js';
 import type { Subject } from '../../simulation/experiment.js';
 import type { Measure } from '../../simulation/measure.js';
@@ -56,7 +56,7 @@ function readAnew(subject: Subject, claim: Claim): ReadClaim {
   const { theorem, library, id } = subject;
   const { method, parameters, functions, tight } = theorem;
   const where = `theorem ${id}`;
-  const symbolsIn = (formulas: readonly Formula[]): string[] => formulas.flatMap((one) => symbolsOf(one, where));
+  const symbolsIn = (formulas: readonly Formula[]): string[] => formulas.flatMap((one) => freeSymbols(one, where));
   const needs = [...new Set([...theorem.assumptions, ...claim.assumes])].map(requirement);
   const assumptionOf = (need: Requirement): Assumption => knownAssumption(library, need, where);
   const computed = Object.values(parameters).flatMap((rule) => (rule.kind === 'formula' ? [rule.formula] : []));
@@ -121,10 +121,10 @@ export function withoutNoise({ library, needs, assumptionOf }: ReadClaim, declar
   if (declared === undefined) return { needs, constants: {} };
   const isNoise = (need: Requirement): boolean => assumptionOf(need).axis === 'noise';
   const ofNoise = needs.filter(isNoise);
-  if (ofNoise.length === 0) throw new Refusal('it speaks of no noise');
+  if (ofNoise.length === 0) throw new UnsupportedError('it speaks of no noise');
   const none = library.scenarios[NO_NOISE];
   const other = ofNoise.find(({ fact }) => !none || !satisfiesAll(library, none, [fact]));
-  if (other) throw new Refusal(`it assumes ${other.fact}, and no noise is not of that kind`);
+  if (other) throw new UnsupportedError(`it assumes ${other.fact}, and no noise is not of that kind`);
   // What is said of the length of stochastic gradients is said of gradients then.
   const lengths = ofNoise.filter(({ property }) => GRADIENT_LENGTHS.includes(property));
   const own = ofNoise.filter((need) => !lengths.includes(need)).flatMap(({ symbols }) => symbols);

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { compile, type Formula } from '../../language/check/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
@@ -27,7 +27,7 @@ export function neverNegative(text: Formula, symbols: Symbols, measures: readonl
     const { low } = range(compile(text, ranges, 'claim')(scope as unknown as Record<string, Scalar>));
     return low >= 0;
   } catch (error) {
-    if (error instanceof Refusal) return false;
+    if (error instanceof UnsupportedError) return false;
     throw error;
   }
 }
@@ -40,7 +40,7 @@ const hull = (ends: readonly number[]): Scalar => scalar({ low: Math.min(...ends
 
 function known(a: Scalar): number {
   const { low, high } = range(a);
-  if (low !== high) throw new Refusal('the sign is not followed through this');
+  if (low !== high) throw new UnsupportedError('the sign is not followed through this');
   return low;
 }
 

@@ -1,7 +1,7 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { dimension, isPure } from '../../language/check/dimension.js';
-import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
@@ -118,9 +118,11 @@ function defaultOf(
 }
 
 export function valueIn(formula: Formula, symbols: Symbols, where: string): number {
-  const missing = symbolsOf(formula, where).find((symbol) => !(symbol in symbols));
-  if (missing === 'd') throw new Refusal('it speaks of the dimension, and the worst case is over functions of any');
-  if (missing !== undefined) throw new Refusal(`it uses ${missing}, which is not a constant of the function class`);
+  const missing = freeSymbols(formula, where).find((symbol) => !(symbol in symbols));
+  if (missing === 'd')
+    throw new UnsupportedError('it speaks of the dimension, and the worst case is over functions of any');
+  if (missing !== undefined)
+    throw new UnsupportedError(`it uses ${missing}, which is not a constant of the function class`);
   return compile(formula, floatField, where)(symbols as unknown as Record<string, Scalar>) as unknown as number;
 }
 
@@ -143,7 +145,7 @@ function expectInside({ where, parameters, conditions }: ReadClaim, symbols: Sym
     if (expected) throw new InstanceError({ where, expected: `${name} in ${expected}`, received: `${symbols[name]}` });
   }
   for (const condition of conditions) {
-    const names = symbolsOf(condition, where);
+    const names = freeSymbols(condition, where);
     const free = STARTS.some((symbol) => names.includes(symbol) && !(symbol in symbols));
     if (free || valueIn(condition, symbols, where) !== 0) continue;
     const received = names.map((symbol) => `${symbol} = ${symbols[symbol]}`).join(', ');

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { dot } from '../../numerics/dot.js';
 import { factorOf } from '../../numerics/sdp/lowRank.js';
 import type { Solution } from '../../numerics/sdp/sdp.js';
@@ -47,7 +47,7 @@ export function coordinatesOf(posed: Posed, solution: Solution): SolutionCoordin
 }
 
 /** What a function, or an operator, was asked about in the worst case, and what it answered. */
-export interface AskedPoint {
+export interface OracleQuery {
   /** The letter of the function. */
   readonly of: string;
   /** Relative to x*. */
@@ -63,20 +63,20 @@ export interface WorstPoints {
   readonly dimension: number;
   readonly start: readonly number[];
   /** Function by function, in the order of the run. */
-  readonly points: readonly AskedPoint[];
+  readonly points: readonly OracleQuery[];
 }
 
 /** @throws Refusal  where the inner products are not those of one run, or no instance attains them */
 export function worstPoints(posed: Posed, solution: Solution): WorstPoints {
   const { functions, blocks } = posed;
-  if (blocks > 1) throw new Refusal('points whose coordinates matter are not constructed');
+  if (blocks > 1) throw new UnsupportedError('points whose coordinates matter are not constructed');
   if (functions.noise instanceof NoisyGradient)
-    throw new Refusal('noise that is known by its moments only has no points');
+    throw new UnsupportedError('noise that is known by its moments only has no points');
   const { place, found } = coordinatesOf(posed, solution);
   const all = everyOne(functions).flatMap((one) => found(one).map((point) => ({ one, ...point })));
   // Vectors that only stand for a matrix inequality need no room.
   const [start, ...vectors] = turned([place(posed.start.slice(1)), ...all.flatMap(({ x, g }) => [x, g])]);
-  const points = all.map(({ one: { letter, chosen }, f }, i): AskedPoint => {
+  const points = all.map(({ one: { letter, chosen }, f }, i): OracleQuery => {
     const [x, g] = vectors.slice(2 * i);
     // Of a map T the program knows x - T(x).
     const gradient = letter === 'T' ? x.map((xj, j) => xj - g[j]) : g;
@@ -92,7 +92,7 @@ function unscaled({ scale, heights }: Posed, { gram, free: found }: Solution): P
   const t = free[scale];
   const size = Math.max(...gram.map(Math.abs));
   if (!(t > FAR * size))
-    throw new Refusal('the worst case is approached by ever larger instances, and attained by none');
+    throw new UnsupportedError('the worst case is approached by ever larger instances, and attained by none');
   return { gram: gram.map((inner) => inner / t), free: free.map((value) => value / t) };
 }
 

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { dot } from '../../numerics/dot.js';
 import type { Located } from '../../simulation/experiment.js';
 import type { FoundPoint } from '../classes/functionClass.js';
@@ -54,7 +54,7 @@ export function interpolantOf(
     if (mu === 0) return at('composite-convex-interpolant', all);
     return at('composite-strongly-convex-interpolant', { mu, ...all });
   }
-  throw new Refusal(`there is no scenario of ${f.chosen.of.title} with ${constrained ? 'a set' : 'a kink'}`);
+  throw new UnsupportedError(`there is no scenario of ${f.chosen.of.title} with ${constrained ? 'a set' : 'a kink'}`);
 }
 
 function at(name: string, instance: object): Located {
@@ -63,7 +63,7 @@ function at(name: string, instance: object): Located {
 
 function conditionsOf({ chosen: { of, conditions } }: UnknownFunction): UnknownFunction['chosen']['conditions'] {
   if (conditions.unbuilt || (of.relaxed && !conditions.curvature && !conditions.quadratic))
-    throw new Refusal(`${of.title}: no function through the points is known`);
+    throw new UnsupportedError(`${of.title}: no function through the points is known`);
   return conditions;
 }
 
@@ -91,7 +91,7 @@ function alone(
 /** In the directions of its curvatures, with the minimizer at 0. */
 function quadraticOf([mu, L]: readonly [number, number], points: readonly FoundPoint[], start: Vector): Located {
   if (!points.some(isMinimizer))
-    throw new Refusal('a quadratic through the points is known relative to a minimizer only');
+    throw new UnsupportedError('a quadratic through the points is known relative to a minimizer only');
   const { spectrum, directions } = quadraticInterpolant(points, mu, L);
   const turned = { spectrum, start: directions.map((direction) => dot(direction, start)) };
   if (mu === 0) return at('convex-quadratic', { L, ...turned });
@@ -101,7 +101,7 @@ function quadraticOf([mu, L]: readonly [number, number], points: readonly FoundP
 function sumOf(components: readonly UnknownFunction[], found: PointsOfFunction, start: Vector): Located {
   const { curvature } = conditionsOf(components[0]);
   if (!curvature || curvature[0] < 0)
-    throw new Refusal(`there is no scenario of sums of ${components[0].chosen.of.title}`);
+    throw new UnsupportedError(`there is no scenario of sums of ${components[0].chosen.of.title}`);
   const [mu, L] = curvature;
   const tilts = components.map((one) => subgradientAtMinimizer(one, found(one), start.length));
   const parts = components.map((one, i) => hull(curvature, untilted(found(one), tilts[i])));

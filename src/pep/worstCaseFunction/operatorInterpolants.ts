@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Located } from '../../simulation/experiment.js';
 import type { Functions } from '../functions/functions.js';
 import type { PointsOfFunction } from './interpolants.js';
@@ -15,10 +15,10 @@ export function operatorInterpolantOf(
   start: readonly number[],
 ): Located {
   const [asked, second] = Object.values(operators);
-  if (second) throw new Refusal('two operators through their points are not constructed');
+  if (second) throw new UnsupportedError('two operators through their points are not constructed');
   const { of, conditions } = asked.chosen;
   const { nonexpansive } = conditions;
-  if (!nonexpansive) throw new Refusal(`${of.title}: no explicit one through the points is known here`);
+  if (!nonexpansive) throw new UnsupportedError(`${of.title}: no explicit one through the points is known here`);
   const { scenario, constant, image } = nonexpansive;
   const points = found(asked).filter(({ x }) => x.some((xj) => xj !== 0));
   return {

@@ -1,4 +1,4 @@
-import { DefinitionError, InstanceError, Refusal } from '../../common/errors.js';
+import { DefinitionError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import { sharedArena } from '../../numerics/arena.js';
 import type { Solution } from '../../numerics/sdp/sdp.js';
 import { floatField } from '../../numerics/spaces/float64.js';
@@ -15,7 +15,7 @@ import {
 } from '../../simulation/experiment.js';
 import { interpretFloat } from '../../simulation/interpret.js';
 import { scenarioNamed } from '../../simulation/registry.js';
-import { TrialRunner } from '../../simulation/testRunner.js';
+import { TestRunner } from '../../simulation/testRunner.js';
 import { trajectory } from '../../simulation/trajectory.js';
 import { claimNumber, outsideTheorem, ruledOut } from '../../simulation/userTestCase.js';
 import { runLine } from '../../testing/counterexample.js';
@@ -70,18 +70,19 @@ export function worstFunction(
   const { value } = solution;
   const { functions } = posed;
   const { noise, losses, operators, inexact, stored } = functions;
-  if (losses) throw new Refusal('losses that change from round to round are not constructed yet');
-  if (Object.keys(functions.letters).length > 0) throw new Refusal('functions beside f and h are not constructed');
+  if (losses) throw new UnsupportedError('losses that change from round to round are not constructed yet');
+  if (Object.keys(functions.letters).length > 0)
+    throw new UnsupportedError('functions beside f and h are not constructed');
   const isOverSet = functions.h && Object.keys(operators).length > 0 && !Object.values(operators).includes(functions.h);
-  if (isOverSet) throw new Refusal('operators over a feasible set are not constructed');
-  if (posed.blocks > 1) throw new Refusal('functions whose coordinates matter are not constructed');
+  if (isOverSet) throw new UnsupportedError('operators over a feasible set are not constructed');
+  if (posed.blocks > 1) throw new UnsupportedError('functions whose coordinates matter are not constructed');
   if (noise instanceof NoisyGradient)
-    throw new Refusal('noise that is known by its moments only has no worst function');
+    throw new UnsupportedError('noise that is known by its moments only has no worst function');
   const { place, found } = coordinatesOf(posed, solution);
   const located = Object.keys(operators).length > 0 ? operatorInterpolantOf : interpolantOf;
   const objective = located(functions, found, place(posed.start.slice(1)));
   if (!subject.library.scenarios[objective.scenario])
-    throw new Refusal(`the library has no scenario ${objective.scenario}`);
+    throw new UnsupportedError(`the library has no scenario ${objective.scenario}`);
   if (inexact || stored) return beyondScenarios(subject, posed, objective, place);
   const sampling = noise === 'sampled' ? { scenario: 'noise/uniform-sampling', instance: {} } : noise?.located;
   const parameters = parametersOf(subject, posed);
@@ -103,12 +104,14 @@ export function worstFunction(
     inFloats && (posed.least ? -1 : 1) * (measured(posed, inFloats) - wanted) > 2 * LOSS * Math.abs(wanted);
   const seen = (isBeyond && simulated(subject, posed, trial, 'precise')) || inFloats;
   if (seen === undefined && functions.sum)
-    throw new Refusal('the components that were found have a sum that is not of its class');
+    throw new UnsupportedError('the components that were found have a sum that is not of its class');
   // Constants beyond what a scenario takes: the method is run all the same, without a trial to tell of.
   if (seen === undefined) return beyondScenarios(subject, posed, objective, place);
-  if (!Number.isFinite(seen.left)) throw new Refusal('the method leaves the set that was found, by more than rounding');
+  if (!Number.isFinite(seen.left))
+    throw new UnsupportedError('the method leaves the set that was found, by more than rounding');
   const attained = measured(posed, seen);
-  if (Number.isNaN(attained)) throw new Refusal('on the function that was found both sides of the claim are 0');
+  if (Number.isNaN(attained))
+    throw new UnsupportedError('on the function that was found both sides of the claim are 0');
   const { start } = small as { start: readonly number[] };
   const outside = ruledOut(subject, trial) !== undefined;
   return {
@@ -181,11 +184,11 @@ function simulated(
   const as = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
   try {
     if (outsideTheorem(subject, trial) !== undefined) return undefined;
-    const runner = new TrialRunner(subject, 1, effortOf({}));
+    const runner = new TestRunner(subject, 1, effortOf({}));
     const entry = { trial, place: placeName(trial.instance), origin: 'worst' as const };
     return comparedRows(runner, claim, entry, { run: 0, as, precision, step: symbols.T })[0]?.comparison;
   } catch (error) {
-    if (error instanceof InstanceError || error instanceof DefinitionError || error instanceof Refusal)
+    if (error instanceof InstanceError || error instanceof DefinitionError || error instanceof UnsupportedError)
       return undefined;
     throw error;
   }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { ProofFilePart } from '../checker/read.js';
 import type { NamedInequality } from './inequalities.js';
 import type { RunPoint } from './method.js';
@@ -28,7 +28,7 @@ const said = (fact: string): string => `(of_eq (${fact}) (by algebra))`;
 const polyakAt = (step: string): string => `(Equal.of_eq (mul_zero (-1) (step_t ${step}).2.1) (by algebra))`;
 
 const unknown = (kind: string): never => {
-  throw new Refusal(`the inequality "${kind}" is not written for Lean yet`);
+  throw new UnsupportedError(`the inequality "${kind}" is not written for Lean yet`);
 };
 
 export function knownOf(statement: LeanStatement, part: ProofFilePart, numbers: FileNumbers): KnownInequalities {

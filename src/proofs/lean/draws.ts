@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import { gainAlong, isSpread } from './inequalities.js';
 import type { Lemma } from './lemma.js';
@@ -51,7 +51,7 @@ export function drifted(run: LeanRun, lemma: Lemma, step: string): string {
   const number = (a: CheckerFraction): string => `(${numbers.of(a)} : R)`;
   const pointOf = (noise: string) => run.place(part.inequalities[lemma.is].noise[noise], lemma, step);
   const isOfRounds = method.draws?.are === 'rounds';
-  if (isOfRounds && by.sign !== '=') throw new Refusal('a bound for steps that are made of rounds');
+  if (isOfRounds && by.sign !== '=') throw new UnsupportedError('a bound for steps that are made of rounds');
   /** What has a known mean over the draw of one round, as a function of that, has it over all. */
   const inRound = (noise: string, what: (own: string) => string, known: string): string => {
     const i = Object.keys(part.inequalities[lemma.is].noise).indexOf(noise);
@@ -93,7 +93,7 @@ export function drifted(run: LeanRun, lemma: Lemma, step: string): string {
     }
     if (kind === 'coordinate')
       return `(chance.coordinate ${signed(weight)} (by positivity) coordinates squares (f' ${x}))`;
-    if (kind !== 'along') throw new Refusal(`the inequality "${kind}" is not written for Lean yet`);
+    if (kind !== 'along') throw new UnsupportedError(`the inequality "${kind}" is not written for Lean yet`);
     const led = `(y := fun ${DRAW} => ${run.place('x+', lemma, step).text}) (x := ${x})`;
     const taken = '(fun _ => by rw [method_x, earlier_x _ _ _ _ (Nat.le_refl _), redrawn])';
     return `(chance.along (c := ${number(letters.value(gainAlong(part)))}) ${led} ${signed(weight)} (by positivity) coordinates squares smooth ${taken} (by algebra))`;

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Proof, Theorem } from '../../simulation/theorem.js';
 import { checkProofFile } from '../checker/checkProofFile.js';
 import type { LeftOver } from '../checker/form.js';
@@ -82,7 +82,7 @@ function aroundBy(writer: LeanWriter, subject: LeanSubject): string[] | undefine
   try {
     return fileBy(writer, subject, mark).split(mark);
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }
@@ -95,7 +95,7 @@ function proofBy({ write }: LeanWriter, subject: LeanSubject): string {
     return [...whole.lemmas, `${comment(subject)}\n${theoremText(name, whole)}`, `#print axioms ${name}`].join('\n\n');
   } catch (error) {
     // A file may speak of what has no letter here.
-    if (error instanceof Malformed || error instanceof NotShown) throw new Refusal(error.message);
+    if (error instanceof Malformed || error instanceof NotShown) throw new UnsupportedError(error.message);
     throw error;
   }
 }
@@ -121,7 +121,7 @@ function byPotentials(subject: LeanSubject): LeanPart {
   const theorem = withRanges(withBothRuns(subject.theorem));
   const claim = theorem.claims[index];
   const [given, ...others] = speaksOfTuning(theorem, claim) ? tunedCases(theorem, claim) : [{}];
-  if (others.length > 0) throw new Refusal('a bound for tuned steps that are the smaller of two');
+  if (others.length > 0) throw new UnsupportedError('a bound for tuned steps that are the smaller of two');
   const claimed = { theorem, index, claim, given };
   return proofs.length === 1 ? byRounds(claimed, proofs[0]) : byRanges(claimed, proofs);
 }
@@ -144,7 +144,8 @@ function leftOf(part: ProofFilePart, isOfBoth: boolean): { part: ProofFilePart; 
     const both = aboutBothRuns(part, lefts[0].left);
     return { part: both.part, lefts: lefts.map((one) => (one.name === 'step' ? one : { ...one, left: both.nothing })) };
   }
-  if (checked.status !== 'proved') throw new Refusal(`the proof does not check in the form for Lean: ${checked.why}`);
+  if (checked.status !== 'proved')
+    throw new UnsupportedError(`the proof does not check in the form for Lean: ${checked.why}`);
   return { part, lefts };
 }
 
@@ -158,7 +159,7 @@ function partOf(whole: ClaimedHere, proof: Proof): LeanPart {
   };
   const statement = new LeanStatement(claimed);
   const { part: spoken, roots } = spokenPart(claimed, statement, proof);
-  if (spoken.ahead) throw new Refusal('a potential that looks ahead');
+  if (spoken.ahead) throw new UnsupportedError('a potential that looks ahead');
   const { part, lefts } = leftOf(spoken, statement.isOfTwoRuns);
   const letters = new Map(lefts.map(({ name, left }) => [name, new OwnLetters(part, left.numbers, name)]));
   const ofStep = letters.get('step')!;
@@ -213,7 +214,7 @@ function byRanges(claimed: ClaimedHere, proofs: readonly Proof[]): LeanPart {
   const [[letter, rule] = [], ...more] = Object.entries(proofs[0].region ?? {});
   const last = letter && proofs[1].region?.[letter];
   if (proofs.length !== 2 || more.length > 0 || !letter || rule?.kind !== 'range' || !last || last.kind !== 'range')
-    throw new Refusal('proofs in more than two parts are not written for Lean yet');
+    throw new UnsupportedError('proofs in more than two parts are not written for Lean yet');
   const statement = new LeanStatement({
     ...claimed,
     given: proofs[0].region!,
@@ -248,7 +249,7 @@ function theoremText(
 }
 
 function comment({ theorem, index }: LeanSubject): string {
-  const { says = theorem.says } = theorem.claims[index];
-  const lines = [`${theorem.title}${says ? `: ${says}` : ''}.`, `Source: ${theorem.sources.join('; ')}`];
+  const { summary = theorem.summary } = theorem.claims[index];
+  const lines = [`${theorem.title}${summary ? `: ${summary}` : ''}.`, `Source: ${theorem.sources.join('; ')}`];
   return `/-- ${lines.join('\n').replaceAll('-/', '- /').replaceAll('/-', '/ -')} -/`;
 }

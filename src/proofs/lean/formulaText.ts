@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { number } from '../../language/syntax/astBuilders.js';
 import type { Tree } from '../../language/syntax/tree.js';
@@ -54,11 +54,11 @@ export function written(tree: Tree, names: FormulaNames): string {
       return `abs ${within(a, ATOM)}`;
     case 'call': {
       const called = Object.hasOwn(CALLS, name) ? CALLS[name] : undefined;
-      if (!called) throw new Refusal(`its formulas have ${name}(...), which files for Lean do not know yet`);
+      if (!called) throw new UnsupportedError(`its formulas have ${name}(...), which files for Lean do not know yet`);
       return `${called} ${args.map((arg) => within(arg, ATOM)).join(' ')}`;
     }
     default:
-      throw new Refusal(`a formula with "${is}" has no words in Lean yet`);
+      throw new UnsupportedError(`a formula with "${is}" has no words in Lean yet`);
   }
 }
 
@@ -89,5 +89,5 @@ function exponent({ is, args, name = '' }: Tree, names: FormulaNames): string {
   const [a, b] = args.map((arg) => exponent(arg, names));
   if (is === '*' && /^\d+$/.test(a + b)) return `${Number(a) * Number(b)}`;
   if (is === '*' || is === '+' || (is === '-' && b === '1')) return `(${a} ${is} ${b})`;
-  throw new Refusal('an exponent that is no whole number');
+  throw new UnsupportedError('an exponent that is no whole number');
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Inequality, ProofFilePart } from '../checker/read.js';
 import { atom, timesText } from './polynomialText.js';
 
@@ -36,7 +36,7 @@ export function inequalityCalled(id: string, { class: known, known: atStart, cho
   const first = words.pop()!;
   const of = words.length > 0 && Object.hasOwn(known, words[0]) ? words.shift()! : Object.keys(known)[0];
   const kind = words[0] ?? PAIRS.find((fact) => Object.hasOwn(known[of], fact));
-  if (!kind) throw new Refusal(`the inequality "${id}"`);
+  if (!kind) throw new UnsupportedError(`the inequality "${id}"`);
   return { of, kind, first, ...(second !== undefined && { second }) };
 }
 
@@ -74,7 +74,7 @@ export function inequalityText(id: string, part: ProofFilePart, lemma: Inequalit
     if (kind === 'lipschitz') return `${atom(constants[0])}^2 - sq ${g}`;
     if (kind === 'below')
       return `${value(first)} - ${value('x*')} - ${timesText(lemma.number(`1/(2*(${facts.curvature?.[1] ?? facts.sublevel[0]}))`), `sq ${g}`)}`;
-    throw new Refusal(`the inequality "${id}"`);
+    throw new UnsupportedError(`the inequality "${id}"`);
   }
   const [a, b] = [lemma.at(of, first), lemma.at(of, second)];
   const turn = (): string => `(${gradient(first)} - ${gradient(second)})`;
@@ -108,7 +108,7 @@ export function inequalityText(id: string, part: ProofFilePart, lemma: Inequalit
     case 'nonexpansive':
       return `sq (${a} - ${b}) - sq ((${a} - ${b}) - ${turn()})`;
     default:
-      throw new Refusal(`the inequality "${id}"`);
+      throw new UnsupportedError(`the inequality "${id}"`);
   }
 }
 
@@ -176,5 +176,5 @@ export function sampledText(
   if (kind === 'variance' || kind === 'additive') return `${atom(constant)} - sq ${noise}`;
   if (kind === 'moment') return `${atom(constant)}^2 - sq ${g} - sq ${noise}`;
   if (kind === 'growth') return `${timesText(constant, `sq ${g}`)} - sq ${g} - sq ${noise}`;
-  throw new Refusal(`the inequality "${kind}" is not written for Lean yet`);
+  throw new UnsupportedError(`the inequality "${kind}" is not written for Lean yet`);
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { LeftOver } from '../checker/form.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import { EQUATIONS } from '../checker/inequalities.js';
@@ -81,7 +81,7 @@ export class Lemma {
     this.given = part.inequalities[is];
     this.numbers = new NumberText(letters);
     const { invariant, ...multipliers } = isOfInvariant ? part.invariant![is as 'start'] : this.given.multipliers;
-    if (invariant && is === 'start') throw new Refusal('the invariant at the start of the claim');
+    if (invariant && is === 'start') throw new UnsupportedError('the invariant at the start of the claim');
     if (invariant) this.held = letters.value(invariant);
     const vectors = [...(this.isOfTwoSteps ? this.given.vectors.map((name) => `${name}-`) : []), ...this.given.vectors];
     const squares = sumOfSquares(left, letters, vectors, Object.keys(this.given.noise));
@@ -171,7 +171,7 @@ export class Lemma {
     if (draw >= 0) return this.variable(name, { is: 'noise', point: given.noise[name], draw });
     if (name === 'error' || name === 'corner') return this.variable(name, { is: name });
     if (name === 'g(x*)') return this.variable(name, { is: 'gradient', of: this.main, point: 'x*' });
-    throw new Refusal(`the vector ${name}`);
+    throw new UnsupportedError(`the vector ${name}`);
   }
 
   /** What the method keeps after the step; at a start without a step that is x. */
@@ -206,7 +206,7 @@ export class Lemma {
 
   private pointAt(of: string, called: string): Inequality['points'][string][string] {
     const found = this.given.points[of][withoutMinus(called)[0]];
-    if (!found) throw new Refusal(`the point ${called}`);
+    if (!found) throw new UnsupportedError(`the point ${called}`);
     return found;
   }
 
@@ -230,7 +230,7 @@ export class Lemma {
       return of === this.main ? name : `((-1 : R) * ${name})`;
     }
     const { gradient } = this.pointAt(of, point);
-    if (!gradient) throw new Refusal(`the gradient at ${point}`);
+    if (!gradient) throw new UnsupportedError(`the gradient at ${point}`);
     return this.vector(gradient + withoutMinus(point)[1]).name;
   }
 
@@ -248,7 +248,7 @@ export class Lemma {
     if (what === 'movedSquared') return `sq (${this.at(main, point)} - ${this.at(main, point === 'x' ? 'x-' : 'x')})`;
     if (what === APART) return `sq (${this.vector('x').name} - ${this.vector('y').name})`;
     if (what === 'gradSquared') return `sq ${this.gradient(main, point)}`;
-    if (what !== 'gap') throw new Refusal(`the quantity ${what}`);
+    if (what !== 'gap') throw new UnsupportedError(`the quantity ${what}`);
     // Of losses and a set only the loss has a value.
     const valued = Object.entries(this.part.class).filter(([, facts]) => !Object.hasOwn(facts, 'set'));
     return atom(

@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { type Formula, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import type { Kind } from '../../language/check/kinds.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { textOf } from '../../language/print/printer.js';
@@ -66,7 +66,7 @@ const BEFORE = 'x_prev';
 const [CORNER, ERROR] = ['v', 'e'];
 
 const unknown = (what: string): never => {
-  throw new Refusal(`a method with ${what}`);
+  throw new UnsupportedError(`a method with ${what}`);
 };
 const isCall = ({ is, name }: Tree, called: string): boolean => is === 'call' && name === called;
 
@@ -121,7 +121,7 @@ export class LeanMethod {
       }
       return;
     }
-    if (line.is !== 'set' || line.what.index) throw new Refusal('a method with tables, draws or unknowns');
+    if (line.is !== 'set' || line.what.index) throw new UnsupportedError('a method with tables, draws or unknowns');
     const { name = '', mark } = line.what;
     if (mark === '0') return void this.starts.set(name, line.value);
     const args = line.value.args.map((arg) =>
@@ -148,7 +148,7 @@ export class LeanMethod {
 
   /** Letters of the theorem that count draws. */
   get counting(): readonly string[] {
-    return this.draws ? symbolsOf(this.draws.count) : [];
+    return this.draws ? freeSymbols(this.draws.count) : [];
   }
 
   get count(): string {

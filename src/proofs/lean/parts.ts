@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { type Formula, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { textOf } from '../../language/print/printer.js';
 import { parts } from '../../language/syntax/tree.js';
@@ -39,7 +39,7 @@ function rootsIn({ formulas }: LeanStatement): Formula[] {
   const found = formulas.flatMap((formula) =>
     parts(treeOf(formula)).filter(({ is, name }) => is === 'call' && name === 'sqrt'),
   );
-  return [...new Set(found.map(({ args }) => textOf(args[0])))].filter((square) => !symbolsOf(square).includes('k'));
+  return [...new Set(found.map(({ args }) => textOf(args[0])))].filter((square) => !freeSymbols(square).includes('k'));
 }
 
 const SAID = 'said ';
@@ -70,7 +70,7 @@ export function spokenPart({ theorem, index, given }: ClaimedHere, statement: Le
  * sample; and what is said of each of the n adds up.
  */
 function forBatches(part: ProofFilePart, count: Formula): ProofFilePart {
-  if (part.invariant) throw new Refusal('an invariant of steps with batches');
+  if (part.invariant) throw new UnsupportedError('an invariant of steps with batches');
   const row = (all: ByName<WrittenFormula>) =>
     mapped(all, (weight, of) => (of === 'noise' ? `(${weight})/${BATCH_ROOT}` : weight));
   const scaled = (one: Inequality): Inequality => ({

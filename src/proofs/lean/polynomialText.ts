@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Fractions } from '../checker/fractions.js';
 import { type CheckerPolynomial, plus, times } from '../checker/polynomial.js';
 
@@ -14,7 +14,7 @@ export const timesText = (weight: string, what: string): string =>
 export function later(step: string, by: number): string {
   const [, letter, count = '0'] = /^(?:([a-z]\w*)(?: \+ |$))?(\d+)?$/.exec(step)!;
   const sum = Number(count) + by;
-  if (!letter && sum < 0) throw new Refusal('a step before the first one');
+  if (!letter && sum < 0) throw new UnsupportedError('a step before the first one');
   return letter ? (sum === 0 ? letter : `${letter} ${sum > 0 ? '+' : '-'} ${Math.abs(sum)}`) : `${sum}`;
 }
 
@@ -61,9 +61,9 @@ export function unsignedText(
   mustBeStrict = false,
 ): string {
   const { region } = numbers;
-  if (region.intervals.some(({ cell }) => cell)) throw new Refusal('its proof is made of cells');
+  if (region.intervals.some(({ cell }) => cell)) throw new UnsupportedError('its proof is made of cells');
   const found = region.unsigned(p);
-  if (!found) throw new Refusal('a sign is not seen in the letters of the theorem');
+  if (!found) throw new UnsupportedError('a sign is not seen in the letters of the theorem');
   const { terms, degrees } = found;
   /** The factors of a term; with `isStrict` only those that are nowhere 0. */
   const factorsOf = (powers: readonly number[], isStrict = false) =>
@@ -94,7 +94,7 @@ export function unsignedText(
     const rest = plus(p, small, parts, -1n);
     if (region.unsigned(rest)) return `(${text(1n, factors)} + (${unsignedText(rest, numbers, names)}))/${parts}`;
   }
-  throw new Refusal('a number is not seen to be above 0 in the letters of the theorem');
+  throw new UnsupportedError('a number is not seen to be above 0 in the letters of the theorem');
 }
 
 /** What files call h is a letter of many theorems. */

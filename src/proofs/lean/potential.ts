@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { ByName, WrittenFormula } from '../checker/read.js';
 import { NumberText } from './numberText.js';
 import { atom, functionName, timesText } from './polynomialText.js';
@@ -25,7 +25,7 @@ export class LeanPotential {
     const words = new Set(keys.flatMap((key) => (key === 'gap' || key === '1' ? [] : key.split(/, | - /))));
     const states = Object.keys(state).filter((one) => words.has(one));
     const other = [...words].find((word) => word !== 'g' && word !== 's' && !Object.hasOwn(state, word));
-    if (other) throw new Refusal(`${other} in the potential`);
+    if (other) throw new UnsupportedError(`${other} in the potential`);
     const functions = keys.includes('gap') ? Object.keys(known) : [];
     this.arguments = [
       ...letters.spokenOf(Object.values(coefficients)).map((of) => ({ is: 'number', of }) as const),

@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { type Formula, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { textOf } from '../../language/print/printer.js';
 import { number } from '../../language/syntax/astBuilders.js';
@@ -70,7 +70,7 @@ export class LeanRegion {
 
   private value(formula: Formula): CheckerFraction {
     const found = this.valueOf(treeOf(formula));
-    if (!found) throw new Refusal(`${formula} has no value in the letters of the proof`);
+    if (!found) throw new UnsupportedError(`${formula} has no value in the letters of the proof`);
     return found;
   }
 
@@ -83,7 +83,7 @@ export class LeanRegion {
     const { region, roots } = letters.part;
     const known = new Set<string>();
     const needed = (formula: Formula): string[] =>
-      symbolsOf(formula).flatMap((name) => letters.symbolsOf(letters.value(name)));
+      freeSymbols(formula).flatMap((name) => letters.symbolsOf(letters.value(name)));
     // A root is told as soon as what it is made of is there: ends of ranges may speak of it.
     let waiting = [
       ...Object.entries(roots).map(([name, square]) => ({
@@ -145,7 +145,7 @@ export class LeanRegion {
     const found = this.statement.formulas
       .flatMap((formula) => parts(treeOf(formula)))
       .find((part) => isExtreme(part) && isOfStart(part));
-    if (!found) throw new Refusal(`where ${symbol} lies is not said`);
+    if (!found) throw new UnsupportedError(`where ${symbol} lies is not said`);
     const gap = found.args.findIndex(isOfStart);
     const share = found.args[gap].is === '*' ? textOf(found.args[gap].args[0]) : '1';
     const both = found.args.map((arg) => atom(written(arg, this.names))).join(' ');
@@ -192,7 +192,7 @@ export class LeanRegion {
     const named = `obtain ⟨D, D_at⟩ : ∃ D, ${this.names.name('D')} = D := ⟨_, rfl⟩`;
     if (isTuned) return [named, 'have D0 : 0 < D := D_at ▸ D_low'];
     if (isDrawn || !conclusion.startsWith('∃ j, j < k ∧ f (x j)'))
-      throw new Refusal('a potential that is tuned to the start');
+      throw new UnsupportedError('a potential that is tuned to the start');
     // From the minimizer the best gap is the first one.
     const near = 'square_of_length (le_trans (le_of_eq D_at) (not_lt.mp no))';
     const there = `definite (x 0) x_star (le_antisymm (le_of_sub (of_eq (${near}) (by algebra))) (inner_self _))`;
@@ -217,8 +217,9 @@ export class LeanRegion {
     const [low, high] = ['low', 'high'].map((is) =>
       statement.ends.find((end) => end.letter === letter && end.is === is),
     );
-    if (!low) throw new Refusal(`where ${letter} begins is not said`);
-    if (!statement.letters.has(letter)) throw new Refusal(`its proof speaks of ${letter}, and its claim does not`);
+    if (!low) throw new UnsupportedError(`where ${letter} begins is not said`);
+    if (!statement.letters.has(letter))
+      throw new UnsupportedError(`its proof speaks of ${letter}, and its claim does not`);
     const [above, below] = [low, high].map((end) =>
       end && statement.isWhole(letter)
         ? `(cast_${end.is} (R := R) ${end.end} ${letter}_${end.is})`

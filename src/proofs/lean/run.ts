@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import type { ProofFilePart } from '../checker/read.js';
@@ -41,7 +41,7 @@ export class LeanRun {
     const part = (this.part = letters.part);
     const before = part.claim.kind === 'one step' ? 0 : part.first + Number(endsWithStep(part));
     if (part.claim.kind !== 'one step' && part.first > 1)
-      throw new Refusal('more than one step before the claim begins');
+      throw new UnsupportedError('more than one step before the claim begins');
     this.count = before === 0 ? 'k' : 'more';
     this.horizon = later(this.count, before);
     this.region = new LeanRegion(statement, letters, roots);
@@ -56,7 +56,7 @@ export class LeanRun {
     this.others = [...new Set(points)].filter((name) => name !== 'x' && name !== 'x+').sort();
     const asked = statement.method.asked({ step: 'k' });
     if (this.others.length > 0 && asked.length !== this.others.length)
-      throw new Refusal('a method that asks twice at a point');
+      throw new UnsupportedError('a method that asks twice at a point');
   }
 
   /** What is shown before any lemma is used. */
@@ -83,7 +83,7 @@ export class LeanRun {
         `have step_${name} := fun ${all} => (method_${name} ${all}).isotropic isotropic (by positivity) (by positivity)`,
       ];
     }
-    if (statement.isDrawn) throw new Refusal('a proximal step with noise');
+    if (statement.isDrawn) throw new UnsupportedError('a proximal step with noise');
     if (of === 'f' && statement.isSmooth)
       return [`have step_${name} := fun k => (method_${name} k).gradient class_f (by positivity)`];
     return [
@@ -99,7 +99,7 @@ export class LeanRun {
     const all = isDrawn ? 'ω k' : 'k';
     return method.asked({ step: 'k' }).map(({ text }) => {
       const [name] = text.split(' ');
-      if (text !== method.kept(name, 'k')) throw new Refusal('a method that asks twice at a point');
+      if (text !== method.kept(name, 'k')) throw new UnsupportedError('a method that asks twice at a point');
       return {
         name: `same_${name}`,
         text: `have same_${name} : ∀ ${all}, ${text} = ${method.kept('x', 'k')} := fun ${all} => by unroll [method_${name} ${all}]; algebra`,
@@ -177,7 +177,7 @@ export class LeanRun {
           .filter((one) => one !== 'x0')
           .indexOf(state)
       ];
-    if (!name) throw new Refusal(`a method that keeps ${state}`);
+    if (!name) throw new UnsupportedError(`a method that keeps ${state}`);
     return method.kept(name, step, draws);
   }
 

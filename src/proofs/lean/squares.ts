@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { LeftOver } from '../checker/form.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import type { OwnLetters } from './symbols.js';
@@ -65,7 +65,7 @@ export function sumOfSquares(
         (a, b) =>
           a.shares!.size - b.shares!.size || (letters.part.chosen ? inverses(a.shares!) - inverses(b.shares!) : 0),
       );
-      if (!shares) throw new Refusal('what is left of an inequality is no sum of squares in its letters');
+      if (!shares) throw new UnsupportedError('what is left of an inequality is no sum of squares in its letters');
       const weight = entry(pivot, pivot);
       names = names.filter((name) => name !== pivot);
       squares.push({ weight, of: new Map([[pivot, numbers.number(1n)], ...shares]) });

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
@@ -108,7 +108,7 @@ export class LeanStatement {
     const needs = [...theorem.assumptions, ...claim.assumes].map(requirement);
     this.assumed = new Map(needs.map(({ fact, symbols }) => [fact, symbols]));
     const other = needs.find(({ property }) => !WRITTEN.has(property));
-    if (other) throw new Refusal(`the assumption ${other.property} is not written for Lean yet`);
+    if (other) throw new UnsupportedError(`the assumption ${other.property} is not written for Lean yet`);
     this.isDrawn = claim.quantifier.kind === 'in-expectation';
     [this.isOfTwoRuns, this.isTuned] = [isOfTwoRuns(theorem), speaksOfTuning(theorem, claim)];
     this.method = new LeanMethod(theorem, this);
@@ -199,7 +199,7 @@ export class LeanStatement {
     if (this.operator) return `(${this.operator === 'T' ? `${at.text} - T` : this.operator} ${atom(at.text)})`;
     if (of === 'f' && (this.isSmooth || this.isDrawn || this.has('isotropic'))) return `(f' ${atom(at.text)})`;
     if (at.step === undefined || at.text !== this.iterate(at.step).text)
-      throw new Refusal('a subgradient that is taken elsewhere than at an iterate');
+      throw new UnsupportedError('a subgradient that is taken elsewhere than at an iterate');
     return `(g ${atom(at.step)})`;
   }
 
@@ -236,7 +236,7 @@ export class LeanStatement {
     if (quantity === 'movedSquared' && at.step) return `${at.text} - ${this.iterate(later(at.step, -1)).text}`;
     if (quantity === APART && at.step) return `${at.text} - ${this.method.kept('y', at.step)}`;
     if (quantity === 'anchorSquared' && at.step) return `${this.method.kept('z', at.step)} - x_star`;
-    throw new Refusal(`${quantity} is not written for Lean yet`);
+    throw new UnsupportedError(`${quantity} is not written for Lean yet`);
   }
 
   /** What formulas speak of: letters, k, and what is measured at steps. */
@@ -263,7 +263,7 @@ export class LeanStatement {
         return this.isWhole(text) ? counted(text) : text;
       },
       whole: (name) => {
-        if (name !== 'k' && !this.isWhole(name)) throw new Refusal('an exponent that is no whole number');
+        if (name !== 'k' && !this.isWhole(name)) throw new UnsupportedError('an exponent that is no whole number');
         return name === 'k' ? atom(now) : letter(name);
       },
       square: (name) => {
@@ -282,8 +282,9 @@ export class LeanStatement {
     // Of one step every k is that of the first point that is spoken of.
     const now = later('k', right.includes('movedPrev') ? 2 : 1);
     const names = this.isOneStep ? this.formulaNames(now, later(now, -1)) : this.formulaNames('k');
-    if (this.isOneStep && this.isDrawn) throw new Refusal('a claim about one step in the mean');
-    if (this.first === 0 && /\^\s*\(k - 1\)/.test(right)) throw new Refusal('an exponent that is no whole number');
+    if (this.isOneStep && this.isDrawn) throw new UnsupportedError('a claim about one step in the mean');
+    if (this.first === 0 && /\^\s*\(k - 1\)/.test(right))
+      throw new UnsupportedError('an exponent that is no whole number');
     const [said, bound] = [left, right].map((side) => bare(formulaText(side, names)));
     return `${this.mean('k', said)} ${is === '=' ? '=' : '≤'} ${bound}`;
   }
@@ -384,7 +385,7 @@ export class LeanStatement {
       'expected-smoothness',
     ].map(this.constant);
     if (!mu || !(expected || (L && this.has('convex@each'))))
-      throw new Refusal('such components are not written for Lean yet');
+      throw new UnsupportedError('such components are not written for Lean yet');
     const each = expected ? '' : ` (convex_F : ∀ i, Convex (F i)) (smooth_F : ∀ i, Lipschitz ${L} (F' i))`;
     const turn = `∀ x, chance.mean (fun i => sq (F' i x - F' i x_star)) ≤ 2 * ${expected} * (f x - f x_star)`;
     return [
@@ -398,7 +399,7 @@ export class LeanStatement {
   /** @param convex  the name of the hypothesis that it is */
   private boundedSet(convex: string): string {
     const diam = this.constant('bounded-set');
-    if (!diam) throw new Refusal('an unbounded set is not written for Lean yet');
+    if (!diam) throw new UnsupportedError('an unbounded set is not written for Lean yet');
     return `{C : E → Prop} (${convex} : ∀ a b, ∀ t : R, C a → C b → 0 ≤ t → t ≤ 1 → C (a + t * (b - a))) (diameter : ∀ a b, C a → C b → ‖a - b‖ ≤ ${diam})`;
   }
 
@@ -416,7 +417,7 @@ export class LeanStatement {
   private components(): string[] {
     const [L, whole, mu] = ['smooth@each', 'smooth', 'strongly-convex'].map(this.constant);
     if (!this.has('interpolation') || !this.has('convex@each'))
-      throw new Refusal('components without a point where all are least are not written for Lean yet');
+      throw new UnsupportedError('components without a point where all are least are not written for Lean yet');
     return [
       `{chance : Chance R Ω} {F : Ω → E → R} {F' : Ω → E → E} (convex_F : ∀ i, Convex (F i)) (gradient_F : ∀ i, Gradient (F i) (F' i)) (smooth_F : ∀ i, Lipschitz ${L} (F' i))`,
       MEAN_OF_COMPONENTS,
@@ -441,7 +442,7 @@ export class LeanStatement {
       ...(rho ? [`(growth : ∀ x, chance.mean (fun ω => sq (g x ω)) ≤ ${rho} * sq (f' x))`] : []),
     ];
     if (known.length === 0 || !(additive || this.has('unbiased')))
-      throw new Refusal('such noise is not written for Lean yet');
+      throw new UnsupportedError('such noise is not written for Lean yet');
     return `{chance : Chance R Ω} {g : E → Ω → E} (unbiased : ∀ x, Unbiased chance (g x) (f' x)) ${known.join(' ')}`;
   }
 
@@ -513,7 +514,7 @@ function endsIn(words: string): RangeEnd[] {
   if (parts.length === 3)
     return [{ letter: first, is: sign.startsWith('>') ? 'low' : 'high', end: second, isOpen: isOpen(sign) }];
   if (parts.length !== 5 || !sign.startsWith('<') || !other.startsWith('<'))
-    throw new Refusal(`its region, "${words}", is not written for Lean yet`);
+    throw new UnsupportedError(`its region, "${words}", is not written for Lean yet`);
   return [
     { letter: second, is: 'low', end: first, isOpen: isOpen(sign) },
     { letter: second, is: 'high', end: last, isOpen: isOpen(other) },

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { ByName, ProofFilePart, WrittenFormula } from '../checker/read.js';
 
 export type LemmaName = 'start' | 'step' | 'end';
@@ -35,9 +35,9 @@ export function varyingIn(part: ProofFilePart, lemma: LemmaName): Varying {
     ...{ now: { k: isStart ? `${first}` : 'k' }, next: { k: 'k + 1' }, told: isStart ? [] : ['k'] },
   };
   if ([weights, horizon, chosen, 'least' in claim || undefined].filter((one) => one !== undefined).length > 1)
-    throw new Refusal('several kinds of numbers that change from step to step');
+    throw new UnsupportedError('several kinds of numbers that change from step to step');
   if (weights) {
-    if (first !== 1) throw new Refusal('the weights t_k from k = 0 on');
+    if (first !== 1) throw new UnsupportedError('the weights t_k from k = 0 on');
     const [t, root, next] = weights;
     const roots = {
       ...{ [root]: squareAt(t), [next]: squareAt(after(root)), thirdRoot: squareAt(after(next)) },

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { hash } from '../../numerics/random.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { type LeanSubject, leanFile } from './file.js';
@@ -38,7 +38,7 @@ export function writtenForLean(subject: LeanSubject, prelude: string): WrittenFo
     const text = leanFile(subject, prelude);
     return { text, digest: leanDigest(text) };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     return { says: `not written: ${error.reason.replaceAll('|', '/')}`, digest: '' };
   }
 }

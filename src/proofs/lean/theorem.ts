@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { parts, type Tree } from '../../language/syntax/tree.js';
 import type { Claim } from '../../simulation/theorem.js';
@@ -248,12 +248,12 @@ export class LeanArgument {
     if (claim.rate === '1') return { rate: '(1 : R)', known: [`have : (1 : R) ^ ${count} = 1 := Semiring.one_pow _`] };
     const all = parts(treeOf(this.claim.right));
     const power = all.find(({ is, args }) => is === '^' && speaksOfK(args[1]));
-    if (!power) throw new Refusal('a rate that is no power in the bound');
+    if (!power) throw new UnsupportedError('a rate that is no power in the bound');
     const [base, exponent] = wholePower(power);
     const isTwice = exponent.is === '*' && exponent.args[0].name === '2' && count === 'k';
     const isBehind = exponent.is === '-' && exponent.args[1].name === '1';
     if (!isTwice && !isBehind && exponent.is !== 'name')
-      throw new Refusal('a power in the bound that is not written for Lean yet');
+      throw new UnsupportedError('a power in the bound that is not written for Lean yet');
     const names = this.statement.formulaNames(horizon);
     const text = `(${written(base, names)} : R)`;
     const isUnderRoot = all.some(({ name, args }) => name === 'sqrt' && parts(args[0]).includes(power));

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import { textOf } from '../../language/print/printer.js';
 import { method } from '../../simulation/method.js';
@@ -40,10 +40,10 @@ export function asOneRun({ observe: _, ...theorem }: Theorem): Theorem {
 export function byPotential(theorem: Theorem, index: number, { terms, step = {}, ...proof }: Proof): Proof {
   if (!terms) return { ...proof, step };
   if (!isOfTwoRuns(theorem) || Object.entries(terms).join() !== `${POTENTIAL},1`)
-    throw new Refusal('a proof of two runs in other terms than their distance');
+    throw new UnsupportedError('a proof of two runs in other terms than their distance');
   const multipliers = Object.entries(step).flatMap(([name, weight]) => {
     const [, kind, points] = /^(curvature|smooth) (x, y|y, x)$/.exec(name) ?? [];
-    if (!kind) throw new Refusal(`the inequality "${name}" between two runs`);
+    if (!kind) throw new UnsupportedError(`the inequality "${name}" between two runs`);
     // With curvatures from -L to L, both ways round add up to (L^2 |x - y|^2 - |g_x - g_y|^2)/(2 L).
     return kind === 'smooth' ? ['x, y', 'y, x'].map((both) => [both, `2*L*(${weight})`]) : [[points, weight]];
   });
@@ -55,7 +55,7 @@ export function byPotential(theorem: Theorem, index: number, { terms, step = {},
 /** The part that was written for one run, about two: the second one starts anywhere. Of its start and end nothing is left. */
 export function aboutBothRuns(part: ProofFilePart, { numbers }: LeftOver): { part: ProofFilePart; nothing: LeftOver } {
   const { claim, inequalities } = part;
-  if (claim.kind !== 'from start' || part.first > 0) throw new Refusal('such a claim about two runs');
+  if (claim.kind !== 'from start' || part.first > 0) throw new UnsupportedError('such a claim about two runs');
   const start = { ...inequalities.start, after: { x: { x: '1' }, y: { y: '1' } } };
   return {
     part: {

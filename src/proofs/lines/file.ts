@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import { textOf } from '../../language/print/printer.js';
 import { read } from '../../language/syntax/parser.js';
@@ -69,5 +69,5 @@ function lineText(line: Line): readonly string[] {
   if (line.is === 'drawn') return [`${textOf(line.what)} ~ ${textOf(line.value)}..${textOf(line.last!)}`];
   if (line.is === 'times') return [`${textOf(line.value)} times: ${line.lines.flatMap(lineText).join(', ')}`];
   if (line.is === 'any') return line.names.map((name) => `any ${textOf(name)}`);
-  throw new Refusal('the method has a line that neither sets nor draws');
+  throw new UnsupportedError('the method has a line that neither sets nor draws');
 }

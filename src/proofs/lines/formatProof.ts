@@ -1,5 +1,5 @@
 import type { Formula } from '../../language/check/formula.js';
-import { latexOf, latexOfLines, latexOfTree } from '../../language/print/latex.js';
+import { latexOfLines, latexOfTree, toLatex } from '../../language/print/latex.js';
 import { read } from '../../language/syntax/parser.js';
 import { replaced, type Tree } from '../../language/syntax/tree.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
@@ -58,7 +58,7 @@ export function argumentInTerms(theorem: Theorem, claim: Claim, proof: Proof): A
   const used = (key: string): { readonly holds: string; readonly needs: readonly string[] } => {
     const [, factor, square] = SQUARE.exec(key) ?? [];
     if (square) {
-      const room = factor === 'square' ? '' : `\\left(${latexOf(posed.region.beyondText(factor))}\\right)`;
+      const room = factor === 'square' ? '' : `\\left(${toLatex(posed.region.beyondText(factor))}\\right)`;
       return { holds: `0 \\le ${room}${latex(read(posed.textOf(square)))}`, needs: [] };
     }
     const [name, ...others] = key.split(' ');
@@ -100,7 +100,7 @@ export function argumentInTerms(theorem: Theorem, claim: Claim, proof: Proof): A
   }[kind];
   const isOfLength = Object.hasOwn(vocabularyOf(theorem).roots, claim.left);
   const potential = termsOf(theorem, proof).map(([term, factor]) => {
-    if (term === '1') return latexOf(factor);
+    if (term === '1') return toLatex(factor);
     const own = latex(read(term));
     return `${factorLatex(factor)}${isTotal(term) && factor !== '1' ? `\\left(${own}\\right)` : own}`;
   });
@@ -110,7 +110,7 @@ export function argumentInTerms(theorem: Theorem, claim: Claim, proof: Proof): A
     sentences: [
       ...(theorem.observe ? [`Both runs together are $${latexOfLines(posed.lines.slice(1))}$.`] : []),
       `Read the claim${isOfLength ? ', squared,' : ''} as $${claimed}$.`,
-      ...(call ? [`Write $${latexOf(letter!)} = ${latex(call)}$.`] : []),
+      ...(call ? [`Write $${toLatex(letter!)} = ${latex(call)}$.`] : []),
       ...Object.entries(proof.always ?? {}).map(
         ([name, text]) => `At the start, and after a step if before it, $${latex(read(name))} = ${latex(read(text))}$.`,
       ),
@@ -120,7 +120,7 @@ export function argumentInTerms(theorem: Theorem, claim: Claim, proof: Proof): A
       .map((name) => {
         const all = Object.entries(proof[name] ?? {}).map(([key, weight]) => ({
           ...used(key),
-          weight: latexOf(weight),
+          weight: toLatex(weight),
         }));
         const isFirst = (text: string): string =>
           name === 'start' ? text.replaceAll('_{k+1}', '_1').replaceAll(/_(k|\{k\})(?!\w)/g, '_0') : text;

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { ZERO } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
 import type { SymbolicScope } from '../loop.js';
@@ -94,7 +94,7 @@ export function inequalityCalled(
     if (by) return { holds, by, letters: { mu: ring.constant(ZERO), ...Object.fromEntries(bound!) } };
   }
   const known = [...new Set(KNOWN_INEQUALITIES.map((one) => one.name))];
-  throw new Refusal(
+  throw new UnsupportedError(
     known.includes(name)
       ? `the inequality "${name}" does not follow from what is assumed`
       : `the proof speaks of the inequality "${name}"; known are ${known.join(', ')}`,

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { ONE, ratio } from '../../numerics/exact/rational.js';
 import { SymbolicForm } from '../form.js';
 import type { RationalFunction, RationalFunctions } from '../rationalFunctions.js';
@@ -62,7 +62,7 @@ export class RandomTables {
   }
 
   get count(): RationalFunction {
-    if (!this.n) throw new Refusal('nothing says that f is a mean of components');
+    if (!this.n) throw new UnsupportedError('nothing says that f is a mean of components');
     return this.n;
   }
 
@@ -121,7 +121,7 @@ export class RandomTables {
 
   /** @throws Refusal  for what depends on a draw: what is made of it would not be independent of that draw */
   certain(row: Row): Row {
-    if (isRandom(row)) throw new Refusal('something is asked of what depends on a draw of the same step');
+    if (isRandom(row)) throw new UnsupportedError('something is asked of what depends on a draw of the same step');
     return row;
   }
 

@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { textOf } from '../../language/print/printer.js';
 import { parts, replaced, type Tree } from '../../language/syntax/tree.js';
@@ -64,7 +64,7 @@ export class LinesRegion {
   ) {
     const assumed = [...new Set([...theorem.assumptions, ...claim.assumes])];
     const other = assumed.find((one) => !Object.hasOwn(CONSTANTS, factOf(one)));
-    if (other) throw new Refusal(`the assumption ${factOf(other)} has no conditions for proofs in terms yet`);
+    if (other) throw new UnsupportedError(`the assumption ${factOf(other)} has no conditions for proofs in terms yet`);
     for (const fact of Object.keys(CONSTANTS))
       for (const one of assumed.filter((text) => factOf(text) === fact))
         this.facts.set(
@@ -72,11 +72,11 @@ export class LinesRegion {
           requirement(one).symbols.map((name) => this.letters[name] ?? this.constant(name, fact, theorem)),
         );
     const stranger = Object.keys(given).find((name) => !Object.hasOwn(theorem.parameters, name));
-    if (stranger) throw new Refusal(`a part of the proof is about ${stranger}, which is no parameter`);
+    if (stranger) throw new UnsupportedError(`a part of the proof is about ${stranger}, which is no parameter`);
     for (const [name, own] of Object.entries(theorem.parameters)) {
       const rule = given[name] ?? own;
       if (typeof rule === 'object' && rule.kind === 'positive')
-        throw new Refusal('the bound speaks of how steps are tuned');
+        throw new UnsupportedError('the bound speaks of how steps are tuned');
       if (name !== 'T') this.name(name, this.parameter(name, rule));
     }
   }
@@ -96,7 +96,7 @@ export class LinesRegion {
     return textOf(
       replaced(treeOf(formula), (part) => {
         if (!isExtreme(part)) return undefined;
-        if (textOf(part) !== textOf(known)) throw new Refusal('more than one max(...) or min(...)');
+        if (textOf(part) !== textOf(known)) throw new UnsupportedError('more than one max(...) or min(...)');
         return { ...part, is: 'name', name: letter, args: [] };
       }),
     );
@@ -108,7 +108,7 @@ export class LinesRegion {
   beyondText(name: string): Formula {
     const [letter, index] = name.split(' ');
     const argument = this.extreme?.letter === letter ? this.extreme.call.args[Number(index) - 1] : undefined;
-    if (!argument) throw new Refusal(`the proof speaks of "${name}", and the theorem has no such argument`);
+    if (!argument) throw new UnsupportedError(`the proof speaks of "${name}", and the theorem has no such argument`);
     return letter === EXTREMES.max ? `${letter} - (${textOf(argument)})` : `${textOf(argument)} - ${letter}`;
   }
 
@@ -117,12 +117,12 @@ export class LinesRegion {
     const letter = EXTREMES[call.name!];
     const value = (tree: Tree): RationalFunction => compile(textOf(tree), ring.arithmetic, 'proof')(this.letters);
     const argument = call.args[this.chosen - 1];
-    if (!argument || symbolsOf(textOf(call)).includes('k'))
-      throw new Refusal(`${textOf(call)} changes from step to step, or has no argument ${this.chosen}`);
+    if (!argument || freeSymbols(textOf(call)).includes('k'))
+      throw new UnsupportedError(`${textOf(call)} changes from step to step, or has no argument ${this.chosen}`);
     if (letter === EXTREMES.max) this.name(letter, ring.add(value(argument), this.symbol('largestMore', 'ray', [])));
     else if (call.args.every((one) => ring.isPositive(value(one))))
       this.name(letter, ring.mul(value(argument), this.symbol('smallestPart', 'unit', [0])));
-    else throw new Refusal(`${textOf(call)} is not seen to be positive`);
+    else throw new UnsupportedError(`${textOf(call)} is not seen to be positive`);
     this.extreme = { call, letter };
     return this.extreme;
   }
@@ -137,7 +137,7 @@ export class LinesRegion {
     const [L] = this.facts.get('smooth') ?? this.facts.get('smooth@each') ?? [];
     const upper = Object.keys(this.letters).find((letter) => this.letters[letter] === L);
     if (kind === 'count') {
-      if (name !== 'n') throw new Refusal(`lines call the number of components n, and the theorem ${name}`);
+      if (name !== 'n') throw new UnsupportedError(`lines call the number of components n, and the theorem ${name}`);
       return said('n >= 1', add(constant(ONE), this.symbol('nMore', 'ray', [])));
     }
     if (kind === 'below L' && upper)
@@ -160,12 +160,12 @@ export class LinesRegion {
       this.words.push(`${name} = ${rule}`);
       return arithmetic.literal(String(rule));
     }
-    if (rule.kind === 'choice') throw new Refusal(`${name} has one of several values, which must be given`);
+    if (rule.kind === 'choice') throw new UnsupportedError(`${name} has one of several values, which must be given`);
     if (rule.kind === 'formula' && !isTuned(rule.formula)) return this.value(rule.formula);
     if (rule.kind === 'formula') {
       // Steps that are tuned to the start, or to their number, are any positive ones; or any up to what they are cut off at.
       const tree = treeOf(rule.formula);
-      if (!this.isPositive(tree)) throw new Refusal(`${name} is not seen to be positive`);
+      if (!this.isPositive(tree)) throw new UnsupportedError(`${name} is not seen to be positive`);
       const most = tree.name === 'min' && tree.args.map(textOf).find((one) => !isTuned(one));
       if (most) {
         this.words.push(between('0', name, most, [0]));
@@ -194,7 +194,8 @@ export class LinesRegion {
   }
 
   private name(letter: string, value: RationalFunction): RationalFunction {
-    if (Object.hasOwn(this.letters, letter) || letter === 'k') throw new Refusal(`the letter ${letter} is taken`);
+    if (Object.hasOwn(this.letters, letter) || letter === 'k')
+      throw new UnsupportedError(`the letter ${letter} is taken`);
     this.letters[letter] = value;
     return value;
   }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { textOf } from '../../language/print/printer.js';
 import type { Line, Tree } from '../../language/syntax/tree.js';
 import { ONE } from '../../numerics/exact/rational.js';
@@ -132,7 +132,7 @@ export class SymbolicSteps {
         if (count?.denominator !== 1n || count.numerator > MOST_REPEATS)
           refuse(line.value, `is no whole number up to ${MOST_REPEATS}`);
         for (let i = 0n; i < count.numerator; i++) line.lines.forEach(run);
-      } else throw new Refusal('the method has a line that neither sets nor draws');
+      } else throw new UnsupportedError('the method has a line that neither sets nor draws');
     };
     this.lines.filter((line) => !isOfStart(line)).forEach(run);
     const after = new Map([

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { textOf } from '../../language/print/printer.js';
 import type { Tree } from '../../language/syntax/tree.js';
 import { ONE, ratio } from '../../numerics/exact/rational.js';
@@ -292,5 +292,5 @@ export function indexOf(tree: Tree): string {
 const isRunning = (tree: Tree, { running }: ReadingPlace): boolean => indexOf(tree) === running;
 
 export function refuse(tree: Tree, what = 'is nothing that proofs know'): never {
-  throw new Refusal(`${textOf(tree)} ${what}`);
+  throw new UnsupportedError(`${textOf(tree)} ${what}`);
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import { read } from '../../language/syntax/parser.js';
 import type { Line, Tree } from '../../language/syntax/tree.js';
@@ -58,7 +58,7 @@ export class ProofInTerms {
     given: GivenParameters,
   ) {
     if (proof.potential || proof.invariant || proof.scale)
-      throw new Refusal('a proof in terms has no other potential, invariant or scale');
+      throw new UnsupportedError('a proof in terms has no other potential, invariant or scale');
     this.lines = linesOf(theorem).lines;
     this.region = new LinesRegion(theorem, claim, { ...given, ...proof.region }, proof.largest);
     this.said = claimInTerms(theorem, claim, this.region);
@@ -75,21 +75,23 @@ export class ProofInTerms {
   expectShown(): void {
     const { ring } = this.region;
     if (this.said.kind.endsWith(' step') && (this.potential.size > 0 || this.proof.end))
-      throw new Refusal('a claim about one step has no use for a potential, nor for an end');
+      throw new UnsupportedError('a claim about one step has no use for a potential, nor for an end');
     for (const name of BLOCKS[this.said.kind]) {
       const slack = this.slackOf(name);
       const { constant, values } = slack.linear;
       const [left] = values.values();
-      if (left) throw new Refusal(`in ${name} function values do not cancel: ${ring.written(left)} is left`);
-      if (!ring.isNonnegative(constant)) throw new Refusal(`in ${name} a constant is left`);
+      if (left) throw new UnsupportedError(`in ${name} function values do not cancel: ${ring.written(left)} is left`);
+      if (!ring.isNonnegative(constant)) throw new UnsupportedError(`in ${name} a constant is left`);
       const why = indefinite(slack.matrix(), ring);
-      if (why) throw new Refusal(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
+      if (why) throw new UnsupportedError(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
     }
     const found = differenceOfRuns(linesOf(this.theorem).method, this.region);
-    if (found) throw new Refusal(`a run does not do what the proof's step does: ${found}`);
+    if (found) throw new UnsupportedError(`a run does not do what the proof's step does: ${found}`);
     for (const denominator of ring.denominators)
       if (!ring.region.isPositive(denominator))
-        throw new Refusal(`the denominator ${denominator.written(ring.region.names)} is not seen to be positive`);
+        throw new UnsupportedError(
+          `the denominator ${denominator.written(ring.region.names)} is not seen to be positive`,
+        );
   }
 
   /** The right side less the left one, and the inequalities by what they are multiplied: it must be nowhere negative. */
@@ -99,8 +101,9 @@ export class ProofInTerms {
     const values = new SymbolicValues(ring, facts);
     const steps = new SymbolicSteps(this.lines, values, letters);
     if (steps.isRandom && this.claim.quantifier.kind === 'every-run')
-      throw new Refusal('the claim is about every run, and the method draws');
-    if (steps.hasFirst && kind !== 'sum') throw new Refusal('the first step is another one, and the claim is no sum');
+      throw new UnsupportedError('the claim is about every run, and the method draws');
+    if (steps.hasFirst && kind !== 'sum')
+      throw new UnsupportedError('the first step is another one, and the claim is no sum');
     const one = ring.constant(ONE);
     const slack = new SymbolicForm(ring);
     const add = (factor: RationalFunction, terms: WeightedTerms, names: NamedRows): void => {
@@ -131,7 +134,7 @@ export class ProofInTerms {
     for (const [key, formula] of Object.entries<Formula>(this.proof[name] ?? {})) {
       const weight = this.region.value(formula);
       if (!ring.isNonnegative(weight))
-        throw new Refusal(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
+        throw new UnsupportedError(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
       for (const outcome of outcomes)
         slack.add(ring.mul(weight, outcome.chance), this.inequality(key, outcome, values));
     }
@@ -148,11 +151,11 @@ export class ProofInTerms {
   private expectAlways(state: NamedRows, values: SymbolicValues, block: BlockName): void {
     for (const [name, text] of Object.entries(this.proof.always ?? {}))
       if (!values.tables.same(this.alwaysOf(name, state, values), state.get(name)!))
-        throw new Refusal(`after the ${block} ${name} is not seen to be ${text}`);
+        throw new UnsupportedError(`after the ${block} ${name} is not seen to be ${text}`);
   }
 
   private alwaysOf(name: string, names: NamedRows, values: SymbolicValues): Row {
-    if (!names.has(name)) throw new Refusal(`the method does not keep ${name}`);
+    if (!names.has(name)) throw new UnsupportedError(`the method does not keep ${name}`);
     const running = name.includes('_') ? 'i' : undefined;
     return values.row(read(this.proof.always![name]), { names, letters: this.region.letters, running });
   }

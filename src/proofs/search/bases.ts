@@ -1,5 +1,5 @@
 import { type Dimension, dimension, pure, standardDimensions } from '../../language/check/dimension.js';
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { exactly, ONE, type Rational, ratio } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
@@ -36,7 +36,7 @@ export function basesOf(
   const isFraction = (name: string): boolean =>
     ring.region.symbols.some((one) => one.name === name && one.kind === 'unit');
   const unit = (name: string): Dimension => dimension(theorem.letters[name]?.unit ?? standardDimensions[name] ?? '1');
-  const spokenOf = new Set([claim.right, ...Object.values(theorem.with)].flatMap((formula) => symbolsOf(formula)));
+  const spokenOf = new Set([claim.right, ...Object.values(theorem.with)].flatMap((formula) => freeSymbols(formula)));
   const constants = assumed
     .flatMap((one) => requirement(one).symbols)
     .filter((name) => name !== low && !UNITS.includes(name));

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { compile } from '../../language/check/formula.js';
 import {
   exactly,
@@ -59,13 +59,13 @@ export class CellSearch {
     private readonly claim: Claim,
   ) {
     const choices = choicesOf(theorem, claim);
-    if (choices.length > 1) throw new Refusal('parameters have several values');
+    if (choices.length > 1) throw new UnsupportedError('parameters have several values');
     [this.given] = choices;
     const { symbols } = statementOf(theorem, claim, this.given, firstLargest(claim)).ring.region;
     const endless = basesOf(theorem, claim).find(({ symbol }) =>
       symbols.some(({ name, kind }) => name === symbol && kind === 'ray'),
     );
-    if (endless) throw new Refusal(`${endless.name} may be as large as one likes`);
+    if (endless) throw new UnsupportedError(`${endless.name} may be as large as one likes`);
     this.whole = new Map(
       symbols.flatMap(({ name, kind, open = [] }) =>
         kind === 'unit' ? [[name, [open.includes(0) ? EDGE : ZERO, open.includes(1) ? minus(ONE, EDGE) : ONE]]] : [],
@@ -98,7 +98,7 @@ export class CellSearch {
       const proof = balanced({ ...this.between(ends, values, statement), region }, this.theorem, statement);
       return verifyPiece(this.theorem, this.claim, proof).status === 'proved' ? proof : undefined;
     } catch (error) {
-      if (error instanceof Refusal) return undefined;
+      if (error instanceof UnsupportedError) return undefined;
       throw error;
     }
   }
@@ -144,7 +144,7 @@ export class CellSearch {
       const top = rounded(terms[0]);
       if (top.isZero) continue;
       const factor = unitFactor(name, statement);
-      if (factor === undefined) throw new Refusal(`the unit of ${key} is made of none of the constants`);
+      if (factor === undefined) throw new UnsupportedError(`the unit of ${key} is made of none of the constants`);
       const text = ring.written({ top, below: [] }, meanings);
       // '1/L' is '/L' behind a formula, and '1' nothing.
       const unit = factor.startsWith('1') ? factor.slice(1) : `*${factor}`;

@@ -1,4 +1,4 @@
-import { Refusal } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.js';
 import { compared, minus, plus, type Rational, ratio, times, toNumber } from '../../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { cellOf, type RationalEnds, type RegionCell, rangesOf } from '../cell.js';
@@ -40,7 +40,7 @@ export function coverPart(
 ): Covering {
   const search = new CellSearch(theorem, claim);
   const { whole } = search;
-  if (whole.size === 0) throw new Refusal('nothing in it has a range');
+  if (whole.size === 0) throw new UnsupportedError('nothing in it has a range');
   const proofs: Proof[] = [];
   const left: RegionCell[] = [];
   // The largest cells come first.

@@ -1,5 +1,5 @@
-import { Refusal } from '../../common/errors.js';
-import { compile, type Formula, symbolsOf } from '../../language/check/formula.js';
+import { UnsupportedError } from '../../common/errors.js';
+import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { ONE, type Rational, toNumber } from '../../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { Blocks, type PotentialScope } from '../blocks.js';
@@ -97,7 +97,7 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
     ...region,
   });
   const speaksOfSteps = [claim.right, ...Object.values(theorem.with)].some((formula) =>
-    symbolsOf(formula).includes('k'),
+    freeSymbols(formula).includes('k'),
   );
   const fades = /\^\(?[\d*]*k\b/.test(claim.right);
   const degrees = speaksOfSteps && !fades ? [1, options.degree ?? DEGREE] : [0];
@@ -209,7 +209,7 @@ function scopesOf(theorem: Theorem, statement: ProofStatement): readonly Potenti
     try {
       return new Blocks(theorem, statement, scope).hasAhead || !scope.looksAhead;
     } catch (error) {
-      if (error instanceof Refusal) return false;
+      if (error instanceof UnsupportedError) return false;
       throw error;
     }
   };
@@ -220,7 +220,7 @@ function covered(theorem: Theorem, claim: Claim, report: (line: string) => void)
   try {
     return joined(theorem, claim, [coverPart(theorem, claim, 1, 0, report)]);
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof UnsupportedError) return undefined;
     throw error;
   }
 }

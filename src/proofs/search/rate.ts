@@ -1,6 +1,6 @@
-import { InstanceError, Refusal } from '../../common/errors.js';
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { dimension, standardDimensions } from '../../language/check/dimension.js';
-import { symbolsOf } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/check/formula.js';
 import { exactly, type Rational } from '../../numerics/exact/rational.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { isRooted } from '../statement.js';
@@ -29,10 +29,10 @@ const VISIBLE = 1e-6;
 /** Parameters that the method's steps depend on, and that nothing gives a value. */
 function missingIn({ parameters, method, with: bound }: Theorem, numbers: Readonly<Record<string, number>>): string[] {
   const letters = Object.entries(method?.parameters ?? {}).map(([name, [, letter]]) => bound[name] ?? letter);
-  const names = new Set(letters.flatMap((formula) => symbolsOf(formula)));
+  const names = new Set(letters.flatMap((formula) => freeSymbols(formula)));
   for (const name of names) {
     const rule = Object.hasOwn(parameters, name) && numbers[name] === undefined ? parameters[name] : undefined;
-    if (rule?.kind === 'formula') for (const other of symbolsOf(rule.formula)) names.add(other);
+    if (rule?.kind === 'formula') for (const other of freeSymbols(rule.formula)) names.add(other);
   }
   return [...names].filter((name) => {
     const rule = Object.hasOwn(parameters, name) ? parameters[name] : undefined;
@@ -108,7 +108,7 @@ export function bestRate(theorem: Theorem, numbers: Readonly<Record<string, numb
     high = 1 - less;
     best = potentialAt(high);
   }
-  if (!best) throw new Refusal('no quadratic potential of it shrinks at these numbers');
+  if (!best) throw new UnsupportedError('no quadratic potential of it shrinks at these numbers');
   while (high - low > ACCURACY) {
     const middle = (low + high) / 2;
     const potential = potentialAt(middle);

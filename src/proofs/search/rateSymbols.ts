@@ -1,7 +1,7 @@
 import { type Dimension, isPure, pure, standardDimensions } from '../../language/check/dimension.js';
-import { type Formula, symbolsOf } from '../../language/check/formula.js';
+import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
-import { dimensionOf } from '../../language/check/units.js';
+import { unitsOf } from '../../language/check/units.js';
 import { textOf } from '../../language/print/printer.js';
 import { made } from '../../language/syntax/astBuilders.js';
 import { parts, type Tree } from '../../language/syntax/tree.js';
@@ -18,9 +18,9 @@ const isCall = ({ is, name }: Tree, called: string): boolean => is === 'call' &&
 
 /** What a bound raises to a power with k, without absolute values: r of r^k and (r^2)^k, a and b of max(|a|, |b|)^(2*k). */
 export function ratesOf({ right }: Claim): readonly Tree[] {
-  const power = parts(treeOf(right)).find(({ is, args }) => is === '^' && symbolsOf(textOf(args[1])).includes('k'));
+  const power = parts(treeOf(right)).find(({ is, args }) => is === '^' && freeSymbols(textOf(args[1])).includes('k'));
   const [base] = power?.args ?? [];
-  if (!base || symbolsOf(textOf(base)).includes('k')) return [];
+  if (!base || freeSymbols(textOf(base)).includes('k')) return [];
   const isSquare = base.is === '^' && base.args[1].name === '2';
   const all = isCall(base, 'max') ? base.args : [isSquare ? base.args[0] : base];
   return all.map((rate) => (rate.is === 'length' || isCall(rate, 'abs') ? rate.args[0] : rate));
@@ -48,11 +48,11 @@ export function rateLetters(
   if (rate.is !== '/' || !/^[-+]$/.test(rate.args[1].is)) return [own];
   const below = textOf(rate.args[1]);
   const isNumber = (name: string): boolean => letters.some((one) => one.name === name && isPure(one.unit));
-  const units = symbolsOf(below).map((name) => [
+  const units = freeSymbols(below).map((name) => [
     name,
     isNumber(name) ? '1' : (theorem.letters[name]?.unit ?? standardDimensions[name] ?? '1'),
   ]);
-  const unit = dimensionOf(below, Object.fromEntries(units), 'proof');
+  const unit = unitsOf(below, Object.fromEntries(units), 'proof');
   return unit === 'zero' ? [own] : [own, { name: `(${below})`, unit }];
 }
 

@@ -1,7 +1,7 @@
 /** Tests the text that explains a verdict, for each kind of claim and of result. */
 import { describe, expect, it } from 'vitest';
 import { sideRows, sidesText } from '../../../src/api/format/counterexample.js';
-import { explanation, standing } from '../../../src/api/format/explain.js';
+import { explainVerdict, verdictStatus } from '../../../src/api/format/explain.js';
 import { formatNumber, formatRatio } from '../../../src/api/format/layout.js';
 import { check, replay } from '../../../src/api/handbook.js';
 import { theorem } from '../../../src/language/check/theorem.js';
@@ -9,7 +9,7 @@ import { experiment } from '../../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../../src/library/methods/index.generated.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 
-const explain = (subject: Theorem | string): string => explanation(check(subject, { isNew: false }));
+const explain = (subject: Theorem | string): string => explainVerdict(check(subject, { isNew: false }));
 
 const DESCENT = {
   title: 'mine',
@@ -27,13 +27,13 @@ const coin = experiment({
 describe('the headline', () => {
   it('is HOLDS for a true claim without mutants', () => {
     const verdict = check(theorem({ ...DESCENT, claim: TIGHT }), { isNew: false });
-    expect([verdict.verdict, standing(verdict)]).toEqual(['holds', 'as expected']);
-    expect(explanation(verdict)).toMatch(/^HOLDS {2}mine {2}\(no counterexample found; not proved\)\n/);
+    expect([verdict.verdict, verdictStatus(verdict)]).toEqual(['holds', 'as expected']);
+    expect(explainVerdict(verdict)).toMatch(/^HOLDS {2}mine {2}\(no counterexample found; not proved\)\n/);
   });
 
   it('is not PROVED if one claim has no proof', () => {
     const verdict = check('gd/convex-last-iterate-exact');
-    expect(explanation({ ...verdict, proofs: verdict.proofs.slice(0, 1) })).toMatch(/^HOLDS .*1 of 2 claims proved/);
+    expect(explainVerdict({ ...verdict, proofs: verdict.proofs.slice(0, 1) })).toMatch(/^HOLDS .*1 of 2 claims proved/);
   });
 
   it('names a proof that does not check', () => {
@@ -45,7 +45,7 @@ describe('the headline', () => {
     ['gap <= L*D^2/(k + 1)^2', /^REFUTED AS EXPECTED .*Expected counterexample at k = /s],
     ['gap <= L*D^2', /^NOT REFUTED /],
   ])('tells whether the known false claim %s was refuted', (claim, pattern) => {
-    expect(explain(theorem({ ...DESCENT, errata: { [claim]: 'folklore' } }))).toMatch(pattern);
+    expect(explain(theorem({ ...DESCENT, falseClaims: { [claim]: 'folklore' } }))).toMatch(pattern);
   });
 });
 

@@ -13,7 +13,7 @@ const rare = (id: string): boolean => library.theorems[id].claims.some(({ quanti
 /** As a page asks first: the places that lack an assumption take a run each to find, and are not looked at here. */
 const BRIEF = { isBrief: true };
 
-const withSome = Object.keys(library.theorems).filter((id) => library.theorems[id].counterexamples.length > 0);
+const withSome = Object.keys(library.theorems).filter((id) => library.theorems[id].ablations.length > 0);
 it.each(withSome)('names what each counterexample of %s drops, and shows its bound broken', (id) => {
   const places = new Places(subject(id, library.theorems[id], library)).list(true);
   for (const { key, words } of places.filter((place) => groupOf(place) === 'drops')) {

@@ -33,7 +33,7 @@ describe('outlineFor', () => {
 describe('whyEntry', () => {
   it('knows of each line the counterexamples that do without what it needs', () => {
     const [noisy, claim] = first('sgd/pl-constant-step');
-    const failing = whyEntry(noisy, claim)!.lines.map(({ fails }) => fails.map((i) => noisy.counterexamples[i].drops));
+    const failing = whyEntry(noisy, claim)!.lines.map(({ fails }) => fails.map((i) => noisy.ablations[i].drops));
     expect(failing).toEqual([['smooth'], ['smooth'], ['pl'], []]);
   });
 });
@@ -47,7 +47,7 @@ describe('because', () => {
     [[{ that: line.that }], /by/],
   ])('refuses %j', (because, message) => {
     const text = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - 1/L*∇f(x)', claim: 'gap <= Delta' } as const;
-    expect(() => theorem({ ...text, because })).toThrow(message);
+    expect(() => theorem({ ...text, proofSketch: because })).toThrow(message);
   });
 });
 

@@ -73,7 +73,7 @@ describe('boundlab check', () => {
     const verdicts = jsonLines<Verdict>(one);
     expect(verdicts.length).toBeGreaterThan(6);
     for (const verdict of verdicts) {
-      expect(verdict).toMatchObject({ schema: 'boundlab/verdict@1', verdict: verdict.expected, seed: 1 });
+      expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });
       expect(verdict.seconds).toBeGreaterThan(0);
     }
   });
@@ -111,7 +111,7 @@ describe('boundlab check', () => {
   it('passes a true claim that declares no mutant', async () => {
     const folder = emptyFolder();
     const path = writeTheorem(folder, 'untested', [
-      ['  attained: [kinked(1, 10), kinked(0.5, 4)],\n', ''],
+      ['  attainedAt: [kinked(1, 10), kinked(0.5, 4)],\n', ''],
       [/ {2}wrong: .*\n/, ''],
       [/ {2}without: \{[\s\S]*?\n {2}\},\n/, ''],
     ]);

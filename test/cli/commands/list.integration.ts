@@ -7,16 +7,16 @@ describe('boundlab list', () => {
   it('gives every theorem with what a program wants to know of it', async () => {
     const { status, stdout } = await boundlab(['list', '--json']);
     expect(status).toBe(0);
-    const entries = JSON.parse(stdout) as { id: string; rungs: string[]; quantifiers: string[]; expected: string }[];
+    const entries = JSON.parse(stdout) as { id: string; stages: string[]; quantifiers: string[]; expected: string }[];
     expect(entries.map(({ id }) => id)).toEqual(Object.keys(library.theorems));
     const huber = entries.find(({ id }) => id === 'gd/convex-last-iterate-exact');
     expect(huber).toMatchObject({
       assumptions: ['convex', 'smooth(L)', 'minimizer'],
       quantifiers: ['every-run'],
       expected: 'holds',
-      rungs: ['well-formed', 'dimensions', 'simulated', 'searched', 'sensitive', 'exact', 'certified', 'proved'],
+      stages: ['validation', 'units', 'randomTests', 'search', 'mutation', 'worstCase', 'certificate', 'proof'],
     });
-    expect(entries.find(({ id }) => id === 'mirror/exponentiated-gradient')?.rungs).not.toContain('exact');
+    expect(entries.find(({ id }) => id === 'mirror/exponentiated-gradient')?.stages).not.toContain('worstCase');
     expect(entries.find(({ id }) => id === 'momentum/heavy-ball-counterexample')?.expected).toBe('violated');
   });
 

@@ -3,20 +3,20 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CounterexampleFile } from '../../../src/cli/counterexampleFile.js';
 import type { Replay } from '../../../src/testing/replay.js';
-import type { Refutation, Verdict } from '../../../src/testing/verdict.js';
+import type { Counterexample, Verdict } from '../../../src/testing/verdict.js';
 import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
 
 const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
 const writeFalseTheorem = (folder: string): string => writeTheorem(folder, 'too-small', [[BOUND, TOO_SMALL]]);
 
-async function findCounterexample(args: readonly string[], folder: string): Promise<Refutation> {
+async function findCounterexample(args: readonly string[], folder: string): Promise<Counterexample> {
   const ended = await boundlab(['check', ...args, '--json', '--quiet', '--known'], folder);
   expect(ended.status).toBe(1);
   return jsonLines<Verdict>(ended)[0].counterexample!;
 }
 
 /** Replays a file from an unrelated working directory, and expects the same violation digit for digit. */
-async function expectReproduced(path: string, { at, measured, bound }: Refutation): Promise<void> {
+async function expectReproduced(path: string, { at, measured, bound }: Counterexample): Promise<void> {
   const ended = await boundlab(['replay', path, '--json'], emptyFolder());
   expect(ended).toMatchObject({ status: 1, stderr: '' });
   expect(jsonLines<Replay>(ended)).toMatchObject([
@@ -120,7 +120,7 @@ describe('a saved counterexample', () => {
     const [verdict] = jsonLines<Verdict>(await boundlab(['check', path, '--json', '--quiet'], folder));
     expect(verdict).toMatchObject({
       verdict: 'violated',
-      rungs: { simulated: 'holds', searched: 'not-applicable', exact: 'violated' },
+      stages: { randomTests: 'holds', search: 'not-applicable', worstCase: 'violated' },
       counterexample: { scenario: 'worst/smooth-strongly-convex-interpolant', digits: 60 },
     });
     const { measured, bound } = verdict.counterexample!;
@@ -219,6 +219,6 @@ export default theorem({
   method: gradientDescent,
   parameters: { T: '1..2', h: '[0.5, 1]', eta: 'h/L' },
   claim: 'gap <= 0.95 * L*D^2/2 * 1/(1 + kappa*((1 - h/kappa)^(-2*k) - 1)) when kappa >= 4 and k >= 1',
-  wrong: { 'L*D^2 / 1000': 'a hundredth' },
+  mutants: { 'L*D^2 / 1000': 'a hundredth' },
 });
 `;

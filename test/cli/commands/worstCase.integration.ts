@@ -183,7 +183,7 @@ describe('boundlab verify-certificate', () => {
 
   it('cannot read what is no certificate', async () => {
     const folder = emptyFolder();
-    const texts = ['', '{', '[]', '{"schema":"boundlab/certificate@1"}', '{"schema":"boundlab/verdict@1"}'];
+    const texts = ['', '{', '[]', '{"schema":"boundlab/certificate@1"}', '{"schema":"boundlab/verdict@2"}'];
     for (const text of texts) {
       const { status, stderr } = await boundlab(['verify-certificate', writeText(folder, 'c.json', text)], folder);
       expect(status).toBe(2);

@@ -27,7 +27,7 @@ const textOf = ({ content: [first] }: CallToolResult): string => (first.type ===
 
 /** The example of the description with another claim, as an assistant would write what it is told in words. */
 const claiming = (claim: string): string =>
-  EXAMPLE.replace(/claim: .*/, `claim: '${claim}',`).replace(/ {2}wrong.*\n/, '');
+  EXAMPLE.replace(/claim: .*/, `claim: '${claim}',`).replace(/ {2}mutants.*\n/, '');
 
 /** A text that runs code before it is a theorem. */
 const running = (code: string): string => `${claiming('gap <= L*D^2')}\n${code}`;
@@ -87,7 +87,7 @@ describe('boundlab mcp', () => {
     const { structuredContent } = await call(client, 'check', { theorem: EXAMPLE }, { onprogress });
     expect(structuredContent).toMatchObject({
       verdict: 'holds',
-      evidence: expect.arrayContaining(['sensitive', 'exact']),
+      evidence: expect.arrayContaining(['mutation', 'worstCase']),
     });
     expect(structuredContent).not.toHaveProperty('open');
     expect(reports).toEqual([...reports].sort((a, b) => a - b));

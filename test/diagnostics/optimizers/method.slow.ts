@@ -7,7 +7,7 @@ const descent = (also = ''): string =>
 
 describe('a theorem on a program', () => {
   it.each(['double', 'single'])('is not violated by rounding in %s precision, and is by a thousandth', async (also) => {
-    expect(await checked(descent(also), TIGHT)).toMatchObject({ ...HOLDS, mutants: [{ verdict: 'violated' }] });
+    expect(await checked(descent(also), TIGHT)).toMatchObject({ ...HOLDS, mutants: [{ status: 'killed' }] });
   });
 
   it('is violated by longer steps', async () => {

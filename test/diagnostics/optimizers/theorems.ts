@@ -5,16 +5,16 @@ import { boundlab, type Ended, emptyFolder, jsonLines, writeText } from '../../c
 export const TIGHT = `assumes: ['convex', 'smooth(L)', 'minimizer'],
   parameters: { T: '1..10', eta: '1/L' },
   claim: 'gap <= L*D^2/(4*k + 2)',
-  attained: on(huber({ L: 1, kink: 1/3, start: 1 }), { T: 1 })`;
+  attainedAt: on(huber({ L: 1, kink: 1/3, start: 1 }), { T: 1 })`;
 
 /** A bound in the mean, and one that only samples refute. */
 export const NOISY = `assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   parameters: { T: '1..10', eta: '(0, 1/L]' },
   claim: 'E[distSquared] <= (1 - eta*mu)^k*D^2 + eta*sigma2/mu',
-  wrong: {
+  mutants: {
     '(1 - eta*mu)^k*D^2 + 0.8*eta*sigma2/mu': {
-      fails: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { eta: 1, T: 3 }),
-      why: 'a lower floor',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { eta: 1, T: 3 }),
+      reason: 'a lower floor',
     },
   }`;
 
@@ -33,4 +33,7 @@ export async function checked(code: string, fields: string): Promise<Verdict> {
   return jsonLines<Verdict>(ended)[0];
 }
 
-export const HOLDS = { verdict: 'holds', rungs: { simulated: 'holds', sensitive: 'holds', exact: 'not-applicable' } };
+export const HOLDS = {
+  verdict: 'holds',
+  stages: { randomTests: 'holds', mutation: 'holds', worstCase: 'not-applicable' },
+};

@@ -2,8 +2,8 @@ import { gradientDescent, theorem } from 'boundlab';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InstanceError } from '../../../src/common/errors.js';
-import { scheduleCost, wrongScaleCost } from '../../../src/diagnostics/schedules/cost.js';
-import { ratesOf, SHAPES } from '../../../src/diagnostics/schedules/shapes.js';
+import { mistuningCost, scheduleCost } from '../../../src/diagnostics/schedules/cost.js';
+import { learningRates, SHAPES } from '../../../src/diagnostics/schedules/shapes.js';
 import { bestScale, worstAfter } from '../../../src/diagnostics/schedules/worst.js';
 import { worstCase } from '../../../src/worstCaseApi.js';
 import { expectClose } from '../../support/expectClose.js';
@@ -42,7 +42,7 @@ describe('scheduleCost', () => {
         const scale = bestScale(rates);
         const worst = (by: number) => worstAfter(rates.map((rate) => by * scale * rate));
         expect(worst(wrong)).toBeGreaterThanOrEqual(worst(1) * (1 - 1e-12));
-        expect(worst(wrong)).toBeLessThanOrEqual(worst(1) * wrongScaleCost(wrong) * (1 + 1e-12));
+        expect(worst(wrong)).toBeLessThanOrEqual(worst(1) * mistuningCost(wrong) * (1 + 1e-12));
       }),
       { seed: 1 },
     );
@@ -61,35 +61,38 @@ describe('scheduleCost', () => {
 
   it('is 1 for linear decay, and the price of a floor for decays that end above zero', () => {
     for (const steps of [1, 7, 1000]) {
-      const { factor, bestPeak } = scheduleCost(ratesOf('linear', steps));
+      const { factor, bestPeak } = scheduleCost(learningRates('linear', steps));
       expectClose(factor, 1, { scale: steps });
       expectClose(bestPeak, 1, { scale: steps });
     }
     // Schedules compared in closed form for many steps: sqrt(J/A)/2 with J and A integrals of the shape.
-    expect(scheduleCost(ratesOf('polynomial', 100_000, { power: 3 })).factor).toBeCloseTo(4 / (2 * Math.sqrt(3)), 4);
-    expect(scheduleCost(ratesOf('wsd', 100_000)).factor).toBeCloseTo(Math.sqrt((2 + Math.log(9)) / 0.9) / 2, 4);
+    expect(scheduleCost(learningRates('polynomial', 100_000, { power: 3 })).factor).toBeCloseTo(
+      4 / (2 * Math.sqrt(3)),
+      4,
+    );
+    expect(scheduleCost(learningRates('wsd', 100_000)).factor).toBeCloseTo(Math.sqrt((2 + Math.log(9)) / 0.9) / 2, 4);
   });
 
   it('finds parts whose rates can be made better, never worse ones', () => {
     for (const name of Object.keys(SHAPES)) {
-      const { factor, parts } = scheduleCost(ratesOf(name, 500));
+      const { factor, parts } = scheduleCost(learningRates(name, 500));
       for (const part of parts) expect(part.factor).toBeLessThanOrEqual(factor);
     }
-    const ending = scheduleCost(ratesOf('constant', 100)).parts.at(-1)!;
+    const ending = scheduleCost(learningRates('constant', 100)).parts.at(-1)!;
     expect(ending.scale).toBeLessThan(0.5);
     expect(ending.factor).toBeLessThan(1.2);
   });
 
   it('counts steps with rate 0 as steps that were lost', () => {
-    const rates = [...ratesOf('linear', 10)];
+    const rates = [...learningRates('linear', 10)];
     expect(scheduleCost([...rates, 0, 0]).factor).toBeCloseTo(Math.sqrt(13 / 11), 12);
   });
 
   it('costs (c + 1/c)/2 where the peak is wrong by c', () => {
-    const rates = ratesOf('linear', 4);
+    const rates = learningRates('linear', 4);
     const right = bySemidefiniteProgram([...rates].map((rate) => rate / Math.sqrt(5)));
     const twice = bySemidefiniteProgram([...rates].map((rate) => (2 * rate) / Math.sqrt(5)));
-    expect(twice / right).toBeCloseTo(wrongScaleCost(2), 6);
+    expect(twice / right).toBeCloseTo(mistuningCost(2), 6);
   });
 
   it('refuses what is no schedule', () => {

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { scheduleCost } from '../../../src/diagnostics/schedules/cost.js';
-import { type LogOptions, ratesOfLog, scheduleOfLog } from '../../../src/diagnostics/schedules/log.js';
-import { ratesOf } from '../../../src/diagnostics/schedules/shapes.js';
+import { type LogOptions, learningRatesFromLog, parseScheduleLog } from '../../../src/diagnostics/schedules/log.js';
+import { learningRates } from '../../../src/diagnostics/schedules/shapes.js';
 import { BY_STEP, rate as logged, STEPS, WITHOUT_STEPS } from './toolLogs.js';
 
-const read = (text: string, options?: LogOptions) => [...ratesOfLog(text, 'run.log', options)];
+const read = (text: string, options?: LogOptions) => [...learningRatesFromLog(text, 'run.log', options)];
 /** Linear decay over so many steps, at its step k from 1. */
 const linear = (k: number, steps: number) => (2e-5 * (steps + 1 - k)) / steps;
 
@@ -26,8 +26,8 @@ describe('ratesOfLog', () => {
   // Written by the Trainer of transformers 5.17: a linear model, 500 steps, 25 of them warmup, a line every 10 steps.
   it('costs a log that a real run left what its schedule costs by name', () => {
     const log = readFileSync(join(import.meta.dirname, 'trainer_state.json'), 'utf8');
-    const { factor } = scheduleCost(ratesOfLog(log, 'trainer_state.json'));
-    const named = scheduleCost(ratesOf('cosine', 500, { warmup: 0.05 }));
+    const { factor } = scheduleCost(learningRatesFromLog(log, 'trainer_state.json'));
+    const named = scheduleCost(learningRates('cosine', 500, { warmup: 0.05 }));
     expect(factor).toBeCloseTo(named.factor, 2);
     expect(factor).toBeGreaterThan(1.03);
   });
@@ -70,19 +70,19 @@ describe('ratesOfLog', () => {
     }
   });
 
-  const truth = scheduleCost(ratesOf(logged, STEPS)).factor;
+  const truth = scheduleCost(learningRates(logged, STEPS)).factor;
 
   it.each(Object.entries(BY_STEP))('finds all steps in the log of %s', (_, text) => {
-    const rates = ratesOfLog(text, 'run.log');
+    const rates = learningRatesFromLog(text, 'run.log');
     expect(rates).toHaveLength(STEPS);
     expect(Math.abs(scheduleCost(rates).factor - truth)).toBeLessThan(1e-3);
   });
 
   it.each(Object.entries(WITHOUT_STEPS))('needs no steps in the log of %s', (_, text) => {
-    const { rates, notes } = scheduleOfLog(text, 'run.log');
+    const { rates, notes } = parseScheduleLog(text, 'run.log');
     expect(Math.abs(scheduleCost(rates).factor - truth)).toBeLessThan(2e-3);
     expect(notes.join()).toContain('does not say how many steps the run had: taken for 1000');
-    expect(ratesOfLog(text, 'run.log', { steps: 700 })).toHaveLength(700);
+    expect(learningRatesFromLog(text, 'run.log', { steps: 700 })).toHaveLength(700);
   });
 
   it.each([
@@ -101,27 +101,27 @@ describe('ratesOfLog', () => {
 
   it('judges what is there of a run that breaks off, or begins late', () => {
     const line = (step: number) => `iteration ${step}/1000 | lr ${linear(step, 1000)}`;
-    const half = scheduleOfLog([50, 100, 150].map(line).join('\n'), 'run.log');
+    const half = parseScheduleLog([50, 100, 150].map(line).join('\n'), 'run.log');
     expect(half.rates).toHaveLength(150);
     expect(half.notes).toContain('It breaks off at 150 of 1000: judged up to there.');
-    const late = scheduleOfLog([900, 950, 1000].map(line).join('\n'), 'run.log');
+    const late = parseScheduleLog([900, 950, 1000].map(line).join('\n'), 'run.log');
     expect(late.rates).toHaveLength(150);
     expect(late.notes).toContain('It begins at 851: judged from there.');
   });
 
   it('is told how long a run was where its log does not say it', () => {
     const log = 'step,lr\n300,0.7\n600,0.4\n900,0.1';
-    expect(scheduleOfLog(log, 'run.log').notes.join()).toContain('does not say how long the run was');
+    expect(parseScheduleLog(log, 'run.log').notes.join()).toContain('does not say how long the run was');
     expect(read(log, { steps: 1000 })).toHaveLength(1000);
     expect(read(log, { steps: 1000 })[999]).toBeCloseTo(0.1 / 101, 12);
     // So far behind the last line only if the log counts something else.
-    expect(scheduleOfLog(log, 'run.log', { steps: 5000 }).notes).toContain('Its 900 steps are spread over 5000.');
+    expect(parseScheduleLog(log, 'run.log', { steps: 5000 }).notes).toContain('Its 900 steps are spread over 5000.');
   });
 
   it('says which of several runs it judges, and takes another by name', () => {
     const log =
       '"Step","calm-sea-3 - train/lr","warm-hill-4 - train/lr","calm-sea-3 - train/lr__MIN"\n0,3,1,3\n1,2,1,2';
-    const { rates, column, notes } = scheduleOfLog(log, 'run.csv');
+    const { rates, column, notes } = parseScheduleLog(log, 'run.csv');
     expect([...rates]).toEqual([3, 2]);
     expect(column).toBe('calm-sea-3 - train/lr');
     expect(notes[1]).toContain('also has "warm-hill-4 - train/lr": --column says');

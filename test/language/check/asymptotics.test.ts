@@ -18,10 +18,10 @@ describe('a claim about where runs lead', () => {
     const limit = theorem({
       ...isotropic,
       claim: 'x -> x* <=> eta*h < 2*(1 + beta)',
-      tried: [at(2.99), at(3), at(3.01)],
-      wrong: { 'eta*h < 2': 'no momentum' },
+      examples: [at(2.99), at(3), at(3.01)],
+      mutants: { 'eta*h < 2': 'no momentum' },
     });
-    expect(check(limit)).toMatchObject({ verdict: 'holds', rungs: { sensitive: 'holds' } });
+    expect(check(limit)).toMatchObject({ verdict: 'holds', stages: { mutation: 'holds' } });
   });
 
   it('may speak of the rate, which is a root of the momentum where the error turns', () => {
@@ -38,9 +38,9 @@ describe('a claim about where runs lead', () => {
       method: ['i = 1..B', 'x+ = x - eta*mean_i g_i(x)'],
       parameters: { q: '(0, 1.9]', eta: 'q/h', B: '1..3' },
       claim: 'Var[x] = eta/(B*h*(2 - q))',
-      wrong: { 'eta/(h*(2 - q))': 'no gain from larger batches' },
+      mutants: { 'eta/(h*(2 - q))': 'no gain from larger batches' },
     });
-    expect(check(floor, { isNew: false })).toMatchObject({ verdict: 'holds', rungs: { sensitive: 'holds' } });
+    expect(check(floor, { isNew: false })).toMatchObject({ verdict: 'holds', stages: { mutation: 'holds' } });
   });
 });
 

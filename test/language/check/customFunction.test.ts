@@ -17,14 +17,14 @@ describe('a theorem about a function of its own', () => {
   it('is judged on it, at all values of its letters, and its wrong variants are refuted', () => {
     const bound = theorem({
       ...parabola,
-      attained: on({ h: 1, x0: 1, eta: 0.5, T: 3 }),
-      wrong: { '(1 - eta*h)^(2*k)*|x0 - x*|': 'twice the rate' },
+      attainedAt: on({ h: 1, x0: 1, eta: 0.5, T: 3 }),
+      mutants: { '(1 - eta*h)^(2*k)*|x0 - x*|': 'twice the rate' },
     });
-    const { verdict, mutants, scenarios, rungs } = check(bound, { runs: 1, isNew: false });
+    const { verdict, mutants, scenarios, stages } = check(bound, { runs: 1, isNew: false });
     expect(verdict).toBe('holds');
     expect(mutants).toHaveLength(2);
     expect(scenarios.map(({ name }) => name)).toEqual(['f(x) = h*x^2/2']);
-    expect(rungs).toMatchObject({ exact: 'not-applicable', proved: 'not-applicable' });
+    expect(stages).toMatchObject({ worstCase: 'not-applicable', proof: 'not-applicable' });
   });
 
   it('knows what it says of the start with as many digits as the run: an attained bound is not refuted by their rounding', () => {
@@ -57,10 +57,10 @@ describe('a theorem about a function of its own', () => {
       parameters: { a: '[1, 2]', eta: '[0.1, 1]', T: '3' },
       claim: '|x - (x0 - k*eta*a)| = 0',
       scale: '1',
-      wrong: { '|x - (x0 - eta*a)| = 0': 'one step for all' },
+      mutants: { '|x - (x0 - eta*a)| = 0': 'one step for all' },
     });
     const { verdict, mutants } = check(plane, { isNew: false });
-    expect([verdict, ...mutants.map((one) => one.verdict)]).toEqual(['holds', 'violated']);
+    expect([verdict, ...mutants.map((one) => one.status)]).toEqual(['holds', 'killed']);
   });
 
   it.each(['|a - <a, x>/|x|^2*x| <= |a|', '|(f(x) - f*)*a| <= Delta*|a|', 'sum_{j<k} (f(x_j) - f*) <= 2*Delta'])(
@@ -110,7 +110,7 @@ describe('a theorem about a function of its own', () => {
       parameters: { a: '{0.25}', x0: 'sqrt(a)', T: '30' },
       claim: '1 - x+ = (1 - x)^2*(2 + x)/2',
       scale: '1',
-      wrong: { '(1 - x)^2': 'two thirds of it' },
+      mutants: { '(1 - x)^2': 'two thirds of it' },
     });
     expect(check(root, { runs: 1, isNew: false }).verdict).toBe('holds');
   });

@@ -11,8 +11,12 @@ const norms = {
 
 describe('a theorem about data', () => {
   it('is judged on drawn data, and its wrong variants are refuted', () => {
-    const bound = theorem({ ...norms, attained: on({ x: [1, 1, 1] }), wrong: { 'sqrt(d - 1)*|x|': 'an entry less' } });
-    expect(check(bound)).toMatchObject({ verdict: 'holds', rungs: { searched: 'holds', sensitive: 'holds' } });
+    const bound = theorem({
+      ...norms,
+      attainedAt: on({ x: [1, 1, 1] }),
+      mutants: { 'sqrt(d - 1)*|x|': 'an entry less' },
+    });
+    expect(check(bound)).toMatchObject({ verdict: 'holds', stages: { search: 'holds', mutation: 'holds' } });
   });
 
   it('runs up to a given end over letters that are made of each other', () => {

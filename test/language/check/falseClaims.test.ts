@@ -10,17 +10,17 @@ const text = {
 
 describe('errata', () => {
   it('are claims that are expected to fail, with their source', () => {
-    const { claims } = theorem({ ...text, errata: { 'gap <= 0': 'folklore: it is over after a step' } });
+    const { claims } = theorem({ ...text, falseClaims: { 'gap <= 0': 'folklore: it is over after a step' } });
     expect(claims).toMatchObject([{ expected: 'violated', says: 'folklore: it is over after a step' }]);
   });
 
   it('say what they are measured against, as other claims do', () => {
     const errata = { 'gap = 0': { source: 'folklore', scale: 'L*D^2', tolerance: 0.1 } } as const;
-    expect(theorem({ ...text, errata }).claims).toMatchObject([{ scale: 'L*D^2', tolerance: 0.1 }]);
+    expect(theorem({ ...text, falseClaims: errata }).claims).toMatchObject([{ scale: 'L*D^2', tolerance: 0.1 }]);
   });
 
   it('refuse a field that claims do not have, and the lack of a source', () => {
-    const wrong = (one: object) => () => theorem({ ...text, errata: { 'gap <= 0': one as never } });
+    const wrong = (one: object) => () => theorem({ ...text, falseClaims: { 'gap <= 0': one as never } });
     expect(wrong({ source: 'folklore', scal: '1' })).toThrow(/Did you mean "scale"/);
     expect(wrong({ scale: '1' })).toThrow(/a source/);
   });

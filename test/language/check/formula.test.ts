@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compile, FormulaError, isAffine, symbolsOf } from '../../../src/language/check/formula.js';
+import { compile, FormulaError, freeSymbols, isAffine } from '../../../src/language/check/formula.js';
 import { type Arithmetic, float64, precise } from '../../../src/numerics/arithmetic.js';
 
 const scope = (values: Record<string, number>, A: Arithmetic<unknown>) =>
@@ -67,7 +67,7 @@ describe('compile', () => {
 
 describe('symbolsOf', () => {
   it('lists free symbols once, without functions and constants', () => {
-    expect(symbolsOf('max(L, mu) * L * pi + log(D)')).toEqual(['L', 'mu', 'D']);
+    expect(freeSymbols('max(L, mu) * L * pi + log(D)')).toEqual(['L', 'mu', 'D']);
   });
 });
 

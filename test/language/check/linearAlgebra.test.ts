@@ -234,15 +234,15 @@ describe('a theorem in matrices', () => {
       'V_{t+1}': 'V_t - eta*∇_V L(U_t, V_t)',
     },
     claim: 'U_k = V_k',
-    tried: on({ P: [[1]], M: [[1]], k: 2, eta: 0.1 }),
-    wrong: { 'U_k = P': 'nothing moves', '2*V_k when k >= 1': 'twice the other' },
-    without: { 'one start': { where: { V_0: '2*P' }, why: 'factors that start apart' } },
+    examples: on({ P: [[1]], M: [[1]], k: 2, eta: 0.1 }),
+    mutants: { 'U_k = P': 'nothing moves', '2*V_k when k >= 1': 'twice the other' },
+    without: { 'one start': { where: { V_0: '2*P' }, reason: 'factors that start apart' } },
   });
 
   it('may claim an equality of them, and show what happens where a letter is made otherwise', () => {
     expect(check(balanced)).toMatchObject({
       verdict: 'holds',
-      mutants: [{ verdict: 'violated' }, { verdict: 'violated' }],
+      mutants: [{ status: 'killed' }, { status: 'killed' }],
       counterexamples: [{ verdict: 'violated' }],
     });
   });
@@ -252,7 +252,7 @@ describe('a theorem in matrices', () => {
       parameters: { n: '1..2', B: '[-1, 1]^(n x n)', eta: '[0.1, 3]' },
       when: 'eta*|B|_2^2 <= 2',
       claim: "|I - eta*B'*B|_2 <= 1",
-      without: { 'eta*|B|_2^2 <= 2': { fails: on({ B: [[1]], eta: 3 }), why: 'too long a step' } },
+      without: { 'eta*|B|_2^2 <= 2': { counterexample: on({ B: [[1]], eta: 3 }), reason: 'too long a step' } },
     });
     expect(check(stable)).toMatchObject({ verdict: 'holds', counterexamples: [{ verdict: 'violated' }] });
   });
@@ -262,7 +262,7 @@ describe('a theorem in matrices', () => {
     const triangle = theorem({
       parameters: of,
       claim: '|mean_t G_t|_2 <= max_t |G_t|_2',
-      attained: on({ G: [[[1, 0]], [[1, 0]]] }),
+      attainedAt: on({ G: [[[1, 0]], [[1, 0]]] }),
     });
     expect(check(triangle).verdict).toBe('holds');
     expect(() => theorem({ parameters: of, claim: '|G|_F >= 0' })).toThrow(/more indices/);
@@ -307,7 +307,7 @@ describe('a theorem in matrices', () => {
 
 describe('a letter that is drawn', () => {
   const judged = (where: Record<string, string>, claim: string, given?: string) =>
-    check(theorem({ parameters: { n: '1..3', y: '[0.1, 1]^n' }, where, claim, given })).claims[0];
+    check(theorem({ parameters: { n: '1..3', y: '[0.1, 1]^n' }, where, claim, samplingBound: given })).claims[0];
 
   it.each([
     [{ s: '~ signs^n' }, '<s, y>^2', '|y|^2'],

@@ -37,7 +37,7 @@ function onRun(claim: string, spec?: Spec): Input {
   const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
   return [
     label(claim, spec),
-    () => evaluate({ assumes: STRONGLY_CONVEX, method: GD, claim, tried, ...spec }, 'right', 3),
+    () => evaluate({ assumes: STRONGLY_CONVEX, method: GD, claim, examples: tried, ...spec }, 'right', 3),
   ];
 }
 
@@ -46,7 +46,7 @@ function onFunction(f: string, quantity: string, k: number, spec?: Spec): Input 
   const whole = { method: GD, claim: `${quantity} <= 1`, ...spec, where: { 'f(x)': f, ...spec?.where } };
   return [
     label(`${quantity} on f = ${f}`, spec),
-    () => evaluate({ tried: on({ x0: [1, 2, 3], T: 3 }), ...whole }, 'left', k),
+    () => evaluate({ examples: on({ x0: [1, 2, 3], T: 3 }), ...whole }, 'left', k),
   ];
 }
 
@@ -57,7 +57,7 @@ function onData(formula: string, where?: Spec['where']): Input {
   const tried = on({ A: [[1, 2], [3, 4]], u: [1, -2], v: [3, 5], T: 2 });
   return [
     label(`${formula} on data`, where),
-    () => evaluate({ parameters, where, claim: `-|u| <= ${formula}`, tried }, 'right'),
+    () => evaluate({ parameters, where, claim: `-|u| <= ${formula}`, examples: tried }, 'right'),
   ];
 }
 

@@ -232,7 +232,7 @@ describe('an update rule on a finite sum', () => {
   const spec = {
     assumes: ['finite-sum(n)', 'smooth(L)@each', 'minimizer'],
     claim: 'dist <= D',
-    tried: on(sum, { T: 2 }),
+    examples: on(sum, { T: 2 }),
   };
 
   it.each([
@@ -273,7 +273,7 @@ describe('an iterate that is not called x', () => {
       method: `${x}+ = ${x} - ∇f(${x})/L`,
       where: { V: `|${x} - ${x}*|^2` },
       claim: undefined,
-      claims: { one: { claim: `V <= |${x}0 - ${x}*|^2`, wrong: { [`|${x}0 - ${x}*|^2/2`]: 'half' } } },
+      claims: { one: { claim: `V <= |${x}0 - ${x}*|^2`, mutants: { [`|${x}0 - ${x}*|^2/2`]: 'half' } } },
     });
     const { claims, mutants } = build(spec('x'));
     expect(build(spec('w'))).toMatchObject({ claims, mutants });

@@ -54,7 +54,7 @@ it('a wrong bound beside a claim about x+ is about the same step', () => {
     assumes: ['convex', 'smooth(L)', 'minimizer'],
     method: 'x+ = x - ∇f(x)/L',
     claim: '|x+ - x*| <= |x - x*|',
-    wrong: { '0.9*dist': 'a tenth less', 'dist <= 0.9*D': 'a claim of its own' },
+    mutants: { '0.9*dist': 'a tenth less', 'dist <= 0.9*D': 'a claim of its own' },
   });
   expect([claims[0].right, ...mutants.map(({ right }) => right)]).toEqual(['distPrev', '0.9*distPrev', '0.9*D']);
 });

@@ -20,12 +20,16 @@ describe('what speaks of the next step', () => {
     [{ where: { V: '(k + 1)*gap' }, claim: 'V <= V0' }, '((k + 1)*gap) <= ((0 + 1)*gap0)'],
     [{ where: { A: 'A0 = 0, A+ = A + 1', V: 'A*gap' }, claim: 'V+ <= V' }, '(A*gap) <= (APrev*gapPrev)'],
     [
-      { where: { c: '1/k' }, claim: 'gap+ <= c*gap', wrong: { 'c^2*gap': 'less' } },
+      { where: { c: '1/k' }, claim: 'gap+ <= c*gap', mutants: { 'c^2*gap': 'less' } },
       'gap <= (1/(k - 1))*gapPrev',
       '(1/(k - 1))^2*gapPrev',
     ],
-    [{ where: { s: '|x+ - x|' }, claim: 's <= dist', wrong: { 'dist/2': 'half' } }, 'moved <= distPrev', 'distPrev/2'],
-    [{ claim: 'E[gap+] <= E[gap]', wrong: { 'E[gap]/2': 'half' } }, 'gap <= gapPrev', 'gapPrev/2'],
+    [
+      { where: { s: '|x+ - x|' }, claim: 's <= dist', mutants: { 'dist/2': 'half' } },
+      'moved <= distPrev',
+      'distPrev/2',
+    ],
+    [{ claim: 'E[gap+] <= E[gap]', mutants: { 'E[gap]/2': 'half' } }, 'gap <= gapPrev', 'gapPrev/2'],
     [{ where: { W: 'gap+ - gap' }, claim: 'W <= 0' }, 'gap - gapPrev <= 0'],
     [{ parameters: { w: '[1, 2]' }, claim: 'gap+ <= w*gap' }, 'gap <= w*gapPrev'],
     [{ claim: 'dist+^2 <= dist^2' }, 'dist^2 <= distPrev^2'],
@@ -46,7 +50,7 @@ describe('what speaks of the next step', () => {
   });
 
   it('is no part of a claim that does not', () =>
-    expect(() => readAs({ claim: 'gap <= gapPrev', wrong: { 'gap+': 'later' } })).toThrow('Write the whole claim'));
+    expect(() => readAs({ claim: 'gap <= gapPrev', mutants: { 'gap+': 'later' } })).toThrow('Write the whole claim'));
 });
 
 describe('a claim as papers write it', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dimensionOf } from '../../../src/language/check/units.js';
+import { unitsOf } from '../../../src/language/check/units.js';
 
 describe('dimensionOf', () => {
   const symbols = { L: 'F/X^2', D: 'X', eta: 'X^2/F', k: '1', mu: 'F/X^2', G: 'F/X' };
@@ -11,7 +11,7 @@ describe('dimensionOf', () => {
     ['sqrt(L*mu)', { F: 1, X: -2 }],
     ['max(D, D*k)', { F: 0, X: 1 }],
   ])('knows that of %s', (text, expected) => {
-    expect(dimensionOf(text, symbols)).toEqual(expected);
+    expect(unitsOf(text, symbols)).toEqual(expected);
   });
 
   it.each([
@@ -22,10 +22,10 @@ describe('dimensionOf', () => {
     ['2^D', 'a pure number as exponent'],
     ['L*toString', 'got "toString"'],
   ])('refuses %s', (text, complaint) => {
-    expect(() => dimensionOf(text, symbols)).toThrow(complaint);
+    expect(() => unitsOf(text, symbols)).toThrow(complaint);
   });
 
   it('lets zero stand for any dimension', () => {
-    expect(dimensionOf('max(0, D)', symbols)).toEqual({ F: 0, X: 1 });
+    expect(unitsOf('max(0, D)', symbols)).toEqual({ F: 0, X: 1 });
   });
 });

@@ -14,30 +14,31 @@ const statement = { experiment: doubled, symbols: { x: 'number', y: 'its double'
 
 describe('what happens without a part', () => {
   it('is tried where the claim is attained, if no place is said', () => {
-    const { counterexamples, mutants } = check(
+    const { ablations, mutants } = check(
       'mine',
       theorem({
         ...statement,
-        attained: doubled({ x: 1 }),
-        wrong: { x: 'the factor forgotten' },
-        without: { 'the factor 2': { but: { factor: 3 }, why: 'three times' } },
+        attainedAt: doubled({ x: 1 }),
+        mutants: { x: 'the factor forgotten' },
+        without: { 'the factor 2': { variant: { factor: 3 }, reason: 'three times' } },
       }),
       library,
     );
-    expect(counterexamples).toMatchObject([{ drops: 'the factor 2', verdict: 'violated', ratio: 1.5 }]);
-    expect(mutants.every(({ verdict }) => verdict === 'violated')).toBe(true);
+    expect(ablations).toMatchObject([{ drops: 'the factor 2', verdict: 'violated', ratio: 1.5 }]);
+    expect(mutants.every(({ status }) => status === 'killed')).toBe(true);
   });
 
   it('needs a place where the theorem names none', () => {
     const make = () =>
-      theorem({ ...statement, without: { 'the factor 2': { but: { factor: 3 }, why: 'three times' } } });
+      theorem({ ...statement, without: { 'the factor 2': { variant: { factor: 3 }, reason: 'three times' } } });
     expect(make).toThrow(/without\["the factor 2"\]: expected a place where the claim fails then, got none/);
   });
 
   it('is told what may change by the compiler', () => {
     const but = { factr: 3 };
     // @ts-expect-error: the experiment has no such variant
-    const make = () => theorem({ ...statement, without: { it: { but, fails: doubled({ x: 1 }), why: '' } } });
+    const make = () =>
+      theorem({ ...statement, without: { it: { variant: but, counterexample: doubled({ x: 1 }), reason: '' } } });
     expect(make).toBeTypeOf('function');
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { latexOf } from '../../../src/language/print/latex.js';
+import { toLatex } from '../../../src/language/print/latex.js';
 import { meaningOf } from '../../../src/language/print/meanings.js';
 
 describe('latexOf', () => {
@@ -24,16 +24,16 @@ describe('latexOf', () => {
     ['0 <= h < 1', '0 \\le h < 1'],
     ['toString', '\\mathrm{toString}'],
   ])('writes %s as %s', (formula, latex) => {
-    expect(latexOf(formula)).toBe(latex);
+    expect(toLatex(formula)).toBe(latex);
   });
 
   it('puts a measure that is written as a difference in parentheses where it is part of something', () => {
     const letters = { gap: meaningOf('f(x_k) - f^\\star'), dist: meaningOf('\\|x_k - x^\\star\\|') };
-    expect(latexOf('gap', letters)).toBe('f(x_k) - f^\\star');
-    expect(latexOf('-gap', letters)).toBe('-(f(x_k) - f^\\star)');
-    expect(latexOf('2*gap', letters)).toBe('2 (f(x_k) - f^\\star)');
-    expect(latexOf('dist^2', letters)).toBe('\\|x_k - x^\\star\\|^{2}');
-    expect(latexOf('s^2', { s: meaningOf('\\sigma^\\star') })).toBe('(\\sigma^\\star)^{2}');
+    expect(toLatex('gap', letters)).toBe('f(x_k) - f^\\star');
+    expect(toLatex('-gap', letters)).toBe('-(f(x_k) - f^\\star)');
+    expect(toLatex('2*gap', letters)).toBe('2 (f(x_k) - f^\\star)');
+    expect(toLatex('dist^2', letters)).toBe('\\|x_k - x^\\star\\|^{2}');
+    expect(toLatex('s^2', { s: meaningOf('\\sigma^\\star') })).toBe('(\\sigma^\\star)^{2}');
   });
 
   it('writes what a typesetter reads, for any formula', () => {
@@ -55,7 +55,7 @@ describe('latexOf', () => {
     }));
     fc.assert(
       fc.property(formula, (text) => {
-        expect(() => katex.renderToString(latexOf(text), { throwOnError: true })).not.toThrow();
+        expect(() => katex.renderToString(toLatex(text), { throwOnError: true })).not.toThrow();
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { all, create } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
-import { compile, symbolsOf } from '../../../src/language/check/formula.js';
+import { compile, freeSymbols } from '../../../src/language/check/formula.js';
 import { float64 } from '../../../src/numerics/arithmetic.js';
 import { claimFormulas } from '../../../src/simulation/experiment.js';
 import { library } from '../../support/library.js';
@@ -34,7 +34,7 @@ describe('a formula of the handbook', () => {
   it.each([...formulas].filter(isForBoth))('has the value that mathjs gives it: %s', (text) => {
     const [ours, theirs] = [compile(text, float64), math.compile(inMathjs(text))];
     for (const round of [1, 2, 3]) {
-      const values = symbolsOf(text).map((name, i) => [name, 0.31 * round + 0.173 * i + 0.1037] as const);
+      const values = freeSymbols(text).map((name, i) => [name, 0.31 * round + 0.173 * i + 0.1037] as const);
       const a = ours(Object.fromEntries(values));
       const b = Number(theirs.evaluate(Object.fromEntries(values.map(([name, value]) => [inMathjs(name), value]))));
       if (Number.isFinite(a)) expect(Math.abs(a - b)).toBeLessThanOrEqual(1e-12 * Math.abs(a));

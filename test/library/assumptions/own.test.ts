@@ -3,7 +3,7 @@ import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
 import { stream } from '../../../src/numerics/random.js';
 import { worstCase } from '../../../src/pep/worstCase.js';
 import { assumption } from '../../../src/problems/assumption.js';
-import { rule } from '../../../src/problems/facts.js';
+import { implication } from '../../../src/problems/facts.js';
 import { diagonalQuadratic } from '../../../src/problems/functions/diagonalQuadratic.js';
 import { refuted } from '../../../src/simulation/validateScenario.js';
 import { library } from '../../support/library.js';
@@ -16,7 +16,7 @@ const gentle = (source?: string) =>
     holds: 'f(x) >= f(y) + <∇f(y), x - y> + |∇f(x) - ∇f(y)|^2/(2*M)',
     constants: { M: 'upper' },
     interpolation: { source },
-    implies: [rule(['convex', 'smooth'], 'gentle', (_, [L]) => [L])],
+    implies: [implication(['convex', 'smooth'], 'gentle', (_, [L]) => [L])],
   });
 const problem = {
   dim: 2,

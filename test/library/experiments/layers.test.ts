@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { activations, layers, randomWeights } from '../../../src/library/experiments/layers.js';
 import { apply, applyTransposed, norm } from '../../../src/library/experiments/matrices.js';
-import { dot, plus, type Rows } from '../../../src/library/experiments/vectors.js';
+import { addScaled, dot, type Rows } from '../../../src/library/experiments/vectors.js';
 import { stream } from '../../../src/numerics/random.js';
 
 const random = stream('layers');
@@ -23,7 +23,7 @@ describe.each(Object.entries(activations))('layers of %s units', (_, unit) => {
   const network = layers(weights, unit, biases);
 
   it('have the Jacobian of their output', () => {
-    const along = slope((t) => dot(v, network.pass(plus(x, t, towards)).output));
+    const along = slope((t) => dot(v, network.pass(addScaled(x, t, towards)).output));
     expect(dot(v, apply(network.jacobian(x), towards))).toBeCloseTo(along, 9);
     expect(applyTransposed(network.jacobian(x), v)).toEqual(network.backwards(x, v).map((g) => expect.closeTo(g, 12)));
   });
@@ -36,7 +36,7 @@ describe.each(Object.entries(activations))('layers of %s units', (_, unit) => {
           k === l
             ? W.map((row, i) =>
                 i === 0
-                  ? plus(
+                  ? addScaled(
                       row,
                       t,
                       row.map(() => 1),

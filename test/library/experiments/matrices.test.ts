@@ -10,8 +10,8 @@ import {
   pseudoInverse,
 } from '../../../src/library/experiments/matrices.js';
 import { normalMean } from '../../../src/library/experiments/normalMean.js';
-import { outcomes, overNormals, overSigns } from '../../../src/library/experiments/outcomes.js';
-import { plus, product, sum, transpose } from '../../../src/library/experiments/vectors.js';
+import { gaussianExpectation, outcomes, rademacherExpectation } from '../../../src/library/experiments/outcomes.js';
+import { addScaled, product, sum, transpose } from '../../../src/library/experiments/vectors.js';
 
 const entry = fc.integer({ min: -4, max: 4 });
 const matrix = (rows: number, columns: number) =>
@@ -22,7 +22,7 @@ describe('pseudoInverse', () => {
     fc.assert(
       fc.property(matrix(2, 4), fc.array(entry, { minLength: 4, maxLength: 4 }), (A, x) => {
         const shortest = apply(pseudoInverse(A), apply(A, x));
-        expect(norm(plus(apply(A, shortest), -1, apply(A, x)))).toBeLessThan(1e-6);
+        expect(norm(addScaled(apply(A, shortest), -1, apply(A, x)))).toBeLessThan(1e-6);
         expect(norm(shortest)).toBeLessThanOrEqual(norm(x) + 1e-6);
       }),
     );
@@ -35,7 +35,8 @@ describe('eigenvectors', () => {
       fc.property(matrix(3, 3), (A) => {
         const S = plusRows(A, 1, transpose(A));
         const found = eigenvectors(S);
-        for (const { value, vector } of found) expect(norm(plus(apply(S, vector), -value, vector))).toBeLessThan(1e-11);
+        for (const { value, vector } of found)
+          expect(norm(addScaled(apply(S, vector), -value, vector))).toBeLessThan(1e-11);
         expect(found.map(({ value }) => value)).toEqual(found.map(({ value }) => value).toSorted((a, b) => a - b));
       }),
     );
@@ -67,8 +68,8 @@ describe('applyTransposed', () => {
 describe('exact means', () => {
   it('over signs and normal numbers', () => {
     expect(outcomes(['a', 'b'], 2).map((pair) => pair.join(''))).toEqual(['aa', 'ba', 'ab', 'bb']);
-    expect(overSigns(5, (signs) => sum(signs) ** 2)).toBe(5);
-    expect(overNormals(2, ([u, v]) => u ** 4 * v ** 2)).toBeCloseTo(3, 12);
+    expect(rademacherExpectation(5, (signs) => sum(signs) ** 2)).toBe(5);
+    expect(gaussianExpectation(2, ([u, v]) => u ** 4 * v ** 2)).toBeCloseTo(3, 12);
     expect(normalMean((z) => z ** 4)).toBeCloseTo(3, 12);
     expect(normalMean((z) => Math.exp(z))).toBeCloseTo(Math.sqrt(Math.E), 12);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { activations, layers } from '../../../src/library/experiments/layers.js';
-import { flat, networkSlope, shapedLike, trained } from '../../../src/library/experiments/training.js';
+import { flatten, networkGradient, runMethod, unflatten } from '../../../src/library/experiments/training.js';
 import { adam, adamW } from '../../../src/library/methods/adaptive.js';
 import { decayedGradientDescent, gradientDescent } from '../../../src/library/methods/gradientSteps.js';
 
@@ -8,7 +8,7 @@ const bowl = (w: readonly number[]): number[] => w.map((wi) => wi);
 
 describe('trained', () => {
   it('gives the iterates of gradient descent, the start first', () => {
-    expect(trained(gradientDescent({ eta: 0.5 }), bowl, [4, -2], 2)).toEqual([
+    expect(runMethod(gradientDescent({ eta: 0.5 }), bowl, [4, -2], 2)).toEqual([
       [4, -2],
       [2, -1],
       [1, -0.5],
@@ -16,18 +16,18 @@ describe('trained', () => {
   });
 
   it('takes schedules, and parameters that speak of others', () => {
-    expect(trained(gradientDescent({ eta: '1/(k + 2)' }), bowl, [6], 2).flat()).toEqual([6, 3, 2]);
+    expect(runMethod(gradientDescent({ eta: '1/(k + 2)' }), bowl, [6], 2).flat()).toEqual([6, 3, 2]);
     // With its corrections the first step of Adam is as long as its step size, whatever the gradient.
-    const [, [w]] = trained(adam({ alpha: 0.1, beta1: 0.9, beta2: 0.99, eps: 0 }), bowl, [7], 1);
+    const [, [w]] = runMethod(adam({ alpha: 0.1, beta1: 0.9, beta2: 0.99, eps: 0 }), bowl, [7], 1);
     expect(w).toBeCloseTo(6.9, 12);
   });
 });
 
 describe('decoupled weight decay', () => {
   it('takes a share of the weights beside the step of the method', () => {
-    expect(trained(decayedGradientDescent({ eta: 0.5, lambda: 0.2 }), () => [1], [10], 1)[1][0]).toBeCloseTo(8.5, 12);
+    expect(runMethod(decayedGradientDescent({ eta: 0.5, lambda: 0.2 }), () => [1], [10], 1)[1][0]).toBeCloseTo(8.5, 12);
     const moments = { beta1: 0.9, beta2: 0.99, eps: 0 };
-    expect(trained(adamW({ ...moments, alpha: 0.1, lambda: 0.5 }), () => [-3], [10], 1)[1][0]).toBeCloseTo(9.6, 12);
+    expect(runMethod(adamW({ ...moments, alpha: 0.1, lambda: 0.5 }), () => [-3], [10], 1)[1][0]).toBeCloseTo(9.6, 12);
   });
 });
 
@@ -40,7 +40,7 @@ describe('flat', () => {
       ],
       [[5, 6]],
     ];
-    expect(shapedLike(weights, flat(weights))).toEqual(weights);
+    expect(unflatten(weights, flatten(weights))).toEqual(weights);
   });
 });
 
@@ -61,12 +61,12 @@ describe('networkSlope', () => {
       targets: [0.3, -1],
     };
     const loss = (w: readonly number[]): number => {
-      const network = layers(shapedLike(start, w), activations.tanh);
+      const network = layers(unflatten(start, w), activations.tanh);
       const errors = examples.rows.map((x, i) => network.pass(x).output[0] - examples.targets[i]);
       return errors.reduce((total, error) => total + error ** 2 / 4, 0);
     };
-    const w = flat(start);
-    const slope = networkSlope(start, activations.tanh, examples)(w);
+    const w = flatten(start);
+    const slope = networkGradient(start, activations.tanh, examples)(w);
     for (const [i, wi] of w.entries())
       expect(slope[i]).toBeCloseTo((loss(w.with(i, wi + 1e-5)) - loss(w.with(i, wi - 1e-5))) / 2e-5, 8);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { trained } from '../../../src/library/experiments/training.js';
+import { runMethod } from '../../../src/library/experiments/training.js';
 import { roundRobinSgd } from '../../../src/library/methods/local.js';
 
 /** x^2/2 */
@@ -7,6 +7,6 @@ const bowl = (x: readonly number[]): number[] => [...x];
 
 describe('workers that answer one after the other', () => {
   it('bring gradients of the models that they were last given', () => {
-    expect(trained(roundRobinSgd({ eta: 0.5, M: 2 }), bowl, [8], 3).flat()).toEqual([8, 4, 0, -2]);
+    expect(runMethod(roundRobinSgd({ eta: 0.5, M: 2 }), bowl, [8], 3).flat()).toEqual([8, 4, 0, -2]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Refusal } from '../../../src/common/errors.js';
+import { UnsupportedError } from '../../../src/common/errors.js';
 import { compile } from '../../../src/language/check/formula.js';
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
 import { heavyBall, nesterov } from '../../../src/library/methods/momentum.js';
@@ -19,7 +19,8 @@ class Unknown {
 }
 const row = (x: Vector): number[] => x as unknown as number[];
 const known = (a: Scalar): number => {
-  if ((a as unknown) instanceof Unknown) throw new Refusal('a coefficient that depends on an unknown inner product');
+  if ((a as unknown) instanceof Unknown)
+    throw new UnsupportedError('a coefficient that depends on an unknown inner product');
   return a as unknown as number;
 };
 const scalar: Scalars = {
@@ -53,12 +54,12 @@ function gramSpace(size: number): { space: Space; oracle: Oracle; queries: numbe
       return new Unknown(terms) as unknown as Scalar;
     },
     get coordinates(): CoordinateOperations {
-      throw new Refusal('a Gram vector has no coordinates');
+      throw new UnsupportedError('a Gram vector has no coordinates');
     },
   };
   const oracle = new Proxy({} as Oracle, {
     get: (_target, facet) => {
-      if (facet !== 'gradient') throw new Refusal(`the facet ${String(facet)} is outside this test`);
+      if (facet !== 'gradient') throw new UnsupportedError(`the facet ${String(facet)} is outside this test`);
       return (x: Vector, out: Vector) => {
         queries.push([...row(x)]);
         row(out).fill(0);
@@ -109,7 +110,7 @@ describe('methods on coefficient rows', () => {
     const { space } = gramSpace(2);
     const x = space.zeros();
     row(x)[0] = 1;
-    expect(() => space.addScaled(x, space.dot(x, x), x)).toThrow(Refusal);
-    expect(() => space.coordinates).toThrow(Refusal);
+    expect(() => space.addScaled(x, space.dot(x, x), x)).toThrow(UnsupportedError);
+    expect(() => space.coordinates).toThrow(UnsupportedError);
   });
 });

@@ -6,7 +6,7 @@ import { type Certificate, MalformedCertificate, readCertificate } from '../../.
 import { type Certified, certify } from '../../../src/pep/certificate/certify.js';
 import { difference } from '../../../src/pep/certificate/sameProgram.js';
 import { verify } from '../../../src/pep/certificate/verify.js';
-import type { WorstCaseQuestion } from '../../../src/pep/query/query.js';
+import type { WorstCaseQuery } from '../../../src/pep/query/query.js';
 import { answer } from '../../../src/pep/worstCase.js';
 import { subject } from '../../../src/simulation/experiment.js';
 import { library } from '../../support/library.js';
@@ -17,7 +17,7 @@ const GD = handbook('gd/convex-last-iterate-exact');
 
 function verified(
   about: Parameters<typeof answer>[0],
-  question: WorstCaseQuestion,
+  question: WorstCaseQuery,
 ): Extract<Certified, { status: 'verified' }> {
   const result = certify(about, answer(about, question));
   if (result.status !== 'verified') throw new Error(result.why);
@@ -188,7 +188,7 @@ describe('readCertificate', () => {
 
 describe('difference', () => {
   it('tells the programs of two horizons, steps and constants apart, and none from itself', () => {
-    const program = (question: WorstCaseQuestion) => exactProgram(answer(GD, question).posed.sdp);
+    const program = (question: WorstCaseQuery) => exactProgram(answer(GD, question).posed.sdp);
     const tolerance = ratio(1n, 1n << 44n);
     const one = program({ horizon: 2 });
     expect(difference(one, program({ horizon: 2 }), tolerance)).toBeUndefined();

@@ -16,7 +16,7 @@ const composite = (claim: string) =>
       parameters: { eta: '1/L' },
       assumes: ['convex', 'smooth(L)', 'composite'],
       claim,
-      wrong: { '0': 'nothing' },
+      mutants: { '0': 'nothing' },
     }),
     library,
   );

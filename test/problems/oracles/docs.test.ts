@@ -15,8 +15,8 @@ describe('docs/abilities.md', () => {
 
   it('names a theorem that holds by the new ability, rescaled twin included', () => {
     const [, id] = /boundlab check (\S+)`/.exec(page)!;
-    const { verdict, rungs } = check(id, library.theorems[id], library);
+    const { verdict, stages } = check(id, library.theorems[id], library);
     expect(verdict).toBe('holds');
-    expect(rungs.dimensions).toBe('holds');
+    expect(stages.units).toBe('holds');
   });
 });

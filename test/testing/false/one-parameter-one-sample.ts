@@ -1,10 +1,10 @@
-import { experiment, mean, theorem, times } from '../../../src/api/publicExports.js';
+import { experiment, mean, tabulate, theorem } from '../../../src/api/publicExports.js';
 
 /** A mean fitted to n signs, and its loss on new ones. */
 const fitted = experiment({
   instance: { n: '2..6' },
   run({ n }, { random }) {
-    const signs = times(n, () => random.sign());
+    const signs = tabulate(n, () => random.sign());
     const guess = mean(signs);
     return { seen: mean(signs.map((y) => (y - guess) ** 2)), unseen: 1 + guess ** 2 };
   },

@@ -1,10 +1,10 @@
-import { experiment, theorem, times } from '../../../src/api/publicExports.js';
+import { experiment, tabulate, theorem } from '../../../src/api/publicExports.js';
 
 /** The best of m classifiers on n samples; all have an error of one half. */
 const chosen = experiment({
   instance: { n: '{10, 40}', m: '{1, 5, 50}' },
   run: ({ n, m }, { random }) => ({
-    seen: Math.min(...times(m, () => times(n, () => Number(random.uniform() < 0.5)).reduce((a, b) => a + b) / n)),
+    seen: Math.min(...tabulate(m, () => tabulate(n, () => Number(random.uniform() < 0.5)).reduce((a, b) => a + b) / n)),
   }),
 });
 export default theorem({

@@ -13,8 +13,11 @@ export interface Ratios {
   readonly claims: readonly Pick<Verdict['claims'][number], 'index' | 'text' | 'verdict' | 'tightness'>[];
   readonly scenarios: readonly Pick<SettingReport, 'name' | 'maxRatio'>[];
   readonly worstCases: readonly Pick<Verdict['worstCases'][number], 'claim' | 'horizon' | 'boundOverWorst'>[];
-  readonly mutants: readonly Pick<Verdict['mutants'][number], 'claim' | 'why' | 'verdict' | 'ratio'>[];
-  readonly counterexamples: readonly Pick<Verdict['counterexamples'][number], 'drops' | 'why' | 'verdict' | 'ratio'>[];
+  readonly mutants: readonly Pick<Verdict['mutants'][number], 'claim' | 'reason' | 'status' | 'ratio'>[];
+  readonly ablations: readonly Pick<
+    Verdict['ablations'][number],
+    'removedAssumption' | 'reason' | 'verdict' | 'ratio'
+  >[];
 }
 
 type Kind = 'claim' | 'scenario' | 'exact worst case' | 'mutant' | 'counterexample';
@@ -111,7 +114,7 @@ const PLURALS: Record<Kind, string> = {
 };
 
 /** Whatever has a ratio, or was rejected without one: where a run overflows, measured/bound is infinite. */
-function dotsOf({ claims, scenarios, worstCases, mutants, counterexamples }: Ratios): Dot[] {
+function dotsOf({ claims, scenarios, worstCases, mutants, ablations }: Ratios): Dot[] {
   return [
     ...claims.map(({ index, text, tightness, verdict }) =>
       dot('claim', `claim ${index}`, `${text}: ${verdict}`, tightness, verdict),
@@ -121,9 +124,11 @@ function dotsOf({ claims, scenarios, worstCases, mutants, counterexamples }: Rat
       return dot('exact worst case', label, label, 1 / boundOverWorst);
     }),
     ...scenarios.map(({ name, maxRatio }) => dot('scenario', name, name, maxRatio)),
-    ...mutants.map(({ claim, why, ratio, verdict }) => dot('mutant', why, `${claim}: ${verdict}`, ratio, verdict)),
-    ...counterexamples.map(({ drops, why, ratio, verdict }) =>
-      dot('counterexample', `without ${drops}`, `${why}: ${verdict}`, ratio, verdict),
+    ...mutants.map(({ claim, reason, ratio, status }) =>
+      dot('mutant', reason, `${claim}: ${status}`, ratio, status === 'killed' ? 'violated' : 'holds'),
+    ),
+    ...ablations.map(({ removedAssumption, reason, ratio, verdict }) =>
+      dot('counterexample', `without ${removedAssumption}`, `${reason}: ${verdict}`, ratio, verdict),
     ),
   ].flat();
 }

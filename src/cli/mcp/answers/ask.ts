@@ -1,5 +1,5 @@
 import { subjectOf } from '../../../api/handbook.js';
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import type { Answer } from '../../../inference/answer.js';
 import { answersTo } from '../../../inference/answers.js';
 import { subject } from '../../../simulation/experiment.js';
@@ -17,7 +17,7 @@ export async function ask(
     const answers = answersTo(subject(id, leaf, joined), { claim: asked.claim, report });
     return { id, answers: answers.map(shown) };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     return { known: 'nothing', why: `there is no exact analysis: ${error.message}` };
   }
 }

@@ -1,6 +1,6 @@
 import { sidesText } from '../../../api/format/counterexample.js';
 import { check as judge } from '../../../api/handbook.js';
-import { RUNGS, type Rung } from '../../../simulation/theorem.js';
+import { STAGES, type Stage } from '../../../simulation/theorem.js';
 import type { Verdict } from '../../../testing/verdict.js';
 import type { Questions } from '../protocol.js';
 import { named, short } from './named.js';
@@ -14,8 +14,8 @@ export async function check({ seed, ...asked }: Questions['check']): Promise<Rea
 
 /** A verdict in short: the outcome, what it is worth, each claim, and the instance that refutes. */
 export function evidence(verdict: Verdict): Readonly<Record<string, unknown>> {
-  const { claims, rungs, why, counterexample } = verdict;
-  const open = RUNGS.filter((rung) => rungs[rung] === 'violated' || rungs[rung] === 'inconclusive');
+  const { claims, stages, stageReasons, counterexample } = verdict;
+  const open = STAGES.filter((stage) => stages[stage] === 'violated' || stages[stage] === 'inconclusive');
   return {
     verdict: verdict.verdict,
     means: meaning(verdict),
@@ -28,9 +28,9 @@ export function evidence(verdict: Verdict): Readonly<Record<string, unknown>> {
       ...(vacuous ? { vacuous: `never below ${vacuous}, known before the first step` } : {}),
     })),
     ...(counterexample ? { counterexample: refuting(counterexample) } : {}),
-    evidence: RUNGS.filter((rung) => rungs[rung] === 'holds'),
+    evidence: STAGES.filter((stage) => stages[stage] === 'holds'),
     ...(open.length > 0 && verdict.verdict !== 'violated'
-      ? { open: Object.fromEntries(open.map((rung) => [rung, why[rung] ?? rungs[rung]])) }
+      ? { open: Object.fromEntries(open.map((stage) => [stage, stageReasons[stage] ?? stages[stage]])) }
       : {}),
   };
 }
@@ -40,19 +40,19 @@ function refuting(found: NonNullable<Verdict['counterexample']>): object {
   return { claim, ...sidesText(found), at, scenario, params, instance, digits, replay };
 }
 
-const PLACES: readonly (readonly [Rung, string])[] = [
-  ['searched', 'an adversarial search'],
-  ['exact', 'exact worst cases at a few horizons'],
+const PLACES: readonly (readonly [Stage, string])[] = [
+  ['search', 'an adversarial search'],
+  ['worstCase', 'exact worst cases at a few horizons'],
 ];
 
 /** What a verdict is worth, so that nobody has to guess. */
-function meaning({ verdict, expected, rungs, scenarios, claims }: Verdict): string {
+function meaning({ verdict, expected, stages, scenarios, claims }: Verdict): string {
   if (verdict === 'violated')
     return `False${expected === 'violated' ? ', as is known' : ''}: the counterexample satisfies every assumption and breaks the claim.`;
   if (verdict === 'inconclusive')
     return `Not decided: ${claims.find((claim) => claim.verdict === 'inconclusive')?.reason ?? 'see the claims'}.`;
-  if (rungs.proved === 'holds') return 'True: proved for every k and every value of the parameters.';
+  if (stages.proof === 'holds') return 'True: proved for every k and every value of the parameters.';
   const comparisons = scenarios.reduce((sum, scenario) => sum + scenario.comparisons, 0);
-  const others = PLACES.flatMap(([rung, what]) => (rungs[rung] === 'holds' ? [what] : []));
+  const others = PLACES.flatMap(([stage, what]) => (stages[stage] === 'holds' ? [what] : []));
   return `Not refuted by ${[`${comparisons} comparisons on ${scenarios.length} families of problems`, ...others].join(', ')}. That is evidence, no proof: \`prove\` looks for one.`;
 }

@@ -20,8 +20,8 @@ export function find({ words = '', setting, limit }: Questions['find']): Readonl
   return {
     found: named.length === 0 ? 0 : found.length,
     ...(named.length === 0 ? { hint: 'No theorem speaks of this; these are the nearest.' } : {}),
-    theorems: found.slice(0, limit).map(({ id, title, says = title, assumptions, claims, expected }) => ({
-      ...{ id, says },
+    theorems: found.slice(0, limit).map(({ id, title, summary = title, assumptions, claims, expected }) => ({
+      ...{ id, summary },
       assumes: assumptions,
       claims: claims.slice(0, 3).map(({ text }) => text),
       ...(expected === 'violated' ? { erratum: 'a claim that is published, or told, and false' } : {}),

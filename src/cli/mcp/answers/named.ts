@@ -1,4 +1,4 @@
-import type { Own } from '../../../api/handbook.js';
+import type { UserDefinitions } from '../../../api/handbook.js';
 import { InstanceError } from '../../../common/errors.js';
 import type { Theorem } from '../../../simulation/theorem.js';
 import { classifyExports, evaluateModule } from '../../userFile.js';
@@ -6,7 +6,10 @@ import { type NamedTheorem, TEXT } from '../protocol.js';
 import { compileUntrusted } from '../untrustedModule.js';
 
 /** The theorem that is asked about, with what its text brings. */
-export async function named({ id, source }: NamedTheorem): Promise<{ theorem: string | Theorem; own: Own }> {
+export async function named({
+  id,
+  source,
+}: NamedTheorem): Promise<{ theorem: string | Theorem; own: UserDefinitions }> {
   if (source === undefined) return { theorem: id!, own: {} };
   const exports = await evaluateModule(TEXT, compileUntrusted(TEXT, source));
   const { theorems, scenarios, assumptions } = classifyExports(TEXT, exports);

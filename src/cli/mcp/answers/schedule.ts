@@ -1,5 +1,5 @@
 import { type ScheduleCost, scheduleCost } from '../../../diagnostics/schedules/cost.js';
-import { ratesOf, SHAPES } from '../../../diagnostics/schedules/shapes.js';
+import { learningRates, SHAPES } from '../../../diagnostics/schedules/shapes.js';
 import { named } from '../../commands/schedule.js';
 import type { Questions } from '../protocol.js';
 import { short } from './named.js';
@@ -11,7 +11,7 @@ export function schedule({ name, rates, ...shape }: Questions['schedule']): Read
   const about = { timesTheBest: 'exact worst case over that of the best schedule, linear decay', theorem: THEOREM };
   if (rates) return { ...about, ...shown('these rates', scheduleCost(rates)) };
   if (name !== undefined) return { ...about, ...shown(name, scheduleCost(named(name, shape))) };
-  const all = Object.keys(SHAPES).map((one) => ({ name: one, cost: scheduleCost(ratesOf(one, shape.steps)) }));
+  const all = Object.keys(SHAPES).map((one) => ({ name: one, cost: scheduleCost(learningRates(one, shape.steps)) }));
   all.sort((a, b) => a.cost.factor - b.cost.factor);
   return {
     ...about,

@@ -17,7 +17,7 @@ export function state({ id }: Questions['state']): Readonly<Record<string, unkno
   return {
     id,
     title: statement.title,
-    says: statement.says,
+    summary: statement.summary,
     claims: statement.claims.map(({ text, when, quantifier, latex, assumes }) => ({
       claim: text,
       holds: quantifierText(quantifier),
@@ -32,10 +32,10 @@ export function state({ id }: Questions['state']): Readonly<Record<string, unkno
     judged: evidence(check(id)),
     worstCases:
       worstCases.length > 0
-        ? worstCases.map(({ claim, horizon, value, bound, relaxed }) => ({
+        ? worstCases.map(({ claim, horizon, value, bound, relaxationReason }) => ({
             ...(statement.claims.length > 1 ? { claim } : {}),
             steps: horizon,
-            [relaxed ? 'worstAtMost' : 'worst']: short(value),
+            [relaxationReason ? 'worstAtMost' : 'worst']: short(value),
             bound: short(bound),
           }))
         : `none: ${whyNoWorstCases}`,

@@ -1,5 +1,5 @@
 import { worstCase as solve } from '../../../api/handbook.js';
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { verdictOf } from '../../../pep/evidence.js';
 import type { WorstCase } from '../../../pep/worstCase.js';
 import type { Questions } from '../protocol.js';
@@ -12,7 +12,7 @@ export async function worstCase(asked: Questions['worst_case']): Promise<Readonl
   try {
     return shown(solve(theorem, { ...own, horizon: steps, symbols: set, claim }));
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof UnsupportedError)) throw error;
     return { known: 'nothing', why: `there is no exact analysis: ${error.message}`, hint: '`check` tries the claim.' };
   }
 }

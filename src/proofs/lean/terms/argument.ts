@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { treeOf } from '../../../language/check/scalarExpression.js';
 import { textOf } from '../../../language/print/printer.js';
 import { read } from '../../../language/syntax/parser.js';
@@ -60,7 +60,7 @@ export function argumentInTerms(
     const ranges = pieces.flatMap(([, rule]) => (rule.kind === 'range' ? rule : []));
     const [[letter] = []] = pieces;
     if (proofs.length !== 2 || ranges.length !== 2 || !letter || pieces[1][0] !== letter)
-      throw new Refusal('proofs in terms in other parts than two of one range');
+      throw new UnsupportedError('proofs in terms in other parts than two of one range');
     return [
       `rcases le_total (a := ${letter}) (b := ${statement.text.formula(ranges[0].high)}) with side | side`,
       ...bullet(of(proofs[0], { letter, range: ranges[0], ends: [`${letter}_low`, 'side'] })),
@@ -141,7 +141,8 @@ class TermsArgument {
   ) {
     this.text = statement.text;
     this.always = Object.entries(proof.always ?? {}).map(([key, value]) => [key, read(value)]);
-    if (this.always.length > 0 && this.text.chance) throw new Refusal('what is always so, of a method that draws');
+    if (this.always.length > 0 && this.text.chance)
+      throw new UnsupportedError('what is always so, of a method that draws');
   }
 
   lines(): string[] {
@@ -170,7 +171,7 @@ class TermsArgument {
     const at = text.at('k');
     if (said.kind === 'one step') return ['refine le_of_sub ?_', ...this.block('step')];
     if (said.kind === 'first step') {
-      if (!chance) throw new Refusal('a claim about the first step of a method that draws nothing');
+      if (!chance) throw new UnsupportedError('a claim about the first step of a method that draws nothing');
       return [`refine ${by('by_first')} ${along(text.formula(claim.left, at))} _ fun ω => ?_`, ...this.block('start')];
     }
     const V = along(this.total(potential, at));
@@ -198,7 +199,7 @@ class TermsArgument {
     const square = text.measure(claim.left)!;
     const q = along(text.of(square, at));
     if (chance || (power && claim.right !== `${textOf(power)}*${claim.left}0`))
-      throw new Refusal('such a bound on a length');
+      throw new UnsupportedError('such a bound on a length');
     const whole = power
       ? `by_roots ${sign} (by_rate ${V} ${q} (${rate} ^ 2) (${text.of(square)}) 0 (Algebra.even _) ${goals})`
       : `by_nothing (by_rate ${V} ${q} 1 0 0 (by positivity) ${goals})`;
@@ -393,7 +394,7 @@ class TermsArgument {
     }
     const [name, ...others] = key.split(' ');
     const { holds, letters: constants } = inequalityCalled(name, facts, ring);
-    if (!Object.hasOwn(KNOWN, name)) throw new Refusal(`the inequality "${name}" in a proof in terms`);
+    if (!Object.hasOwn(KNOWN, name)) throw new UnsupportedError(`the inequality "${name}" in a proof in terms`);
     const points =
       others.length > 0
         ? others

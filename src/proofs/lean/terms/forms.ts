@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { textOf } from '../../../language/print/printer.js';
 import { parts, type Tree } from '../../../language/syntax/tree.js';
 import { ONE, ZERO } from '../../../numerics/exact/rational.js';
@@ -187,7 +187,7 @@ export class TermsForms {
     const { hits = new Map() } = reading;
     if (parts(of).some((part) => part.is === 'name' && hits.has(markedName(part)))) {
       if (!('form' in value) || tree.is === 'sum')
-        throw new Refusal('such a term of a table of which one entry changes');
+        throw new UnsupportedError('such a term of a table of which one entry changes');
       // Each entry is the one that changes once in n times.
       const share = ring.div(this.one, letters.n);
       const changed = this.form(of, { ...reading, rows: new Map([...reading.rows, ...hits]) });

@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { ONE, ratio, ZERO } from '../../../numerics/exact/rational.js';
 import type { SymbolicForm } from '../../form.js';
 import type { RationalFunction, RationalFunctions } from '../../rationalFunctions.js';
@@ -47,7 +47,7 @@ export function squaresOf(
       const pair = pivots
         .map(rowOf)
         .find((row) => row.length === 2 && row.every((i) => rowOf(i).join() === row.join()));
-      if (!pair) throw new Refusal('what is left of an inequality is no sum of squares in its letters');
+      if (!pair) throw new UnsupportedError('what is left of an inequality is no sum of squares in its letters');
       const [i, j] = pair;
       const [a, b, c] = [matrix[i][i], matrix[i][j], matrix[j][j]];
       const room = letters.number(sub(mul(a, c), mul(b, b)));

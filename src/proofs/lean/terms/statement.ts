@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { textOf } from '../../../language/print/printer.js';
 import { read } from '../../../language/syntax/parser.js';
 import { requirement } from '../../../problems/assumption.js';
@@ -70,7 +70,7 @@ export class TermsStatement {
     const assumptions = [...theorem.assumptions, ...claim.assumes];
     this.assumed = new Map(assumptions.map((one) => [factOf(one), requirement(one).symbols[0] ?? '']));
     const other = [...this.assumed.keys()].find((fact) => !Object.hasOwn(SAID, fact));
-    if (other) throw new Refusal(`the assumption ${other} is not written for Lean yet, in a proof in terms`);
+    if (other) throw new UnsupportedError(`the assumption ${other} is not written for Lean yet, in a proof in terms`);
     // The size of a batch has a case for each of its values: as a letter it makes equations too dear.
     const sizes = linesOf(theorem).lines.flatMap((line) => (line.is === 'times' ? textOf(line.value) : []));
     this.choices = Object.entries(theorem.parameters).flatMap(([letter, rule]) => {
@@ -86,7 +86,9 @@ export class TermsStatement {
     );
     this.text = new TermsText(theorem, facts);
     if (Boolean(this.text.chance) !== (claim.quantifier.kind === 'in-expectation'))
-      throw new Refusal('a claim about means of a method that draws nothing, or one about every run of one that does');
+      throw new UnsupportedError(
+        'a claim about means of a method that draws nothing, or one about every run of one that does',
+      );
     const isOfStep = /Prev\b/.test(claim.right);
     this.kind = isSum(claim) ? 'sum' : isOfFirstStep(claim) ? 'first step' : isOfStep ? 'one step' : 'any step';
     this.conclusion = this.claimText();
@@ -193,7 +195,8 @@ export class TermsStatement {
     const { text, claim, kind } = this;
     const expected = (step: string, of: string): string =>
       text.chance ? `${text.chance}.expect ${atom(step)} (fun ω => ${of})` : of;
-    if (kind === 'one step' && text.chance) throw new Refusal('a claim about any one step of a method that draws');
+    if (kind === 'one step' && text.chance)
+      throw new UnsupportedError('a claim about any one step of a method that draws');
     const step = { 'first step': '1', 'one step': 'k + 1' }[kind as string] ?? 'k';
     const at: RunMoment = { ...text.at(step), before: text.at('k') };
     const right = `${claim.is === '=' ? '=' : '≤'} ${text.formula(claim.right, at)}`;
@@ -201,7 +204,7 @@ export class TermsStatement {
     const summand = read(this.summand);
     if (claim.left === 'avgGap' && text.chance)
       return `${expected('k', text.of(summand, { step, now: () => 'average (x ω) k' }))} ${right}`;
-    if (!claim.left.startsWith('mean')) throw new Refusal(`${claim.left} in a proof in terms`);
+    if (!claim.left.startsWith('mean')) throw new UnsupportedError(`${claim.left} in a proof in terms`);
     return `total (fun j => ${expected('j', text.of(summand, text.at('j')))}) k / (k : R) ${right}`;
   }
 }

@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { treeOf } from '../../../language/check/scalarExpression.js';
 import { textOf } from '../../../language/print/printer.js';
 import { parts, type Tree } from '../../../language/syntax/tree.js';
@@ -178,7 +178,7 @@ export class TermsLetters {
 }
 
 function unseen(): never {
-  throw new Refusal('a sign is not seen in the letters of the theorem');
+  throw new UnsupportedError('a sign is not seen in the letters of the theorem');
 }
 
 /** Each term times a power of u + rest, so that all are of one degree in both. */

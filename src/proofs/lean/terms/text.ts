@@ -1,4 +1,4 @@
-import { Refusal } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.js';
 import { treeOf } from '../../../language/check/scalarExpression.js';
 import { textOf } from '../../../language/print/printer.js';
 import { read } from '../../../language/syntax/parser.js';
@@ -85,7 +85,7 @@ export class TermsText {
       ...(calls('g') ? [{ is: 'sample', name: 'g', type: 'Ω', chance: 'chance' } as const] : []),
       ...(calls('C') ? [{ is: 'compressors', name: 'C', type: 'Ω', chance: 'chance', ...each } as const] : []),
     ];
-    if (this.draws.length > 2) throw new Refusal('a step with more than two kinds of draws');
+    if (this.draws.length > 2) throw new UnsupportedError('a step with more than two kinds of draws');
   }
 
   /** The mean over all that one step draws; nothing where the method draws nothing. */
@@ -146,7 +146,7 @@ export class TermsText {
   /** One of the draws of a step. */
   drawn(name: string, { draw }: RunMoment): string {
     const place = this.draws.findIndex((one) => one.name === name);
-    if (place < 0 || !draw) throw new Refusal(`${name} is not drawn there`);
+    if (place < 0 || !draw) throw new UnsupportedError(`${name} is not drawn there`);
     return this.draws.length > 1 ? `${atom(draw)}.${place + 1}` : draw;
   }
 
@@ -297,7 +297,7 @@ function withBatches(lines: readonly Line[]): readonly Line[] {
       return withBatches(lines.toSpliced(place - 1, 2, { ...first, value }));
     }
   }
-  throw new Refusal('a proof in terms of a step with other rounds than those of a batch');
+  throw new UnsupportedError('a proof in terms of a step with other rounds than those of a batch');
 }
 
 function batchOf({ args }: Tree): StepDraw {

@@ -121,7 +121,7 @@ function Evidence({
 }) {
   if (!claim) return null;
   return (
-    <ul class="rungs evidence">
+    <ul class="stages evidence">
       <li>fits {points - tests} exact worst cases</li>
       {tests > 0 && <li>predicts {tests} more that were held out</li>}
       {only && <li class="is-inconclusive">only for {only}</li>}

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ReportData } from '../../../api/report/data.js';
-import { ratesOfLog } from '../../../diagnostics/schedules/log.js';
-import { ratesOf, SHAPES } from '../../../diagnostics/schedules/shapes.js';
+import { learningRatesFromLog } from '../../../diagnostics/schedules/log.js';
+import { learningRates, SHAPES } from '../../../diagnostics/schedules/shapes.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';
 import { numberText } from '../figure/scale.js';
@@ -29,7 +29,7 @@ const STEPS = 100;
 const usual = (name: string, steps: number): RunLengths => ({ steps, warmup: name === 'wsd' ? 0.1 : 0, cooldown: 0.2 });
 
 function preset(name: string, lengths: RunLengths): Omit<Drawn, 'height'> {
-  const rates = Array.from(ratesOf(name, lengths.steps, lengths));
+  const rates = Array.from(learningRates(name, lengths.steps, lengths));
   return { name, lengths, rates, knots: knotsOf(rates) };
 }
 
@@ -76,7 +76,7 @@ export function SchedulePage({ data: { theorems }, query }: Props) {
   const load = async (file: File | undefined): Promise<void> => {
     if (!file) return;
     try {
-      const shape = resampled(ratesOfLog(await file.text(), file.name), steps);
+      const shape = resampled(learningRatesFromLog(await file.text(), file.name), steps);
       setTrouble('');
       draw({ name: 'own', rates: shape, knots: knotsOf(shape), height: 0 });
     } catch (error) {

@@ -156,7 +156,7 @@ function apart({ measured, bound }: RefutationEntry): string[] {
 function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show'>) {
   const { tightness } = claim;
   const worst = (theorem.verdict?.worstCases ?? []).filter(
-    (record) => record.claim === index && record.says === 'exact',
+    (record) => record.claim === index && record.exactness === 'exact',
   );
   const isLower = claim.is === '>=';
   const loosest = Math.max(...worst.map(({ boundOverWorst }) => (isLower ? 1 / boundOverWorst : boundOverWorst)));

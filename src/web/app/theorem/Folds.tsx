@@ -1,5 +1,5 @@
 import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../../api/report/data.js';
-import { RUNGS, type Rung } from '../../../simulation/theorem.js';
+import { STAGES, type Stage } from '../../../simulation/theorem.js';
 import { CopyButton } from '../CopyButton.js';
 import { Fold } from '../Fold.js';
 import { numberText } from '../figure/scale.js';
@@ -30,15 +30,15 @@ export function Folds({ theorem, claim, seed, level }: Props) {
   );
 }
 
-const WORDS: Record<Rung, readonly [name: string, says: string]> = {
-  'well-formed': ['Well formed', 'every symbol has a meaning, and some parameters are allowed'],
-  dimensions: ['Units', 'both sides have the same units'],
-  simulated: ['Simulated', 'nothing got beyond it in any comparison'],
-  searched: ['Attacked', 'a search looked for the worst function and parameters'],
-  sensitive: ['The test can fail', 'wrong variants of the bound are rejected by the same test'],
-  exact: ['Worst case computed', 'over the whole class of functions, by semidefinite programming'],
-  certified: ['Certified', 'the worst case is verified in exact arithmetic'],
-  proved: ['Proved', 'a potential that never grows, checked for every number of steps in exact arithmetic'],
+const WORDS: Record<Stage, readonly [name: string, description: string]> = {
+  validation: ['Validation', 'every symbol is defined, and the parameter ranges are not empty'],
+  units: ['Units', 'both sides have the same units'],
+  randomTests: ['Random tests', 'no generated test case violated the claim'],
+  search: ['Adversarial search', 'a search over functions and parameters found no violation'],
+  mutation: ['Mutation tests', 'deliberately false variants of the bound were refuted by the same tests'],
+  worstCase: ['Worst case (PEP)', 'computed over the whole function class by semidefinite programming'],
+  certificate: ['Certificate', 'the worst case was verified in exact arithmetic'],
+  proof: ['Proof', 'a Lyapunov function argument for every number of steps, verified in exact arithmetic'],
 };
 
 function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem' | 'claim'>) {
@@ -48,18 +48,18 @@ function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem
         <p>The results that this page was made from have no verdict on it.</p>
       </Fold>
     );
-  const { rungs, why, runs, interval } = verdict;
-  const held = RUNGS.filter((rung) => rungs[rung] === 'holds' && !['well-formed', 'dimensions'].includes(rung));
+  const { stages, stageReasons, runs, interval } = verdict;
+  const held = STAGES.filter((stage) => stages[stage] === 'holds' && !['validation', 'units'].includes(stage));
   return (
-    <Fold title="How we know" summary={held.map((rung) => WORDS[rung][0].toLowerCase()).join(', ')}>
-      <ul class="rungs">
-        {RUNGS.map((rung) => (
-          <li key={rung} class={`is-${rungs[rung]}`}>
-            <b>{WORDS[rung][0]}</b>
+    <Fold title="How we know" summary={held.map((stage) => WORDS[stage][0].toLowerCase()).join(', ')}>
+      <ul class="stages">
+        {STAGES.map((stage) => (
+          <li key={stage} class={`is-${stages[stage]}`}>
+            <b>{WORDS[stage][0]}</b>
             <span class="sr">
-              {rungs[rung] === 'holds' ? ': yes' : rungs[rung] === 'violated' ? ': it fails' : ': no'}
+              {stages[stage] === 'holds' ? ': yes' : stages[stage] === 'violated' ? ': it fails' : ': no'}
             </span>
-            <small>{rungs[rung] === 'holds' ? WORDS[rung][1] : (why[rung] ?? WORDS[rung][1])}</small>
+            <small>{stages[stage] === 'holds' ? WORDS[stage][1] : (stageReasons[stage] ?? WORDS[stage][1])}</small>
           </li>
         ))}
       </ul>
@@ -68,7 +68,7 @@ function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem
         {interval &&
           `. The sampled mean closest to its bound is ${numberText(interval.mean)} of it, from ${numberText(interval.lower)} to ${numberText(interval.upper)}`}
         . {sources[0] && `First shown by ${sources[0].text}.`}
-        {claim.unguarded && ` ${upper(claim.unguarded)}: such constants are generous, or wrong.`}
+        {claim.insensitiveConstants && ` ${upper(claim.insensitiveConstants)}: such constants are generous, or wrong.`}
       </p>
     </Fold>
   );
@@ -158,16 +158,16 @@ function Wrong({ theorem }: Pick<Props, 'theorem'>) {
       <div class="scroll">
         <table>
           <tbody>
-            {mutants.map(({ math, extra, why, ratio, verdict, reason }, i) => (
+            {mutants.map(({ math, extra, why, ratio, status, reason }, i) => (
               <tr key={i}>
                 <td class="formula">
                   <Formula text={math} /> {extra && <small>{extra}</small>}
                 </td>
                 <td>{why}</td>
                 <td class="num">
-                  {verdict === undefined
+                  {status === undefined
                     ? 'not tested'
-                    : verdict === 'violated'
+                    : status === 'killed'
                       ? ratio === null || ratio <= 1
                         ? (reason ?? 'rejected')
                         : beyondText(ratio)

@@ -187,8 +187,8 @@ describe('verdictFigure', () => {
     const figure = verdictFigure(verdict);
     expectPlain(figure);
     expectDrawable(figure);
-    const { claims, scenarios, worstCases, mutants, counterexamples } = verdict;
-    const groups = [claims, scenarios, worstCases, mutants, counterexamples];
+    const { claims, scenarios, worstCases, mutants, ablations } = verdict;
+    const groups = [claims, scenarios, worstCases, mutants, ablations];
     expect(figure.layout.yaxis?.tickvals).toHaveLength(groups.reduce((sum, { length }) => sum + length, 0));
   });
 

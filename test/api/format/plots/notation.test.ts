@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { notation } from '../../../../src/api/format/plots/index.js';
-import { latexOf } from '../../../../src/language/print/latex.js';
+import { toLatex } from '../../../../src/language/print/latex.js';
 
 const f = '<i>f</i>';
 const xk = '<i>x</i><sub><i>k</i></sub>';
@@ -22,8 +22,8 @@ describe('notation', () => {
   });
 
   it('puts parentheses around the parts of a fraction that need them', () => {
-    expect(notation(latexOf('L*D^2/(4*k + 2)'))).toBe('<i>LD</i><sup>2</sup>/(4<i>k</i> + 2)');
-    expect(notation(latexOf('(a + b)/(c*d)'))).toBe('(<i>a</i> + <i>b</i>)/(<i>cd</i>)');
+    expect(notation(toLatex('L*D^2/(4*k + 2)'))).toBe('<i>LD</i><sup>2</sup>/(4<i>k</i> + 2)');
+    expect(notation(toLatex('(a + b)/(c*d)'))).toBe('(<i>a</i> + <i>b</i>)/(<i>cd</i>)');
   });
 
   it('ends for any text, with every tag closed', () => {

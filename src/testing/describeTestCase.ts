@@ -1,9 +1,9 @@
 /** Collects the titles and symbol values that a report needs to describe a test case to a reader. */
 import { AXES } from '../problems/assumption.js';
-import type { CaseDescription } from '../testing/verdict.js';
-import { spoken } from './describe.js';
-import { buildWorld, floatField, type Subject, scopeOf, type Trial } from './experiment.js';
-import { requirementsOf } from './registry.js';
+import { spoken } from '../simulation/describe.js';
+import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
+import { requirementsOf } from '../simulation/registry.js';
+import type { CaseDescription } from './verdict.js';
 
 export function describeCase(subject: Subject, testCase: Trial): CaseDescription {
   const { id, library, theorem, mentioned } = subject;
