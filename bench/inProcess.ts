@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { buildWithLeaves } from '../src/build/leaves.mjs';
+import { build } from 'esbuild';
 
 /**
  * Gives `work` a program of this folder, bundled, to run in a new process each time: what it prints is read as JSON.
@@ -18,7 +18,7 @@ export async function inProcess<Measured>(
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
     const program = join(folder, 'program.mjs');
-    await buildWithLeaves({
+    await build({
       entryPoints: [fileURLToPath(new URL(entry, import.meta.url))],
       outfile: program,
       bundle: true,

@@ -10,7 +10,8 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BEFORE = process.env.BOUNDLAB_BEFORE;
 const TURNS = 9;
 
-const OWN = `import { gradientDescent, theorem } from 'boundlab';
+const OWN = `import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 
 export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer'],

@@ -27,10 +27,10 @@ export interface OptimizerMatchers {
   /**
    * It makes the steps of an optimizer that boundlab knows, and does nothing that no optimizer should.
    *
-   * await expect('torch.optim.Adam(params, lr=lr)').toMakeStepsOf('adam')
-   * await expect({ program: './my-adam' }).toMakeStepsOf('adam', { settings: { lr: 0.001 } })
+   * await expect('torch.optim.Adam(params, lr=lr)').toMatchOptimizer('adam')
+   * await expect({ program: './my-adam' }).toMatchOptimizer('adam', { settings: { lr: 0.001 } })
    */
-  toMakeStepsOf(optimizer: string, options?: OptimizerOptions): Promise<void>;
+  toMatchOptimizer(optimizer: string, options?: OptimizerOptions): Promise<void>;
 }
 
 export interface OptimizerOptions {
@@ -101,7 +101,7 @@ expect.extend({
   async toBeExact(theorem: string | Theorem, options?: TheoremOptions): Promise<Result> {
     return tight(judged(theorem, options), ATTAINED, 'to be exact');
   },
-  async toMakeStepsOf(optimizer: OptimizerSource, as: string, options: OptimizerOptions = {}): Promise<Result> {
+  async toMatchOptimizer(optimizer: OptimizerSource, as: string, options: OptimizerOptions = {}): Promise<Result> {
     const [{ askOptimizer }, { optimizerPage }] = await Promise.all([
       import('./diagnostics/optimizers/ask.js'),
       import('./diagnostics/optimizers/page.js'),

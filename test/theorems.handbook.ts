@@ -1,13 +1,12 @@
 /** Checks every theorem of the handbook, and compares the results with the recording. */
 import { describe, expect, it } from 'vitest';
 import { STAGES } from '../src/simulation/theorem.js';
-import { unreadable } from '../theorems/index.generated.js';
 import { differences, readRecording } from './recording/store.js';
 import { recordVerdict } from './recording/verdicts.js';
 import { judgedInThreads } from './support/checkInThreads.js';
 import { library } from './support/library.js';
 
-const ids = [...Object.keys(library.theorems), ...Object.keys(unreadable)];
+const ids = Object.keys(library.theorems);
 const recorded = readRecording('verdicts');
 
 /** The most checks for which the false-positive probability of the whole suite stays below 1e-6. */

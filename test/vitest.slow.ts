@@ -50,9 +50,9 @@ describe('the matchers', () => {
 
   it('tell an optimizer from others, with the line that differs', async () => {
     const program = `"${process.execPath}" "${fileURLToPath(new URL('outside/plainAdam.mjs', import.meta.url))}"`;
-    await expect({ program }).toMakeStepsOf('adam', { settings: { lr: 0.002 } });
-    await expect({ program }).not.toMakeStepsOf('adamw', { settings: { decay: 0.01 } });
-    await expect(expect({ program }).toMakeStepsOf('lion')).rejects.toThrow(
+    await expect({ program }).toMatchOptimizer('adam', { settings: { lr: 0.002 } });
+    await expect({ program }).not.toMatchOptimizer('adamw', { settings: { decay: 0.01 } });
+    await expect(expect({ program }).toMatchOptimizer('lion')).rejects.toThrow(
       /^expected steps of lion\n\n.* is not Lion, but Adam/,
     );
   });

@@ -1,7 +1,7 @@
 import { scenarios } from '../../scenarios/index.generated.js';
 import { works } from '../../theorems/bibliography.generated.js';
 import { book } from '../../theorems/book.js';
-import { theorems, unreadable } from '../../theorems/index.generated.js';
+import { theorems } from '../../theorems/index.generated.js';
 import { surveys } from '../../theorems/surveys.js';
 import { DefinitionError } from '../common/errors.js';
 import { didYouMean, under } from '../common/suggestions.js';
@@ -31,9 +31,6 @@ export const library: Library = { ...leaves, works, book };
 
 /** Orders in which to read: that of the book, and of surveys by the keys of their works. */
 export const readingOrders: Readonly<Record<string, ReadingOrder>> = { book, ...surveys };
-
-/** What keeps other theorems from being read, by id. */
-export { unreadable };
 
 /** What a theorem of one's own brings along. */
 export interface UserDefinitions {
@@ -126,8 +123,6 @@ export function subjectOf(
   };
   if (typeof theorem !== 'string') return { leaf: theorem, joined, ...named(theorem, own) };
   const leaf = under(theorems, theorem);
-  const fault = under(unreadable, theorem);
-  if (fault) throw fault;
   if (leaf) return { id: theorem, leaf, joined };
   throw new DefinitionError({
     where: 'boundlab',

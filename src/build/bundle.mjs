@@ -9,22 +9,24 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { buildWithLeaves, faultsOf, suspectIndex } from './leaves.mjs';
+import { build } from 'esbuild';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 const entries = {
   index: 'src/index.ts',
-  theorems: 'theorems/index.generated.ts',
-  scenarios: 'scenarios/index.generated.ts',
-  pieces: 'src/problems/functions/index.generated.ts',
-  plots: 'src/api/format/plots/index.ts',
-  'worst-case': 'src/worstCaseApi.ts',
+  methods: 'src/methods.ts',
+  measures: 'src/measures.ts',
+  scenarios: 'src/scenarios.ts',
+  math: 'src/math.ts',
+  functions: 'src/functions.ts',
+  theorems: 'src/theorems.ts',
+  plots: 'src/plots.ts',
+  external: 'src/external.ts',
   vitest: 'src/vitest.ts',
   'fast-check': 'src/fastCheck.ts',
   notebook: 'src/notebook.ts',
-  'outside/method': 'src/diagnostics/optimizers/method.ts',
   'outside/thread': 'src/diagnostics/optimizers/thread.ts',
   'cli/main': 'src/cli/main.ts',
   'cli/compiler': 'src/cli/jitFlags.ts',
@@ -37,7 +39,7 @@ const entries = {
 
 /** Bundles, and leaves files alone that are right already: the program may be running. */
 async function written(options) {
-  const result = await buildWithLeaves({ ...options, write: false });
+  const result = await build({ absWorkingDir: root, bundle: true, logLevel: 'warning', ...options, write: false });
   for (const { path, contents } of result.outputFiles) {
     if (existsSync(path) && readFileSync(path).equals(contents)) continue;
     mkdirSync(dirname(path), { recursive: true });
@@ -66,17 +68,7 @@ const program = {
   legalComments: 'linked',
   metafile: true,
 };
-let { metafile } = await written(program);
-
-/** Theorems that can't be read: the program is told which, so that it need not try, and the others are there all the same. */
-const faults = faultsOf(await import('../../dist/theorems.js'));
-for (const { message } of Object.values(faults)) console.error(message);
-const suspects = join(root, 'theorems', 'suspects.generated.ts');
-const told = suspectIndex(Object.keys(faults));
-if (readFileSync(suspects, 'utf8') !== told) {
-  writeFileSync(suspects, told);
-  ({ metafile } = await written(program));
-}
+const { metafile } = await written(program);
 
 /** The engine for a browser's worker, as one script: the report bears it as text. */
 await written({

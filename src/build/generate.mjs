@@ -15,7 +15,6 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readBibliography } from './bibliography.mjs';
-import { leafIndex, suspectIndex } from './leaves.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const kebab = (name) => name.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();
@@ -23,6 +22,7 @@ const kebab = (name) => name.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase(
 function files(folder) {
   return readdirSync(join(root, folder), { recursive: true })
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.generated.ts'))
+    .map((file) => file.replaceAll('\\', '/'))
     .sort();
 }
 
@@ -71,10 +71,18 @@ function writeExports(folder) {
 
 const js = (file) => `./${file.replace(/\.ts$/, '.js')}`;
 
-put(join(root, 'theorems', 'index.generated.ts'), leafIndex());
-// The build finds out; until then all are taken to be readable.
-if (!existsSync(join(root, 'theorems', 'suspects.generated.ts')))
-  put(join(root, 'theorems', 'suspects.generated.ts'), suspectIndex([]));
+const theoremFiles = files('theorems').filter((file) => dirname(file) !== '.');
+put(
+  join(root, 'theorems', 'index.generated.ts'),
+  `import { loadTheorems } from '../src/library/loadTheorem.js';
+${theoremFiles.map((file, i) => `import * as module${i} from '${js(file)}';`).join('\n')}
+
+/** The theorems of the handbook by id. Each is parsed when it is first used. */
+export const theorems = loadTheorems({
+${theoremFiles.map((file, i) => `  '${file.slice(0, -'.ts'.length)}': module${i},`).join('\n')}
+});
+`,
+);
 const scenarios = files('scenarios').flatMap((file) =>
   exportsOf('scenarios', file, 'scenario|noise|network|compressor').map((imported) => ({
     name: `${dirname(file)}/${kebab(imported)}`,

@@ -3,7 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { handbookFile } from '../../dist/cli/handbookFile.js';
+import { BoundlabError } from '../../dist/index.js';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-writeFileSync(join(root, 'dist', 'handbook.json'), JSON.stringify(handbookFile()));
+try {
+  writeFileSync(join(root, 'dist', 'handbook.json'), JSON.stringify(handbookFile()));
+} catch (error) {
+  if (!(error instanceof BoundlabError)) throw error;
+  console.error(error.message);
+  process.exitCode = 2;
+}

@@ -67,8 +67,8 @@ step('read by TypeScript', () => {
 import { check, type Verdict } from 'boundlab';
 import { theorems } from 'boundlab/theorems';
 import { quadratic } from 'boundlab/scenarios';
-import { diagonalQuadratic } from 'boundlab/pieces';
-import { worstCase } from 'boundlab/worst-case';
+import { diagonalQuadratic } from 'boundlab/functions';
+import { worstCase } from 'boundlab';
 import { seriesFigure } from 'boundlab/plots';
 import { show } from 'boundlab/notebook';
 

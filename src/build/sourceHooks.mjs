@@ -7,7 +7,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transform } from 'esbuild';
-import { leafText } from './leaves.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 const TYPESCRIPT = /\.(tsx?)(\?.*)?$/;
@@ -16,8 +15,11 @@ const tsconfigRaw = readFileSync(new URL('tsconfig.json', ROOT), 'utf8');
 export function resolve(specifier, context, next) {
   const { parentURL = '' } = context;
   if (!TYPESCRIPT.test(parentURL)) return next(specifier, context);
-  // Inside the repository the words of the language are their source: the handbook is written in them.
-  if (specifier === 'boundlab') return { url: new URL('src/api/publicExports.ts', ROOT).href, shortCircuit: true };
+  // These are the `paths` of tsconfig.json and theorems/tsconfig.json.
+  const source = (path) => ({ url: new URL(`src/${path}.ts`, ROOT).href, shortCircuit: true });
+  const isHandbook = parentURL.startsWith(new URL('theorems/', ROOT).href);
+  if (specifier === 'boundlab') return source(isHandbook ? 'api/deferredDefiners' : 'api/definers');
+  if (specifier.startsWith('boundlab/')) return source(specifier.slice('boundlab/'.length));
   if (specifier.startsWith('.') && specifier.endsWith('.js'))
     for (const ending of ['.ts', '.tsx']) {
       const url = new URL(specifier.replace(/\.js$/, ending), parentURL);
@@ -30,7 +32,7 @@ export async function load(url, context, next) {
   const ending = TYPESCRIPT.exec(url)?.[1];
   if (!ending) return next(url, context);
   const path = fileURLToPath(url);
-  const text = (await leafText(path)) ?? readFileSync(path, 'utf8');
+  const text = readFileSync(path, 'utf8');
   const { code } = await transform(text, { loader: ending, sourcefile: path, sourcemap: 'inline', tsconfigRaw });
   return { format: 'module', source: code, shortCircuit: true };
 }

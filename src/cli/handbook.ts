@@ -10,8 +10,6 @@ import { FileError, systemReason } from './usage.js';
 export interface HandbookFile {
   readonly theorems: readonly ListEntry[];
   readonly terms: readonly Indexed[];
-  /** What keeps other theorems from being read, by id. */
-  readonly unreadable: Readonly<Record<string, string>>;
   readonly surveys: Readonly<Record<string, ListedSurvey>>;
 }
 

@@ -1,33 +1,22 @@
 import { surveys } from '../../theorems/surveys.js';
 import { findables } from '../api/catalog/findables.js';
 import { indexed } from '../api/catalog/indexed.js';
-import * as handbook from '../api/handbook.js';
-import { BoundlabError } from '../common/errors.js';
+import { library } from '../api/handbook.js';
 import { citation } from '../simulation/reference.js';
-import type { Library } from '../simulation/registry.js';
 import type { HandbookFile } from './handbook.js';
 import { listEntry } from './listEntry.js';
 
-/** What lists and searches need of the handbook, made from its theorems. One that has a fault does the others no harm. */
-export function handbookFile(
-  library: Library = handbook.library,
-  unreadable: Readonly<Record<string, Error>> = handbook.unreadable,
-): HandbookFile {
+/**
+ * Builds the index that `list` reads, so that it need not parse any theorem.
+ *
+ * @throws DefinitionError if a theorem of the handbook is invalid.
+ */
+export function handbookFile(): HandbookFile {
+  const ids = Object.keys(library.theorems);
   const findable = findables(library);
-  const faults = Object.fromEntries(Object.entries(unreadable).map(([id, { message }]) => [id, message]));
-  const made = Object.keys(library.theorems).flatMap((id) => {
-    try {
-      return [{ entry: listEntry(id, library), terms: indexed(findable(id)) }];
-    } catch (error) {
-      if (!(error instanceof BoundlabError)) throw error;
-      faults[id] = error.message;
-      return [];
-    }
-  });
   return {
-    theorems: made.map(({ entry }) => entry),
-    terms: made.map(({ terms }) => terms),
-    unreadable: faults,
+    theorems: ids.map((id) => listEntry(id, library)),
+    terms: ids.map((id) => indexed(findable(id))),
     surveys: Object.fromEntries(
       Object.entries(surveys).map(([key, order]) => [key, { ...order, cited: citation(key, library.works).text }]),
     ),

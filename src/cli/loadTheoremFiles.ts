@@ -1,4 +1,4 @@
-import { library as handbook, unreadable as unreadableLeaves } from '../api/handbook.js';
+import { library as handbook } from '../api/handbook.js';
 import type { BoundlabError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import type { Library } from '../simulation/registry.js';
@@ -36,7 +36,7 @@ export async function open(args: readonly string[], said?: UserFile): Promise<Op
 /** Puts the leaves of bundled files beside those of the handbook; workers do the same. */
 export async function join(files: readonly UserFile[]): Promise<OpenedLibrary> {
   const theorems = extensionOf(handbook.theorems);
-  const unreadable: Record<string, BoundlabError> = { ...unreadableLeaves };
+  const unreadable: Record<string, BoundlabError> = {};
   const scenarios = { ...handbook.scenarios };
   const assumptions = { ...handbook.assumptions };
   const calls = new Map<string, string>();
@@ -61,10 +61,7 @@ export async function join(files: readonly UserFile[]): Promise<OpenedLibrary> {
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       const name = id ?? stemOf(file.path);
-      if (id !== undefined) {
-        delete theorems[id];
-        delete unreadable[id];
-      }
+      if (id !== undefined) delete theorems[id];
       add(unreadable, name, error, file.path);
       from.set(file.path, [name]);
       continue;
@@ -78,7 +75,6 @@ export async function join(files: readonly UserFile[]): Promise<OpenedLibrary> {
     // A file of the handbook is judged as it stands now, in the place of what was built from it.
     if (id !== undefined && leaves.theorems.size === 1) {
       [theorems[id]] = leaves.theorems.values();
-      delete unreadable[id];
       calls.set(id, file.path);
       from.set(file.path, [id]);
       continue;

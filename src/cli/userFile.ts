@@ -6,10 +6,10 @@ import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import { unparsed } from '../library/loadTheorem.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { moduleError } from './moduleError.js';
 import { ownPlace } from './serializeError.js';
 import { FileError, systemReason } from './usage.js';
 
@@ -47,8 +47,8 @@ export interface UserLeaves {
 
 /** Folder of the running program's modules: files of users must meet the same scenarios, not copies. */
 const DIST = new URL('../', import.meta.url);
-const ENTRIES = ['index', 'theorems', 'scenarios', 'pieces', 'worst-case', 'vitest', 'program'];
-const moduleOf = (entry: string): string => new URL(`${entry === 'program' ? 'outside/method' : entry}.js`, DIST).href;
+const ENTRIES = 'index methods measures scenarios math functions theorems external plots vitest'.split(' ');
+const moduleOf = (entry: string): string => new URL(`${entry}.js`, DIST).href;
 
 const ownModules: Plugin = {
   name: 'boundlab',
@@ -164,7 +164,7 @@ function unbuilt(path: string, { errors, message }: BuildFailure): FileError {
   const where = location
     ? `${relative(process.cwd(), resolve(location.file))}:${location.line}:${location.column + 1}`
     : path;
-  return new FileError(unparsed({ where, text, line: location?.lineText, hint: notes?.[0]?.text }));
+  return new FileError(moduleError({ where, text, line: location?.lineText, hint: notes?.[0]?.text }));
 }
 
 /**
@@ -198,7 +198,7 @@ export async function evaluateModule(
       where,
       expected: 'a module that loads',
       received: `${name}: ${spoken(message)}`,
-      advice: adviceOn(message, missing, Object.keys(await import('../api/publicExports.js'))),
+      advice: await importHint(missing ?? /^(\w+) is not defined/.exec(message)?.[1]),
     });
   }
 }
@@ -242,13 +242,17 @@ export function classifyExports(path: string, exports: Readonly<Record<string, u
   return { theorems, scenarios, assumptions };
 }
 
-/** The word that a missing export was meant to be, or where a name comes from that was not imported. */
-function adviceOn(message: string, missing: string | undefined, words: readonly string[]): string {
-  if (missing === 'program' || message.startsWith('program is not'))
-    return "import { program } from 'boundlab/program' brings it.";
-  if (missing !== undefined) return didYouMean(missing, words).trim();
-  const [, name] = /^(\w+) is not defined/.exec(message) ?? [];
-  return words.includes(name) ? `import { ${name} } from 'boundlab' brings it.` : '';
+/** Says which entry point exports a name, or suggests a similar name. */
+async function importHint(name: string | undefined): Promise<string> {
+  if (name === undefined) return '';
+  const { PURE_MODULES } = await import('./pureModules.js');
+  const modules = [...PURE_MODULES, ['boundlab/external', { program: true }] as const];
+  const home = modules.find(([, exports]) => name in exports);
+  if (home) return `Write import { ${name} } from '${home[0]}'.`;
+  return didYouMean(
+    name,
+    modules.flatMap(([, exports]) => Object.keys(exports)),
+  ).trim();
 }
 
 /** Errors of the module system name the program's modules by where they lie. */

@@ -37,7 +37,7 @@ type Given<P extends MethodParameters> = { readonly [K in keyof P]: ParameterKin
 export interface Method<P extends MethodParameters = MethodParameters> {
   /** The text it was made of, if it is lines of mathematics. */
   readonly lines?: readonly Line[];
-  /** Of a program that `boundlab/program` starts. */
+  /** Of a program that `boundlab/external` starts. */
   readonly outside?: OutsideMethod;
   readonly title: string;
   /** One step as a reader writes it, LaTeX. */

@@ -75,7 +75,7 @@ function expectObjective({ objective: problem }: World, name: string): void {
   if (f === undefined || typeof (f as Problem['objective'])?.float64 === 'function') return;
   throw new DefinitionError({
     where: `scenario ${name}, build`,
-    expected: 'an objective, such as diagonalQuadratic([1]) from boundlab/pieces',
+    expected: 'an objective, such as diagonalQuadratic([1]) from boundlab/functions',
     received: f === null || typeof f !== 'object' ? shown(f) : `an object of ${Object.keys(f).join(', ') || 'nothing'}`,
   });
 }

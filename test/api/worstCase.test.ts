@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
+import type * as Entry from '../../src/api/worstCase.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
 import { fromSdpa } from '../../src/pep/gram/sdpa.js';
-import type * as Entry from '../../src/worstCaseApi.js';
 import { theorems } from '../../theorems/index.generated.js';
 
 /** As one who installed the package imports it. */

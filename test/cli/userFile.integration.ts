@@ -168,8 +168,9 @@ describe('a theorem that is ill formed', () => {
 });
 
 const SCENARIO = `
-import { list, positive, real, record, scenario } from 'boundlab';
-import { diagonalQuadratic } from 'boundlab/pieces';
+import { scenario } from 'boundlab';
+import { list, positive, real, record } from 'boundlab/scenarios';
+import { diagonalQuadratic } from 'boundlab/functions';
 export const steepValley = scenario({
   title: 'steep',
   satisfies: 'strongly-convex smooth minimizer quadratic',

@@ -1,5 +1,6 @@
+import { theorem } from 'boundlab';
+import { gradientDescent, heavyBall } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
-import { gradientDescent, heavyBall, theorem } from '../../src/api/publicExports.js';
 import type { Answer } from '../../src/inference/answer.js';
 import { answering } from '../../src/inference/answering.js';
 import { atFreshPlace, proved } from '../../src/inference/confirm.js';

@@ -1,6 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gradientDescent, stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, huber, positive, quadratic, record } from 'boundlab/scenarios';
 import { Command } from 'commander';
 import { check, library, replay, run, scan, series, worstCase } from '../../src/api/handbook.js';
 import { merge } from '../../src/cli/commands/merge.js';
@@ -8,22 +10,7 @@ import { verifyCertificate } from '../../src/cli/commands/verify.js';
 import { select } from '../../src/cli/loadTheoremFiles.js';
 import { OPTIONS, type OptionName, withOptions } from '../../src/cli/options.js';
 import { Results } from '../../src/cli/results.js';
-import {
-  gaussian,
-  gradientDescent,
-  huber,
-  learningRatesFromLog,
-  measure,
-  method,
-  on,
-  positive,
-  quadratic,
-  record,
-  scenario,
-  scheduleCost,
-  stochasticGradientDescent,
-  theorem,
-} from '../../src/index.js';
+import { learningRatesFromLog, measure, method, on, scenario, scheduleCost, theorem } from '../../src/index.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import type { Scalar, Vector } from '../../src/numerics/spaces/space.js';
 import { certify } from '../../src/pep/certificate/certify.js';

@@ -1,4 +1,5 @@
-import { gradientDescent, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { verify } from '../../src/proofs/verify.js';
 import type { Method } from '../../src/simulation/method.js';

@@ -1,4 +1,5 @@
-import { gradientDescent, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ONE, ratio, ZERO } from '../../src/numerics/exact/rational.js';

@@ -1,3 +1,4 @@
+import { theorem } from 'boundlab';
 import {
   douglasRachford,
   gradientDescent,
@@ -6,8 +7,7 @@ import {
   nesterov,
   proximalPoint,
   stochasticGradientDescent,
-  theorem,
-} from 'boundlab';
+} from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { verify } from '../../src/proofs/verify.js';
 import { type Measure, measure } from '../../src/simulation/measure.js';

@@ -1,4 +1,5 @@
-import { gradientDescent, proximalPoint, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent, proximalPoint } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { checkProofFile } from '../../src/proofs/checker/checkProofFile.js';
 import { Malformed } from '../../src/proofs/checker/formula.js';

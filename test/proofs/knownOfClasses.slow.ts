@@ -1,3 +1,4 @@
+import { theorem } from 'boundlab';
 import {
   acceleratedSgd,
   extragradient,
@@ -16,8 +17,7 @@ import {
   sharpnessAwareMinimization,
   steepestDescent,
   stochasticGradientDescent,
-  theorem,
-} from 'boundlab';
+} from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { checkProofFile } from '../../src/proofs/checker/checkProofFile.js';
 import { Malformed } from '../../src/proofs/checker/formula.js';

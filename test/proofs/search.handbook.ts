@@ -1,4 +1,5 @@
-import { gradientDescent, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { prove } from '../../src/proofs/search/prove.js';
 import { verify } from '../../src/proofs/verify.js';

@@ -1,4 +1,5 @@
-import { gradientDescent, heavyBall, krasnoselskiiMann, nesterovWithMomentum, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent, heavyBall, krasnoselskiiMann, nesterovWithMomentum } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { provedClaim, verify } from '../../src/proofs/verify.js';
 import { changed, type Proof, type Theorem } from '../../src/simulation/theorem.js';

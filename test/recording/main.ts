@@ -6,7 +6,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { library, unreadable } from '../../src/api/handbook.js';
+import { library } from '../../src/api/handbook.js';
 import { builtPool } from '../support/checkInThreads.js';
 import { differences, readRecording, writeRecording } from './store.js';
 import { type RecordedCase, recordValues } from './values.js';
@@ -19,7 +19,7 @@ const { values: flags, positionals: prefixes } = parseArgs({
   allowPositionals: true,
 });
 const isSelected = (id: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => id.startsWith(prefix));
-const ids = [...Object.keys(library.theorems), ...Object.keys(unreadable)].filter(isSelected);
+const ids = Object.keys(library.theorems).filter(isSelected);
 
 /** Compares one recording with the current results, and sets the exit status if any difference remains. */
 async function compare<T>(

@@ -1,5 +1,5 @@
+import { theorem } from 'boundlab';
 import { expect, it } from 'vitest';
-import { theorem } from '../../src/api/publicExports.js';
 import { floatField as A } from '../../src/numerics/spaces/float64.js';
 import { comparer } from '../../src/simulation/compare.js';
 

@@ -1,5 +1,7 @@
+import { experiment, on, theorem } from 'boundlab';
+import { fista, gradientDescent } from 'boundlab/methods';
+import { quadratic, wavyBowl } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { experiment, fista, gradientDescent, on, quadratic, theorem, wavyBowl } from '../../src/api/publicExports.js';
 import { check } from '../../src/testing/check.js';
 import { library } from '../support/library.js';
 

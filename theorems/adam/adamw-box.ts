@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** Gradients that grow by beta2/beta1 a step, and a weight that remembers the last update alone. */
 const growing = on({

@@ -1,4 +1,6 @@
-import { amsGrad, huber, noNoise, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { amsGrad } from 'boundlab/methods';
+import { huber, noNoise } from 'boundlab/scenarios';
 
 const slope = on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
 

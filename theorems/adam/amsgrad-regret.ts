@@ -1,4 +1,5 @@
-import { linearOnBox, on, reddiLosses, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { linearOnBox, reddiLosses } from 'boundlab/scenarios';
 
 const amsGrad = (kept: string) => [
   'm+ = beta1*m + (1 - beta1)*∇l(x)',

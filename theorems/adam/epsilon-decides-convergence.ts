@@ -1,4 +1,5 @@
-import { on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic } from 'boundlab/scenarios';
 
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), { beta2: 0.9 });
 

@@ -1,4 +1,5 @@
-import { huber, noNoise, on, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber, noNoise, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number) => huber({ L: 1, kink: 1, start });
 const exact = on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, s: 100, h: 1 });

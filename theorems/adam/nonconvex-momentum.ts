@@ -1,4 +1,5 @@
-import { huber, noNoise, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber, noNoise } from 'boundlab/scenarios';
 
 /** Down a long slope, where gradients are as large as they get. */
 const slope = huber({ L: 1, kink: 0.1, start: 10 });

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 const steady = (k: number) => on({ g: tabulate(k, () => 1), a: 1, b: 0, R: 1000, beta1: 0.9, beta2: 0.999 });
 

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** Gradients that grow by beta2/beta1 a step. */
 const growing = (beta1: number, beta2: number, k: number) =>

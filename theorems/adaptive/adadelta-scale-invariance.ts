@@ -1,4 +1,5 @@
-import { on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic } from 'boundlab/scenarios';
 
 const adadelta = (beside: string) => [
   'v+ = rho*v + (1 - rho)*∇f(x)^2',

@@ -1,4 +1,5 @@
-import { huber, noNoise, on, sumOfCosines, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber, noNoise, sumOfCosines } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'AdaGrad, stochastic non-convex',

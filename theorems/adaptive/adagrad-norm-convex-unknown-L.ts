@@ -1,4 +1,6 @@
-import { adaGradNorm, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { adaGradNorm } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 // <g, x - x*> >= |g|^2/L: a step leads away from x* only while the root is below eta L/2, and these steps add up to a logarithm.
 export default theorem({

@@ -1,4 +1,6 @@
-import { adaGradNorm, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { adaGradNorm } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), { c: 7, T: 30 });
 

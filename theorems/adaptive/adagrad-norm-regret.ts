@@ -1,4 +1,5 @@
-import { linearOnBox, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { linearOnBox } from 'boundlab/scenarios';
 
 /** From the wrong corner: the first step, which knows one slope only, stops short of the right one. */
 const short = on(linearOnBox({ radius: 1, slopes: [[-3], [-1]], start: [-1] }), { T: 2 });

@@ -1,4 +1,6 @@
-import { gradientDescent, on, quadratic, sumOfCosines, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { quadratic, sumOfCosines } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 

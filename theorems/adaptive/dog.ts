@@ -1,4 +1,5 @@
-import { absoluteValues, gaussianDip, on, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
 const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9 });
 

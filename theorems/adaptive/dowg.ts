@@ -1,4 +1,5 @@
-import { absoluteValues, distanceToMatrix, gaussianDip, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteValues, distanceToMatrix, gaussianDip } from 'boundlab/scenarios';
 
 const kink = (T: number) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9, T });
 

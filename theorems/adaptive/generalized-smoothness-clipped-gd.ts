@@ -1,4 +1,6 @@
-import { gradientDescent, hyperbolicBowl, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { hyperbolicBowl, quadratic } from 'boundlab/scenarios';
 
 const bowl = (T: number) => on(hyperbolicBowl({ steepness: 1, start: 4 }), { T });
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });

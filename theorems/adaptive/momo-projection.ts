@@ -1,4 +1,6 @@
-import { absoluteDeviations, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { absoluteDeviations } from 'boundlab/scenarios';
 
 const kink = on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { a: 1, T: 1 });
 

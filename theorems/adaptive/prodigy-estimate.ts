@@ -1,4 +1,5 @@
-import { absoluteValues, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteValues } from 'boundlab/scenarios';
 
 const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.01, T: 300 });
 

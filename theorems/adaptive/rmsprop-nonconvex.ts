@@ -1,4 +1,5 @@
-import { huber, noNoise, on, sumOfCosines, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber, noNoise, sumOfCosines } from 'boundlab/scenarios';
 
 const hills = sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] });
 const exact = noNoise({ sigma2: 0 });

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** One weight, pushed up and down in turn. */
 const turns = on({ G: tabulate(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });

@@ -1,4 +1,6 @@
-import { noNoise, on, quadratic, rademacher, signSgd, spike, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { signSgd } from 'boundlab/methods';
+import { noNoise, quadratic, rademacher, spike } from 'boundlab/scenarios';
 
 const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { b: 1 });
 

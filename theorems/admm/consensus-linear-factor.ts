@@ -1,4 +1,6 @@
-import { consensusAdmm, on, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { consensusAdmm } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Workers of curvature 1 that agree, and start beside the optimum; or that don't, and start there. */
 const two = (pull: number, c: number) =>

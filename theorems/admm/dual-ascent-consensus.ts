@@ -1,4 +1,5 @@
-import { on, pair, sameCurvature, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { pair, sameCurvature } from 'boundlab/scenarios';
 
 const two = (c: number) =>
   on(sameCurvature({ curvature: 1, start: [0], centers: [[-1], [1]] }), pair({ weight: 0.3 }), { s: 0.5, c, T: 8 });

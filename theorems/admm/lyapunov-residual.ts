@@ -1,4 +1,6 @@
-import { balancedQuadratics, consensusAdmm, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { consensusAdmm } from 'boundlab/methods';
+import { balancedQuadratics } from 'boundlab/scenarios';
 
 /** Two nearly flat functions pulled apart. */
 const flat = on(balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => ({ power: -10, pull: [pull] })) }), {

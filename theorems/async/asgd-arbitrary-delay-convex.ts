@@ -1,4 +1,6 @@
-import { absoluteValues, gaussianDip, noNoise, on, orderedAsynchronousSgd, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { orderedAsynchronousSgd } from 'boundlab/methods';
+import { absoluteValues, gaussianDip, noNoise, rademacher } from 'boundlab/scenarios';
 import { anyOf } from './orders.js';
 
 const kink = (start: number, c: number, T: number) =>

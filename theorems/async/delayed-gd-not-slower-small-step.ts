@@ -1,4 +1,6 @@
-import { delayedGradientDescent, isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { delayedGradientDescent } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const one = (tau: number, c: number, T: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau, c, T });
 

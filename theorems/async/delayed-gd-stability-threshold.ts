@@ -1,4 +1,6 @@
-import { delayedGradientDescent, isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { delayedGradientDescent } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 /** One direction of curvature 1. */
 const stepOf = (tau: number, c: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau, c });

@@ -1,4 +1,6 @@
-import { delayedGradientDescent, gaussian, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { delayedGradientDescent } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, tau: number, h: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), { tau, h, T });

@@ -1,4 +1,5 @@
-import { coordinateQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { coordinateQuadratic } from 'boundlab/scenarios';
 
 const bowl = on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }));
 

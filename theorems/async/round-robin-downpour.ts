@@ -1,4 +1,6 @@
-import { gaussian, noNoise, on, quadratic, roundRobinSgd, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { roundRobinSgd } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, M: number, h: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { M, h, T });

@@ -1,4 +1,6 @@
-import { gaussian, noNoise, on, quadratic, theorem, varyingDelaySgd } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { varyingDelaySgd } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 import { anyOf } from './orders.js';
 
 const parabola = (start: number, h: number, tau: number, T: number) =>

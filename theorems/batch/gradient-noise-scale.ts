@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** The noise scale is 2. */
 const at = (B: number) => on({ A: [[1]], G: rows('0; 0; 3'), B, eta: 1 / (1 + 2 / B) });

@@ -1,4 +1,5 @@
-import { gaussian, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gaussian, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, q: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), { c: 8, q, T: 8 });

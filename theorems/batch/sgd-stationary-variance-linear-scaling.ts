@@ -1,4 +1,5 @@
-import { isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = on(isotropicQuadratic({ curvature: 1, start: [1] }), { q: 0.6, B: 1, c: 3 });
 

@@ -1,4 +1,5 @@
-import { multiplicative, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { multiplicative, quadratic } from 'boundlab/scenarios';
 
 const round = (B: number) => on(quadratic({ spectrum: [1], start: [1] }), multiplicative({ size: 2 }), { B, T: 2 });
 

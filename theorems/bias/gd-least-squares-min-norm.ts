@@ -1,4 +1,6 @@
-import { adam, gradientDescent, interpolatingRegression, on, singularLeastSquares, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { adam, gradientDescent } from 'boundlab/methods';
+import { interpolatingRegression, singularLeastSquares } from 'boundlab/scenarios';
 
 /** X = diag(2, s) beside a column of zeros, started off the interpolant along one of the singular vectors. */
 const problem = (s: number, offset: number[]) =>

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Four examples on one side of the widest margin, one on the other. */
 const uneven = on({ r: rows('0.8 0.6; 0.8 0.6; 0.8 0.6; 0.8 0.6; 0.8 -0.6'), u: [1, 0], eta: 1, T: 200 });

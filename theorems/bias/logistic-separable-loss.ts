@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const one = (eta: number) => on({ r: [[1]], u: [1], T: 40, eta });
 

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const two = on({ w: [3, 0], G: rows('1 1; 1 -0.5'), L: 1 });
 

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const alone = on({ z: [[0.2, 0.6, 0.3]], u: [1, 1, 1], p: 20, eta: 0.01, T: 20 });
 const uneven = on({ z: rows('1 0; 1 0; 0 1'), u: [1, 1], p: 2, eta: 0.5, T: 7 });

@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 /** (n + 1)/2 - f of the honest values at 1, the others at 0, attackers far out. */
 const worst = (n: number, f: number) =>

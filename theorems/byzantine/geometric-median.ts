@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** On a line, one attacker and one honest worker at 1, two honest ones at 0: any point between is a median. */
 const tie = on({ g: rows('0; 0; 1'), b: rows('1'), m: [1], z: [0] });

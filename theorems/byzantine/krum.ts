@@ -1,4 +1,5 @@
-import { identityMatrix, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { identityMatrix, rows } from 'boundlab/math';
 
 /** Five honest workers at the corners of a simplex; two attackers beyond two of these, just near enough to be picked. */
 const lie = [1.366, 1.366, -1.732 / 3, -1.732 / 3, -1.732 / 3];

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const split = on({ x: rows('0.7; -3; -2.9; -3; -0.8; 3; -8.7'), f: 1 });
 

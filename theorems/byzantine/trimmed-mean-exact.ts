@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 /** As many honest workers at 0 as there are attackers; the others are at 1, and the attackers beyond. */
 const worst = (n: number, f: number) => on({ x: tabulate(n, (i) => [i < n - f ? Number(i >= f) : 10]), f });

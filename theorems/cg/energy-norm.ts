@@ -1,4 +1,7 @@
-import { conjugateGradient, gradientDescent, on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { conjugateGradient, gradientDescent } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /**
  * Greenbaum's worst start for k steps: the spectrum is where the Chebyshev polynomial of degree k on [mu, L] attains its

@@ -1,4 +1,7 @@
-import { conjugateGradient, gradientDescent, on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { conjugateGradient, gradientDescent } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** Eight weights with these curvatures in turn. */
 const turns = (curvatures: number[]) =>

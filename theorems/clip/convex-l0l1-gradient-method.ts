@@ -1,4 +1,6 @@
-import { gradientDescent, hyperbolicBowl, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { hyperbolicBowl, quadratic } from 'boundlab/scenarios';
 
 const bowl = (steepness: number) => on(hyperbolicBowl({ steepness, start: 4 }), { T: 1 });
 

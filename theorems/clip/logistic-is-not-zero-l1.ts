@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Two examples that contradict each other, at the minimum. */
 const overlap = on({ z: [[1], [-1]], x: [0], u: [1] });

@@ -1,4 +1,5 @@
-import { on, quadratic, symmetricSpikes, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic, symmetricSpikes } from 'boundlab/scenarios';
 
 const parabola = (start: number, values: object) =>
   on(quadratic({ spectrum: [1], start: [start] }), symmetricSpikes({ m: 32, size: 0.1, p: 2 }), { T: 60, ...values });

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** A slope of 1/4, seen as -1/4 four times in five, and else as 9/4: clipped at 1 these cancel. */
 const stalled = on({ y: rows('-0.25; 2.25'), w: [0.8, 0.2], tau: 1 });

@@ -1,4 +1,6 @@
-import { fistaWithMomentum, lasso, linearOnHalfLine, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fistaWithMomentum } from 'boundlab/methods';
+import { lasso, linearOnHalfLine } from 'boundlab/scenarios';
 
 /** c x on x >= 0, where T steps travel (T^2 + 5T + 2)/8 times c / L; the worst slope lets them cover half of D. */
 const slowest = (T: number) => on(linearOnHalfLine({ slope: 4 / (T ** 2 + 5 * T + 2), L: 1, start: 1 }), { T });

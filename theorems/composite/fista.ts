@@ -1,4 +1,6 @@
-import { fista, fistaWithMomentum, lasso, linearOnHalfLine, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fista, fistaWithMomentum } from 'boundlab/methods';
+import { lasso, linearOnHalfLine } from 'boundlab/scenarios';
 
 /** c x on x >= 0, which T steps travel as far as s_T c with s_{k+1} = s_k + beta_k (s_k - s_{k-1}) + 1: half of D. */
 function slowest(T: number) {

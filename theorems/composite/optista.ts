@@ -1,4 +1,6 @@
-import { fista, linearOnHalfLine, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fista } from 'boundlab/methods';
+import { linearOnHalfLine } from 'boundlab/scenarios';
 
 /** theta_N: each root has 4 in it, the last 8. */
 function last(N: number): number {

@@ -1,4 +1,6 @@
-import { lasso, linearOnHalfLine, on, proximalGradient, theorem, wavyBowl } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { proximalGradient } from 'boundlab/methods';
+import { lasso, linearOnHalfLine, wavyBowl } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Proximal gradient, convex: exact',

@@ -1,4 +1,6 @@
-import { linearOnHalfLine, on, proximalGradient, separableLasso, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { proximalGradient } from 'boundlab/methods';
+import { linearOnHalfLine, separableLasso } from 'boundlab/scenarios';
 
 /** Far from 0 the penalty is linear, and steps contract as on the quadratic alone. */
 const along = (offset: number[], h: number) =>

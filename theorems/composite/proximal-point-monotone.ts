@@ -1,4 +1,6 @@
-import { linearField, on, resolventIteration, rotationField, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { resolventIteration } from 'boundlab/methods';
+import { linearField, rotationField } from 'boundlab/scenarios';
 
 /** Each step turns by the angle t with tan(t) = 1/sqrt(n - 1), and shortens by cos(t): the slowest for step n. */
 const turning = (n: number, eta = 1) =>

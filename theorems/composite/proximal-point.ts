@@ -1,4 +1,6 @@
-import { absoluteValues, minimaxConcavePenalty, on, proximalPoint, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { proximalPoint } from 'boundlab/methods';
+import { absoluteValues, minimaxConcavePenalty } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Proximal point method: exact',

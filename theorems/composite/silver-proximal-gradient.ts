@@ -1,4 +1,6 @@
-import { linearOnHalfLine, on, proximalGradient, theorem, wavyBowl } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { proximalGradient } from 'boundlab/methods';
+import { linearOnHalfLine, wavyBowl } from 'boundlab/scenarios';
 import { end, silver } from '../gd/silverSteps.js';
 
 /** A slope along which the steps cover half of the way to the constraint. */

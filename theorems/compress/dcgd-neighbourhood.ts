@@ -1,13 +1,7 @@
-import {
-  compressedGradientDescent,
-  on,
-  rows,
-  scaledRandomK,
-  tabulate,
-  theorem,
-  tiltedQuadratics,
-  topK,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
+import { compressedGradientDescent } from 'boundlab/methods';
+import { scaledRandomK, tiltedQuadratics, topK } from 'boundlab/scenarios';
 import { apart } from './workers.js';
 
 const fromOptimum = on(apart(0), { h: 1, T: 12 });

@@ -1,4 +1,5 @@
-import { diana, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { diana } from 'boundlab/methods';
 import { apart } from './workers.js';
 
 const two = (T: number) => on(apart(1), { h: 1, a: 1, T });

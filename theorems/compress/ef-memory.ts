@@ -1,4 +1,6 @@
-import { errorFeedback, noNoise, on, shrink, slope, theorem, topK } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { errorFeedback } from 'boundlab/methods';
+import { noNoise, shrink, slope, topK } from 'boundlab/scenarios';
 
 /** A constant gradient, of which every message holds back a part. */
 const steady = (lost: 0.5 | 0.75, T: number) =>

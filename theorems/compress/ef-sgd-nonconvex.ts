@@ -1,4 +1,6 @@
-import { errorFeedback, huber, identity, noNoise, on, rademacher, shrink, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { errorFeedback } from 'boundlab/methods';
+import { huber, identity, noNoise, rademacher, shrink } from 'boundlab/scenarios';
 
 /** On a parabola, from where its slope is as large as it gets. */
 const parabola = on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));

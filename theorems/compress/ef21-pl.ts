@@ -1,4 +1,6 @@
-import { ef21, identity, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { ef21 } from 'boundlab/methods';
+import { identity } from 'boundlab/scenarios';
 import { single } from './workers.js';
 
 const uncompressed = on(single([1]), identity({}), { h: 1, T: 3 });

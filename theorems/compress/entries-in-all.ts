@@ -1,4 +1,5 @@
-import { coordinateQuadratic, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { coordinateQuadratic, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Random entries: how many are sent in all',

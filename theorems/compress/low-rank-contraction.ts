@@ -1,4 +1,5 @@
-import { diagonal, identityMatrix, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { diagonal, identityMatrix, rows } from 'boundlab/math';
 
 const flat = on({ G: identityMatrix(4), U: rows('1 0; 0 1; 0 0; 0 0'), V: rows('1 0; 0 1; 0 0; 0 0') });
 

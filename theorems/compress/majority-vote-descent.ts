@@ -1,4 +1,6 @@
-import { gaussian, majorityVote, noNoise, on, quadratic, spike, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { majorityVote } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic, spike } from 'boundlab/scenarios';
 
 const parabola = (start: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), { c: 0.1 / (start / Math.SQRT2), M: 1, T });

@@ -1,4 +1,5 @@
-import { identity, on, scaledRandomK, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { identity, scaledRandomK } from 'boundlab/scenarios';
 import { single } from './workers.js';
 
 export default theorem({

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 const ones = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
 

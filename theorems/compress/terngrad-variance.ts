@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** The hardest vector: one large entry, the others 1/(1 + sqrt(d)) of it. */
 const hardest = (d: number) => on({ x: tabulate(d, (i) => (i === 0 ? 1 : 1 / (1 + Math.sqrt(d)))) });

@@ -1,4 +1,6 @@
-import { on, pulledQuadratics, scaledRandomK, tabulate, tiltedQuadratics } from 'boundlab';
+import { on } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { pulledQuadratics, scaledRandomK, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two workers pulled apart by functions of curvature 1, who each send one of two entries. */
 export const apart = (start: number) =>

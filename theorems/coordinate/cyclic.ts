@@ -1,4 +1,6 @@
-import { coordinateQuadratic, cyclicCoordinateDescent, gradientDescent, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cyclicCoordinateDescent, gradientDescent } from 'boundlab/methods';
+import { coordinateQuadratic } from 'boundlab/scenarios';
 
 /** Four coordinates that pull on each other equally, mu I + (L - mu)/4 11', from the start that is slowest in one sweep. */
 const coupled = (mu: number, start: number[], T = 1) =>

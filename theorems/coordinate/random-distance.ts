@@ -1,4 +1,6 @@
-import { coordinateQuadratic, on, randomCoordinateDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { randomCoordinateDescent } from 'boundlab/methods';
+import { coordinateQuadratic } from 'boundlab/scenarios';
 
 /** Curvatures 1/10 and 1 along the coordinates, started on one of them: the other step leaves it where it is. */
 const along = (start: number[], h: number, T: number) =>

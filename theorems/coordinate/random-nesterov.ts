@@ -1,4 +1,6 @@
-import { coordinateQuadratic, on, randomCoordinateDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { randomCoordinateDescent } from 'boundlab/methods';
+import { coordinateQuadratic } from 'boundlab/scenarios';
 
 /** Hessian with diagonal L = 1, and mu = 1/10 along (1, 1), where it starts. */
 const normal = [Math.cos(Math.PI / 8), Math.sin(Math.PI / 8)];

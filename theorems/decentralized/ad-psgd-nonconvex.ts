@@ -1,4 +1,5 @@
-import { cosines, on, pair, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cosines, pair } from 'boundlab/scenarios';
 
 /** Two nodes with one wave, from near its top. */
 const slope = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pair({ weight: 0.5 }), {

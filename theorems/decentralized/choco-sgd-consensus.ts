@@ -1,4 +1,6 @@
-import { chocoSgd, cosines, identity, linearLosses, noNoise, on, pair, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { chocoSgd } from 'boundlab/methods';
+import { cosines, identity, linearLosses, noNoise, pair } from 'boundlab/scenarios';
 
 const whole = on(pair({ weight: 0.5 }), identity({}), noNoise({ sigma2: 0 }));
 /** Two nodes that are pulled apart. */

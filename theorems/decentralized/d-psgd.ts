@@ -1,4 +1,7 @@
-import { decentralizedSgd, gaussian, noNoise, on, pair, tabulate, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { decentralizedSgd } from 'boundlab/methods';
+import { gaussian, noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
 /** Two nodes with one parabola, who agree after every round. */
 const two = (start: number, a: number, T: number) =>

@@ -1,4 +1,6 @@
-import { dSquared, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { dSquared } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 const nodes = (pull: number, weight: number, c: number, T: number) =>
   on(

@@ -1,4 +1,6 @@
-import { dSquared, on, pair, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { dSquared } from 'boundlab/methods';
+import { pair } from 'boundlab/scenarios';
 import { nodes } from './nodes.js';
 
 /** Two nodes with this weight between them: the smallest eigenvalue is 1 - 2 w. */

@@ -1,4 +1,7 @@
-import { decentralizedGradientDescent, on, ring, tabulate, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { decentralizedGradientDescent } from 'boundlab/methods';
+import { ring, tiltedCopies } from 'boundlab/scenarios';
 
 /** Nodes on a ring whose gradients hardly change, and differ by one cosine wave around it. */
 const pulls = tabulate(8, (i) => [Math.cos((2 * Math.PI * i) / 8)]);

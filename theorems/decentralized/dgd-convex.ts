@@ -1,4 +1,6 @@
-import { absoluteDeviations, decentralizedGradientDescent, on, pair, theorem, tugOfWar } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { decentralizedGradientDescent } from 'boundlab/methods';
+import { absoluteDeviations, pair, tugOfWar } from 'boundlab/scenarios';
 
 /** Two nodes with |x|, who agree after every round. */
 const slope = (T: number) =>

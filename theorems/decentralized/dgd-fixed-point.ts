@@ -1,4 +1,6 @@
-import { decentralizedGradientDescent, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { decentralizedGradientDescent } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two nodes that are pulled apart, and start at the optimum; or that agree, and start beside it. */
 const two = (pull: number, c: number, T: number) =>

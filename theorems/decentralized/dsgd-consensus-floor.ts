@@ -1,4 +1,6 @@
-import { decentralizedSgd, noNoise, on, pair, rademacher, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { decentralizedSgd } from 'boundlab/methods';
+import { noNoise, pair, rademacher, tiltedCopies } from 'boundlab/scenarios';
 
 const two = (pull: number, weight: number) =>
   on(tiltedCopies({ shape: 'bowl', curvature: 1, start: [0], pulls: [[pull], [-pull]] }), pair({ weight }), {

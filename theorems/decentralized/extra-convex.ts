@@ -1,4 +1,6 @@
-import { extra, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { extra } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two nodes that agree on the optimum. */
 const slope = on(

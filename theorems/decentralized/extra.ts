@@ -1,4 +1,6 @@
-import { extra, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { extra } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two nodes that are pulled apart, and start at the optimum. */
 const apart = (weight: number, c: number, T: number) =>

@@ -1,4 +1,6 @@
-import { gradientTracking, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientTracking } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 // With X and Y how far the nodes' points and estimates are from their means (roots of mean squares), d the distance of the mean:
 // X+ <= rho*X + eta*Y, d+ <= (1 - eta*mu)*d + eta*L*X, Y+ <= (rho + eta*L)*Y + L*(2 + eta*L)*X + eta*L^2*d.

@@ -1,4 +1,5 @@
-import { gradientTracking, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientTracking } from 'boundlab/methods';
 import { six } from './nodes.js';
 
 export default theorem({

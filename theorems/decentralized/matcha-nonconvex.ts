@@ -1,4 +1,5 @@
-import { noNoise, on, pair, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
 /** Halfway up a wave, where the nodes are pulled apart until their slopes cancel. */
 const split = (weight: number) =>

@@ -1,4 +1,6 @@
-import { dSquared, exactDiffusion, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { dSquared, exactDiffusion } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two nodes that are pulled apart, and start at the optimum. */
 const apart = on(

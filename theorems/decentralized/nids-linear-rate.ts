@@ -1,4 +1,6 @@
-import { exactDiffusion, on, pair, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { exactDiffusion } from 'boundlab/methods';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 const alike = on(
   tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], minimizer: [0], start: [1] }),

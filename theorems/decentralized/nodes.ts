@@ -1,4 +1,6 @@
-import { on, ring, sameCurvature, tabulate } from 'boundlab';
+import { on } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { ring, sameCurvature } from 'boundlab/scenarios';
 
 /** Nodes of curvature 1, with minimizers 0, 1, 2, ... */
 export const nodes = (n: number) => sameCurvature({ curvature: 1, start: [0], centers: tabulate(n, (b) => [b]) });

@@ -1,4 +1,4 @@
-import { apply, identityMatrix, product, type Rows, singularValues, sum, tabulate, transpose } from 'boundlab';
+import { apply, identityMatrix, product, type Rows, singularValues, sum, tabulate, transpose } from 'boundlab/math';
 
 /** Link j -> i of up to four nodes is up in the round `turns_ij` of every B, with some strength. Those of a ring always have a turn. */
 export const directed = { B: '1..3', turns: '0..3^(4 x 4)', strengths: '[0.1, 1]^(4 x 4)' } as const;

@@ -1,4 +1,5 @@
-import { addScaled, experiment, meanSquare, meanVector, norm, product, type Rows, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { addScaled, meanSquare, meanVector, norm, product, type Rows, tabulate } from 'boundlab/math';
 import { circulant, directed, NETWORK, pushed } from './push.js';
 
 /** Gradient push from 0 with any gradients, which repeat after three steps. */

@@ -1,16 +1,6 @@
-import {
-  addScaled,
-  contradictingLabels,
-  cosines,
-  dot,
-  experiment,
-  meanVector,
-  on,
-  product,
-  type Rows,
-  tabulate,
-  theorem,
-} from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, meanVector, product, type Rows, tabulate } from 'boundlab/math';
+import { contradictingLabels, cosines } from 'boundlab/scenarios';
 import { examplesOf } from '../stability/examples.js';
 import { circulant, directed, NETWORK, pushed } from './push.js';
 

@@ -1,5 +1,5 @@
+import { experiment, theorem } from 'boundlab';
 import {
-  experiment,
   identityMatrix,
   norm,
   outer,
@@ -8,9 +8,8 @@ import {
   type Rows,
   singularValues,
   tabulate,
-  theorem,
   transpose,
-} from 'boundlab';
+} from 'boundlab/math';
 
 /** Layers I + a W_l, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
 const minimum = experiment({

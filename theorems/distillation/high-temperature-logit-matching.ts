@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** A hundred more classes, of which the teacher is sure one way or the other, and the student knows nothing. */
 const many = on({

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Inputs at nearly 50 degrees on both sides of the teacher. */
 const sides = on({ X: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], n: 1, beta: 0.9 });

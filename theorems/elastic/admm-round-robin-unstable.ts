@@ -1,4 +1,6 @@
-import { isotropicQuadratic, on, roundRobinEasgd, roundRobinLinearizedAdmm, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { roundRobinEasgd, roundRobinLinearizedAdmm } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = (p: number, c: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, c, s: 2.5 });
 

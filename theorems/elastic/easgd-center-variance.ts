@@ -1,4 +1,6 @@
-import { easgd, isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { easgd } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const bowl = isotropicQuadratic({ curvature: 1, start: [1] });
 

@@ -1,4 +1,6 @@
-import { easgd, gaussian, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { easgd } from 'boundlab/methods';
+import { gaussian, quadratic } from 'boundlab/scenarios';
 
 const long = on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
   p: 4,

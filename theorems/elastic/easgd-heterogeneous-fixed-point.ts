@@ -1,4 +1,6 @@
-import { elasticGradientDescent, on, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { elasticGradientDescent } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** A steep and a flat parabola that pull apart, from the optimum. */
 const apart = (c: number, T: number) =>

@@ -1,4 +1,6 @@
-import { isotropicQuadratic, on, roundRobinEasgd, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { roundRobinEasgd } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = (p: number, c: number, a: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, c, a });
 

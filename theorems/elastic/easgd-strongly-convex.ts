@@ -1,4 +1,6 @@
-import { easgd, gaussian, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { easgd } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
 const exact = on(parabola(1), noNoise({ sigma2: 0 }), { p: 1 });

@@ -1,4 +1,5 @@
-import { noNoise, on, quadratic, rademacher, ridgedHuber, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { noNoise, quadratic, rademacher, ridgedHuber } from 'boundlab/scenarios';
 
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), { p: 3, alpha: 0.1, h: 0.55, T: 2 });
 const together = on(parabola, noNoise({ sigma2: 0 }));

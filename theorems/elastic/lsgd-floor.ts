@@ -1,4 +1,6 @@
-import { gaussian, leaderSgd, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { leaderSgd } from 'boundlab/methods';
+import { gaussian, quadratic } from 'boundlab/scenarios';
 
 const alone = (h: number, T: number, start = 0) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), { h, pull: 1, p: 1, T });

@@ -1,4 +1,6 @@
-import { gaussian, leaderSgd, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { leaderSgd } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
 

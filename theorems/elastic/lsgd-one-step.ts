@@ -1,4 +1,5 @@
-import { noNoise, on, quadratic, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (b: number, h: number, c: number) =>
   on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), { b, h, c, T: 4 });

@@ -1,14 +1,5 @@
-import {
-  experiment,
-  identityMatrix,
-  outer,
-  product,
-  type Rows,
-  singularValues,
-  tabulate,
-  theorem,
-  transpose,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { identityMatrix, outer, product, type Rows, singularValues, tabulate, transpose } from 'boundlab/math';
 
 const largest = (A: Rows): number => singularValues(A)[0];
 

@@ -1,4 +1,5 @@
-import { experiment, flow, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { flow } from 'boundlab/math';
 
 /** The swing X and the excess Y of the sharpness, with the integrals of Y and of X^2. */
 const model = experiment({

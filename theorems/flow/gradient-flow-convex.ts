@@ -1,4 +1,6 @@
-import { absoluteValues, gradientFlow, minimaxConcavePenalty, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientFlow } from 'boundlab/methods';
+import { absoluteValues, minimaxConcavePenalty } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Gradient flow, convex',

@@ -1,4 +1,6 @@
-import { flatBottom, gradientFlow, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientFlow } from 'boundlab/methods';
+import { flatBottom, quadratic } from 'boundlab/scenarios';
 
 const flat = (h: number) => on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h, T: 5 });
 

@@ -1,4 +1,6 @@
-import { flatBottom, gradientFlow, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientFlow } from 'boundlab/methods';
+import { flatBottom } from 'boundlab/scenarios';
 
 const quartic = on(flatBottom({ power: 4, weight: 1, start: [1] }), { h: 5, T: 10 });
 

@@ -1,4 +1,6 @@
-import { experiment, flow, huber, on, quadratic, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { flow } from 'boundlab/math';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 /** x'' + (r/t) x' + grad f(x) = 0 from rest, with r = 3, solved numerically. */
 const motion = experiment({

@@ -1,4 +1,5 @@
-import { diagonal, on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { diagonal, tabulate } from 'boundlab/math';
 
 /** A round bowl whose solution is the middle of the first m of n corners. */
 const round = (n: number, m: number, k: number) =>

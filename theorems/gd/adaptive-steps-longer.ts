@@ -1,4 +1,5 @@
-import { gaussianDip, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 const slope = (h: number, T: number) => on(huber({ L: 1, kink: 0.01, start: 1 }), { h, T });
 

@@ -1,4 +1,6 @@
-import { backtrackingGradientDescent, huber, on, power, quadratic, slope, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { backtrackingGradientDescent } from 'boundlab/methods';
+import { huber, power, quadratic, slope } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 /** x^2/2 accepts steps up to 2 (1 - c) exactly; the first trial is a little longer. */

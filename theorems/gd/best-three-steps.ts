@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 /** Linear as far as the steps reach. */

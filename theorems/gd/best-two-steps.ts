@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, smoothConvexInterpolant, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
 
 const bowl = on(quadratic({ spectrum: [1], start: [1] }), { T: 2 });
 /** Linear as far as steps of this sum reach. */

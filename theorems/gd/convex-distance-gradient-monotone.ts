@@ -1,4 +1,6 @@
-import { absoluteValues, gradientDescent, huber, on, quadratic, theorem, wavyBowl } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, huber, quadratic, wavyBowl } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 

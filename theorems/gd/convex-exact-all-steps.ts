@@ -1,4 +1,6 @@
-import { gaussianDip, gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 /** Curvature L, across which long steps jump. */
 const steep = (T: number, h: number) => on(quadratic({ spectrum: [1], start: [1] }), { h, T });

@@ -1,4 +1,6 @@
-import { absoluteValues, gaussianDip, gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 const steep = on(quadratic({ spectrum: [1], start: [1] }), { h: 1.9, T: 5 });
 const landing = (at: ReturnType<typeof on>) =>

@@ -1,4 +1,6 @@
-import { gradientDescent, on, quadratic, steepestDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, steepestDescent } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** Curvatures 1 and 1/10 in the proportion that zigzags for ever. */
 const zigzag = (T: number) => on(quadratic({ spectrum: [1, 0.1], start: [0.1, 1] }), { T });

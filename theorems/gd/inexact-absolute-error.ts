@@ -1,4 +1,6 @@
-import { absoluteError, inexactGradientDescent, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { inexactGradientDescent } from 'boundlab/methods';
+import { absoluteError, quadratic } from 'boundlab/scenarios';
 
 /** Along curvature 1/10, with every gradient too short by delta. */
 const short = (delta: number, h: number, T = 5) =>

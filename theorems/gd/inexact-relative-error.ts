@@ -1,4 +1,6 @@
-import { inexactGradientDescent, on, quadratic, relativeError, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { inexactGradientDescent } from 'boundlab/methods';
+import { quadratic, relativeError } from 'boundlab/scenarios';
 
 /** Curvatures 1/10 and 1, started along one of them, with every gradient shortened or lengthened as far as it goes. */
 const flat = (eps: number, eta = balanced(eps), T = 5) =>

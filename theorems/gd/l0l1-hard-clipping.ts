@@ -1,4 +1,6 @@
-import { gradientDescent, hardClippedGradientDescent, huber, hyperbolicBowl, on, power, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, hardClippedGradientDescent } from 'boundlab/methods';
+import { huber, hyperbolicBowl, power } from 'boundlab/scenarios';
 
 const steep = on(hyperbolicBowl({ steepness: 4, start: 4 }), { s: 0.1, T: 5 });
 

@@ -1,4 +1,5 @@
-import { huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber, quadratic } from 'boundlab/scenarios';
 import { end } from './silverSteps.js';
 
 const bowl = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });

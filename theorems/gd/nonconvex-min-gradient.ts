@@ -1,4 +1,6 @@
-import { gradientDescent, on, quadratic, sawtooth, slope, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { quadratic, sawtooth, slope } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 const endless = on(slope({ slope: [-1], L: 1, start: [0] }), { h: 1, T: 10, Delta: 1 });

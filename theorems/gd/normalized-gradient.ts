@@ -1,12 +1,6 @@
-import {
-  minimaxConcavePenalty,
-  normalizedGradientDescent,
-  on,
-  quadratic,
-  resistingMax,
-  theorem,
-  wavyBowl,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { normalizedGradientDescent } from 'boundlab/methods';
+import { minimaxConcavePenalty, quadratic, resistingMax, wavyBowl } from 'boundlab/scenarios';
 
 /** x^2/2 from half a step: the iterates go to and fro. */
 const swinging = on(quadratic({ spectrum: [1], start: [1] }), { h: 2 * Math.sqrt(60), T: 60 });

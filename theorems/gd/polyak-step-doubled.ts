@@ -1,4 +1,6 @@
-import { huber, on, polyakGradientDescent, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { polyakGradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 /** Curvatures mu and 1 in the proportion that keeps the step 2/(L + mu) and the distance contracting alike for ever. */
 const balanced = (mu: number, T: number) => on(quadratic({ spectrum: [1, mu], start: [Math.sqrt(mu), 1] }), { T });

@@ -1,4 +1,6 @@
-import { minimaxConcavePenalty, on, polyakGradientDescent, quadratic, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { polyakGradientDescent } from 'boundlab/methods';
+import { minimaxConcavePenalty, quadratic, resistingMax } from 'boundlab/scenarios';
 
 const resisting = (n: number) => on(resistingMax({ n, G: 1, s: 1 }), { T: n });
 

@@ -1,4 +1,6 @@
-import { huber, on, polyakGradientDescent, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { polyakGradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 /** Every step halves the distance. */
 const bowl = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });

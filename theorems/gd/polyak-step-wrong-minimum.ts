@@ -1,4 +1,5 @@
-import { absoluteValues, huber, on, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteValues, huber, resistingMax } from 'boundlab/scenarios';
 
 /** Every step leads across the kink, to where the gap is e. */
 const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { c: 1, T: 2000 });

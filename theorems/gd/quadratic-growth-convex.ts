@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, singularLeastSquares, theorem, wavyBowl } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic, singularLeastSquares, wavyBowl } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Quadratic growth, convex',

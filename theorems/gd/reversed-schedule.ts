@@ -1,4 +1,5 @@
-import { gaussianDip, on, quadratic, smoothConvexInterpolant, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gaussianDip, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
 import { end, silver } from './silverSteps.js';
 
 const bowl = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });

@@ -1,4 +1,7 @@
-import { distanceToMatrix, on, rows, steepestByCurvature, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { steepestByCurvature } from 'boundlab/methods';
+import { distanceToMatrix } from 'boundlab/scenarios';
 
 /** All entries equally far from their targets: one step arrives. */
 const even = on(distanceToMatrix({ norm: 'entries', target: rows('1 -1; 1 1') }), { T: 1 });

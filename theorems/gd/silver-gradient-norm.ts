@@ -1,4 +1,6 @@
-import { gaussianDip, gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 import { end, silver } from './silverSteps.js';
 
 /** Down a slope all the way: the last step ends on the kink. */

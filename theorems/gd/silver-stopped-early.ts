@@ -1,4 +1,7 @@
-import { gradientDescent, isotropicQuadratic, on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { gradientDescent } from 'boundlab/methods';
+import { isotropicQuadratic, quadratic } from 'boundlab/scenarios';
 import { silver } from './silverSteps.js';
 
 const bowl = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });

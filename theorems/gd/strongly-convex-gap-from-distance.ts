@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, ridgedHuber, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic, ridgedHuber } from 'boundlab/scenarios';
 
 /** Curvature mu but near the minimum, where it is L: the kink is where it costs most. */
 const ridged = (q: number, h: number, T: number) => {

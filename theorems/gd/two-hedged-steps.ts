@@ -1,4 +1,6 @@
-import { gradientDescent, lopsidedSquare, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
 
 const alternate = (first: string, second: string) =>
   gradientDescent({ eta: `${first} if mod(k, 2) = 0 else ${second}` });

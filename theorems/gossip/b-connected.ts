@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** A path, whose even and odd links are the two permutations, with its slowest vector. */
 const path = (n: number, share: number) =>

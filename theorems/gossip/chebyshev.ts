@@ -1,4 +1,7 @@
-import { chebyshevGossip, on, ring, sameCurvature, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { chebyshevGossip } from 'boundlab/methods';
+import { ring, sameCurvature } from 'boundlab/scenarios';
 
 /** The slowest vector of a ring: one cosine wave around it. */
 const wave = (nodes: number, T: number) =>

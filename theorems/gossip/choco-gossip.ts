@@ -1,4 +1,7 @@
-import { chocoGossip, on, ring, sameCurvature, tabulate, theorem, topK } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { chocoGossip } from 'boundlab/methods';
+import { ring, sameCurvature, topK } from 'boundlab/scenarios';
 
 /** Nodes on a ring who send one of three entries a round. */
 const six = on(

@@ -1,4 +1,6 @@
-import { on, path, sameCurvature, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { path, sameCurvature } from 'boundlab/scenarios';
 
 const line = on(
   sameCurvature({ curvature: 1, start: [0], centers: tabulate(9, (i) => [i - 4]) }),

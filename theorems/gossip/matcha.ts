@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** A ring of five, whose links make three matchings. */
 const five = (p: number) => on({ p: [p, p, p], alpha: 0.5, u: rows('1 1 2 2 3; 3 1 1 2 2; 1 2 3 4 1') });

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 const one = (n: number, m: number) => on({ m, z: tabulate(n, (i) => Number(i === 0)), s: 0 });
 

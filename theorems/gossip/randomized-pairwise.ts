@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** One wave around the nodes: on the complete graph, or on a ring. */
 const wave = (n: number, all: boolean) =>

@@ -1,4 +1,5 @@
-import { experiment, graphEdges, localDegreeWeights, mixingRate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { graphEdges, localDegreeWeights, mixingRate } from 'boundlab/math';
 
 /** How fast networks of a^D nodes mix, with weights by local degrees. */
 const networks = experiment({

@@ -1,4 +1,5 @@
-import { experiment, mixingRate, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { mixingRate, tabulate } from 'boundlab/math';
 
 /** Node i hears the nodes i + 1, i + 2, i + 4, ..., and itself, all with one weight. */
 const exponential = experiment({

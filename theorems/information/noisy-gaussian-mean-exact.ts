@@ -1,4 +1,5 @@
-import { experiment, normalCdf, normalMean, sum, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { normalCdf, normalMean, sum } from 'boundlab/math';
 
 /** Of m normal estimates the one is chosen that is largest after noise is added; their means are in units of the noisy deviation. */
 const choice = experiment({

@@ -1,4 +1,5 @@
-import { addScaled, dot, experiment, mean, norm, on, outcomes, rows, sum, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, mean, norm, outcomes, rows, sum } from 'boundlab/math';
 
 /**
  * Noisy SGD on n examples, each one of two points, with the gradient w - z clipped to length 1: how far the odds of all training sets,

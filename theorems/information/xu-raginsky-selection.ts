@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 /** Two models that each fit one of the examples, and a slight liking for the better one. */
 const slight = on({ n: 4, p: 0.5, l: rows('0 1; 1 0'), a: tabulate(9, (j) => [j / 100, -j / 100]) });

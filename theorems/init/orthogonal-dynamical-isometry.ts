@@ -1,4 +1,5 @@
-import { addScaled, dot, experiment, identityMatrix, norm, on, product, tabulate, theorem, transpose } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, identityMatrix, norm, product, tabulate, transpose } from 'boundlab/math';
 
 /** Gram-Schmidt: of normal rows it makes a uniformly random orthogonal matrix. */
 function orthonormal(rows: readonly number[][]): number[][] {

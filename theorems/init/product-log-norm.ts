@@ -1,4 +1,5 @@
-import { chiSquare, dot, experiment, norm, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { chiSquare, dot, norm, tabulate } from 'boundlab/math';
 
 /** A signal of length 1 through linear layers with independent normal weights of variance 1/n. */
 const signal = experiment({

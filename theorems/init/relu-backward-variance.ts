@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 const sizes = tabulate(3, () => rows('1 0.3 0.7; 0.2 0.9 0.4; 0.6 0.5 1.1'));
 const at = (N: number, w: number[]) => on({ N, w, x: [0.6, -0.8, 0.3], a: sizes, sigma: Math.SQRT2 });

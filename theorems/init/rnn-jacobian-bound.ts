@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 const at = (a: number, b: number, T: number) =>
   on({ W: rows(`${a} ${b}; 0 ${a}`), u: tabulate(T, () => [0, 0]), gamma: 1 });

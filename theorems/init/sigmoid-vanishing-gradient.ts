@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** Every unit is where it is steepest. */
 const centred = (N: number) => on({ x: [0.5], W: tabulate(N, () => [[4]]), b: tabulate(N, () => [-2]) });

@@ -1,4 +1,5 @@
-import { apply, dot, experiment, inverse, on, product, sum, tabulate, theorem, transpose } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { apply, dot, inverse, product, sum, tabulate, transpose } from 'boundlab/math';
 
 /** The shortest weights that fit n random examples best: their squared error, in the mean over the noise of the labels. */
 const fitted = experiment({

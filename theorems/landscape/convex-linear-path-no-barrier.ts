@@ -1,4 +1,5 @@
-import { cosineWaves, gaussianDip, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cosineWaves, gaussianDip, quadratic } from 'boundlab/scenarios';
 
 const hill = on(gaussianDip({ start: 6 }), { s: 0.5, c: 2, T: 8 });
 const wave = on(cosineWaves({ weights: [1], start: [6] }), { s: 0.5, c: 1, T: 8 });

@@ -1,4 +1,5 @@
-import { apply, experiment, on, randomWeights, rows, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { apply, randomWeights, rows, tabulate } from 'boundlab/math';
 
 /** Random ReLU layers without biases: whether no example gets through. */
 const network = experiment({

@@ -1,8 +1,8 @@
+import { experiment, theorem } from 'boundlab';
 import {
   activations,
   addScaled,
   diagonal,
-  experiment,
   flatten,
   flow,
   identityMatrix,
@@ -13,10 +13,9 @@ import {
   product,
   type Rows,
   tabulate,
-  theorem,
   transpose,
   unflatten,
-} from 'boundlab';
+} from 'boundlab/math';
 
 /** A deep linear network that is to learn any matrix, written in its singular vectors: gradient flow from balanced layers. */
 const network = experiment({

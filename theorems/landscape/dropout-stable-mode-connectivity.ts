@@ -1,16 +1,6 @@
-import {
-  activations,
-  addScaled,
-  experiment,
-  flatten,
-  layers,
-  loadDataset,
-  meanSquare,
-  type Rows,
-  tabulate,
-  theorem,
-  unflatten,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { activations, addScaled, flatten, layers, meanSquare, type Rows, tabulate, unflatten } from 'boundlab/math';
+import { loadDataset } from 'boundlab/scenarios';
 
 type Net = readonly Rows[];
 

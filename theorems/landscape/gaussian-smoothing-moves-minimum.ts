@@ -1,4 +1,5 @@
-import { experiment, normalCdf, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { normalCdf } from 'boundlab/math';
 
 /** Where the bottom of a valley with slopes -1 and `steep` lies after a blur, found by halving an interval. */
 const valley = experiment({

@@ -1,4 +1,5 @@
-import { absoluteValues, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteValues } from 'boundlab/scenarios';
 
 /** |x|, with two points on both sides of the kink. */
 const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 2, c: 1 });

@@ -1,4 +1,6 @@
-import { on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { quadratic } from 'boundlab/scenarios';
 
 /** In more dimensions the length of the noise varies less, and fewer samples tell its mean. */
 const bowl = on(quadratic({ spectrum: tabulate(8, () => 1), start: tabulate(8, () => 1) }), { q: 3 });

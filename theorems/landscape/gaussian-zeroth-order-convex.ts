@@ -1,4 +1,7 @@
-import { gradientFreeDescent, on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { gradientFreeDescent } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** A bowl in many directions. */
 const bowl = (d: number, T: number, s: number) =>

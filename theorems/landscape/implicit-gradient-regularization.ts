@@ -1,4 +1,5 @@
-import { addScaled, experiment, flow, norm, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { addScaled, flow, norm } from 'boundlab/math';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
 /** One gradient step from 0, beside the flow on f + weight eta |grad f|^2 over the time eta. */

@@ -1,4 +1,5 @@
-import { addScaled, dot, experiment, flow, meanVector, norm, outcomes, rows, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { addScaled, dot, flow, meanVector, norm, outcomes, rows, tabulate } from 'boundlab/math';
 
 /**
  * Batches with the losses <t_i, x> + cos(<b_i, x> + p_i), from the weights 0: where an epoch ends, on average over their orders, beside

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** One weight of curvature 3, with a third derivative that works against the escape. */
 const sharp = on({ h: [3], s: [0.001], w: tabulate(4, (t) => [t % 2 === 0 ? -1 : 1]), eta: 1, M: 0.01, r: 0.02 });

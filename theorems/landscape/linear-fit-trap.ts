@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** A bent line, and a second unit that is not heard. */
 const bent = on({ X: rows('-1; -0.3; 0.3; 1'), y: [1, 0, 0, 1], U: rows('0; 0'), v: [0, 0], a: [1, 0], c: -0.5 });

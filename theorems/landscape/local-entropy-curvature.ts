@@ -1,4 +1,5 @@
-import { experiment, normalMean, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { normalMean } from 'boundlab/math';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
 /**

@@ -1,17 +1,5 @@
-import {
-  addScaled,
-  apply,
-  diagonal,
-  dot,
-  eigenvalues,
-  experiment,
-  plusRows,
-  rows,
-  solve,
-  sum,
-  theorem,
-  transpose,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { addScaled, apply, diagonal, dot, eigenvalues, plusRows, rows, solve, sum, transpose } from 'boundlab/math';
 import { localEntropy } from './localEntropy.js';
 
 /** The loss <x, H x>/2 at a point x; H/gamma is `half` plus its transpose. */

@@ -1,4 +1,5 @@
-import { dot, eigenvalues, experiment, norm, plusRows, rows, theorem, transpose } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { dot, eigenvalues, norm, plusRows, rows, transpose } from 'boundlab/math';
 import { localEntropy } from './localEntropy.js';
 import { wavy, wavyLoss } from './wavyLoss.js';
 

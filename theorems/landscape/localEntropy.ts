@@ -1,4 +1,4 @@
-import { normalMean, type RealVector } from 'boundlab';
+import { normalMean, type RealVector } from 'boundlab/math';
 
 /** Where the loss bends down, the integrand is wider than the noise: so are the points of the sum. */
 const WIDER = 1.4;

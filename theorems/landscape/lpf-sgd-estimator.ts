@@ -1,4 +1,5 @@
-import { lopsidedSquare, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
 
 const bowl = (start: number, q: number, M: number, T: number) =>
   on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { h: 1, q, M, T });

@@ -1,4 +1,5 @@
-import { dot, experiment, identityMatrix, norm, normalMean, sum, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { dot, identityMatrix, norm, normalMean, sum } from 'boundlab/math';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
 /** The mean loss around 0, for normal noise of width s. To the wavy loss a ridge r |x_1 - a|^3/6 is added, whose Hessian has a kink. */

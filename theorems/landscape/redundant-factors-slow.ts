@@ -1,16 +1,5 @@
-import {
-  diagonal,
-  experiment,
-  flatten,
-  flow,
-  plusRows,
-  product,
-  rows,
-  singularValues,
-  tabulate,
-  theorem,
-  transpose,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { diagonal, flatten, flow, plusRows, product, rows, singularValues, tabulate, transpose } from 'boundlab/math';
 
 /** Gradient flow on |X X' - M|^2/4, with M in its eigenvectors and of a rank that is lower than that of X by `spare`. */
 const factorization = experiment({

@@ -1,4 +1,6 @@
-import { on, quadratic, sharpnessAwareMinimization, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { sharpnessAwareMinimization } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** A parabola on which the run comes to its cycle from outside, and one where it starts inside. */
 const outside = on(quadratic({ spectrum: [1], start: [1] }), { h: 1.5, s: 0.1, T: 10 });

@@ -1,4 +1,6 @@
-import { on, quadratic, sharpnessAwareMinimization, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { sharpnessAwareMinimization } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** x^2/2 with eta = 1: after the first step x jumps between rho and -rho. */
 const bouncing = (r: number, T: number) => on(quadratic({ spectrum: [1], start: [1] }), { h: 1, r, T });

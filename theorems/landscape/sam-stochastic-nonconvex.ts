@@ -1,4 +1,6 @@
-import { on, quadratic, rademacher, stochasticSam, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticSam } from 'boundlab/methods';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number, B: number, at: { r: number; h: number; T: number }) =>
   on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B }), at);

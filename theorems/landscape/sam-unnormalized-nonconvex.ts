@@ -1,4 +1,6 @@
-import { on, quadratic, theorem, unnormalizedSam } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { unnormalizedSam } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 const bowl = on(quadratic({ spectrum: [1], start: [1] }), { h: 1, r: 0.3, T: 50 });
 

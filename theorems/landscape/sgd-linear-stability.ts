@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** The curvatures 2.25, 0 and 0: descent stays for steps up to 8/3, SGD on single examples up to 8/9. */
 const uneven = (B: number) => on({ z: rows('1.5; 0; 0'), s: [1], B, eta: 1.2, k: 1 });

@@ -1,4 +1,5 @@
-import { on, quadratic, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B: 1 }), { h: 0.3, c: 2, T });

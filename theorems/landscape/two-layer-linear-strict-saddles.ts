@@ -1,8 +1,8 @@
+import { experiment, theorem } from 'boundlab';
 import {
   diagonal,
   dot,
   eigenvalues,
-  experiment,
   inverse,
   plusRows,
   product,
@@ -10,8 +10,7 @@ import {
   rows,
   singularValues,
   tabulate,
-  theorem,
-} from 'boundlab';
+} from 'boundlab/math';
 
 /**
  * The loss |B A - Y|^2/2, with Y in its singular vectors. Its critical points are B = U C and A = C^-1 V: the first units each learn a

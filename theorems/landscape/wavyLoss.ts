@@ -1,4 +1,14 @@
-import { addScaled, apply, dot, eigenvalues, norm, plusRows, type RealVector, type Rows, transpose } from 'boundlab';
+import {
+  addScaled,
+  apply,
+  dot,
+  eigenvalues,
+  norm,
+  plusRows,
+  type RealVector,
+  type Rows,
+  transpose,
+} from 'boundlab/math';
 
 /** What makes a loss <x, A x>/2 + <t, x> + c cos(<b, x> + p) of d weights; A is `half` plus its transpose. */
 export const wavy = {

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const at = on({ X: rows('1 0; 0 1; 1 1'), y: [1, 1, 0], W: rows('2 0; 0 2; 1 1'), a: [1, 0, -1], s: 0.5 });
 

@@ -1,4 +1,5 @@
-import { dot, experiment, gaussianExpectation, identityMatrix, sum, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { dot, gaussianExpectation, identityMatrix, sum, tabulate } from 'boundlab/math';
 
 /** Steps against the slope along a normal direction, on sum_i h_i x_i^2/2: the mean squares of the x_i, step by step. */
 const descent = experiment({

@@ -1,4 +1,6 @@
-import { distanceToMatrix, lion, noNoise, on, spike, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { lion } from 'boundlab/methods';
+import { distanceToMatrix, noNoise, spike } from 'boundlab/scenarios';
 
 const line = (length: number) => on(distanceToMatrix({ norm: 'entries', target: [[length]] }), noNoise({ sigma2: 0 }));
 

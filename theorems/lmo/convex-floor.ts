@@ -1,4 +1,6 @@
-import { distanceToMatrix, on, steepestDirection, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { steepestDirection } from 'boundlab/methods';
+import { distanceToMatrix } from 'boundlab/scenarios';
 
 const line = (c: number, T: number) => on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { c, T });
 

@@ -1,4 +1,6 @@
-import { distanceToMatrix, gaussian, noNoise, on, rademacher, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { distanceToMatrix, gaussian, noNoise, rademacher } from 'boundlab/scenarios';
 
 const diagonalTarget = (a: number, n: number) =>
   distanceToMatrix({ norm: 'spectral', target: tabulate(n, (i) => tabulate(n, (j) => (i === j ? a : 0))) });

@@ -1,4 +1,5 @@
-import { distanceToMatrix, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { distanceToMatrix } from 'boundlab/scenarios';
 
 /** From 0 towards 3, in a ball that ends before it. */
 const line = (c: number, a: number, T: number) => on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { c, a, T });

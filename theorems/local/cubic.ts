@@ -1,4 +1,4 @@
-import { addScaled, dot, type Rows, solve } from 'boundlab';
+import { addScaled, dot, type Rows, solve } from 'boundlab/math';
 
 /** The minimizer of <x, A x>/2 + <t, x> + K sum_j max(0, x_j)^3/6, by Newton's method. */
 export function cubicMinimizer(A: Rows, t: readonly number[], K: number): number[] {

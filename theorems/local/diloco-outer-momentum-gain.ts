@@ -1,4 +1,5 @@
-import { isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const usual = (s: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { s, eta: 0.7, mu: 0.9 });
 

@@ -1,4 +1,6 @@
-import { fedAvg, on, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fedAvg } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Curvatures 1 and 1/10, pulled apart or not. */
 const two = (pull: number, start: number, H: number, T: number) =>

@@ -1,4 +1,6 @@
-import { fedProx, on, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fedProx } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Curvatures 1 and 1/10, pulled apart, from the optimum. */
 const two = (p: number, T: number) =>

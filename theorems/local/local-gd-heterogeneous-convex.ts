@@ -1,4 +1,6 @@
-import { localGradientDescent, on, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localGradientDescent } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Curvatures 1 and 1/10 pulled apart, from the optimum. */
 const apart = (T: number, H: number) =>

@@ -1,4 +1,6 @@
-import { gaussian, gaussianDip, localSgd, lopsidedSquare, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localSgd } from 'boundlab/methods';
+import { gaussian, gaussianDip, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, h: number, T: number, sigma2: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h, H: 1, M: 2, T });

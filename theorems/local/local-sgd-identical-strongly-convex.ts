@@ -1,4 +1,6 @@
-import { gaussian, localSgd, lopsidedSquare, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localSgd } from 'boundlab/methods';
+import { gaussian, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, T: number, sigma2: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h: 1, H: 1, M: 4, T });

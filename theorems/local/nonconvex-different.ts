@@ -1,4 +1,5 @@
-import { gaussian, noNoise, on, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 
 const bowls = (start: number, pulls: readonly number[]) =>
   tiltedCopies({ shape: 'bowl', curvature: 1, start: [start], pulls: pulls.map((pull) => [pull]) });

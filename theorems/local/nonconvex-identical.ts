@@ -1,4 +1,6 @@
-import { hilltop, huber, localSgd, noNoise, on, quadratic, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localSgd } from 'boundlab/methods';
+import { hilltop, huber, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 const hill = on(hilltop({ curvature: 1, start: [0] }), rademacher({ B: 1 }), { h: 1, H: 4, M: 2, T: 3 });
 

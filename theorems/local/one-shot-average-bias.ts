@@ -1,16 +1,5 @@
-import {
-  addScaled,
-  dot,
-  experiment,
-  mean,
-  meanVector,
-  norm,
-  outcomes,
-  type Rows,
-  rows,
-  tabulate,
-  theorem,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { addScaled, dot, mean, meanVector, norm, outcomes, type Rows, rows, tabulate } from 'boundlab/math';
 import { cubicMinimizer } from './cubic.js';
 
 /**

@@ -1,4 +1,6 @@
-import { on, outerMomentum, sameCurvature, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { outerMomentum } from 'boundlab/methods';
+import { sameCurvature } from 'boundlab/scenarios';
 
 const at = (beta: number, c: number, H: number, alpha: number) =>
   on(sameCurvature({ curvature: 1, start: [0], centers: [[1], [3]] }), { beta, c, H, alpha });

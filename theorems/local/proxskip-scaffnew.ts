@@ -1,4 +1,6 @@
-import { on, proxSkip, pulledQuadratics, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { proxSkip } from 'boundlab/methods';
+import { pulledQuadratics } from 'boundlab/scenarios';
 
 /** Workers of these curvatures, pulled apart or not. */
 const workers = (curvature: number, start: number, pull: number) =>

@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, localSgd, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localSgd } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, c: number, H: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [start] }), gaussian({ sigma2: 1 }), { c, M: 4, H, T });

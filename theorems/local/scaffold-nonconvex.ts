@@ -1,4 +1,6 @@
-import { fedAvg, gaussian, noNoise, on, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fedAvg } from 'boundlab/methods';
+import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 
 const bowls = (pulls: readonly number[]) =>
   tiltedCopies({ shape: 'bowl', curvature: 1, start: [3], pulls: pulls.map((pull) => [pull]) });

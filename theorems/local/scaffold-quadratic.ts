@@ -1,4 +1,6 @@
-import { fedAvg, on, pulledQuadratics, scaffold, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { fedAvg, scaffold } from 'boundlab/methods';
+import { pulledQuadratics } from 'boundlab/scenarios';
 
 /** Two workers who are pulled apart. */
 const two = (flat: number, c: number, H: number, T: number) =>

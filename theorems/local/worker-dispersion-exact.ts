@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, localSgd, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { localSgd } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const three = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), {
   ...{ c: 0.3, M: 3, H: 8, T: 7 },

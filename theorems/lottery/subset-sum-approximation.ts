@@ -1,4 +1,5 @@
-import { experiment, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 type Span = readonly [low: number, high: number];
 

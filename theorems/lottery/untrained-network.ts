@@ -1,15 +1,5 @@
-import {
-  activations,
-  addScaled,
-  apply,
-  experiment,
-  norm,
-  on,
-  type Rows,
-  singularValues,
-  tabulate,
-  theorem,
-} from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { activations, addScaled, apply, norm, type Rows, singularValues, tabulate } from 'boundlab/math';
 
 /** Of n random weights, the sum of those that are kept: the nearest to a target, looking no further once it is near enough. */
 function pruned(target: number, enough: number, n: number, draw: () => number): number {

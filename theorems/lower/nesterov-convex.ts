@@ -1,4 +1,6 @@
-import { greedyFirstOrder, nesterovWorst, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { greedyFirstOrder } from 'boundlab/methods';
+import { nesterovWorst, quadratic } from 'boundlab/scenarios';
 
 const worst = (k: number) => on(nesterovWorst({ d: 2 * k + 1, L: 1, unit: 1 }), { T: k });
 

@@ -1,4 +1,6 @@
-import { greedyFirstOrder, nesterovWorstStronglyConvex, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { greedyFirstOrder } from 'boundlab/methods';
+import { nesterovWorstStronglyConvex, quadratic } from 'boundlab/scenarios';
 
 const worst = on(nesterovWorstStronglyConvex({ d: 12, mu: 1, kappa: 30 }), { T: 6 });
 

@@ -1,4 +1,6 @@
-import { absoluteValues, anyFirstOrder, on, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { anyFirstOrder } from 'boundlab/methods';
+import { absoluteValues, resistingMax } from 'boundlab/scenarios';
 
 const worst = (k: number) => on(resistingMax({ n: k + 1, G: 1, s: 1 }), { T: k });
 

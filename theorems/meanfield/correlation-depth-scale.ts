@@ -1,4 +1,5 @@
-import { experiment, normalMean, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { normalMean, tabulate } from 'boundlab/math';
 
 const over = (f: (z: number) => number): number => normalMean(f, 1 / 4);
 

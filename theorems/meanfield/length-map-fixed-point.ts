@@ -1,4 +1,5 @@
-import { activations, experiment, layers, meanSquare, normalMean, randomWeights, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { activations, layers, meanSquare, normalMean, randomWeights, tabulate } from 'boundlab/math';
 
 /** A random tanh network: the variance that each layer's sums have given the layer before, and what an endless width makes of it. */
 const network = experiment({

@@ -1,18 +1,16 @@
+import { experiment, on, theorem } from 'boundlab';
 import {
   eigenvectors,
-  experiment,
   flow,
   identityMatrix,
   inverse,
-  on,
   plusRows,
   product,
   type Rows,
   singularValues,
   tabulate,
-  theorem,
   transpose,
-} from 'boundlab';
+} from 'boundlab/math';
 
 /** Gradient flow of N normal units, beside that of infinitely many. P = V'V follows the same equation from any root V. */
 const widths = experiment({

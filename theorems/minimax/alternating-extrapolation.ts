@@ -1,4 +1,5 @@
-import { bilinearPlayers, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { bilinearPlayers } from 'boundlab/scenarios';
 
 const game = (gamma: number, delta: number, c: number) =>
   on(bilinearPlayers({ coupling: 1, start: [{ u: 1, v: 1 }] }), { gamma, delta, c });

@@ -1,4 +1,6 @@
-import { bilinearGame, extragradient, forwardStep, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { extragradient, forwardStep } from 'boundlab/methods';
+import { bilinearGame } from 'boundlab/scenarios';
 
 const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
 

@@ -1,4 +1,6 @@
-import { extragradient, forwardStep, linearField, on, rotationField, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { extragradient, forwardStep } from 'boundlab/methods';
+import { linearField, rotationField } from 'boundlab/scenarios';
 
 const turning = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
 const circle = (h: number, T: number) => on(turning, { h, T });

@@ -1,4 +1,6 @@
-import { extragradient, on, rotationField, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { extragradient } from 'boundlab/methods';
+import { rotationField } from 'boundlab/scenarios';
 
 const turning = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
 

@@ -1,4 +1,6 @@
-import { bilinearGame, forwardStep, on, stronglyMonotoneField, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { forwardStep } from 'boundlab/methods';
+import { bilinearGame, stronglyMonotoneField } from 'boundlab/scenarios';
 
 const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
 

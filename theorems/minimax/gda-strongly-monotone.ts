@@ -1,4 +1,6 @@
-import { forwardStep, on, rotationField, stronglyMonotoneField, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { forwardStep } from 'boundlab/methods';
+import { rotationField, stronglyMonotoneField } from 'boundlab/scenarios';
 
 /** The operator (mu x + b y, mu y - b x), on which every step shortens by the same factor. */
 const spiral = (mu: number, b: number, h: number, T: number) =>

@@ -1,4 +1,5 @@
-import { bilinearGame, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { bilinearGame } from 'boundlab/scenarios';
 
 const game = (c: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c });
 

@@ -1,4 +1,6 @@
-import { dualAveraging, minimaxConcavePenalty, on, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { dualAveraging } from 'boundlab/methods';
+import { minimaxConcavePenalty, resistingMax } from 'boundlab/scenarios';
 
 const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T });
 

@@ -1,4 +1,7 @@
-import { exponentiatedGradient, linearOnSimplex, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { exponentiatedGradient } from 'boundlab/methods';
+import { linearOnSimplex } from 'boundlab/scenarios';
 
 /** One of six decisions is right in every round: a short step is slow to see it. */
 const leader = (T: number, scale = 1) => on(linearOnSimplex({ slopes: [[-1, 1, 1, 1, 1, 1]] }), { T, scale });

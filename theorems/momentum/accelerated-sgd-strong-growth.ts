@@ -1,4 +1,6 @@
-import { acceleratedSgd, multiplicative, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { acceleratedSgd } from 'boundlab/methods';
+import { multiplicative, quadratic } from 'boundlab/scenarios';
 
 const bowl = (spectrum: number[], size: number, T: number) =>
   on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });

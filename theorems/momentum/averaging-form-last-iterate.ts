@@ -1,4 +1,6 @@
-import { gaussian, gaussianDip, huber, noNoise, on, quadratic, stochasticScheduleFree, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticScheduleFree } from 'boundlab/methods';
+import { gaussian, gaussianDip, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const exact = noNoise({ sigma2: 0 });
 

@@ -1,4 +1,6 @@
-import { huber, on, quadratic, restartedNesterov, theorem, wavyBowl } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { restartedNesterov } from 'boundlab/methods';
+import { huber, quadratic, wavyBowl } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Restarted acceleration',

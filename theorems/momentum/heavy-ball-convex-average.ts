@@ -1,4 +1,6 @@
-import { gaussianDip, heavyBall, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { heavyBall } from 'boundlab/methods';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 

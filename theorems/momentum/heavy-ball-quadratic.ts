@@ -1,4 +1,6 @@
-import { heavyBall, lessard, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { heavyBall } from 'boundlab/methods';
+import { lessard, quadratic } from 'boundlab/scenarios';
 
 const steep = (L: number, T: number) => on(quadratic({ spectrum: [L, 1], start: [1, 0] }), { T });
 

@@ -1,4 +1,6 @@
-import { isotropicQuadratic, on, stochasticHeavyBall, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticHeavyBall } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Heavy ball on a noisy quadratic',

@@ -1,4 +1,6 @@
-import { heavyBall, huber, lessard, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { heavyBall } from 'boundlab/methods';
+import { huber, lessard, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Heavy ball, strongly convex',

@@ -1,4 +1,6 @@
-import { gradientDescent, huber, informationTheoreticExact, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, informationTheoreticExact } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const flat = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T });
 const steep = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [0, 1] }), { T });

@@ -1,4 +1,6 @@
-import { gaussian, noNoise, on, quadratic, stochasticHeavyBall, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticHeavyBall } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), { h: 1 });
 

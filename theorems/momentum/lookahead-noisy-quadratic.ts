@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, lookahead, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { lookahead } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { T: 12 });
 

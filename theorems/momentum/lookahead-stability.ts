@@ -1,4 +1,5 @@
-import { isotropicQuadratic, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = (m: number, q: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { m, w: 0.5, q });
 

@@ -1,4 +1,6 @@
-import { gaussianDip, huber, nesterovWithMomentum, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { nesterovWithMomentum } from 'boundlab/methods';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 /** All T steps on the linear part, where the iterates have travelled (T^2 + 5T + 2)/8 times the kink. */
 const slowest = (T: number) => on(huber({ L: 1, kink: 4 / (T ** 2 + 5 * T + 6), start: 1 }), { T });

@@ -1,4 +1,6 @@
-import { gaussianDip, gradientDescent, huber, nesterov, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, nesterov } from 'boundlab/methods';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 /** The Huber function that is worst for T steps: all on its linear part, where they travel s_T kinks of 1/(2 s_T + 1). */
 function slowest(T: number) {

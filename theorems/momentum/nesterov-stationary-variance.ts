@@ -1,4 +1,6 @@
-import { isotropicQuadratic, on, stochasticHeavyBall, stochasticNesterov, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticHeavyBall, stochasticNesterov } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const bowl = (q: number, beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { q, beta });
 

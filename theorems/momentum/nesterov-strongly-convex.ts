@@ -1,4 +1,6 @@
-import { gradientDescent, huber, nesterovWithMomentum, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, nesterovWithMomentum } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const flat = (mu: number, T: number) => on(quadratic({ spectrum: [mu, 1], start: [1, 0] }), { T });
 

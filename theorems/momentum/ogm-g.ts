@@ -1,13 +1,6 @@
-import {
-  absoluteValues,
-  gaussianDip,
-  gradientDescent,
-  huber,
-  on,
-  optimizedGradientForNorm,
-  quadratic,
-  theorem,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, optimizedGradientForNorm } from 'boundlab/methods';
+import { absoluteValues, gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'OGM-G: exact rate for the gradient norm',

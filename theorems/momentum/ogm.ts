@@ -1,4 +1,6 @@
-import { absoluteValues, gaussianDip, huber, nesterov, on, optimizedGradient, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { nesterov, optimizedGradient } from 'boundlab/methods';
+import { absoluteValues, gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Optimized gradient method',

@@ -1,4 +1,5 @@
-import { on, theorem, tiltedCopies } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tiltedCopies } from 'boundlab/scenarios';
 
 /** Two parabolas whose slopes differ by twice the pull everywhere. */
 const parabolas = (start: number, pull: number) =>

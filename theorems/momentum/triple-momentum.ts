@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, theorem, tripleMomentum } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent, tripleMomentum } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const one = (curvature: number, T: number) =>
   on(quadratic({ spectrum: [curvature], start: [1] }), { T, L: 1, mu: 0.05 });

@@ -1,4 +1,5 @@
-import { absoluteDeviations, gaussianDip, noNoise, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteDeviations, gaussianDip, noNoise } from 'boundlab/scenarios';
 
 /** f(x) = |x|. */
 const slope = (start: number) =>

@@ -1,4 +1,5 @@
-import { gaussian, gaussianDip, huber, noNoise, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gaussian, gaussianDip, huber, noNoise } from 'boundlab/scenarios';
 
 const dip = on(gaussianDip({ start: 1 }), noNoise({ sigma2: 0 }));
 

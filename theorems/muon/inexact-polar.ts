@@ -1,4 +1,5 @@
-import { distanceToMatrix, noNoise, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { distanceToMatrix, noNoise } from 'boundlab/scenarios';
 
 /** One weight, from 0, without noise. */
 const line = (target: number) => on(distanceToMatrix({ norm: 'spectral', target: [[target]] }), noNoise({ sigma2: 0 }));

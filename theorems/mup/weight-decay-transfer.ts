@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const one = on({
   ...{ N: 2, q: 3, x: rows('1; -0.5'), y: [1, 0], a: [0.8] },

@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 const scalar = (N: number, h: number) =>
   on({ W: tabulate(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const ill = on({ A: rows('1 0 0 0 0 0; 0 0.3 0 0 0 0'), B: rows('1 1 0 0 0 0; 0 0 1 1 0 0'), y: [0, 1], k: 10 });
 

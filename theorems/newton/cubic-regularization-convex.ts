@@ -1,4 +1,6 @@
-import { cubicBowl, cubicNewton, gaussianDip, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cubicNewton } from 'boundlab/methods';
+import { cubicBowl, gaussianDip } from 'boundlab/scenarios';
 
 const cubic = on(cubicBowl({ curvatures: [0.1], M: 10, start: [2] }), { T: 1 });
 

@@ -1,4 +1,6 @@
-import { cosineWaves, cubicBowl, cubicNewton, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cubicNewton } from 'boundlab/methods';
+import { cosineWaves, cubicBowl } from 'boundlab/scenarios';
 
 /** In one variable and towards the minimizer, curvature falls as fast as it may. */
 const bowl = on(cubicBowl({ curvatures: [0.5], M: 1, start: [2] }), { T: 4 });

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** One example whose d inputs are all equal: every entry of the Hessian is. */
 const equal = (d: number, eta: number) => on({ A: [tabulate(d, () => 1)], b: [0], x: tabulate(d, () => 1), eta });

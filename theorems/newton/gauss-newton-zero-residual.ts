@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const one = (lambda: number) => on({ A: [[0.2]], B: [[1]], c: [1], x: [0.4], lambda });
 

@@ -1,4 +1,6 @@
-import { cubicBowl, holderHessian, inexactNewton, on, relativeError, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { inexactNewton } from 'boundlab/methods';
+import { cubicBowl, holderHessian, relativeError } from 'boundlab/scenarios';
 
 /** Near the minimizer f is a quadratic, and every step leaves the share eps of the gradient. */
 const near = (eps: number) =>

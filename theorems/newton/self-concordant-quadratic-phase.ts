@@ -1,4 +1,6 @@
-import { logBarrier, newton, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { newton } from 'boundlab/methods';
+import { logBarrier } from 'boundlab/scenarios';
 
 const barrier = (start: number) => on(logBarrier({ scale: 1, weights: [1], start: [start] }), { T: 1 });
 

@@ -1,4 +1,6 @@
-import { addScaled, experiment, norm, on, quadratic, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, norm, tabulate } from 'boundlab/math';
+import { quadratic } from 'boundlab/scenarios';
 import { objectiveOf } from '../stability/examples.js';
 
 /** Two runs on x'Hx/2 + f(x), with H diagonal, whose starts differ in the first coordinate: there H is -gamma. */

@@ -1,4 +1,6 @@
-import { flatBottom, gaussianDip, gradientDescent, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { flatBottom, gaussianDip } from 'boundlab/scenarios';
 
 const quartic = (T: number) => on(flatBottom({ power: 4, weight: 1, start: [1] }), { T });
 

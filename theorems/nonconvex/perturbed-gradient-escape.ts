@@ -1,4 +1,5 @@
-import { cosineWaves, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cosineWaves } from 'boundlab/scenarios';
 
 const saddle = on(cosineWaves({ weights: [1, 1], start: [Math.PI, 0] }), { h: 1, c: 0.01, T: 12, delta: 0.2 });
 const minimum = on(saddle, cosineWaves({ weights: [1], start: [0] }));

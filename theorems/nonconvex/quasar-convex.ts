@@ -1,4 +1,6 @@
-import { absoluteValues, gradientDescent, huber, on, saturatingSquare, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, huber, saturatingSquare } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Quasar-convex functions',

@@ -1,4 +1,6 @@
-import { absoluteQuadratic, minimaxConcavePenalty, noNoise, on, projectedSgd, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
+import { absoluteQuadratic, minimaxConcavePenalty, noNoise } from 'boundlab/scenarios';
 
 /** |x^2 - 1| on [-stretch, stretch]. */
 const wells = (stretch: number, at: number) =>

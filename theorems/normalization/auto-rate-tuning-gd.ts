@@ -1,4 +1,6 @@
-import { gradientDescent, on, rayleighQuotient, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { rayleighQuotient } from 'boundlab/scenarios';
 
 const turning = (h: number, T: number, start = [1, 1]) => on(rayleighQuotient({ spectrum: [0, 1], start }), { h, T });
 

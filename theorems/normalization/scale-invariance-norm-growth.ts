@@ -1,4 +1,5 @@
-import { guardedLinearUnits, normalizedLinearUnits, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { guardedLinearUnits, normalizedLinearUnits } from 'boundlab/scenarios';
 
 const data = { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
 const run = on(normalizedLinearUnits(data), { h: 0.3, c: 3, T: 4 });

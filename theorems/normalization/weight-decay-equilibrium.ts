@@ -1,4 +1,6 @@
-import { decayedGradientDescent, guardedLinearUnits, normalizedLinearUnits, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { decayedGradientDescent } from 'boundlab/methods';
+import { guardedLinearUnits, normalizedLinearUnits } from 'boundlab/scenarios';
 
 const data = { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
 const values = { h: 1, a: 0.1, T: 10 };

@@ -1,4 +1,5 @@
-import { activations, dot, experiment, layers, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { activations, dot, layers, tabulate } from 'boundlab/math';
 
 /** A ReLU network with one output, weights sqrt(2/fan-in) v with v of mean 0 and variance 1: the squared gradient in all v. */
 const network = experiment({

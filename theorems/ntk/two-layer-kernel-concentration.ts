@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const leaning = on({ r: rows('1 0.2 0.2; 0.2 1 0.2; 0.2 0.2 1; 1 1 -0.5'), m: 50, delta: 0.05 });
 

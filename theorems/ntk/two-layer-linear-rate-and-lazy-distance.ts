@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const one = (y: number, q: number) => on({ r: [[1, 0]], y: [y], S: rows('0 0; 0 1'), h: 0.2, q, k: 10 });
 const two = on({ r: rows('1 0; 1 1'), y: [1, -1], S: rows('0 1; 1 0'), h: 1, q: 7, k: 19 });

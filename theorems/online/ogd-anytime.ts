@@ -1,4 +1,6 @@
-import { linearOnBox, on, onlineGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { onlineGradientDescent } from 'boundlab/methods';
+import { linearOnBox } from 'boundlab/scenarios';
 
 /** Slopes on an interval of length 2, started at an end. */
 const interval = (slopes: readonly number[]) =>

@@ -1,4 +1,7 @@
-import { identityMatrix, linearOnBox, on, onlineGradientDescent, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { identityMatrix, tabulate } from 'boundlab/math';
+import { onlineGradientDescent } from 'boundlab/methods';
+import { linearOnBox } from 'boundlab/scenarios';
 
 /** A cube with one loss for each of its T sides: every step of the balanced length runs along one, from corner to corner. */
 const cube = (T: number) =>

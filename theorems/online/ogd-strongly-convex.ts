@@ -1,4 +1,6 @@
-import { on, onlineGradientDescent, squaredOnInterval, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { onlineGradientDescent } from 'boundlab/methods';
+import { squaredOnInterval } from 'boundlab/scenarios';
 
 /** The target 1 in every round, from 0. */
 const oneTarget = squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: 0 });

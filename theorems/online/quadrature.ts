@@ -1,4 +1,4 @@
-import { applyTransposed, norm, sum, tabulate } from 'boundlab';
+import { applyTransposed, norm, sum, tabulate } from 'boundlab/math';
 
 /** A length of the step, with the loss and its slope there. */
 type Point = readonly [s: number, loss: number, slope: number];

@@ -1,4 +1,6 @@
-import { absoluteValues, addScaled, dot, experiment, norm, on, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, norm } from 'boundlab/math';
+import { absoluteValues } from 'boundlab/scenarios';
 import { objectiveOf } from '../stability/examples.js';
 import { means } from './quadrature.js';
 

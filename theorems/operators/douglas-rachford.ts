@@ -1,4 +1,7 @@
-import { douglasRachford, on, separableLasso, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { douglasRachford } from 'boundlab/methods';
+import { separableLasso } from 'boundlab/scenarios';
 
 /** The slowest coordinate remains; the solution is 1 in all of them, or 0 where they are not in the support. */
 const coordinates = (spectrum: number[], support: 0 | 1, weight: number, h: number) => {

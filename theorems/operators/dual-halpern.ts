@@ -1,4 +1,5 @@
-import { on, reflectedAbsoluteValues, rotation, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { reflectedAbsoluteValues, rotation } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Dual Halpern iteration',

@@ -1,4 +1,6 @@
-import { expansion, krasnoselskiiMann, on, rotation, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { krasnoselskiiMann } from 'boundlab/methods';
+import { expansion, rotation } from 'boundlab/scenarios';
 
 /** Turns by 2t with tan(t) = 1/sqrt(T): each averaged step turns by t and shortens by cos(t), the slowest for step T. */
 const turning = (T: number) =>

@@ -1,4 +1,6 @@
-import { dot, experiment, loadDataset, norm, normalCdf, on, sum, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { dot, norm, normalCdf, sum, tabulate } from 'boundlab/math';
+import { loadDataset } from 'boundlab/scenarios';
 
 const POPULATION = 20;
 

@@ -1,4 +1,5 @@
-import { binomial, experiment, on, sum, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { binomial, sum } from 'boundlab/math';
 import { onCoins, onHalfPlanes } from './posteriors.js';
 
 /** kl(p, q) of Bernoulli laws. */

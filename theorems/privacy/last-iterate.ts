@@ -1,4 +1,5 @@
-import { absoluteError, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteError, quadratic } from 'boundlab/scenarios';
 
 /** Far from the minimizer, so that the gradients of the two data sets differ the same way in every step. */
 const parabola = (T: number) =>

@@ -1,4 +1,5 @@
-import { diagonal, on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { diagonal, tabulate } from 'boundlab/math';
 
 const at = (scale: number, noise: number) =>
   on({

@@ -1,4 +1,5 @@
-import { diagonal, identityMatrix, on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { diagonal, identityMatrix, tabulate } from 'boundlab/math';
 
 /** k layers that pass on their input, each enlarged by a share. */
 const chain = (k: number, share: number) =>

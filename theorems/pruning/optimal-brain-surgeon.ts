@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Two inputs that are much alike: one weight takes over from the other. */
 const alike = on({ X: rows('1 1; 1 0'), w: [1, 1], v: [0, 2], q: 1 });

@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 const halfway = on({ x: tabulate(4, () => 1), w: tabulate(4, () => 1), q: 2 });
 

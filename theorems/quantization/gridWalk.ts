@@ -1,4 +1,4 @@
-import { addScaled, outcomes, sum, tabulate } from 'boundlab';
+import { addScaled, outcomes, sum, tabulate } from 'boundlab/math';
 
 type Point = readonly number[];
 /** Of one coordinate: by how many cells it moves at least, and the chance that it moves by `further` more. */

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Two weights whose inputs are almost the same. */
 const alike = on({ N: 4, c: [3, 0.01], A: rows('0 1; 0 0') });

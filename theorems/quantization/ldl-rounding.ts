@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Two weights whose inputs are almost the same. */
 const alike = on({ w: [0.5, 0.5], c: [0.01, 3], A: rows('0 1; 0 0') });

@@ -1,4 +1,5 @@
-import { absoluteValues, experiment, on, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { absoluteValues } from 'boundlab/scenarios';
 import { objectiveOf } from '../stability/examples.js';
 import { gridWalk } from './gridWalk.js';
 

@@ -1,4 +1,6 @@
-import { inexactSteepestDescent, on, quadratic, relativeError, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { inexactSteepestDescent } from 'boundlab/methods';
+import { quadratic, relativeError } from 'boundlab/scenarios';
 
 /** A round bowl, and a direction turned as far as the error allows. */
 const round = (eps: number) =>

@@ -1,4 +1,6 @@
-import { exactBfgs, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { exactBfgs } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
 
 /** The first step is one of steepest descent, which is slowest from here. */
 const valley = on(quadratic({ spectrum: [5, 0.1], start: [0.02, 1] }), { T: 1 });

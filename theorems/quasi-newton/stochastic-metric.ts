@@ -1,4 +1,5 @@
-import { on, quadratic, rademacher, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (B: number, at: { a: number; h: number; T: number }) =>
   on(quadratic({ spectrum: [1], start: [1] }), rademacher({ B }), { ...at, b: 1 });

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const at = on({ X: rows('1 2; 0 1'), y: [1, 0], w: [0.5, -0.3], A: rows('1 0; 1 1') });
 

@@ -1,4 +1,4 @@
-import { sum, tabulate } from 'boundlab';
+import { sum, tabulate } from 'boundlab/math';
 
 /** Directions up to the one numbered `end` that have about one curvature, and their share of the loss. */
 export interface SpectralBand {

@@ -1,4 +1,6 @@
-import { absoluteValues, gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, worstCaseInstanceFor } from 'boundlab/scenarios';
 
 const best = '1/(2*sqrt((T + 1)*(1 + log(T)/4)))';
 

@@ -1,4 +1,6 @@
-import { cosineDecay, gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { cosineDecay, gradientDescent } from 'boundlab/methods';
+import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 const hardest = (c: number, T: number) => on(worstCaseInstanceFor(cosineDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 

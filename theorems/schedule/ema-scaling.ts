@@ -1,4 +1,5 @@
-import { huber, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { huber } from 'boundlab/scenarios';
 
 /** Descent, and two moving averages of it, of which z has this factor. */
 const averages = (factor: string) => [

@@ -1,4 +1,6 @@
-import { gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 const shape = '(1 - k/T)^p';
 const hardest = (p: number, h: number) => on(worstCaseInstanceFor(`h*${shape}`, { p, h, T: 40 }), { p, h, T: 40 });

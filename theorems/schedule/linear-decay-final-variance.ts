@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, linearDecay, on, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { linearDecay, stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const bowl = (c: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, T });

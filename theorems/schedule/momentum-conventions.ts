@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const dropped = on({ g: rows('1; 1; 1'), eta: [1, 1, 0.1], beta: 0.9 });
 

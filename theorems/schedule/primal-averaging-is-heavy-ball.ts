@@ -1,4 +1,5 @@
-import { on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic } from 'boundlab/scenarios';
 
 const bowl = on(quadratic({ spectrum: [1], start: [1] }), { c: 0.1, q: 0.4 });
 

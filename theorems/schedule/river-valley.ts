@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, on, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const walls = (c: number, e: number, K: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, e, K, T });

@@ -1,4 +1,6 @@
-import { gaussianDip, heavyBall, linearDecay, on, scheduleFree, theorem, worstCaseInstanceFor } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { heavyBall, linearDecay, scheduleFree } from 'boundlab/methods';
+import { gaussianDip, worstCaseInstanceFor } from 'boundlab/scenarios';
 
 const hardest = (c: number, T: number) => on(worstCaseInstanceFor(linearDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 

@@ -1,4 +1,6 @@
-import { isotropicQuadratic, on, scheduleFree, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { scheduleFree } from 'boundlab/methods';
+import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = (a: number, beta: number, T: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { a, beta, T });
 

@@ -1,4 +1,7 @@
-import { gradientDescent, huber, on, quadratic, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 /** Steps of a decay with waves on top, in units of 1/L; their sum. */
 const h = ({ c, p, b, T }: Record<'c' | 'p' | 'b' | 'T', number>) =>

@@ -1,4 +1,6 @@
-import { absoluteValues, gradientDescent, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues } from 'boundlab/scenarios';
 
 /** Cycles of P steps of linear decay, whose peak is this share of the one before. */
 const cycles = (share: string) =>

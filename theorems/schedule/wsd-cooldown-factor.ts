@@ -1,4 +1,6 @@
-import { gradientDescent, on, theorem, worstCaseInstanceFor } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 /** Constant, then falling linearly to 0 over the last m steps. In units of D/G. */
 const shape = 'min(1, (T - k)/m)/sqrt((2*T + 2 - m)*(1 + log((2*T + 1 - m)/(m - 1))/2))';

@@ -1,4 +1,6 @@
-import { coveringQuadratics, on, pulledQuadratics, stochasticLineSearch, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticLineSearch } from 'boundlab/methods';
+import { coveringQuadratics, pulledQuadratics } from 'boundlab/scenarios';
 
 const parabolas = (curvatures: number[], start = 1) =>
   coveringQuadratics({ curvatures: curvatures.map((c) => [c]), minimizer: [0], start: [start] });

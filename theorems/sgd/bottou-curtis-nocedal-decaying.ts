@@ -1,4 +1,6 @@
-import { gaussian, noNoise, on, quadratic, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const exact = noNoise({ sigma2: 0 });
 const parabola = (sigma2: number, T: number) =>

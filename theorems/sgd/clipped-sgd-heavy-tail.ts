@@ -1,4 +1,6 @@
-import { absoluteDeviationsOnBox, clippedSgd, on, symmetricSpikes, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { clippedSgd } from 'boundlab/methods';
+import { absoluteDeviationsOnBox, symmetricSpikes } from 'boundlab/scenarios';
 
 const slope = absoluteDeviationsOnBox({ rows: [[0.5]], below: 1, above: 1, start: [1] });
 

@@ -1,12 +1,6 @@
-import {
-  absoluteDeviations,
-  constantBias,
-  gaussianDip,
-  noNoise,
-  on,
-  stochasticGradientDescent,
-  theorem,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { absoluteDeviations, constantBias, gaussianDip, noNoise } from 'boundlab/scenarios';
 
 const step = 'c*D/G*(k + 1)^(-q)*(1 + b*cos(2*k))';
 const slope = absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });

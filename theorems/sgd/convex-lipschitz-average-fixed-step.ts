@@ -1,13 +1,6 @@
-import {
-  absoluteDeviations,
-  constantBias,
-  gaussianDip,
-  noNoise,
-  on,
-  rademacher,
-  stochasticGradientDescent,
-  theorem,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { absoluteDeviations, constantBias, gaussianDip, noNoise, rademacher } from 'boundlab/scenarios';
 
 /** f(x) = |x| from 1. */
 const slope = absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });

@@ -1,4 +1,6 @@
-import { epochSgd, noNoise, on, stronglyConvexOnBox, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { epochSgd } from 'boundlab/methods';
+import { noNoise, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const exact = noNoise({ sigma2: 0 });
 const wide = on(stronglyConvexOnBox({ mu: 0.1, radius: 10, kink: 1.54, lean: -0.14, start: [-1] }), exact);

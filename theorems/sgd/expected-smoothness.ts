@@ -1,4 +1,6 @@
-import { on, stochasticGradientDescent, theorem, tiltedQuadratics, uniformSampling } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 const pair = (one: number, other: number, tilt: 0 | 1, start: number) =>
   on(

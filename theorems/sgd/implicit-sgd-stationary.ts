@@ -1,4 +1,6 @@
-import { gaussian, implicitSgd, isotropicQuadratic, on, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { implicitSgd, stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { q: 10, T: 5 });
 

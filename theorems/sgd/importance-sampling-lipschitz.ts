@@ -1,11 +1,6 @@
-import {
-  importanceSampledSgd,
-  on,
-  stochasticGradientDescent,
-  theorem,
-  unequalCurvatures,
-  uniformSampling,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { importanceSampledSgd, stochasticGradientDescent } from 'boundlab/methods';
+import { unequalCurvatures, uniformSampling } from 'boundlab/scenarios';
 
 /** One steep parabola among flat ones, all with the minimizer 0. */
 const steepOne = (tilts: number[], start: number, h: number, T: number) =>

@@ -1,12 +1,7 @@
-import {
-  interpolatingQuadratics,
-  on,
-  stochasticGradientDescent,
-  tabulate,
-  theorem,
-  tiltedQuadratics,
-  uniformSampling,
-} from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { interpolatingQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 /** One curved component among flat ones: a full step on it, sooner or later, ends at the minimizer. */
 const oneCurved = (n: number, h: number, T: number) =>

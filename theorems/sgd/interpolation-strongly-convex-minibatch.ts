@@ -1,4 +1,6 @@
-import { coveringQuadratics, minibatchSgd, on, theorem, tiltedQuadratics, uniformSampling } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { minibatchSgd } from 'boundlab/methods';
+import { coveringQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 const sampled = uniformSampling({});
 /** One curved and one flat component: the bound is an equality for every step and batch. */

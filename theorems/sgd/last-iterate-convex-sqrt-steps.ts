@@ -1,4 +1,6 @@
-import { absoluteDeviationsOnBox, noNoise, on, projectedSgd, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
+import { absoluteDeviationsOnBox, noNoise } from 'boundlab/scenarios';
 
 const interval = (start: number) => absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [start] });
 const exact = noNoise({ sigma2: 0 });

@@ -1,4 +1,6 @@
-import { on, stochasticGradientDescent, theorem, tiltedQuadratics, uniformSampling } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 /** Parabolas with the minimizer 0 of their mean, of which the first pulls one way and the last the other. */
 const parabolas = (curvatures: number[], start: number, h: number, T: number) => {

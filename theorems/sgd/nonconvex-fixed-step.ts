@@ -1,4 +1,6 @@
-import { gaussian, noNoise, on, quadratic, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 /** One curvature, L: the descent lemma is an equality. */
 const steepest = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }));

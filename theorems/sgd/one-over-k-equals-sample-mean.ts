@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, on, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const run = on(isotropicQuadratic({ curvature: 0.5, start: [1] }), gaussian({ sigma2: 1 }), { T: 10 });
 

@@ -1,4 +1,6 @@
-import { gaussian, huber, noNoise, on, quadratic, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
 /** The gap stays below the larger one of the start and the steady state. */

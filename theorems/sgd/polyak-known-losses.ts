@@ -1,4 +1,5 @@
-import { absoluteDeviations, on, theorem, tugOfWar } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { absoluteDeviations, tugOfWar } from 'boundlab/scenarios';
 
 const aimingAt = (loss: string) => ['i ~ 1..n', `x+ = x - max(f_i(x) - ${loss}, 0)*∇f_i(x)/|∇f_i(x)|^2`];
 

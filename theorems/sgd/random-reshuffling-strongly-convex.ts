@@ -1,4 +1,6 @@
-import { on, randomReshuffling, stochasticGradientDescent, theorem, tiltedQuadratics, uniformSampling } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { randomReshuffling, stochasticGradientDescent } from 'boundlab/methods';
+import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 const sum = (curvatures: number[], tilts: number[], start: number) =>
   tiltedQuadratics({

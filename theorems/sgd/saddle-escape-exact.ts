@@ -1,4 +1,6 @@
-import { gaussian, hilltop, noNoise, on, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, hilltop, noNoise } from 'boundlab/scenarios';
 
 const top = hilltop({ curvature: 1, start: [0] });
 

@@ -1,4 +1,6 @@
-import { gaussian, gaussianDip, huber, noNoise, on, quadratic, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, gaussianDip, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = quadratic({ spectrum: [1], start: [1] });
 const settled = (h: number, T: number, sigma2 = 1) => on(parabola, gaussian({ sigma2 }), { h, c: 1000, T });

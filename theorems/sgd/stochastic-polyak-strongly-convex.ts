@@ -1,4 +1,6 @@
-import { on, stochasticPolyak, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticPolyak } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 const pair = (one: number, other: number, tilt: 0 | 1, start = 1) =>
   tiltedQuadratics({ curvatures: [[one], [other]], tilts: [[tilt], [0]], minimizer: [0], start: [start] });

@@ -1,4 +1,6 @@
-import { gaussian, multiplicative, on, quadratic, stochasticGradientDescent, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { gaussian, multiplicative, quadratic } from 'boundlab/scenarios';
 
 const bowl = (spectrum: number[], size: number, T: number) =>
   on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });

@@ -1,4 +1,6 @@
-import { noNoise, on, projectedSgd, rademacher, stronglyConvexOnBox, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
+import { noNoise, rademacher, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const bowl = (mu: number, start: number) => stronglyConvexOnBox({ mu, radius: 1, kink: 0, lean: 0, start: [start] });
 /** The first step leads across a kink at the minimizer. */

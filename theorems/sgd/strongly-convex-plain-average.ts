@@ -1,4 +1,6 @@
-import { constantBias, noNoise, on, projectedSgd, stronglyConvexOnBox, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
+import { constantBias, noNoise, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const valley = (mu: number, kink: number, start: number) =>
   on(stronglyConvexOnBox({ mu, radius: 1, kink, lean: 0, start: [start] }), noNoise({ sigma2: 0 }));

@@ -1,4 +1,6 @@
-import { mirroredQuadratics, on, stochasticGradientDescent, theorem, uniformSampling } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { mirroredQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 /** Curvatures 1/10 and 1, turned so that what a component does to x_0 - x* and its gradient at x* point the same way. */
 const attaining = (h: number, tilt: number) => {

@@ -1,4 +1,6 @@
-import { noNoise, on, projectedSgd, stronglyConvexOnBox, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
+import { noNoise, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const bowl = (mu: number, T: number) =>
   on(stronglyConvexOnBox({ mu, radius: 1, kink: 0, lean: 0, start: [1] }), noNoise({ sigma2: 0 }), { T });

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Two gradients with one entry each, on the diagonal. */
 const apart = (small: number) => on({ G: [rows('1 0; 0 0'), rows(`0 0; 0 ${small}`)], S: rows('1 0; 0 0'), s: 0 });

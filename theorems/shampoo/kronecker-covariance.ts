@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 const uneven = on({ P: rows('1 0; 0 0'), Q: rows('1 0.5; 0 1'), X: rows('1 1; 1 1') });
 

@@ -1,4 +1,6 @@
-import { dot, experiment, on, quadratic, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { dot } from 'boundlab/math';
+import { quadratic } from 'boundlab/scenarios';
 import { gridWalk } from '../quantization/gridWalk.js';
 import { objectiveOf } from '../stability/examples.js';
 

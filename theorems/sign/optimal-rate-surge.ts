@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** Six weights that share all their curvature: the peak is at a batch of 31. */
 const alike = (B: number) =>

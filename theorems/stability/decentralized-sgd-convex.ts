@@ -1,4 +1,6 @@
-import { hilltops, linearLosses, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { hilltops, linearLosses } from 'boundlab/scenarios';
 import { nodes } from './nodes.js';
 
 /** Each node takes the share w from the next one in a ring; of that, the share v from the one before instead. */

@@ -1,4 +1,6 @@
-import { addScaled, experiment, linearLosses, meanVector, norm, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, meanVector, norm, tabulate } from 'boundlab/math';
+import { linearLosses } from 'boundlab/scenarios';
 import { examplesOf } from './examples.js';
 import { minimizer } from './minimizer.js';
 

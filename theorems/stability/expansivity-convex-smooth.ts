@@ -1,4 +1,7 @@
-import { coupledRuns, gaussianDip, gradientDescent, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { coupledRuns } from 'boundlab/math';
+import { gradientDescent } from 'boundlab/methods';
+import { gaussianDip, quadratic } from 'boundlab/scenarios';
 
 const runs = coupledRuns(gradientDescent);
 const parabola = (h: number, T: number) => on(quadratic({ spectrum: [1], start: [1] }), runs({ other: [0] }), { h, T });

@@ -1,4 +1,7 @@
-import { absoluteValues, coupledRuns, gradientDescent, on, saddle, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { coupledRuns } from 'boundlab/math';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, saddle } from 'boundlab/scenarios';
 
 const runs = coupledRuns(gradientDescent);
 

@@ -1,4 +1,7 @@
-import { coupledRuns, gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { coupledRuns } from 'boundlab/math';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const runs = coupledRuns(gradientDescent);
 /** Two starts that differ along one of two curvatures. */

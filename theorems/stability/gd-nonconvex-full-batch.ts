@@ -1,4 +1,5 @@
-import { hilltops, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { hilltops } from 'boundlab/scenarios';
 
 /** So near the top that the hill is a parabola. */
 const hill = (tilts: number[], h: number, T: number) =>

@@ -1,4 +1,6 @@
-import { hilltops, linearLosses, on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { hilltops, linearLosses } from 'boundlab/scenarios';
 import { nodes } from './nodes.js';
 
 /** Every H steps all workers take the mean of their weights. */

@@ -1,4 +1,5 @@
-import { addScaled, dot, experiment, mean, norm, on, outcomes, type Rows, rows, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, mean, norm, outcomes, type Rows, rows, tabulate } from 'boundlab/math';
 import { smoothed } from './smoothed.js';
 
 /**

@@ -1,4 +1,4 @@
-import { addScaled, apply, applyTransposed, identityMatrix, norm, outer, plusRows, tabulate } from 'boundlab';
+import { addScaled, apply, applyTransposed, identityMatrix, norm, outer, plusRows, tabulate } from 'boundlab/math';
 
 /** The minimizer of a convex function within this distance of 0, from its subgradients: the ellipsoid method. */
 export function minimizer(slope: (w: readonly number[]) => number[], d: number, radius: number): number[] {

@@ -1,4 +1,5 @@
-import { addScaled, experiment, mean, meanVector, norm, outcomes, tabulate } from 'boundlab';
+import { experiment } from 'boundlab';
+import { addScaled, mean, meanVector, norm, outcomes, tabulate } from 'boundlab/math';
 import { examplesOf } from './examples.js';
 
 /** The share of its weights that one of M nodes takes from another after step t. */

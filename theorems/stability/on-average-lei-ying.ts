@@ -1,4 +1,5 @@
-import { on, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows, tabulate } from 'boundlab/math';
 
 /** Two examples to either side of 0, and the models learned from the first samples. */
 const apart = (n: number, models: number[], gamma: number) =>

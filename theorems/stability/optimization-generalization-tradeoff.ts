@@ -1,4 +1,6 @@
-import { addScaled, contradictingLabels, cosines, experiment, mean, meanVector, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, mean, meanVector, tabulate } from 'boundlab/math';
+import { contradictingLabels, cosines } from 'boundlab/scenarios';
 import { examplesOf } from './examples.js';
 
 /** The components are the population. SGD on a sample of m of them: the risk of the average of its iterates above the least. */

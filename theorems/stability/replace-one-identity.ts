@@ -1,4 +1,5 @@
-import { on, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** The first example is learned by heart. */
 const rote = on({ n: 2, c: tabulate(27, (S) => tabulate(3, (z) => Number(S % 3 !== z))) });

@@ -1,4 +1,7 @@
-import { linearLosses, neighbouringDatasetRuns, on, sgdWithWeightDecay, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { neighbouringDatasetRuns } from 'boundlab/math';
+import { sgdWithWeightDecay } from 'boundlab/methods';
+import { linearLosses } from 'boundlab/scenarios';
 
 const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
 const sgd = heavy('mu');

@@ -1,4 +1,5 @@
-import { linearLosses, on, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { linearLosses } from 'boundlab/scenarios';
 
 /** Linear losses, of which the last pulls against the others. */
 const opposed = on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, q: 16, b: 32, T: 1 });

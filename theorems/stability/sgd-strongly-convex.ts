@@ -1,4 +1,7 @@
-import { hilltops, linearLosses, neighbouringDatasetRuns, on, sgdWithWeightDecay, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { neighbouringDatasetRuns } from 'boundlab/math';
+import { sgdWithWeightDecay } from 'boundlab/methods';
+import { hilltops, linearLosses } from 'boundlab/scenarios';
 
 const sgd = neighbouringDatasetRuns(sgdWithWeightDecay({ lambda: 'mu' }));
 /** All n examples +w, one of them replaced by -w. */

@@ -1,4 +1,4 @@
-import { normalCdf, sum } from 'boundlab';
+import { normalCdf, sum } from 'boundlab/math';
 
 /** A loss of unit inputs with the given values at the margins 0, 1, 2, ..., and straight between them, averaged over normal noise. */
 export function smoothed(values: readonly number[], s: number) {

@@ -1,4 +1,6 @@
-import { absoluteValues, gaussianDip, gradientDescent, on, resistingMax, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
 /** As many points as the max function has coordinates: none of them is better than the first. */
 const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });

@@ -1,4 +1,7 @@
-import { coupledLayers, layerwiseDescent, noNoise, on, spike, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { layerwiseDescent } from 'boundlab/methods';
+import { coupledLayers, noNoise, spike } from 'boundlab/scenarios';
 
 /** Layers of one weight each with curvature 1, that all start from x and move by eta: s = 1. */
 const alike = (layers: number, x: number, eta: number, T: number) =>

@@ -1,4 +1,6 @@
-import { gaussian, gaussianDip, minibatchSgd, noNoise, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { minibatchSgd } from 'boundlab/methods';
+import { gaussian, gaussianDip, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, h: number, T: number, sigma2: number, M = 1) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h, T, M, b: 1 });

@@ -1,4 +1,6 @@
-import { gaussian, isotropicQuadratic, minibatchSgd, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { minibatchSgd } from 'boundlab/methods';
+import { gaussian, isotropicQuadratic, quadratic } from 'boundlab/scenarios';
 
 const four = (T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [1.5] }), gaussian({ sigma2: 2 }), { c: 0.3, M: 4, b: 2, T });

@@ -1,16 +1,5 @@
-import {
-  apply,
-  dot,
-  experiment,
-  gaussianExpectation,
-  identityMatrix,
-  mean,
-  plusRows,
-  rows,
-  sum,
-  tabulate,
-  theorem,
-} from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { apply, dot, gaussianExpectation, identityMatrix, mean, plusRows, rows, sum, tabulate } from 'boundlab/math';
 
 /** Linear attention to n examples y = <w, x>. The mean over w and the query is a sum over unit vectors. */
 const prompt = experiment({

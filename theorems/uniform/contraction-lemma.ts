@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** phi(t) = t/2 on all outputs. */
 const linear = on({ a: rows('1 2; 0 -1'), b: [-0.5], c: [-1], G: 0.5 });

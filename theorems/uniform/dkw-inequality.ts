@@ -1,4 +1,5 @@
-import { experiment, kolmogorov, on, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { kolmogorov } from 'boundlab/math';
 
 /** The exact chance that the empirical distribution function of n points of a continuous law is off by t or more somewhere. */
 const thresholds = experiment({

@@ -1,16 +1,15 @@
+import { experiment, theorem } from 'boundlab';
 import {
   activations,
   addScaled,
   dot,
-  experiment,
   layers,
   norm,
   type Rows,
   rademacherExpectation,
   randomWeights,
   tabulate,
-  theorem,
-} from 'boundlab';
+} from 'boundlab/math';
 
 /** The unit vectors u of the plane among which sum_i sigma_i relu(<u, x_i>) is largest and least. */
 function bestUnits(points: Rows, sigma: readonly number[]): number[][] {

@@ -1,4 +1,5 @@
-import { experiment, norm, on, sum, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { norm, sum, tabulate } from 'boundlab/math';
 
 /**
  * Inputs that are orthogonal to each other, each of length 1 and times its label: a classifier knows nothing of those it

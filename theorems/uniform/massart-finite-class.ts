@@ -1,4 +1,5 @@
-import { on, outcomes, rows, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { outcomes, rows, tabulate } from 'boundlab/math';
 
 /** The vertices of the cube [-1, 1]^n: every sign vector has its own vertex, and the ratio is 1/sqrt(2 log 2). */
 const cube = (n: number) => on({ a: outcomes([-1, 1], n), c: tabulate(n, () => 0) });

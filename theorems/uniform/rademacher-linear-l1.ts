@@ -1,4 +1,5 @@
-import { on, outcomes, theorem, transpose } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { outcomes, transpose } from 'boundlab/math';
 
 /** One feature for each pattern of n signs, up to a common sign. */
 const allPatterns = (n: number) => on({ B: 1, X: transpose(outcomes([1, -1], n).filter(([first]) => first === 1)) });

@@ -1,4 +1,5 @@
-import { binomial, experiment, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { binomial, tabulate } from 'boundlab/math';
 
 /** m independent hypotheses of risks from 0 to the given one: the worst that makes no error on n examples. */
 const consistent = experiment({

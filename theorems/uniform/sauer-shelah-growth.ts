@@ -1,4 +1,5 @@
-import { on, outcomes, sum, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { outcomes, sum } from 'boundlab/math';
 
 /** All labellings with at most d ones. */
 const atMost = (d: number, n: number) => on({ Y: outcomes([0, 1], n).filter((y) => sum(y) <= d) });

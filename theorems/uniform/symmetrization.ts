@@ -1,4 +1,5 @@
-import { experiment, mean, outcomes, type Rows, rademacherExpectation, rows, sum, tabulate, theorem } from 'boundlab';
+import { experiment, theorem } from 'boundlab';
+import { mean, outcomes, type Rows, rademacherExpectation, rows, sum, tabulate } from 'boundlab/math';
 
 /** A few functions on two atoms, of which the second has probability p: how far the best of them misleads, and fits signs. */
 const fitted = experiment({

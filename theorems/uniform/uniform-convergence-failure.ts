@@ -1,4 +1,5 @@
-import { addScaled, dot, experiment, normalCdf, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, dot, normalCdf, tabulate } from 'boundlab/math';
 
 /** Inputs (2y/sqrt(n), noise of variance 32/D in each of D directions) with a fair label y, and one gradient step from 0. */
 const step = experiment({

@@ -1,4 +1,5 @@
-import { experiment, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /**
  * Of all classifiers of [0, 1] that begin with the label 0 and change it at most d times, a class of VC dimension d: by how much

@@ -1,4 +1,5 @@
-import { experiment, on, tabulate, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** Sums of fair signs, each time that one is added. */
 const walk = experiment({

@@ -1,4 +1,5 @@
-import { on, rows, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
 
 /** Each example costs 1 up to a threshold of its own. */
 const steps = on({ c: rows('1 0 0 0; 1 1 0 0; 1 1 1 0; 1 1 1 1'), alpha: 0.5 });

@@ -1,4 +1,6 @@
-import { on, tabulate, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 const parabolas = (curvatures: number[], T: number) =>
   on(

@@ -1,4 +1,7 @@
-import { looplessSvrg, on, tabulate, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { looplessSvrg } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 const alike = (m: number, T: number) =>
   on(

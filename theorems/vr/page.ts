@@ -1,4 +1,6 @@
-import { on, page, pulledQuadratics, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { page } from 'boundlab/methods';
+import { pulledQuadratics } from 'boundlab/scenarios';
 
 const parabola = { spectrum: [1], tilt: [0], pull: [0] };
 const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });

@@ -1,4 +1,7 @@
-import { on, saga, tabulate, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { saga } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 const alike = (n: number) =>
   tiltedQuadratics({ curvatures: tabulate(n, () => [1]), tilts: tabulate(n, () => [0]), minimizer: [0], start: [1] });

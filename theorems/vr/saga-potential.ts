@@ -1,4 +1,7 @@
-import { on, rememberedQuadratics, sagaFromMemory, tabulate, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { sagaFromMemory } from 'boundlab/methods';
+import { rememberedQuadratics } from 'boundlab/scenarios';
 
 /** Two identical components with curvatures 1/10 and 1, and a table that was filled at x*. */
 const forgotten = (start: [flat: number, steep: number]) => {

@@ -1,4 +1,7 @@
-import { on, saga, tabulate, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { saga } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** n components with the minimizer 0, one row of curvatures each, from 1 in the first direction. */
 const quadratics = (curvatures: number[][]) => {

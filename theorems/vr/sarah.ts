@@ -1,4 +1,7 @@
-import { on, sarah, tabulate, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import { sarah } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 const parabolas = (curvatures: number[], h: number, m: number) =>
   on(

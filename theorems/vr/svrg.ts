@@ -1,4 +1,6 @@
-import { on, pulledQuadratics, svrg, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { svrg } from 'boundlab/methods';
+import { pulledQuadratics, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** A sum of parabolas with the minimizer 0, from 1. */
 const parabolas = (curvatures: readonly number[], at: { h: number; m: number }) =>

@@ -2,12 +2,15 @@ import { Finder } from '../../api/catalog/finder.js';
 import { indexed } from '../../api/catalog/indexed.js';
 import { plainText } from '../../api/catalog/plainText.js';
 import { library } from '../../api/handbook.js';
-import * as exported from '../../api/publicExports.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { SHAPES } from '../../diagnostics/schedules/shapes.js';
 import { functions } from '../../language/check/functions.js';
 import { letterOf, letters } from '../../language/check/symbolTable.js';
+import * as math from '../../math.js';
+import * as measures from '../../measures.js';
+import * as methods from '../../methods.js';
 import type { Scenario } from '../../problems/scenario.js';
+import * as scenarioExports from '../../scenarios.js';
 import { matrixWords } from '../../simulation/dense/matrixFunctions.js';
 import type { Measure } from '../../simulation/measure.js';
 import type { Method } from '../../simulation/method.js';
@@ -31,10 +34,11 @@ const KINDS = ['assumptions', 'methods', 'measures', 'scenarios', 'schedules', '
 /** Where each kind of word stands in a theorem. */
 const USE: Readonly<Record<LanguageWord['kind'], string>> = {
   assumptions: "assumes: ['convex', 'smooth(L)']",
-  methods: "method: gradientDescent({ eta: 'h/L' }), imported from 'boundlab'",
+  methods: "method: gradientDescent({ eta: 'h/L' }), imported from 'boundlab/methods'",
   measures: "claim: 'gap <= ...'; gap0 is its value at the start, gapPrev that one step before",
-  scenarios: "on(quadratic({ ... }), { eta: 0.1, T: 10 }), imported from 'boundlab'",
-  schedules: "method: gradientDescent({ eta: cosineDecay('c*D/G', { warmup: 0.1 }) }), imported from 'boundlab'",
+  scenarios: "on(quadratic({ ... }), { eta: 0.1, T: 10 }), imported from 'boundlab/scenarios'",
+  schedules:
+    "method: gradientDescent({ eta: cosineDecay('c*D/G', { warmup: 0.1 }) }), imported from 'boundlab/methods'",
   functions: "claim: 'gap <= D*G/sqrt(k + 1)'",
   symbols: 'letters that formulas know without a word; others need one in symbols',
 };
@@ -101,16 +105,18 @@ function all(): LanguageWord[] {
       means: definition,
     }),
   );
-  const leaves = Object.entries(exported).flatMap(([name, leaf]): LanguageWord[] => {
-    const { axis, satisfies, title } = leaf as unknown as Scenario;
-    const { symbol, dimension } = leaf as unknown as Measure;
-    const { parameters, init } = leaf as unknown as Method;
-    if (axis && satisfies) return [{ kind: 'scenarios', word: name, means: `${title}: ${satisfies.join(', ')}` }];
-    if (symbol && dimension) return [{ kind: 'measures', word: symbol, means: title, unit: dimension }];
-    if (!init || !parameters) return [];
-    const takes = Object.entries(parameters).map(([parameter, [, letter]]) => `${parameter} = ${letter}`);
-    return [{ kind: 'methods', word: name, means: takes.length > 0 ? `${title}: ${takes.join(', ')}` : title }];
-  });
+  const leaves = Object.entries({ ...scenarioExports, ...math, ...measures, ...methods }).flatMap(
+    ([name, leaf]): LanguageWord[] => {
+      const { axis, satisfies, title } = leaf as unknown as Scenario;
+      const { symbol, dimension } = leaf as unknown as Measure;
+      const { parameters, init } = leaf as unknown as Method;
+      if (axis && satisfies) return [{ kind: 'scenarios', word: name, means: `${title}: ${satisfies.join(', ')}` }];
+      if (symbol && dimension) return [{ kind: 'measures', word: symbol, means: title, unit: dimension }];
+      if (!init || !parameters) return [];
+      const takes = Object.entries(parameters).map(([parameter, [, letter]]) => `${parameter} = ${letter}`);
+      return [{ kind: 'methods', word: name, means: takes.length > 0 ? `${title}: ${takes.join(', ')}` : title }];
+    },
+  );
   const symbols = Object.entries(letters).map(([word, text]): LanguageWord => {
     const { words: means, unit } = letterOf(text);
     return { kind: 'symbols', word, means, unit };

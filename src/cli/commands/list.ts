@@ -70,15 +70,15 @@ async function fromFiles(args: readonly string[]): Promise<Listing> {
 
 /** Ids and patterns in the order of the handbook; anything else is words to look for. */
 function fromHandbook(args: readonly string[]): Listing {
-  const { theorems, unreadable } = handbook();
-  const known = [...theorems.map(({ id }) => id), ...Object.keys(unreadable)];
+  const { theorems } = handbook();
+  const known = theorems.map(({ id }) => id);
   const fitting = args.map((argument) => named(argument, known));
   const strange = args.find((argument, i) => fitting[i].length === 0 && isName(argument));
   if (strange !== undefined) throw nameless(strange, known);
   const entries = new Map(theorems.map((entry) => [entry.id, entry]));
   const listing = (ids: readonly string[]): Listing => ({
     entries: ids.flatMap((id) => entries.get(id) ?? []),
-    faults: ids.flatMap((id) => unreadable[id] ?? []),
+    faults: [],
   });
   if (fitting.every((ids) => ids.length > 0)) return listing(args.length > 0 ? [...new Set(fitting.flat())] : known);
   const query = args.join(' ');

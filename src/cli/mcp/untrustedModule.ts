@@ -7,20 +7,9 @@
 import { resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { transform } from 'sucrase';
-import * as scenarios from '../../../scenarios/index.generated.js';
-import * as theorems from '../../../theorems/index.generated.js';
 import { DefinitionError } from '../../common/errors.js';
-import * as root from '../../index.js';
-import { unparsed } from '../../library/loadTheorem.js';
-import * as functions from '../../problems/functions/index.generated.js';
-
-/** The modules that may be imported. None of them has access to files, processes or the network. */
-const MODULES = new Map<string, object>([
-  ['boundlab', root],
-  ['boundlab/theorems', theorems],
-  ['boundlab/scenarios', scenarios],
-  ['boundlab/pieces', functions],
-]);
+import { moduleError } from '../moduleError.js';
+import { PURE_MODULES } from '../pureModules.js';
 
 /**
  * Parses a module.
@@ -46,17 +35,17 @@ function compileModule(path: string, source: string): ReturnType<typeof compileF
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof RangeError)) throw error;
     const line = (error as { loc?: { line: number } }).loc?.line;
-    if (line === undefined) throw unparsed({ where: path, text: error.message });
-    throw unparsed({ where: `${path}:${line}`, text: error.message, line: source.split('\n')[line - 1] });
+    if (line === undefined) throw moduleError({ where: path, text: error.message });
+    throw moduleError({ where: `${path}:${line}`, text: error.message, line: source.split('\n')[line - 1] });
   }
 }
 
 function requireModule(specifier: string): object {
-  const module = MODULES.get(specifier);
+  const module = PURE_MODULES.get(specifier);
   if (!module)
     throw new DefinitionError({
       where: 'import',
-      expected: `one of the modules ${[...MODULES.keys()].join(', ')}`,
+      expected: `one of the modules ${[...PURE_MODULES.keys()].join(', ')}`,
       received: `"${specifier}"`,
       advice: 'A theorem sent to the server cannot read files or load other code.',
     });

@@ -1,4 +1,5 @@
-import { assumption, custom, gradientDescent, rule, theorem } from 'boundlab';
+import { assumption, custom, implication, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 
 // An assumption of your own, with a theorem that makes it. Check both with:  boundlab check ./my-bound.ts
 // Its worst case over all functions that satisfy it:                         boundlab worst-case ./my-bound.ts
@@ -15,7 +16,10 @@ export const myAssumption = assumption({
   interpolation: { source: 'taylor2017, Theorem 4' },
 
   // By what else it follows from: so the theorem is tried on every convex and smooth scenario there is. And what follows from it.
-  implies: [rule(['convex', 'smooth'], 'my-assumption', (_, [L]) => [L]), rule(['my-assumption'], 'convex', () => [])],
+  implies: [
+    implication(['convex', 'smooth'], 'my-assumption', (_, [L]) => [L]),
+    implication(['my-assumption'], 'convex', () => []),
+  ],
 });
 
 export default theorem({

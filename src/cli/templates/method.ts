@@ -1,4 +1,5 @@
-import { huber, method, on, theorem } from 'boundlab';
+import { method, on, theorem } from 'boundlab';
+import { huber } from 'boundlab/scenarios';
 
 // A method of your own, with a theorem that it is tried in. Check both with:  boundlab check ./my-bound.ts
 export const myMethod = method({

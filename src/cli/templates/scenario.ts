@@ -1,5 +1,6 @@
-import { list, positive, real, record, scenario } from 'boundlab';
-import { diagonalQuadratic } from 'boundlab/pieces';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic } from 'boundlab/functions';
+import { list, positive, real, record } from 'boundlab/scenarios';
 
 // A family of problems of your own. Check what it claims with:  boundlab check ./my-bound.ts
 // Try theorems on it, too, by naming them beside it:            boundlab check "gd/*" ./my-bound.ts

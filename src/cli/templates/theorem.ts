@@ -1,4 +1,6 @@
-import { gradientDescent, huber, on, quadratic, theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 /** The Huber function whose kink sits where the last step lands: the bound is attained there. */
 const kinked = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * h + 1), start: 1 }), { h, T });

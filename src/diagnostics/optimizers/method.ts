@@ -1,5 +1,5 @@
 /**
- * `boundlab/program`: somebody's real code as the method of a theorem.
+ * `boundlab/external`: somebody's real code as the method of a theorem.
  *
  * It is no word of 'boundlab', so that only a file can start a program: what is typed into the page, or sent by an assistant, can't
  * import this.

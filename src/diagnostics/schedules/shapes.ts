@@ -18,7 +18,7 @@ export interface ShapeOptions extends ScheduleEnds {
 
 interface Shape {
   readonly says: string;
-  /** What theorems import from 'boundlab' for it. */
+  /** What theorems import from 'boundlab/methods' for it. */
   readonly word: string;
   readonly takes: readonly (keyof ShapeOptions)[];
   /** The rate at step k of T, the peak being 1. */

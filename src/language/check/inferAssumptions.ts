@@ -190,7 +190,8 @@ function fileOf({
     return texts.length > 0 ? [`  ${field}: { ${texts.join(', ')} },`] : [];
   };
   return [
-    `import { ${name ? `${name}, ` : ''}theorem } from 'boundlab';`,
+    "import { theorem } from 'boundlab';",
+    ...(name ? [`import { ${name} } from 'boundlab/methods';`] : []),
     '',
     'export default theorem({',
     ...(title ? [`  title: ${quoted(title)},`] : []),

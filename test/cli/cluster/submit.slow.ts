@@ -40,7 +40,8 @@ function shell(folder: string, line: string, env: NodeJS.ProcessEnv = {}): Ended
 }
 
 /** A true bound with room to spare, which cells need. */
-const OWN = `import { gradientDescent, theorem } from 'boundlab';
+const OWN = `import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 export default theorem({
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: gradientDescent,

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
 const asked = (claim: string, parameters = "{ h: '(0, 1]', eta: 'h/L' }"): string =>
-  `import { gradientDescent, theorem } from 'boundlab';
+  `import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,

@@ -212,7 +212,8 @@ export default theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.
  *         first-order methods, 2017, Section 4.1 (conjecture)
  */
 const HIDDEN = `
-import { gradientDescent, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 export default theorem({
   title: 'gradient descent, 5 percent below its worst case',
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],

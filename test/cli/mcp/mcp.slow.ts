@@ -152,7 +152,7 @@ describe('boundlab mcp', () => {
     expect(textOf(await call(client, 'check', { theorem: text }))).toContain('Error: got nothing');
   });
 
-  it.each(["'node:fs'", "'/etc/hostname'", "'./package.json'", "'boundlab/vitest'", "'boundlab/program'"])(
+  it.each(["'node:fs'", "'/etc/hostname'", "'./package.json'", "'boundlab/vitest'", "'boundlab/external'"])(
     'reads no module %s for a text',
     async (module) => {
       const answer = await call(client, 'check', {

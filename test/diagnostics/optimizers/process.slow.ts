@@ -9,7 +9,7 @@ const ADAM = fileURLToPath(new URL('plainAdam.mjs', import.meta.url));
 describe('a program that hangs', () => {
   const command = `echo $$ > pid; exec "${process.execPath}" "${ADAM}" hangs`;
   const theorem = (options: string): string => `import { theorem } from 'boundlab';
-    import { program } from 'boundlab/program';
+    import { program } from 'boundlab/external';
     export default theorem({ assumes: ['convex', 'minimizer'], method: program(${JSON.stringify(command)}, {}, ${options}), claim: 'gap >= 0' });`;
 
   it.each([

@@ -21,8 +21,9 @@ export const NOISY = `assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer',
 /** What a command says of a theorem whose method is a program with the rate eta. */
 export function asked(command: readonly string[], code: string, fields: string): Promise<Ended> {
   const folder = emptyFolder();
-  const text = `import { gaussian, huber, on, quadratic, theorem } from 'boundlab';
-    import { program } from 'boundlab/program';
+  const text = `import { on, theorem } from 'boundlab';
+import { gaussian, huber, quadratic } from 'boundlab/scenarios';
+    import { program } from 'boundlab/external';
     export default theorem({ method: program(${JSON.stringify(code)}, { lr: 'eta' }), ${fields} });`;
   return boundlab([...command, writeText(folder, 'real.ts', text)], folder);
 }

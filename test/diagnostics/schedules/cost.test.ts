@@ -1,11 +1,12 @@
-import { gradientDescent, theorem } from 'boundlab';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { worstCase } from '../../../src/api/worstCase.js';
 import { InstanceError } from '../../../src/common/errors.js';
 import { mistuningCost, scheduleCost } from '../../../src/diagnostics/schedules/cost.js';
 import { learningRates, SHAPES } from '../../../src/diagnostics/schedules/shapes.js';
 import { bestScale, worstAfter } from '../../../src/diagnostics/schedules/worst.js';
-import { worstCase } from '../../../src/worstCaseApi.js';
 import { expectClose } from '../../support/expectClose.js';
 
 const schedules = (most: number) =>

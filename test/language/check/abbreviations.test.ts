@@ -1,5 +1,6 @@
+import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
-import { gradientDescent, theorem } from '../../../src/index.js';
+import { theorem } from '../../../src/index.js';
 import { claimText } from '../../../src/simulation/describe.js';
 
 const claimOf = (claim: string) =>

@@ -27,7 +27,7 @@ describe('completed', () => {
     const lines = completed({ method: 'y = x - eta*∇f(x)\n\nx+ = y', claim: 'gap <= Delta' });
     expect(lines.file).toContain("\n  method: ['y = x - eta*∇f(x)', 'x+ = y'],\n");
     const named = completed({ method: 'nesterov', claim: 'gap <= Delta' });
-    expect(named.file).toContain("import { nesterov, theorem } from 'boundlab';");
+    expect(named.file).toContain("import { theorem } from 'boundlab';\nimport { nesterov } from 'boundlab/methods';");
     expect(named.file).toContain('\n  method: nesterov,\n');
   });
 

@@ -1,5 +1,5 @@
+import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/api/publicExports.js';
 import { claimLatex, meaningsOf } from '../../../src/simulation/claimLatex.js';
 import { check } from '../../../src/testing/check.js';
 import { library } from '../../support/library.js';

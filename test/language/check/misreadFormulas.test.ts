@@ -1,7 +1,9 @@
 /** Formulas that were once misread: each gives the value computed by hand, or is refused with a hint. */
+
+import { on } from 'boundlab';
+import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check, run, worstCase } from '../../../src/api/handbook.js';
-import { on, quadratic } from '../../../src/api/publicExports.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import { assumption } from '../../../src/problems/assumption.js';

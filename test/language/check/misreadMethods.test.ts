@@ -1,5 +1,6 @@
 /** Checks that an update rule either produces the iterates that are computed by hand here, or is rejected with a hint. */
-import { on, quadratic, theorem, tiltedQuadratics } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check, run, worstCase } from '../../../src/api/handbook.js';
 import { BoundlabError } from '../../../src/common/errors.js';

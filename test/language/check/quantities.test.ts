@@ -1,6 +1,6 @@
+import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/handbook.js';
-import { theorem } from '../../../src/api/publicExports.js';
 
 describe('a number that the lines of a method set', () => {
   it('has the unit that the theorem tells of it', () => {

@@ -1,5 +1,5 @@
+import { theorem } from 'boundlab';
 import { expect, it } from 'vitest';
-import { theorem } from '../../../src/api/publicExports.js';
 
 it('a tolerance is refused beside an inequality, which it would not loosen', () => {
   const text = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', tolerance: 0.1 } as const;

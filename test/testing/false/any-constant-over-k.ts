@@ -1,4 +1,5 @@
-import { projectedSgd, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { projectedSgd } from 'boundlab/methods';
 
 /** Steps shorter than 1/(2 mu k) forget the start more slowly than 1/k. */
 export default theorem({

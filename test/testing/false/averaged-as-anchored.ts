@@ -1,4 +1,5 @@
-import { krasnoselskiiMann, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { krasnoselskiiMann } from 'boundlab/methods';
 
 /** The rate 1/k belongs to the Halpern iteration; averaging alone gives its root. */
 export default theorem({

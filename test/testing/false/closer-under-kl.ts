@@ -1,4 +1,5 @@
-import { gradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 
 /** A valley may lead around the minimum, however steep it is. */
 export default theorem({

@@ -1,4 +1,5 @@
-import { proximalGradient, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { proximalGradient } from 'boundlab/methods';
 
 /** The gradient of f does not vanish at x*, where that of h balances it. */
 export default theorem({

@@ -1,4 +1,5 @@
-import { compressedGradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { compressedGradientDescent } from 'boundlab/methods';
 
 /** Compression adds noise in proportion to the gradients of the workers. */
 export default theorem({

@@ -1,4 +1,5 @@
-import { randomCoordinateDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { randomCoordinateDescent } from 'boundlab/methods';
 
 /** The bound is that of convex functions: without the word nothing here is tried that is not. */
 export default theorem({

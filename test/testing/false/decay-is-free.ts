@@ -1,4 +1,5 @@
-import { decayedGradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { decayedGradientDescent } from 'boundlab/methods';
 
 /** Weights settle short of the minimizer, unless that is 0. */
 export default theorem({

@@ -1,4 +1,5 @@
-import { delayedGradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { delayedGradientDescent } from 'boundlab/methods';
 
 /** At steps of 1/L even a delay of two steps may diverge. */
 export default theorem({

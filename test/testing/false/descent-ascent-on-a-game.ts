@@ -1,4 +1,5 @@
-import { forwardStep, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { forwardStep } from 'boundlab/methods';
 
 /** What holds for gradients, that monotone and Lipschitz is cocoercive, holds for no game. */
 export default theorem({

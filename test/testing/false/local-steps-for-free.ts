@@ -1,4 +1,5 @@
-import { localGradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { localGradientDescent } from 'boundlab/methods';
 
 /** Between two rounds each worker drifts to a minimizer of its own. */
 export default theorem({

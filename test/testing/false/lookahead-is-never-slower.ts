@@ -1,4 +1,5 @@
-import { lookahead, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { lookahead } from 'boundlab/methods';
 
 /** A step back from each inner step is a shorter step. */
 export default theorem({

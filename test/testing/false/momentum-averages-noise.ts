@@ -1,4 +1,5 @@
-import { stochasticHeavyBall, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { stochasticHeavyBall } from 'boundlab/methods';
 
 /** Momentum makes the effective step 1/(1 - beta) times as long, and the noise floor with it. */
 export default theorem({

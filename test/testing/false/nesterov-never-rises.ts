@@ -1,4 +1,5 @@
-import { nesterov, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { nesterov } from 'boundlab/methods';
 
 /** Momentum overshoots: the loss goes up and down. */
 export default theorem({

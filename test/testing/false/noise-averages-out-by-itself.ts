@@ -1,4 +1,5 @@
-import { stochasticGradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
 
 /** With a constant step the last iterate keeps a floor. */
 export default theorem({

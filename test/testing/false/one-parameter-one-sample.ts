@@ -1,4 +1,5 @@
-import { experiment, mean, tabulate, theorem } from '../../../src/api/publicExports.js';
+import { experiment, theorem } from 'boundlab';
+import { mean, tabulate } from 'boundlab/math';
 
 /** A mean fitted to n signs, and its loss on new ones. */
 const fitted = experiment({

@@ -1,4 +1,5 @@
-import { randomReshuffling, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { randomReshuffling } from 'boundlab/methods';
 
 /** Within an epoch the steps go to different minimizers. */
 export default theorem({

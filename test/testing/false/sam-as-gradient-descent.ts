@@ -1,4 +1,5 @@
-import { sharpnessAwareMinimization, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { sharpnessAwareMinimization } from 'boundlab/methods';
 
 /** The gradient at the perturbed point does not vanish at the minimizer. */
 export default theorem({

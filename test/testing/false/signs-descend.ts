@@ -1,4 +1,5 @@
-import { signDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { signDescent } from 'boundlab/methods';
 
 /** Steps of one length go past the minimizer. */
 export default theorem({

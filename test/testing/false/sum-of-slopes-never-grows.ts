@@ -1,4 +1,5 @@
-import { gradientDescent, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { gradientDescent } from 'boundlab/methods';
 import { slopes } from '../slopes.js';
 
 /** Only the Euclidean norm of the gradient never grows: steps may turn it towards more coordinates. */

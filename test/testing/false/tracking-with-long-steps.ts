@@ -1,4 +1,5 @@
-import { gradientTracking, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { gradientTracking } from 'boundlab/methods';
 
 /** Nodes agree only if steps are short for the network. */
 export default theorem({

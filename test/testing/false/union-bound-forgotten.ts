@@ -1,4 +1,5 @@
-import { experiment, tabulate, theorem } from '../../../src/api/publicExports.js';
+import { experiment, theorem } from 'boundlab';
+import { tabulate } from 'boundlab/math';
 
 /** The best of m classifiers on n samples; all have an error of one half. */
 const chosen = experiment({

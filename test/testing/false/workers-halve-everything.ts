@@ -1,4 +1,5 @@
-import { minibatchSgd, theorem } from '../../../src/api/publicExports.js';
+import { theorem } from 'boundlab';
+import { minibatchSgd } from 'boundlab/methods';
 
 /** Workers average the noise, not the distance of the start. */
 export default theorem({

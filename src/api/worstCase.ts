@@ -1,34 +1,34 @@
-/** Exact worst cases as a library: `boundlab/worst-case`. Theorems are given as such, or by their ids in the handbook. */
+/** Exact worst cases and their certificates. Theorems are given as such, or by their ids in the handbook. */
 
-import { library, subjectOf, type UserDefinitions } from './api/handbook.js';
-import { extensionOf } from './common/lazy.js';
-import type { Answer } from './inference/answer.js';
-import { type AnswerOptions, answersTo } from './inference/answers.js';
-import type { Certificate } from './pep/certificate/certificate.js';
-import { type Certified, certify as certifyIn } from './pep/certificate/certify.js';
-import { recheck, type VerificationResult } from './pep/certificate/recheck.js';
-import { pose } from './pep/formulate.js';
-import { toSdpa as writeSdpa } from './pep/gram/sdpa.js';
-import { type Minimized, minimize as minimizeIn } from './pep/minimize.js';
-import type { WorstCaseQuery } from './pep/query/query.js';
-import { answer } from './pep/worstCase.js';
-import { subject } from './simulation/experiment.js';
-import type { Theorem } from './simulation/theorem.js';
+import { extensionOf } from '../common/lazy.js';
+import type { Answer } from '../inference/answer.js';
+import { type AnswerOptions, answersTo } from '../inference/answers.js';
+import type { Certificate } from '../pep/certificate/certificate.js';
+import { type Certified, certify as certifyIn } from '../pep/certificate/certify.js';
+import { recheck, type VerificationResult } from '../pep/certificate/recheck.js';
+import { pose } from '../pep/formulate.js';
+import { toSdpa as writeSdpa } from '../pep/gram/sdpa.js';
+import { type Minimized, minimize as minimizeIn } from '../pep/minimize.js';
+import type { WorstCaseQuery } from '../pep/query/query.js';
+import { answer } from '../pep/worstCase.js';
+import { subject } from '../simulation/experiment.js';
+import type { Theorem } from '../simulation/theorem.js';
+import { library, subjectOf, type UserDefinitions } from './handbook.js';
 
-export { type UserDefinitions, worstCase } from './api/handbook.js';
-export { InstanceError, UnsupportedError } from './common/errors.js';
-export type { Answer } from './inference/answer.js';
-export type { AnswerOptions } from './inference/answers.js';
-export type { BoundComparison } from './pep/certificate/bound.js';
-export { type Certificate, MalformedCertificate } from './pep/certificate/certificate.js';
-export type { Certified } from './pep/certificate/certify.js';
-export type { VerificationResult } from './pep/certificate/recheck.js';
-export type { Minimized } from './pep/minimize.js';
-export type { WorstCaseQuery } from './pep/query/query.js';
-export type { Draw, Symbols } from './pep/query/symbols.js';
-export type { WorstCase, WorstCaseOptions } from './pep/worstCase.js';
-export type { OracleQuery, WorstPoints } from './pep/worstCaseFunction/coordinates.js';
-export type { WorstFunction } from './pep/worstCaseFunction/worstFunction.js';
+export { InstanceError, UnsupportedError } from '../common/errors.js';
+export type { Answer } from '../inference/answer.js';
+export type { AnswerOptions } from '../inference/answers.js';
+export type { BoundComparison } from '../pep/certificate/bound.js';
+export { type Certificate, MalformedCertificate } from '../pep/certificate/certificate.js';
+export type { Certified } from '../pep/certificate/certify.js';
+export type { VerificationResult } from '../pep/certificate/recheck.js';
+export type { Minimized } from '../pep/minimize.js';
+export type { WorstCaseQuery } from '../pep/query/query.js';
+export type { Draw, Symbols } from '../pep/query/symbols.js';
+export type { WorstCase, WorstCaseOptions } from '../pep/worstCase.js';
+export type { OracleQuery, WorstPoints } from '../pep/worstCaseFunction/coordinates.js';
+export type { WorstFunction } from '../pep/worstCaseFunction/worstFunction.js';
+export { type UserDefinitions, worstCase } from './handbook.js';
 
 /**
  * An upper bound of a worst case that is verified in exact rational arithmetic, or why there is none.

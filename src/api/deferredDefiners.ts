@@ -1,0 +1,14 @@
+/**
+ * The module that `import ... from 'boundlab'` means in the handbook's own files (see theorems/tsconfig.json).
+ *
+ * Its `theorem` postpones parsing until the theorem is first used, so that a command on one theorem does not parse all of them.
+ */
+import { theorem as parseTheorem } from '../language/check/theorem.js';
+import type { DeferredTheorem } from '../library/loadTheorem.js';
+
+export * from './definers.js';
+
+export const theorem =
+  (spec: Parameters<typeof parseTheorem>[0]): DeferredTheorem =>
+  () =>
+    parseTheorem(spec);

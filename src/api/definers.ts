@@ -1,0 +1,10 @@
+/** The functions that define theorems and their parts. The root of the package exports all of them. */
+export { custom } from '../language/check/customAssumption.js';
+export { on } from '../language/check/testCase.js';
+export { theorem } from '../language/check/theorem.js';
+export { experiment } from '../library/experiments/experiment.js';
+export { type Assumption, assumption } from '../problems/assumption.js';
+export { implication } from '../problems/facts.js';
+export { compressor, network, noise, type Scenario, type ScenarioInstance, scenario } from '../problems/scenario.js';
+export { type Measure, measure } from '../simulation/measure.js';
+export { type Method, method } from '../simulation/method.js';

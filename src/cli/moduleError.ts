@@ -1,0 +1,31 @@
+/** Describes a user's module that does not parse. */
+import { DefinitionError } from '../common/errors.js';
+
+/** A message of the parser or the bundler. */
+interface ParseMessage {
+  /** The file, with line and column if they are known. */
+  readonly where: string;
+  readonly text: string;
+  /** The text of the offending line. */
+  readonly line?: string;
+  readonly hint?: string;
+}
+
+/** Builds the error for a syntax error or a missing import. */
+export function moduleError({ where, text, line, hint }: ParseMessage): DefinitionError {
+  const [, missing] = /^No matching export in .* for import "(\w+)"/.exec(text) ?? [];
+  const [, meant] = /^Did you mean to import "(\w+)"/.exec(hint ?? '') ?? [];
+  if (missing !== undefined && missing !== 'default')
+    return new DefinitionError({
+      where,
+      expected: 'names that the imported module has',
+      received: `"${missing}"`,
+      advice: meant && `Did you mean "${meant}"?`,
+    });
+  return new DefinitionError({
+    where,
+    expected: 'a module that parses and finds its imports',
+    received: text.replace(/\.$/, ''),
+    advice: line && `In: ${line.trim()}`,
+  });
+}

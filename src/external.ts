@@ -1,0 +1,2 @@
+/** `boundlab/external`: runs an optimizer from another program as the method of a theorem. It needs Node. */
+export * from './diagnostics/optimizers/method.js';

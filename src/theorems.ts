@@ -1,0 +1,2 @@
+/** `boundlab/theorems`: the theorems of the handbook, by id. */
+export { theorems } from '../theorems/index.generated.js';
