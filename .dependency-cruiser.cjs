@@ -23,22 +23,30 @@ const before = (layer) => LAYERS.slice(0, LAYERS.indexOf(layer));
 const after = (layer) => LAYERS.slice(LAYERS.indexOf(layer) + 1);
 const forbid = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 
-const ENTRY_POINTS = '^src/[^/]+$';
+const oneOf = (files) => `^src/(${files.join('|')})$`;
+
+/**
+ * The imports that run against the order of the folders, by importing file. They exist because the language front end builds
+ * runnable objects directly; a typed intermediate representation will remove them. A test keeps the list from growing.
+ */
+const EXCEPTIONS = require('./src/build/importExceptions.json');
+
+const layerOrder = (later, from, allowed = []) =>
+  forbid('layer-order', 'A folder imports only from the folders before it.', from, {
+    path: `${folders([...later, 'build'])}${later.length > 0 ? '|^src/[^/]+$' : ''}`,
+    pathNot: oneOf(allowed),
+  });
+
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
 module.exports = {
   forbidden: [
     ...LAYERS.map((layer) =>
-      forbid(
-        'layer-order',
-        'A folder imports only from the folders before it.',
-        { path: folders([layer]) },
-        {
-          path: `${folders([...after(layer), 'build'])}|${ENTRY_POINTS}`,
-          pathNot: layer === 'cli' ? ENTRY_POINTS : '^$',
-        },
-      ),
+      layerOrder(after(layer), { path: folders([layer]), pathNot: oneOf(Object.keys(EXCEPTIONS)) }),
+    ),
+    ...Object.entries(EXCEPTIONS).map(([file, allowed]) =>
+      layerOrder(after(file.split('/')[0]), { path: oneOf([file]) }, allowed),
     ),
     forbid(
       'engines-receive-the-handbook',

@@ -35,8 +35,8 @@ describe('what happens without a part', () => {
   });
 
   it('is told what may change by the compiler', () => {
-    const but = { factr: 3 };
     // @ts-expect-error: the experiment has no such variant
+    const but = { factr: 3 };
     const make = () =>
       theorem({ ...statement, without: { it: { variant: but, counterexample: doubled({ x: 1 }), reason: '' } } });
     expect(make).toBeTypeOf('function');

@@ -1,0 +1,20 @@
+/** The last argument of every use case: how a caller follows and cancels long work. */
+
+export interface Progress {
+  /** The current step in a few words, such as 'random tests' or 'solving the PEP at k = 5'. */
+  readonly message: string;
+}
+
+export interface Control {
+  readonly onProgress?: (progress: Progress) => void;
+  /** An AbortSignal. Use cases are synchronous, and test it whenever they report progress. */
+  readonly signal?: { throwIfAborted(): void };
+}
+
+/** Returns a function that reports a step to the caller, and throws the signal's reason if the caller has cancelled. */
+export function reporter({ onProgress, signal }: Control = {}): (message: string) => void {
+  return (message) => {
+    signal?.throwIfAborted();
+    onProgress?.({ message });
+  };
+}
