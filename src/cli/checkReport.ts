@@ -1,4 +1,4 @@
-/** Prints the results of `check` and `merge`, and computes their exit status. */
+/** Prints the results of `check` and `cluster merge`, and computes their exit status. */
 
 import { type ExplanationOptions, explainVerdict, verdictStatus } from '../api/format/explain.js';
 import { formatCount, joinSections, plural } from '../api/format/layout.js';
@@ -27,11 +27,11 @@ const MAX_DETAILED = 3;
 /** Writes reports where they are wanted: on stdout as lines of JSON or as text, faults on stderr, JUnit into its file. */
 export function writeReports(
   reports: readonly Report[],
-  options: { readonly json?: boolean; readonly junit?: string; readonly timeless?: boolean },
+  options: { readonly json?: boolean; readonly junit?: string; readonly timings?: boolean },
   text: () => string,
 ): void {
   if (options.json)
-    for (const report of reports) stdout().write(`${JSON.stringify(jsonOf(report, options.timeless))}\n`);
+    for (const report of reports) stdout().write(`${JSON.stringify(jsonOf(report, options.timings))}\n`);
   else stdout().write(`${text()}\n`);
   for (const report of reports) if ('fault' in report) stderr().write(`${faultText(report.id, report.fault)}\n`);
   if (options.junit) writeWhole(options.junit, junit(reports));
@@ -44,8 +44,8 @@ export interface CheckError {
   readonly error: string;
 }
 
-function jsonOf(report: Report, timeless = false): Verdict | CheckError {
-  if ('verdict' in report) return timeless ? { ...report.verdict, seconds: 0 } : report.verdict;
+function jsonOf(report: Report, timings = true): Verdict | CheckError {
+  if ('verdict' in report) return timings ? report.verdict : { ...report.verdict, seconds: 0 };
   return { schema: 'boundlab/error@1', id: report.id, error: report.fault.message };
 }
 

@@ -7,10 +7,10 @@ import { isCodeFile, UsageError } from './usage.js';
 import { bundleText, type InlineTheorem, type UserFile } from './userFile.js';
 
 /** Options that make a theorem of a method, in the place of a file. */
-export interface SaidOptions extends Pick<SaidTheorem, 'parameters'> {
+export interface SaidOptions {
+  readonly range?: SaidTheorem['parameters'];
   readonly assume?: readonly string[];
-  /** What is claimed; of a theorem by its id, which of its claims. */
-  readonly claim?: string | number;
+  readonly claim?: string;
   readonly set?: Readonly<Record<string, number | '?'>>;
 }
 
@@ -32,14 +32,14 @@ const PATH = './my-bound.ts';
  */
 export async function withSaid<T extends SaidOptions>(
   args: readonly string[],
-  { assume, parameters, claim, ...others }: T,
+  { assume, range: parameters, claim, ...others }: T,
   reportsInferred = false,
 ): Promise<{ args: string[]; options: object }> {
-  if (typeof claim !== 'string')
+  if (claim === undefined)
     throw new UsageError({
-      where: assume ? '--assume' : '--parameters',
+      where: assume ? '--assume' : '--range',
       expected: '--claim beside it, with what is claimed',
-      received: claim === undefined ? 'none' : String(claim),
+      received: 'none',
     });
   const method = methodAmong(args);
   const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim }, others.set);
@@ -77,7 +77,7 @@ function lineOf({ assumes = [], method, parameters = {}, claim }: SaidTheorem): 
   return [
     quoted(method),
     ...(assumes.length > 0 ? ['--assume', ...assumes.map(quoted)] : []),
-    ...(rules.length > 0 ? ['--parameters', ...rules.map(quoted)] : []),
+    ...(rules.length > 0 ? ['--range', ...rules.map(quoted)] : []),
     '--claim',
     quoted(claim),
   ].join(' ');

@@ -1,7 +1,10 @@
+/** Defines the options of the command line and parses their values. */
+
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
 import { shown } from '../common/errors.js';
 import { LEVELS, type Level } from '../simulation/effort.js';
+import { renameHint } from './renamed.js';
 import { UsageError } from './usage.js';
 
 /** One part of several, counted from 1. */
@@ -35,13 +38,13 @@ function positive(flag: string, most = Number.POSITIVE_INFINITY): (text: string)
   };
 }
 
-function part(flag: string): (text: string) => number {
+function fraction(flag: string): (text: string) => number {
   return positive(flag, 1);
 }
 
 function level(text: string): Level {
   if (Object.hasOwn(LEVELS, text)) return text as Level;
-  throw rejected('--level', Object.keys(LEVELS).join(', '), shown(text));
+  throw rejected('--level', Object.keys(LEVELS).join(', '), shown(text), renameHint(`--level ${text}`));
 }
 
 function shard(text: string): Shard {
@@ -73,7 +76,7 @@ function assignments<T>(
 ): (text: string) => Record<string, T> {
   const all: Record<string, T> = {};
   return (text) => {
-    const [, name, written = ''] = /^([A-Za-z]\w*)\s*=(.+)$/.exec(text) ?? [];
+    const [, name, written = ''] = /^(\p{L}[\p{L}\p{N}_]*)\s*=(.+)$/u.exec(text) ?? [];
     const value = written.trim() ? read(written.trim()) : undefined;
     if (value === undefined) throw rejected(flag, expected, shown(text));
     if (Object.hasOwn(all, name)) throw rejected(flag, `one value of ${name}`, `${all[name]} and ${written}`);
@@ -84,173 +87,224 @@ function assignments<T>(
 
 const finite = (text: string): number | undefined => (Number.isFinite(Number(text)) ? Number(text) : undefined);
 
-/** '0', or what is claimed of a method: 'gap <= L*D^2/2'. */
-const claimed = (text: string): string | number => (/[<>=≤≥\\]|->|→/.test(text) ? text : whole('--claim', 0)(text));
+/** Rejects a number, which `--claim` used to accept as an index. */
+function formula(text: string): string {
+  if (!/^\d+$/.test(text)) return text;
+  throw rejected('--claim', 'a formula', text, `Did you mean --claim-index ${text}?`);
+}
 
-const option = <T>(flags: string, says: string, parse: (text: string) => T): Option =>
-  new Option(flags, says).argParser(parse);
+const option = <T>(flags: string, description: string, parse: (text: string) => T): Option =>
+  new Option(flags, description).argParser(parse);
 
-/** Every option by its name; a command takes those it needs. */
+/** Options of `check` that do not apply to the long search of `--budget` and `--evaluations`. */
+const NOT_FOR_SEARCH = ['level', 'seeds', 'randomSeeds', 'runs', 'junit', 'quick', 'verbose'];
+
+/** All options. A flag has several entries if its default or its help text depends on the command. */
 export const OPTIONS = {
   json: () => new Option('--json', 'Print one line of JSON for each result'),
+  quiet: () => new Option('--quiet', 'Do not print progress'),
+  verbose: () =>
+    new Option('--verbose', 'Print one row per theorem in the summary of more than 3 theorems').conflicts(['json']),
+  listScenarios: () => new Option('--verbose', 'List the scenarios that the theorem is tested on').conflicts(['json']),
   seed: () => option('--seed <n>', 'Use this random seed', whole('--seed', 0)).default(1),
-  fresh: () =>
-    option('--fresh <n>', 'Repeat with n random seeds and list the unexpected results', whole('--fresh', 1)).conflicts([
-      'seed',
-      'seeds',
-      'out',
-      'json',
-      'junit',
-    ]),
+  workers: () =>
+    option('--workers <n>', 'Use n threads', whole('--workers', 1)).default(availableParallelism(), 'all cores'),
+  shard: () => option('--shard <i/n>', 'Do only the i-th of n parts of the work', shard),
+  junit: () => new Option('--junit <file>', 'Write a JUnit report'),
+  plot: () => new Option('--plot <file>', 'Write a plot as a page (.html) or an image (.png, .svg)'),
+  timeout: () =>
+    option('--timeout <seconds>', 'Limit the time for one answer, in seconds', positive('--timeout')).default(120),
+
+  // A theorem on the command line
+  assume: () =>
+    new Option('--assume <properties...>', 'State the assumptions for an update rule, as in convex "|∇f(x)| <= G"'),
+  range: () =>
+    option(
+      '--range <name=interval...>',
+      'Give parameter ranges for an update rule, as in "eta=(0, 1/L]"',
+      assignments('--range', 'NAME=RANGE, such as "eta=(0, 1/L]"', (text) => text),
+    ),
+  claim: () =>
+    option('--claim <formula>', 'State the claim about an update rule, as in "f(x) - f* <= L*D^2/2"', formula),
+  claimIndex: () =>
+    option('--claim-index <i>', 'Select one claim of the theorem; the first has index 0', whole('--claim-index', 0)),
+  set: () =>
+    option(
+      '--set <name=value...>',
+      'Fix the values of parameters or constants, as in eta=0.5',
+      assignments('--set', 'NAME=VALUE with a number, such as eta=0.5', finite),
+    ),
+
+  // check
+  level: () =>
+    option('--level <level>', 'Set the effort: default, full (adds certificates) or deep', level).default('default'),
+  quick: () => new Option('--quick', 'Skip the long counterexample search that theorems outside the handbook get'),
+  budget: () =>
+    option(
+      '--budget <seconds>',
+      'Run only the adversarial search, on one theorem, for this many seconds',
+      positive('--budget'),
+    ).conflicts([...NOT_FOR_SEARCH, 'out', 'evaluations']),
+  evaluations: () =>
+    option(
+      '--evaluations <n>',
+      'Like --budget, but evaluate n test cases, so that the result is reproducible',
+      whole('--evaluations', 1),
+    ).conflicts(NOT_FOR_SEARCH),
   seeds: () =>
     option(
       '--seeds <n>',
       'Repeat with n consecutive seeds, starting at --seed, and list the unexpected results',
       whole('--seeds', 1),
     ).conflicts(['json', 'junit']),
-  level: () =>
-    option('--level <level>', 'Set the effort: quick, full (adds certificates) or deep', level).default('quick'),
-  runs: () => option('--runs <n>', 'Limit the number of sampled runs', whole('--runs', 1)),
-  workers: () =>
-    option('--workers <n>', 'Use n threads', whole('--workers', 1)).default(availableParallelism(), 'all cores'),
-  oneThread: () =>
-    option('--workers <n>', 'taken as by check, without effect: one point is one thread', whole('--workers', 1)),
-  cells: () =>
+  randomSeeds: () =>
     option(
-      '--cells <n>',
-      'cover the region by cells, where no formula is known: in so many parts, which shards share',
-      whole('--cells', 1),
+      '--random-seeds <n>',
+      'Repeat with n random seeds and list the unexpected results',
+      whole('--random-seeds', 1),
+    ).conflicts(['seed', 'seeds', 'out', 'json', 'junit']),
+  runs: () => option('--runs <n>', 'Limit the number of sampled runs', whole('--runs', 1)),
+  alpha: () =>
+    option(
+      '--alpha <p>',
+      'Limit the family-wise false-positive probability of the statistical tests (default: 1e-6)',
+      fraction('--alpha'),
     ),
-  rounds: () => option('--shard <i/n>', 'only every n-th round, from the i-th on', shard),
-  shard: () => option('--shard <i/n>', 'Do only the i-th of n parts of the work', shard),
   out: () =>
     new Option(
       '--out <dir>',
       'Save results and counterexamples in this folder; the same command resumes an interrupted run',
     ),
-  proof: () =>
-    new Option('--out <file>', 'write the proof as a file that verify-certificate checks; of several, a folder'),
-  page: () => new Option('--out <file>', 'the page').default('handbook.html'),
-  site: () => new Option('--site <dir>', 'pages for a web server, in the place of one file').conflicts(['out']),
-  url: () => new Option('--url <address>', 'with --site: where it will stand; adds a site map'),
-  timeless: () => new Option('--timeless', 'With --json, set all timings to 0 so that the output is reproducible'),
-  junit: () => new Option('--junit <file>', 'Write a JUnit report'),
-  known: () => new Option('--known', 'Skip the long counterexample search that theorems outside the handbook get'),
-  falseAlarm: () =>
+  noTimings: () => new Option('--no-timings', 'With --json, set all timings to 0 so that the output is reproducible'),
+
+  // run
+  scenario: () => new Option('--scenario <name>', 'Use this scenario (default: drawn from those that apply)'),
+  instance: () => option('--instance <json>', 'Use this problem instance (default: drawn)', json('--instance')),
+  steps: () => option('--steps <n>', 'Set the number of iterations', whole('--steps', 0)),
+  ignoreAssumptions: () => new Option('--ignore-assumptions', "Run even if the theorem's conditions are not met"),
+  parquet: () => new Option('--parquet <file>', 'Write every iteration of every run as a Parquet file'),
+  // Accepted without effect, so that a script can pass the same options to `check` and `run`.
+  unusedWorkers: () => option('--workers <n>', '', whole('--workers', 1)).hideHelp(),
+  unusedQuiet: () => new Option('--quiet').hideHelp(),
+  unusedAlpha: () => option('--alpha <p>', '', fraction('--alpha')).hideHelp(),
+
+  // worst-case
+  tolerance: () =>
     option(
-      '--false-alarm <p>',
-      'Limit the probability that the statistical tests reject any true claim (default: 1e-6)',
-      positive('--false-alarm', 1),
+      '--tolerance <rel>',
+      'Set the relative accuracy of the value, from 1e-10 to 1e-4 (default: 1e-8)',
+      fraction('--tolerance'),
     ),
-  counts: () => new Option('--counts', 'only how much is known of how many, as a table').conflicts(['json']),
-  survey: () =>
-    new Option('--survey <work>', 'list the theorems for a survey: wang2025 or sun2019').conflicts(['counts']),
-  verbose: () =>
-    new Option('--verbose', 'Print one row per theorem in the summary of more than 3 theorems').conflicts(['json']),
-  quiet: () => new Option('--quiet', 'Do not print progress'),
-  noProgress: () => new Option('--quiet', 'taken as by check, without effect: there is no progress to tell'),
-  noAlarm: () =>
-    option(
-      '--false-alarm <p>',
-      'taken as by check, without effect: nothing is judged by samples',
-      positive('--false-alarm', 1),
-    ),
-  budget: () => option('--budget <seconds>', 'search for so long', positive('--budget')).conflicts(['out', 'runs']),
-  instance: () => option('--instance <json>', 'the instance', json('--instance')),
-  params: () => option('--params <json>', 'values of the parameters', json('--params')),
-  scenario: () => new Option('--scenario <name>', 'one of the scenarios that fit'),
-  horizon: () => option('--horizon <n>', 'steps', whole('--horizon', 0)),
-  claim: () => option('--claim <i>', 'index of the claim', whole('--claim', 0)),
-  claimed: () =>
-    option('--claim <claim>', 'index of the claim; after a method, what is claimed: "gap <= L*D^2/2"', claimed),
-  claimOfMethod: () =>
-    new Option('--claim <claim>', 'State the claim about an update rule, as in "f(x) - f* <= L*D^2/2"'),
-  assume: () =>
-    new Option('--assume <properties...>', 'State the assumptions for an update rule, as in convex "|∇f(x)| <= G"'),
-  parameters: () =>
-    option(
-      '--parameters <name=range...>',
-      'Give parameter ranges for an update rule, as in "eta=(0, 1/L]"',
-      assignments('--parameters', 'NAME=RANGE, such as "eta=(0, 1/L]"', (text) => text),
-    ),
-  set: () =>
-    option(
-      '--set <name=value...>',
-      'values of constants and parameters',
-      assignments('--set', 'NAME=VALUE with a number, such as eta=0.5', finite),
-    ),
-  plot: () => new Option('--plot <file>', 'draw the claims: a page (.html) or a picture (.png, .svg)'),
-  parquet: () => new Option('--parquet <file>', 'write every row of every run as Parquet'),
-  certify: () => new Option('--certify [file]', 'prove it in exact arithmetic, and write the certificate'),
-  accuracy: () =>
-    option('--accuracy <part>', 'how wide the bracket may be, 1e-10 to 1e-4; else 1e-8', part('--accuracy')),
-  valueOnly: () => new Option('--value-only', 'make no worst function'),
-  lowDimension: () => new Option('--low-dimension', 'look for a worst case in few dimensions, and print its points'),
-  export: () => new Option('--export <file>', 'write the program for other solvers (.dat-s)'),
+  valueOnly: () => new Option('--value-only', 'Do not construct a worst-case function'),
+  lowDimension: () => new Option('--low-dimension', 'Search for a worst case in few dimensions and print its points'),
+  certify: () => new Option('--certify [file]', 'Verify the upper bound in exact arithmetic and write the certificate'),
+  export: () => new Option('--export <file>', 'Write the semidefinite program in SDPA format (.dat-s)'),
+
+  // ask
   setOrAsk: () =>
     option(
       '--set <name=value...>',
-      'values of constants and parameters; ? for the best one',
+      'Fix the values of parameters or constants; eta=? asks for the best value',
       assignments('--set', 'NAME=VALUE with a number or a ?, such as eta=0.5', (text) =>
         text === '?' ? text : finite(text),
       ),
     ),
-  steps: () =>
+  maxSteps: () =>
     option(
       '--steps <n>',
-      'length of a named schedule (default: 1000), or of the run, where its log does not say it',
-      whole('--steps', 1, 1e7),
-    ),
-  column: () => new Option('--column <name>', 'which rates of a log to judge: their name, or part of it'),
-  warmup: () => option('--warmup <part>', 'part of the run with rising rates', part('--warmup')),
-  cooldown: () =>
-    option('--cooldown <part>', 'part of the run that wsd decays over (default: 0.2)', part('--cooldown')),
-  floor: () => option('--floor <part>', 'part of the peak that a decay ends at', part('--floor')),
-  power: () => option('--power <p>', 'of polynomial decay (default: 2)', positive('--power')),
-  drawn: () => new Option('--plot <file>', 'draw the schedule: a page (.html) or a picture (.png, .svg)'),
-  longest: () =>
-    option(
-      '--steps <n>',
-      'the most steps of a schedule (default: 5), or of several constants (8)',
+      'Set the largest number of iterations (default: 5 for a schedule, 8 for several constants)',
       whole('--steps', 1),
     ),
-  worstCases: () => new Option('--out <dir>', 'keep each worst case there as it comes; the same command resumes'),
-  unproved: () => new Option('--no-proof', 'do not look for a proof of what is found'),
-  writeAnswer: () => new Option('--write', "put what is found, and its proof, into the theorem's file"),
-  write: () => new Option('--write', "put the proof into the theorem's file"),
-  latex: () => new Option('--latex', 'write the whole argument for a paper'),
-  lean: () => new Option('--lean <file>', 'write the proof for Lean, which checks it down to the definitions'),
-  shards: () => option('--shards <n>', 'parts that run side by side', whole('--shards', 1)).makeOptionMandatory(),
-  kept: () =>
-    new Option('--out <dir>', 'folder for the results, which all machines see (default: boundlab-check, ...)'),
-  cpus: () => option('--cpus <n>', 'of each part', whole('--cpus', 1)).default(1),
-  partMemory: () => new Option('--memory <size>', 'of each part, such as 4G'),
-  atOnce: () => option('--at-once <n>', 'parts that run at the same time, at most', whole('--at-once', 1)),
-  partition: () => new Option('--partition <name>', 'of the Slurm cluster'),
-  time: () => new Option('--time <limit>', 'longest time of a part, as Slurm writes it: 30, 2:00:00'),
-  wait: () => new Option('--wait', 'stay until all is done, then report'),
-  dryRun: () => new Option('--dry-run', 'print what would be submitted'),
-  kubernetes: () => new Option('--kubernetes', 'as indexed Jobs, by kubectl'),
-  image: () => new Option('--image <name>', 'container image for Kubernetes, with boundlab in its path'),
-  volume: () => new Option('--volume <claim>', 'persistent volume claim with your files, for Kubernetes'),
-  seconds: () => option('--seconds <n>', 'most time for one answer', positive('--seconds')).default(120),
-  as: () => new Option('--as <name>', 'the optimizer that it should be, such as adam'),
+  worstCaseFolder: () =>
+    new Option('--out <dir>', 'Save each worst case in this folder; the same command resumes an interrupted run'),
+  noProof: () => new Option('--no-proof', 'Do not search for a proof of the answer'),
+  writeAnswer: () => new Option('--write', "Write the answer and its proof into the theorem's file"),
+
+  // prove
+  write: () => new Option('--write', "Write the proof into the theorem's file"),
+  latex: () => new Option('--latex', 'Print the complete proof in LaTeX'),
+  lean: () => new Option('--lean <file>', 'Export the proof to Lean 4'),
+  proofFile: () =>
+    new Option('--out <file>', 'Write a proof file for `boundlab verify`; for several theorems, give a folder'),
+  subdivide: () =>
+    option(
+      '--subdivide <n>',
+      'Split the parameter region into n parts and prove each with numerical coefficients',
+      whole('--subdivide', 1),
+    ),
+
+  // list, builtins
+  counts: () => new Option('--counts', 'Print the number of theorems with each kind of evidence').conflicts(['json']),
+  survey: () =>
+    new Option('--survey <name>', 'List the theorems for a survey: wang2025 or sun2019').conflicts(['counts']),
+  scenarios: () =>
+    new Option('--scenarios', 'List, for each assumption, the scenarios that satisfy it and no stronger one'),
+
+  // schedule, optimizer
+  scheduleSteps: () =>
+    option(
+      '--steps <n>',
+      'Set the number of iterations (default: the length of a log, otherwise 1000)',
+      whole('--steps', 1, 1e7),
+    ),
+  column: () => new Option('--column <name>', 'Select the learning rates of a log by their name, or a part of it'),
+  warmup: () =>
+    option('--warmup <fraction>', 'Warm up linearly for this fraction of the run (default: 0)', fraction('--warmup')),
+  cooldown: () =>
+    option(
+      '--cooldown <fraction>',
+      'For wsd, decay for this fraction of the run (default: 0.2)',
+      fraction('--cooldown'),
+    ),
+  finalLrFraction: () =>
+    option(
+      '--final-lr-fraction <fraction>',
+      'Decay to this fraction of the peak learning rate (default: 0)',
+      fraction('--final-lr-fraction'),
+    ),
+  power: () => option('--power <p>', 'Set the exponent of polynomial decay (default: 2)', positive('--power')),
+  python: () =>
+    new Option('--python <path>', 'Use this Python interpreter (default: $BOUNDLAB_PYTHON, otherwise python3)'),
+  as: () => new Option('--as <name>', 'Compare with this optimizer, such as adam (default: identify it)'),
   program: () =>
-    new Option('--program <command>', 'a program in any language, which reads "start 1 -2" and "step 0.3 0.1"'),
-  python: () => new Option('--python <path>', 'the Python that has the library; else BOUNDLAB_PYTHON, or python3'),
+    new Option('--program <command>', 'Test a program that reads lines such as "start 1 -2" and "step 0.3 0.1"'),
   schedule: () =>
     new Option(
       '--schedule <expression>',
-      'the scheduler whose rates it should have: "torch.optim.lr_scheduler.LinearLR(optimizer)"',
+      'Expect the learning rates of this scheduler, as in "torch.optim.lr_scheduler.LinearLR(optimizer)"',
     ),
-  record: () => new Option('--record <file>', 'add what it did to a file'),
-  recorded: () => new Option('--recorded <file>', 'judge what is in such a file, without the optimizers'),
-  memory: () => option('--memory <mb>', 'most memory for one answer', whole('--memory', 200)).default(1000),
-  outside: () => new Option('--outside', 'also where the theorem does not speak'),
-} as const;
+  trainingSteps: () =>
+    option('--steps <n>', 'Set the number of iterations T that the schedule spans', whole('--steps', 1, 1e7)),
+  record: () => new Option('--record <file>', "Append the optimizer's inputs and outputs to this file"),
+  fromRecording: () =>
+    new Option('--from-recording <file>', 'Test the recordings of --record without running the optimizers'),
 
-/** Options that say how another one is to be done, which must stand beside them. */
-export const BESIDE: Readonly<Record<string, string>> = { timeless: 'json' };
+  // report
+  page: () => new Option('--out <file>', 'Write the page to this file').default('handbook.html'),
+  site: () => new Option('--site <dir>', 'Write a static website instead of a single file').conflicts(['out']),
+  url: () => new Option('--url <address>', 'With --site, give the public address of the website; adds a sitemap'),
+
+  // cluster submit
+  shards: () =>
+    option('--shards <n>', 'Split the work into n parallel shards', whole('--shards', 1)).makeOptionMandatory(),
+  sharedFolder: () =>
+    new Option('--out <dir>', 'Save results in this folder, which all nodes must share (default: boundlab-COMMAND)'),
+  cpus: () => option('--cpus <n>', 'Request n CPUs per shard', whole('--cpus', 1)).default(1),
+  shardMemory: () => new Option('--memory <size>', 'Request this much memory per shard, such as 4G'),
+  maxParallel: () =>
+    option('--max-parallel <n>', 'Run at most n shards at a time (default: no limit)', whole('--max-parallel', 1)),
+  partition: () => new Option('--partition <name>', 'Use this Slurm partition'),
+  time: () => new Option('--time <limit>', "Limit the time per shard, in Slurm's format: 30 (minutes) or 2:00:00"),
+  wait: () => new Option('--wait', 'Wait for all shards to finish, then print the report'),
+  dryRun: () => new Option('--dry-run', 'Print the jobs without submitting them'),
+  kubernetes: () => new Option('--kubernetes', 'Submit indexed Kubernetes Jobs with kubectl instead of using Slurm'),
+  image: () => new Option('--image <name>', 'For Kubernetes, use this container image, which must contain boundlab'),
+  volume: () => new Option('--volume <claim>', 'For Kubernetes, mount this persistent volume claim with your files'),
+
+  // mcp
+  memory: () =>
+    option('--memory <mb>', 'Limit the memory for one answer, in megabytes', whole('--memory', 200)).default(1000),
+} as const;
 
 export type OptionName = keyof typeof OPTIONS;
 

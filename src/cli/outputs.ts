@@ -26,15 +26,13 @@ import type { ListEntry } from './listEntry.js';
 import type { ProvingRecord } from './proving.js';
 import type { VerifiedProof } from './verifyProof.js';
 
-/** A line of `check --json` and `merge --json`. */
+/** A line of `check --json` and `cluster merge --json`. */
 export type CheckJson = Verdict | CheckError | ScenarioAudit;
-/** `list --json`: one array. */
-export type ListJson = readonly ListEntry[];
-/** `coverage --json`: one array. */
-export type CoverageJson = readonly Coverage[];
+/** A line of `list --json`. */
+export type ListJson = ListEntry;
 /** `show --json` */
 export type ShowJson = Shown;
-/** `search --json` */
+/** `check --budget --json` */
 export type SearchJson = SearchOutput;
 /** `run --json` */
 export type RunJson = Omit<RunTable, 'rows'> & { readonly rows: readonly SpelledOut<RunRow>[] };
@@ -52,10 +50,10 @@ export type RateJson = RateOutput;
 export type ScheduleJson = ScheduleOutput;
 /** A line of `optimizer --json`. */
 export type OptimizerJson = OptimizerOutput;
-/** A line of `words --json`. */
-export type WordsJson = LanguageWord;
-/** `verify-certificate --json` */
-export type VerifyCertificateJson = VerificationResult | VerifiedProof;
+/** A line of `builtins --json`, or of `builtins --scenarios --json`. */
+export type BuiltinsJson = LanguageWord | Coverage;
+/** `verify --json` */
+export type VerifyJson = VerificationResult | VerifiedProof;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */

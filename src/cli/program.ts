@@ -1,7 +1,8 @@
 import { Command, CommanderError } from 'commander';
 import { COMMANDS } from './commandTable.js';
 import type { SaidOptions } from './inlineTheorem.js';
-import { BESIDE, withOptions } from './options.js';
+import { withOptions } from './options.js';
+import { renameHint } from './renamed.js';
 import { faultOf, faultText } from './serializeError.js';
 import { type ProgramStreams, stderr, stdout, writingTo } from './streams.js';
 import { EXIT, isCodeFile, UsageError } from './usage.js';
@@ -31,16 +32,17 @@ export function main(args: readonly string[], streams: ProgramStreams): Promise<
 
 function program(end: (status: number) => void): Command {
   const all = new Command('boundlab')
-    .description('The theorems of optimization for deep learning as executable, falsifiable objects')
-    .version(BOUNDLAB_VERSION)
+    .description('Test, solve and prove convergence theorems of optimization')
+    .version(BOUNDLAB_VERSION, '-V, --version', 'Print the version')
+    .helpOption('-h, --help', 'Print this help')
     .helpCommand(false)
     .showSuggestionAfterError()
     .exitOverride()
     .configureOutput({ outputError: () => {}, writeOut: (text) => stdout().write(text) });
-  for (const { usage, says, examples, details, options, reportsInferred, load } of COMMANDS) {
-    const added = all.command(usage).description(says).exitOverride();
+  for (const { usage, description, examples, details, options, reportsInferred, load } of COMMANDS) {
+    const added = addCommand(all, usage).description(description).exitOverride();
     if (details) added.addHelpText('after', `\n${details.join('\n')}`);
-    added.addHelpText('after', `\nFor example:\n${examples.map((example) => `  boundlab ${example}\n`).join('')}`);
+    added.addHelpText('after', `\nExamples:\n${examples.map((example) => `  boundlab ${example}\n`).join('')}`);
     refuseRepeated(withOptions(added, ...options));
     added.action(async (...given: unknown[]) => {
       const args = given
@@ -48,7 +50,7 @@ function program(end: (status: number) => void): Command {
         .flat()
         .filter((arg) => arg !== undefined) as string[];
       if (/ \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
-      expectCompanions(given.at(-2) as object);
+      expectJsonForTimings(given.at(-2) as object);
       const asked = isSaid(given.at(-2) as SaidOptions)
         ? await (await import('./inlineTheorem.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
         : undefined;
@@ -59,9 +61,19 @@ function program(end: (status: number) => void): Command {
   return all;
 }
 
+/** Adds a command to the program, or to the group `cluster` if its usage starts with that word. */
+function addCommand(root: Command, usage: string): Command {
+  const [, subcommand] = /^cluster (.*)/.exec(usage) ?? [];
+  if (subcommand === undefined) return root.command(usage);
+  const group =
+    root.commands.find((command) => command.name() === 'cluster') ??
+    root.command('cluster').description('Submit work to Slurm or Kubernetes, and merge the results').helpCommand(false);
+  return group.command(subcommand);
+}
+
 /** Whether options make a theorem of a method. */
-const isSaid = ({ assume, parameters, claim }: SaidOptions): boolean =>
-  assume !== undefined || parameters !== undefined || typeof claim === 'string';
+const isSaid = ({ assume, range, claim }: SaidOptions): boolean =>
+  assume !== undefined || range !== undefined || claim !== undefined;
 
 /** An option that takes one value is given once: none is dropped without a word. */
 function refuseRepeated(command: Command): void {
@@ -75,10 +87,9 @@ function refuseRepeated(command: Command): void {
   }
 }
 
-function expectCompanions(options: object): void {
-  for (const [name, other] of Object.entries(BESIDE))
-    if (name in options && !(other in options))
-      throw new UsageError({ where: `--${name}`, expected: `--${other} beside it`, received: 'it alone' });
+function expectJsonForTimings({ timings, json }: { timings?: boolean; json?: boolean }): void {
+  if (timings === false && !json)
+    throw new UsageError({ where: '--no-timings', expected: '--json beside it', received: 'it alone' });
 }
 
 function expectFiles(args: readonly string[]): void {
@@ -96,7 +107,8 @@ export function complain(error: unknown): number {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return EXIT.asExpected;
     const [text, hint = ''] = error.message.replace(/^error: /, '').split('\n');
-    const advice = hint.replace(/[()]/g, '').trim();
+    const [, unknown = ''] = /^unknown (?:command|option) '([^'=]+)/.exec(text) ?? [];
+    const advice = renameHint(unknown) ?? hint.replace(/[()]/g, '').trim();
     if (error.code !== 'commander.help')
       stderr().write(`boundlab: ${text.replace(/\.$/, '')}.${advice && ` ${advice}`} See boundlab --help.\n`);
     return EXIT.usage;

@@ -14,9 +14,9 @@ import { EXIT } from './usage.js';
 
 export interface ProvePlanOptions {
   /** Of each theorem; without it, all that ought to hold. */
-  readonly claim?: number;
+  readonly claimIndex?: number;
   /** Parts of each region, which then is covered by cells. */
-  readonly cells?: number;
+  readonly subdivide?: number;
 }
 
 interface Options extends ProvePlanOptions, Telling {
@@ -31,14 +31,17 @@ interface Options extends ProvePlanOptions, Telling {
 /** What is to be proved: the claims of the theorems that the first argument names. */
 export async function planProve(
   [argument, ...files]: string[],
-  { claim, cells, said }: ProvePlanOptions & Telling,
+  { claimIndex: claim, subdivide: cells, said }: ProvePlanOptions & Telling,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   const opened = await open([argument, ...files], said);
   const theorems = select(opened, [argument]);
   const chosen = ({ claims }: Theorem): number[] =>
     claims.flatMap(({ expected }, i) => ((claim === undefined ? expected === 'holds' : claim === i) ? [i] : []));
   const claims = theorems.map((id) => (opened.unreadable[id] ? [claim ?? 0] : chosen(opened.library.theorems[id])));
-  return { opened, conditions: { work: 'prove', seed: 0, level: 'quick', theorems, claims, ...(cells && { cells }) } };
+  return {
+    opened,
+    conditions: { work: 'prove', seed: 0, level: 'default', theorems, claims, ...(cells && { cells }) },
+  };
 }
 
 /** Looks for proofs of many claims on worker threads. */
@@ -60,7 +63,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     workers,
     quiet,
     do: (pool, { id, claim = 0, cell }) => {
-      const part = options.cells && cell !== undefined ? { cells: options.cells, cell } : undefined;
+      const part = options.subdivide && cell !== undefined ? { cells: options.subdivide, cell } : undefined;
       return pool.prove({ id, files: opened.files, options: { claim, part } });
     },
     take(piece, outcome) {

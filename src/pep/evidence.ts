@@ -23,13 +23,13 @@ interface Points {
 }
 
 const POINTS: Readonly<Record<Level, Points>> = {
-  quick: { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 400 },
+  default: { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 400 },
   full: { horizons: [1, 2, 5, 10], draws: DRAWS, most: 1000 },
   deep: { horizons: [1, 2, 3, 5, 10, 20], draws: DRAWS, most: 1000 },
 };
 /** Where it looks too if something is random: with constants that are alike, a floor such as sigma2/mu does not hide the rest. */
 const ALIKE: Points = { horizons: [2], draws: DRAWS.slice(1, 2), most: 150 };
-/** Where the quick level looks once more if a claim is tighter after two steps than after one, and most conditions there. */
+/** Where the default level looks once more if a claim is tighter after two steps than after one, and most conditions there. */
 const FURTHER: Points = { horizons: [10], draws: DRAWS.slice(0, 1), most: 300 };
 /** And where a worst case has reached this share of the bound: nothing is nearer to being false. */
 const NEAR: Points = { horizons: [3, 5], draws: DRAWS.slice(0, 1), most: 150 };
@@ -39,7 +39,7 @@ const ACCURACY = 1e-6;
 
 /**
  * The stages of exact worst cases and of their certificates: each claim of a theorem at several horizons and parameters, and
- * beyond the level `quick` an upper bound of each that is verified in exact arithmetic.
+ * beyond the level `default` an upper bound of each that is verified in exact arithmetic.
  */
 export const exactEvidence: ExactEngine = (about, level) =>
   about.theorem.claims.map((_, claim) => {
@@ -91,11 +91,11 @@ function answersAt(
   return { answers, why };
 }
 
-/** For each claim whether its worst case can be expressed at one of the horizons of the level `quick`; nothing is solved. */
+/** For each claim whether its worst case can be expressed at one of the horizons of the level `default`; nothing is solved. */
 export function analysable(about: Subject): boolean[] {
   const [draw] = DRAWS;
   return about.theorem.claims.map((_, claim) =>
-    spokenHorizons(about, claim, POINTS.quick.horizons).some((horizon) => {
+    spokenHorizons(about, claim, POINTS.default.horizons).some((horizon) => {
       try {
         pose(about, { horizon, claim, draw, most: POINTS.full.most });
         return true;
@@ -128,7 +128,7 @@ export function glance(about: Subject): Glance {
 function judged(about: Subject, claim: number, level: Level): ExactFinding | { why: string } {
   const { answers: all, why } = answersAt(about, claim, POINTS[level], ROUGH);
   if (all.length === 0) return { why };
-  if (level === 'quick') {
+  if (level === 'default') {
     const { kind } = claimNumber(about, claim).quantifier;
     const more = [
       ...(isTightening(all) ? [FURTHER] : isNear(all) ? [NEAR] : []),
@@ -198,7 +198,7 @@ function soonest(
   let best: { found: SolvedWorstCase; witness: Trial } | undefined;
   while (above - below > 1) {
     const middle = Math.floor((above + below) / 2);
-    const points = { ...FURTHER, horizons: [middle], most: POINTS.quick.most };
+    const points = { ...FURTHER, horizons: [middle], most: POINTS.default.most };
     const [found] = answersAt(about, claim, points, ROUGH).answers;
     const seen = found?.worst.horizon === middle ? witnessed(about, found) : undefined;
     if (seen?.verdict === 'violated' && seen.witness) {
@@ -214,7 +214,7 @@ const RUNS = 3;
 
 /** A run that is no point of the program shows that the program is not that of the theorem, whatever it says. */
 function outside(about: Subject, claim: number): string | undefined {
-  for (const horizon of spokenHorizons(about, claim, POINTS.quick.horizons)) {
+  for (const horizon of spokenHorizons(about, claim, POINTS.default.horizons)) {
     const tried = take(attempts(about, claim, horizon), RUNS);
     const found = tried.find(({ fault }) => fault);
     if (found)
@@ -292,7 +292,8 @@ function worse(verdict: ExactFinding['verdict']): ExactFinding['verdict'] {
 
 /** Upper bounds of worst cases verified in exact arithmetic; those that are not above the bound prove it there. */
 function certificates(about: Subject, answers: readonly SolvedWorstCase[], level: Level): CertifiedFinding {
-  if (level === 'quick') return { tried: 0, records: [], reason: 'certificates are asked for with --level full only' };
+  if (level === 'default')
+    return { tried: 0, records: [], reason: 'certificates are asked for with --level full only' };
   let reason: string | undefined;
   const records = answers.flatMap((found) => {
     const { claim, horizon, symbols, bound } = found.worst;

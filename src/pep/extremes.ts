@@ -9,7 +9,7 @@ import { minimize } from './minimize.js';
 import { type WorstCase, worstCase } from './worstCase.js';
 
 /** Numbers of steps at which worst cases are computed, where the theorem speaks of them. */
-const HORIZONS: Readonly<Record<Level, readonly number[]>> = { quick: [4], full: [4, 9], deep: [4, 9, 20] };
+const HORIZONS: Readonly<Record<Level, readonly number[]>> = { default: [4], full: [4, 9], deep: [4, 9, 20] };
 /** Where the value is least it is flat: a thousandth of the range costs a millionth of it. */
 const RESOLUTION = 1e-4;
 const ACCURACY = 1e-6;

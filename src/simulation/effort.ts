@@ -51,7 +51,7 @@ export interface EffortOptions {
 const NEW = 4000;
 const ALONE = 3;
 
-export function effortOf({ level = 'quick', runs, falseAlarm, isNew = false }: EffortOptions): Effort {
+export function effortOf({ level = 'default', runs, falseAlarm, isNew = false }: EffortOptions): Effort {
   const effort = LEVELS[level];
   return {
     ...effort,
@@ -66,7 +66,7 @@ export function effortOf({ level = 'quick', runs, falseAlarm, isNew = false }: E
 }
 
 export const LEVELS = {
-  quick: {
+  default: {
     trials: 40,
     trialsEach: 1,
     settings: 40,

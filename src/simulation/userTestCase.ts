@@ -174,7 +174,7 @@ function settingOf(about: Subject, { scenario, outside }: UserPoint, instance: C
       where: 'scenario',
       expected: `scenarios that satisfy what ${about.id} assumes: ${listed(names)}`,
       received: wanted.join(' + '),
-      advice: 'Add --outside to run it where the theorem does not speak.',
+      advice: 'Add --ignore-assumptions to run it where the theorem does not speak.',
     });
   const replaced = wanted.map((name) => [name, scenarioNamed(about.library, name, 'scenario')] as const);
   const parts = all[0].parts.map(([axis, ...own]) => [
@@ -191,7 +191,7 @@ function inRegion(about: Subject, trial: Trial, { outside }: UserPoint, why = ou
       where: `theorem ${about.id}`,
       expected: 'a point it speaks of',
       received: broken,
-      advice: 'Nothing is claimed there; add --outside to look all the same.',
+      advice: 'Nothing is claimed there; add --ignore-assumptions to look all the same.',
     });
   return trial;
 }

@@ -81,7 +81,7 @@ function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOpt
     verdict: 'inconclusive',
     expected: claims.some(({ expected }) => expected === 'violated') ? 'violated' : 'holds',
     seed: options.seed ?? 1,
-    level: options.level ?? 'quick',
+    level: options.level ?? 'default',
     seconds: 0,
     stages: Object.fromEntries(
       STAGES.map((stage) => [stage, outcomes[stage] ?? 'not-applicable']),
@@ -114,7 +114,7 @@ function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOpt
 
 function checkStages(about: Subject, pool: readonly Entry[], started: number, options: CheckOptions): Verdict {
   const { id, theorem } = about;
-  const { seed = 1, level = 'quick', runs, called = id, now = () => 0 } = options;
+  const { seed = 1, level = 'default', runs, called = id, now = () => 0 } = options;
   const effort = effortOf(options);
   const stages: Partial<Record<Stage, StageOutcome>> = {};
   const why: Partial<Record<Stage, string>> = { ...theorem.skipReasons };

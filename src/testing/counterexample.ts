@@ -54,11 +54,13 @@ export function runLine(
     outside,
   }: Pick<Counterexample, 'instance' | 'params'> & Partial<Counterexample>,
 ): string {
+  const values = Object.entries(params).map(([name, value]) => `${name}=${value}`);
   return [
-    `boundlab run ${called} --instance ${quoted(instance)} --params ${quoted(params)}`,
+    `boundlab run ${called} --instance ${quoted(instance)}`,
+    ...(values.length > 0 ? ['--set', ...values] : []),
     ...(run > 0 ? [`--runs ${run + 1}`] : []),
     ...(seed === 1 ? [] : [`--seed ${seed}`]),
-    ...(outside ? ['--outside'] : []),
+    ...(outside ? ['--ignore-assumptions'] : []),
   ].join(' ');
 }
 

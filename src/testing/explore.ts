@@ -46,7 +46,7 @@ export interface Exploration {
  * @throws InstanceError if the theorem has no ratio that can be climbed
  */
 export function explore(id: string, theorem: Theorem, library: Library, options: ExploreOptions = {}): Exploration {
-  const { seed = 1, level = 'quick', round = 0, evaluations = 500, called = id } = options;
+  const { seed = 1, level = 'default', round = 0, evaluations = 500, called = id } = options;
   const about = subject(id, theorem, library);
   const runner = new TestRunner(about, seed, effortOf({ level }));
   const goals = targets(theorem.claims);

@@ -14,8 +14,10 @@ describe('a command', () => {
     });
   });
 
-  it.each(COMMANDS.map(({ usage }) => usage.split(' ')[0]))('%s has an example in its help', async (name) => {
-    expect((await boundlab([name, '--help'])).stdout).toMatch(new RegExp(`For example:\n  boundlab ${name}`));
+  it.each(COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, '')))('%s has an example in its help', async (name) => {
+    expect((await boundlab([...name.split(' '), '--help'])).stdout).toMatch(
+      new RegExp(`Examples:\n  boundlab ${name}`),
+    );
   });
 
   it('of npm is one that the package has', () => {

@@ -16,7 +16,7 @@ export const PAGES = [
 ].flatMap((path) => (path.endsWith('.md') ? [read(path)] : []));
 
 /** These judge the whole handbook, which other tests do. */
-const WHOLE = /^(check|report)( --fresh \d+)?$/;
+const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
 /** A training step that is wrong, and needs PyTorch: test/diagnostics/optimizers/real.ts runs it. */
 const FAULTY = /^optimizer "mine\.training/;
 /** What stands for something of the reader's. */
@@ -29,7 +29,7 @@ const PLACES: Readonly<Record<string, string>> = {
 };
 
 /** A file is a theorem's but where a command reads others. */
-const FILES: Readonly<Record<string, string>> = { 'verify-certificate': 'proof.json', schedule: 'run.csv' };
+const FILES: Readonly<Record<string, string>> = { verify: 'proof.json', schedule: 'run.csv' };
 
 const placed = (line: string): string => {
   const file = FILES[line.split(' ')[0]] ?? './my-bound.ts';
@@ -91,7 +91,7 @@ export class ExampleFolder {
 
   /** Runs a line of the program in this process, unless it calls what is in this folder, or waits for its input to end. */
   async run(line: string): Promise<Ended> {
-    if (/^(submit|mcp|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
+    if (/^(cluster submit|mcp|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
     this.makeRoom(line);
     return boundlab(splitWords(line), this.folder);
   }
@@ -135,13 +135,13 @@ export class ExampleFolder {
     this.write('train.log', rates.map((rate) => `{'loss': 1.5, 'learning_rate': ${rate.learning_rate}}\n`).join(''));
     this.write('trainer_state.json', JSON.stringify({ log_history: rates }));
     const prepared = [
-      'worst-case gd/convex-last-iterate-exact --horizon 2 --certify proof.json',
-      ...[1, 2].map((n) => `check gd/pl-linear my-bound.ts --known --shard ${n}/2 --out results-${n}`),
+      'worst-case gd/convex-last-iterate-exact --steps 2 --certify proof.json',
+      ...[1, 2].map((n) => `check gd/pl-linear my-bound.ts --quick --shard ${n}/2 --out results-${n}`),
       'check gd/pl-linear --out results',
     ];
     for (const line of prepared) expect(await this.run(line), line).toMatchObject({ status: 0 });
     // This saves my-bound.counterexample.json.
-    const violated = 'check gradientDescent --assume convex --claim "gap <= L*D^2/100" --known';
+    const violated = 'check gradientDescent --assume convex --claim "gap <= L*D^2/100" --quick';
     expect(await this.run(violated), violated).toMatchObject({ status: 1 });
   }
 }

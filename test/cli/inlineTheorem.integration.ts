@@ -6,7 +6,7 @@ const STEP = 'x+ = x - eta*∇f(x)';
 describe('a theorem said on the command line', () => {
   it('has its worst case, and a line that shows it again', async () => {
     const said = ['--assume', 'convex', '--claim', 'gap <= L*D^2/(4*eta*L*k + 2)'];
-    const { status, stdout, stderr } = await boundlab(['worst-case', STEP, ...said, '--horizon', '2']);
+    const { status, stdout, stderr } = await boundlab(['worst-case', STEP, ...said, '--steps', '2']);
     expect(status).toBe(0);
     expect(stderr).toBe('Inferred assumptions: smooth(L), minimizer, eta: (0, 1/L]\n');
     expect(stdout).toMatch(/^worst case {4}0\.1\d*/m);
@@ -36,7 +36,7 @@ describe('a theorem said on the command line', () => {
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
       'expected a theorem that has exact worst cases, got one without: nothing bounds the worst case',
     ],
-    [['prove', STEP, '--claim', 'gap <= D', '--parameters', 'eta'], '--parameters: expected NAME=RANGE'],
+    [['prove', STEP, '--claim', 'gap <= D', '--range', 'eta'], '--range: expected NAME=RANGE'],
   ])('%j is refused: %s', async (args, says) => {
     const { status, stderr } = await boundlab(args);
     expect(status).toBe(2);

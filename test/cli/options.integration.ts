@@ -5,15 +5,15 @@ import { boundlab } from './boundlab.js';
 const REFUSED: readonly (readonly [string, string])[] = [
   ['chek', "boundlab: unknown command 'chek'. Did you mean check? See boundlab --help."],
   ['check --nope', "boundlab: unknown option '--nope'. See boundlab --help."],
-  ['show', "boundlab: missing required argument 'id'. See boundlab --help."],
+  ['show', "boundlab: missing required argument 'theorem'. See boundlab --help."],
   ['check --shard 0/0', '--shard: expected I/N with 1 <= I <= N, such as 1/4, got "0/0".'],
   ['check --shard 3/2', '--shard: expected I/N with 1 <= I <= N, such as 1/4, got "3/2".'],
   ['check --workers 0', '--workers: expected a whole number >= 1, got "0".'],
   ['check --seed x', '--seed: expected a whole number >= 0, got "x".'],
   ['check --runs 1.5', '--runs: expected a whole number >= 1, got "1.5".'],
   ['schedule cosine --steps 1e12', '--steps: expected a whole number from 1 to 10000000, got "1e12".'],
-  ['check --level heavy', '--level: expected quick, full, deep, got "heavy".'],
-  ['check --false-alarm 2', '--false-alarm: expected a number between 0 and 1, got "2".'],
+  ['check --level heavy', '--level: expected default, full, deep, got "heavy".'],
+  ['check --alpha 2', '--alpha: expected a number between 0 and 1, got "2".'],
   [
     'check gd/convex-last-iterat',
     'gd/convex-last-iterat: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got no theorem of this id. Did you mean "gd/convex-last-iterate-exact"? boundlab list shows all.',
@@ -31,13 +31,13 @@ const REFUSED: readonly (readonly [string, string])[] = [
     'nothing/*: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got a pattern that matches nothing. boundlab list shows all.',
   ],
   [
-    'worst-case gd/pl-linear --horizon 0',
+    'worst-case gd/pl-linear --steps 0',
     'worst case of gd/pl-linear: expected a whole number of steps, at least 1, got 0.',
   ],
-  ['run gd/pl-linear --claim 9', 'claim: expected 0 to 1, the claims of gd/pl-linear, got 9.'],
+  ['run gd/pl-linear --claim-index 9', 'claim: expected 0 to 1, the claims of gd/pl-linear, got 9.'],
   [
-    'search gd/pl-linear --runs 900 --shard 3/3',
-    '--shard: expected at most 2 parts, the rounds of 900 evaluations, got part 3 of 3. Ask for more --runs, or a --budget.',
+    'check gd/pl-linear --evaluations 900 --shard 3/3',
+    '--shard: expected at most 2 parts, the rounds of 900 evaluations, got part 3 of 3. Ask for more --evaluations, or a --budget.',
   ],
   ['worst-case gd/pl-linear --set L', '--set: expected NAME=VALUE with a number, such as eta=0.5, got "L".'],
   [
@@ -51,18 +51,37 @@ describe('boundlab, used wrongly', () => {
     expect(await boundlab(line.split(' '))).toEqual({ status: 2, stdout: '', stderr: `${sentence}\n` });
   });
 
-  it.each(['check', 'search', 'run'])('%s takes what all three promise, and says what it is for', async (name) => {
-    const { stdout } = await boundlab([name, '--help']);
-    for (const option of ['--seed', '--runs', '--workers', '--json', '--false-alarm', '--quiet'])
-      expect(stdout).toMatch(new RegExp(`^ +${option} `, 'm'));
-    expect(stdout).not.toMatch(/default: *\)|default.*default/);
+  it.each([
+    ['words convex', 'builtins'],
+    ['coverage', 'builtins --scenarios'],
+    ['search gd/pl-linear --budget 2', 'check --budget SECONDS'],
+    ['verify-certificate proof.json', 'verify'],
+    ['merge results', 'cluster merge'],
+    ['run gd/pl-linear --horizon 5', '--steps'],
+    ['run gd/pl-linear --params={}', '--set'],
+    ['run gd/pl-linear --claim 1', '--claim-index 1'],
+    ['check --known', '--quick'],
+    ['check --level quick', '--level default'],
+    ['cluster submit check --shards 2 --at-once 1', '--max-parallel'],
+  ])('suggests the new name for %s', async (line, replacement) => {
+    const { status, stderr } = await boundlab(line.split(' '));
+    expect(status).toBe(2);
+    expect(stderr.toLowerCase()).toContain(`did you mean ${replacement.toLowerCase()}?`);
+  });
+
+  it('hides the options of run that have no effect', async () => {
+    const [check, run] = [await boundlab(['check', '--help']), await boundlab(['run', '--help'])];
+    for (const option of ['--workers', '--alpha', '--quiet']) {
+      expect(check.stdout).toContain(` ${option} `);
+      expect(run.stdout).not.toContain(option);
+    }
   });
 
   it('shows its commands where none is given, and with --help', async () => {
     expect((await boundlab([])).status).toBe(2);
     const { status, stdout } = await boundlab(['--help']);
     expect(status).toBe(0);
-    for (const name of ['list', 'show', 'check', 'search', 'run', 'replay', 'new', 'merge'])
+    for (const name of ['list', 'show', 'check', 'run', 'replay', 'new', 'builtins', 'verify', 'cluster'])
       expect(stdout).toMatch(new RegExp(`^ +${name} `, 'm'));
   });
 });

@@ -74,7 +74,7 @@ describe('boundlab run --parquet', () => {
   it('keeps every row of every run, read back as it was written', async () => {
     const folder = emptyFolder();
     const ended = await boundlab(
-      ['run', SGD, '--runs', '3', '--horizon', '4', '--parquet', 'runs.parquet', '--json'],
+      ['run', SGD, '--runs', '3', '--steps', '4', '--parquet', 'runs.parquet', '--json'],
       folder,
     );
     const [table] = jsonLines<RunTable>(ended);

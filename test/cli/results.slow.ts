@@ -55,7 +55,7 @@ describe('boundlab check --out', () => {
     mkdirSync(join(out, 'quantization--stochastic-rounding.json'), { recursive: true });
     writeFileSync(
       join(out, '.boundlab'),
-      JSON.stringify({ schema: 'boundlab/results@1', seed: 1, level: 'quick', theorems: [IDS[2]] }),
+      JSON.stringify({ schema: 'boundlab/results@1', seed: 1, level: 'default', theorems: [IDS[2]] }),
     );
     const { status, stdout, stderr } = await boundlab(['check', IDS[2], '--out', out], folder);
     expect(status).toBe(2);
@@ -87,18 +87,18 @@ describe('boundlab check --out', () => {
   });
 });
 
-describe('boundlab check --shard and boundlab merge', () => {
+describe('boundlab check --shard and boundlab cluster merge', () => {
   it('divides theorems among shards, and joins their results to those of one run', async () => {
     const folder = emptyFolder();
     const shards = ['1/2', '2/2'].map((shard) =>
       boundlab(['check', ...IDS, '--shard', shard, '--out', `s${shard[0]}`], folder),
     );
     const [whole] = await Promise.all([boundlab(['check', ...IDS, '--json']), ...shards]);
-    const merged = await boundlab(['merge', 's1', 's2', '--json'], folder);
+    const merged = await boundlab(['cluster', 'merge', 's1', 's2', '--json'], folder);
     expect(merged.status).toBe(0);
     expect(sorted(merged.stdout)).toEqual(sorted(whole.stdout));
 
-    const half = await boundlab(['merge', 's1'], folder);
+    const half = await boundlab(['cluster', 'merge', 's1'], folder);
     expect(half.status).toBe(2);
     expect(half.stderr).toContain('expected 3 results, got 2. Missing: gd/convex-last-iterate-exact.');
   });
@@ -108,7 +108,11 @@ describe('boundlab check --shard and boundlab merge', () => {
     await Promise.all(
       ['1', '2'].map((seed) => boundlab(['check', IDS[2], '--seed', seed, '--out', `s${seed}`], folder)),
     );
-    expect((await boundlab(['merge', 's1', 's2'], folder)).stderr).toContain('expected results for seed 1, got');
-    expect((await boundlab(['merge', '.'], folder)).stderr).toContain('a folder that `boundlab check --out` wrote');
+    expect((await boundlab(['cluster', 'merge', 's1', 's2'], folder)).stderr).toContain(
+      'expected results for seed 1, got',
+    );
+    expect((await boundlab(['cluster', 'merge', '.'], folder)).stderr).toContain(
+      'a folder that `boundlab check --out` wrote',
+    );
   });
 });

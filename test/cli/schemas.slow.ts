@@ -13,27 +13,27 @@ const BOWL = '{"objective":{"scenario":"strongly-convex/quadratic","instance":{"
 /** Command lines, one after the other, with the schema of what each prints. */
 const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['check', 'check gd/pl-linear quantization/stochastic-rounding adam/gradient-jump-overshoot'],
-  ['check', 'check gradientDescent --assume convex --claim gap<=L*D^2/100 --known'],
+  ['check', 'check gradientDescent --assume convex --claim gap<=L*D^2/100 --quick'],
   ['replay', 'replay my-bound.counterexample.json'],
   ['list', 'list'],
-  ['coverage', 'coverage'],
+  ['builtins', 'builtins --scenarios'],
   ['show', `show ${GD}`],
-  ['search', 'search gd/pl-linear --runs 50'],
+  ['search', 'check gd/pl-linear --evaluations 50'],
   ['run', 'run sgd/noisy-quadratic-exact --runs 3'],
   // It diverges beyond what doubles hold.
-  ['run', `run ${GD} --params {"h":50} --outside --horizon 500 --instance ${BOWL}`],
-  ['worst-case', `worst-case ${GD} --horizon 2 --certify certificate.json --export program.dat-s`],
-  ['verify-certificate', 'verify-certificate certificate.json'],
-  ['worst-case', `worst-case ${GD} --horizon 1`],
+  ['run', `run ${GD} --set h=50 --ignore-assumptions --steps 500 --instance ${BOWL}`],
+  ['worst-case', `worst-case ${GD} --steps 2 --certify certificate.json --export program.dat-s`],
+  ['verify', 'verify certificate.json'],
+  ['worst-case', `worst-case ${GD} --steps 1`],
   ['prove', `prove ${GD} --out proof.json`],
-  ['verify-certificate', 'verify-certificate proof.json'],
+  ['verify', 'verify proof.json'],
   ['ask', `ask ${GD}`],
   ['ask', 'ask composite/fista'],
   ['rate', 'rate gd/strongly-convex-distance --set L=4 mu=1 eta=0.25'],
   ['schedule', 'schedule --steps 100'],
   ['schedule', 'schedule run.csv'],
-  ['optimizer', 'optimizer --recorded recordings.jsonl'],
-  ['words', 'words convex'],
+  ['optimizer', 'optimizer --from-recording recordings.jsonl'],
+  ['builtins', 'builtins convex'],
 ];
 
 /** A schema that refuses what it does not describe: readers must not, but we want to know. */
@@ -54,7 +54,7 @@ const schemas = new Map(
 
 /** What is wrong with a text by its schema. */
 function faults(name: string, text: string): string[] {
-  const lines = text.startsWith('[') ? [text] : text.trimEnd().split('\n');
+  const lines = text.trimEnd().split('\n');
   const isValid = schemas.get(name)!;
   return lines.flatMap((line) =>
     isValid(JSON.parse(line)) ? [] : isValid.errors!.map((error) => `${error.instancePath} ${ajv.errorsText([error])}`),

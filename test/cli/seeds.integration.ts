@@ -21,15 +21,27 @@ const judged = (bound: string, wrong: string) => {
   return findingsOf('test', 7, { value: check('test', text, library, { seed: 7 }) });
 };
 
-describe('boundlab check --fresh', () => {
+describe('boundlab check --random-seeds', () => {
   it('counts seeds and verdicts, and ends well where all are as expected', async () => {
-    const { status, stdout } = await boundlab(['check', 'quantization/stochastic-rounding', '--fresh', '2', '--quiet']);
+    const { status, stdout } = await boundlab([
+      'check',
+      'quantization/stochastic-rounding',
+      '--random-seeds',
+      '2',
+      '--quiet',
+    ]);
     expect(stdout).toMatch(/^2 fresh seeds from \d+ on, 2 verdicts: 0 not as expected, 0 inconclusive/);
     expect(status).toBe(0);
   }, 240_000);
 
   it('takes what no seed enters from the first verdict, and says so', async () => {
-    const { status, stdout } = await boundlab(['check', 'gd/strongly-convex-distance', '--fresh', '2', '--quiet']);
+    const { status, stdout } = await boundlab([
+      'check',
+      'gd/strongly-convex-distance',
+      '--random-seeds',
+      '2',
+      '--quiet',
+    ]);
     expect(stdout).toMatch(
       /2 verdicts: 0 not as expected.*\nNo seed enters exact worst cases and proofs: they are taken from the first verdict, once it is there\.\n$/,
     );
@@ -37,9 +49,9 @@ describe('boundlab check --fresh', () => {
   }, 240_000);
 
   it('refuses a seed that is chosen', async () => {
-    const { status, stderr } = await boundlab(['check', 'gd/*', '--fresh', '2', '--seed', '3']);
+    const { status, stderr } = await boundlab(['check', 'gd/*', '--random-seeds', '2', '--seed', '3']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/--fresh.*--seed/);
+    expect(stderr).toMatch(/--random-seeds.*--seed/);
   });
 
   it('has nothing to tell of a theorem that holds and is sensitive', () => {

@@ -221,7 +221,7 @@ describe('several theorems in a file', () => {
     writeTheorem(folder, 'one');
     const path = writeText(folder, 'two.ts', text);
     const all = await boundlab(['list', path, '--json'], folder);
-    expect(JSON.parse(all.stdout).map(({ id }: { id: string }) => id)).toEqual(['claim-a', 'claim-b']);
+    expect(jsonLines<{ id: string }>(all).map(({ id }) => id)).toEqual(['claim-a', 'claim-b']);
     expect((await boundlab(['show', `${path}#claim-b`], folder)).stdout).toContain('second');
     expect(await boundlab(['show', path], folder)).toMatchObject({
       status: 2,

@@ -13,7 +13,7 @@ describe('docs/guide.md', () => {
     const folder = emptyFolder();
     const paths = blocks.map(({ name, text }) => writeText(folder, name, text));
     expect(paths.length).toBeGreaterThan(8);
-    const ended = await boundlab(['check', ...paths, '--known', '--json', '--quiet'], folder);
+    const ended = await boundlab(['check', ...paths, '--quick', '--json', '--quiet'], folder);
     const verdicts = jsonLines<Verdict>(ended).filter(({ schema }) => schema === 'boundlab/verdict@2');
     expect(verdicts.map(({ id }) => id).sort()).toEqual(blocks.map(({ name }) => name.replace('.ts', '')).sort());
     for (const { id, verdict, stages, stageReasons } of verdicts)

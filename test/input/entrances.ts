@@ -99,7 +99,7 @@ const once = <T>(make: () => T): (() => T) => {
 
 const ID = 'gd/convex-last-iterate-exact';
 const KEPT = `${ID.replace('/', '--')}.json`;
-const conditions = { seed: 1, level: 'quick', theorems: [ID] };
+const conditions = { seed: 1, level: 'default', theorems: [ID] };
 /** As `check --out` keeps a verdict. */
 const kept = await inFolder({}, (folder) => {
   Results.open(folder, conditions, 'x').keep({ id: ID }, { ...check('gd/polyak-step-doubled'), id: ID });
@@ -218,11 +218,11 @@ export const entrances: readonly Entrance[] = [
     valid: () => ({
       seed: '1',
       runs: '3',
-      level: 'quick',
+      level: 'default',
       shard: '1/2',
       at: 'k=3',
       set: 'h=0.5',
-      params: '{"h":1}',
+      instance: '{"L":1}',
       budget: '2',
       warmup: '0.1',
     }),

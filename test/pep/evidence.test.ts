@@ -51,7 +51,7 @@ describe('the stage of exact worst cases', () => {
       parameters: { eta: '2.5/L' },
       claim: 'gap <= L*D^2 / 10',
     });
-    const [finding] = exactEvidence(subject('x', low, library), 'quick');
+    const [finding] = exactEvidence(subject('x', low, library), 'default');
     expect(finding).toMatchObject({ verdict: 'violated', worst: [{ horizon: 1 }, { horizon: 2 }] });
   });
 
@@ -62,7 +62,7 @@ describe('the stage of exact worst cases', () => {
       parameters: { eta: '1' },
       claim: 'dist <= D',
     });
-    const [finding] = exactEvidence(subject('x', free, library), 'quick');
+    const [finding] = exactEvidence(subject('x', free, library), 'default');
     expect(finding).toMatchObject({
       verdict: 'inconclusive',
       reason: expect.stringMatching(/seems unbounded, but no counterexample/),
@@ -88,7 +88,10 @@ describe('the stage of exact worst cases', () => {
   );
 
   it('says why it does not apply', () => {
-    const [finding] = exactEvidence(subject('x', library.theorems['mirror/exponentiated-gradient'], library), 'quick');
+    const [finding] = exactEvidence(
+      subject('x', library.theorems['mirror/exponentiated-gradient'], library),
+      'default',
+    );
     expect(finding).toEqual({ why: expect.stringMatching(/^it speaks of the dimension/) });
   });
 });

@@ -200,7 +200,7 @@ describe('a worst case', () => {
     const { theorem, ...others } = handbook('gd/pl-linear');
     const [claim] = theorem.claims;
     const lower = { ...theorem, claims: [{ ...claim, right: `0.8*(${claim.right})` }] };
-    const [finding] = exactEvidence({ ...others, theorem: lower }, 'quick');
+    const [finding] = exactEvidence({ ...others, theorem: lower }, 'default');
     expect(finding).toMatchObject({
       verdict: 'inconclusive',
       reason: expect.stringMatching(/^a relaxation allows up to 1\.\d+ times the bound/),

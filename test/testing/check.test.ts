@@ -54,7 +54,7 @@ describe('check', () => {
     const { counterexample } = verdict;
     expect(counterexample).toMatchObject({ claim: 0, digits: 60 });
     expect(Number(counterexample!.measured)).toBeGreaterThan(Number(counterexample!.bound));
-    expect(counterexample!.replay).toMatch(/^boundlab run test\/mine --instance '.*' --params '.*'$/);
+    expect(counterexample!.replay).toMatch(/^boundlab run test\/mine --instance '.*' --set( \w+=\S+)+$/);
     const { T } = counterexample!.params;
     expect(T).toBeLessThanOrEqual(3);
     expect(verdict.claims[0].tightness).toBeGreaterThan(1);

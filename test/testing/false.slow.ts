@@ -20,7 +20,7 @@ describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
   const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
   const id = `false/${file}`;
   const byWorstCase = (): string =>
-    worstCaseStage(new TestRunner(subject(id, theorem, library), 1, effortOf({})), 'quick', exactEvidence).outcome;
+    worstCaseStage(new TestRunner(subject(id, theorem, library), 1, effortOf({})), 'default', exactEvidence).outcome;
 
   it('is refuted, or at least doubted', { timeout: 300_000 }, () => {
     if (DOUBTS.includes(byWorstCase()) || tameOnly(subject(id, theorem, library))) return;

@@ -19,7 +19,7 @@ const text: TestText = {
 };
 const seen = (changes: TestText): string | undefined => {
   const about = stated({ ...text, ...changes });
-  const effort = effortOf({ level: 'quick' });
+  const effort = effortOf({ level: 'default' });
   return vacuity(new TestRunner(about, 1, effort), about.theorem.claims[0], drawPool(about, 1, effort));
 };
 

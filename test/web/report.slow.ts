@@ -29,7 +29,7 @@ const judged = [
 const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, library.theorems[id], library)]));
 const ids = Object.keys(library.theorems);
 const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
-const input = { version: '0', seed: 1, level: 'quick', library, verdicts, reasons };
+const input = { version: '0', seed: 1, level: 'default', library, verdicts, reasons };
 const whole = reportData({ ...input, ids });
 const entries = theoremEntries({ ...input, ids });
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;

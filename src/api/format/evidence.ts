@@ -149,7 +149,7 @@ function certificateLines(verdict: Verdict): string[] {
   const { stages, stageReasons, level, worstCases } = verdict;
   if (stages.certificate !== 'not-applicable') return stageReasons.certificate ? [stageReasons.certificate] : [];
   const isUseful = stages.worstCase === 'holds' && worstCases.length > 0 && stages.proof !== 'holds';
-  return isUseful && level === 'quick' ? ['not run; use --level full'] : [];
+  return isUseful && level === 'default' ? ['not run; use --level full'] : [];
 }
 
 function proofLines(verdict: Verdict): string[] {

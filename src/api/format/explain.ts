@@ -169,7 +169,7 @@ function nextSteps(verdict: Verdict): string[] {
   const hint = (text: string): string[] => wrap(`Hint: ${text}`, COLUMNS - 2).map((line) => `  ${line}`);
   const { label } = headline(verdict);
   if (label === VIOLATED.label) {
-    const check = command('check', ...seedFlag, ...(level === 'quick' ? [] : [`--level ${level}`]));
+    const check = command('check', ...seedFlag, ...(level === 'default' ? [] : [`--level ${level}`]));
     const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
     return [
       step('Reproduce', (counterexample && replayCommand(counterexample)) ?? check),
@@ -181,7 +181,7 @@ function nextSteps(verdict: Verdict): string[] {
     const isUntested = stageReasons.randomTests !== undefined || !wasTested(verdict);
     if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
     if (stages.worstCase === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
-    return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'quick' ? 'full' : 'deep'}`))];
+    return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'default' ? 'full' : 'deep'}`))];
   }
   if (label === HOLDS.label)
     return verdict.argument !== undefined && worstCases.length > 0 ? [step('Look for a proof', command('prove'))] : [];

@@ -46,9 +46,9 @@ export function partLine({ program, command, results, parts, needs }: ClusterJob
 
 /** Joins the parts: everything as lines of JSON in results.jsonl, the same bytes for any number of parts, and a report. */
 export function mergeLines({ program, results, files }: ClusterJob): string[] {
-  const merge = [...program, 'merge', results, ...files];
+  const merge = [...program, 'cluster', 'merge', results, ...files];
   return [
-    `${shellLine([...merge, '--json', '--timeless'])} > ${shellLine([`${results}/results.jsonl`])}`,
+    `${shellLine([...merge, '--json', '--no-timings'])} > ${shellLine([`${results}/results.jsonl`])}`,
     shellLine(merge),
   ];
 }

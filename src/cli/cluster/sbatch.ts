@@ -60,7 +60,7 @@ function ask(command: string, args: readonly string[]): string {
 
 const missing = (command: string): UsageError =>
   new UsageError({
-    where: 'boundlab submit',
+    where: 'boundlab cluster submit',
     expected: `${command}, a command of Slurm`,
     received: 'none in the PATH',
     advice: 'Log in where jobs are submitted, or see the script with --dry-run.',
@@ -68,7 +68,7 @@ const missing = (command: string): UsageError =>
 
 /** One sentence for what Slurm says in several. */
 function refusal(said: string): UsageError {
-  const where = 'boundlab submit';
+  const where = 'boundlab cluster submit';
   const [, partition] = /invalid partition specified: (.+)/.exec(said) ?? [];
   if (partition !== undefined) {
     const known = spawnSync('sinfo', ['--noheader', '--format=%R'], { encoding: 'utf8' }).stdout?.split('\n') ?? [];

@@ -23,7 +23,7 @@ import { EXIT, UsageError } from '../usage.js';
 import { writeAnswer } from '../writeAnswer.js';
 
 interface Options extends Telling {
-  readonly claim?: number;
+  readonly claimIndex?: number;
   /** A ? asks for the best value of a parameter. */
   readonly set?: Readonly<Record<string, number | '?'>>;
   /** Whether a proof is looked for. */
@@ -109,7 +109,7 @@ export function answerAll(about: Subject, called: string, options: Options, kept
 
 function answerInOrder(about: Subject, called: string, options: Options, kept?: KeptWork): Answer[] {
   const answers: Answer[] = [];
-  const questions = openQuestions(about, options.claim);
+  const questions = openQuestions(about, options.claimIndex);
   for (let next = questions.next(); !next.done; next = questions.next(answers.at(-1)!)) {
     if (answers.length > 0 && !options.json) stdout().write('\n');
     const answer = answered(next.value, called, options, kept);

@@ -14,9 +14,10 @@ import * as scenarioExports from '../../scenarios.js';
 import { matrixWords } from '../../simulation/dense/matrixFunctions.js';
 import type { Measure } from '../../simulation/measure.js';
 import type { Method } from '../../simulation/method.js';
+import { coverage } from '../../testing/coverage.js';
 import { findInHandbook } from '../handbook.js';
 import { stdout } from '../streams.js';
-import { bold, wrapped } from '../table.js';
+import { bold, dim, wrapped } from '../table.js';
 import { UsageError } from '../usage.js';
 
 /** A word of the language. */
@@ -44,19 +45,23 @@ const USE: Readonly<Record<LanguageWord['kind'], string>> = {
 };
 
 /** The words that a theorem can be written in, with their meaning. */
-export async function words(query: string[], { json }: { json?: boolean }): Promise<number> {
+export async function builtins(
+  query: string[],
+  { json, scenarios }: { json?: boolean; scenarios?: boolean },
+): Promise<number> {
+  if (scenarios) return printCoverage(query, json);
   const asked = query.join(' ');
   const ofKind = all().filter(({ kind }) => asked === '' || kind === asked);
   const found = ofKind.length > 0 ? ofKind : speakingOf(asked);
   if (found.length === 0)
     throw new UsageError({
-      where: `boundlab words ${asked}`,
+      where: `boundlab builtins ${asked}`,
       expected: 'a word of the language',
       received: 'one that is in no name or meaning',
       advice:
         findInHandbook(asked).length > 0
           ? `Theorems speak of it: boundlab list "${asked}".`
-          : `${didYouMean(asked, vocabulary())}boundlab words lists all.`,
+          : `${didYouMean(asked, vocabulary())}boundlab builtins lists all.`,
     });
   if (json) stdout().write(`${found.map((word) => JSON.stringify(word)).join('\n')}\n`);
   else
@@ -66,6 +71,18 @@ export async function words(query: string[], { json }: { json?: boolean }): Prom
         return rows.length > 0 ? [section(kind, rows)] : [];
       }).join('\n\n')}\n`,
     );
+  return 0;
+}
+
+/** Prints, for each assumption, the scenarios that satisfy it and no stronger assumption. */
+function printCoverage(query: readonly string[], json = false): number {
+  if (query.length > 0) throw new UsageError({ where: '--scenarios', expected: 'no name', received: query.join(' ') });
+  for (const entry of coverage(library)) {
+    const { property, alone, withoutConvexity } = entry;
+    const warning = alone.length === 0 ? 'no scenario' : withoutConvexity.length === 0 ? 'convex scenarios only' : '';
+    const text = `${bold(property)}${warning && `  ${warning}`}\n${dim(`    ${alone.join(', ')}`)}`;
+    stdout().write(`${json ? JSON.stringify(entry) : text}\n`);
+  }
   return 0;
 }
 

@@ -19,18 +19,19 @@ import { stderr, stdout } from '../streams.js';
 import { ownPart, piecesOf, type WorkPlan } from '../tasks.js';
 import { EXIT } from '../usage.js';
 import { answerAll } from './ask.js';
+import { search } from './search.js';
 
 export interface CheckPlanOptions {
   readonly seed: number;
   /** How many seeds, from `seed` on; the theorems are judged on each. */
   readonly seeds?: number;
   /** The same, from a seed on that is drawn. */
-  readonly fresh?: number;
+  readonly randomSeeds?: number;
   readonly level: Level;
   readonly runs?: number;
-  readonly falseAlarm?: number;
+  readonly alpha?: number;
   /** Own theorems get no more search than those of the handbook. */
-  readonly known?: boolean;
+  readonly quick?: boolean;
 }
 
 interface Options extends CheckPlanOptions, Telling {
@@ -41,19 +42,23 @@ interface Options extends CheckPlanOptions, Telling {
   readonly junit?: string;
   readonly verbose?: boolean;
   readonly quiet?: boolean;
+  readonly budget?: number;
+  readonly evaluations?: number;
 }
 
 /** Judges the theorems that are asked for, all of them where none is, and audits the scenarios of files. */
 export async function check(args: string[], options: Options): Promise<number> {
+  if (options.budget !== undefined || options.evaluations !== undefined) return search(args, options);
   const started = performance.now();
   if (options.junit) expectWritable(options.junit);
   const { opened, conditions } = await planCheck(args, options);
   const pieces = ownPart(piecesOf(conditions), options.shard);
   const results = options.out ? Results.open<Verdict>(options.out, conditions, sourceOf(opened.files)) : undefined;
+  const runOptions = { ...options, falseAlarm: options.alpha, known: options.quick };
   if (conditions.seeds !== undefined) {
-    const seeds = { first: conditions.seed, count: conditions.seeds, drawn: options.fresh !== undefined };
+    const seeds = { first: conditions.seed, count: conditions.seeds, drawn: options.randomSeeds !== undefined };
     printInferred(options.said);
-    return judgeSeeds(pieces, seeds, opened, options, results);
+    return judgeSeeds(pieces, seeds, opened, runOptions, results);
   }
   const all = pieces.map(({ id }) => id);
   const questions = all.filter((id) => opened.calls.has(id) && isQuestion(opened.library.theorems[id]));
@@ -61,7 +66,7 @@ export async function check(args: string[], options: Options): Promise<number> {
 
   const audits = opened.scenarios.map((name) => auditScenario(name, opened.library, { seed: options.seed }));
   if (audits.length > 0) stdout().write(auditReport(audits, opened.library, options.json));
-  const judged = await judgeAll(ids, opened, options, results);
+  const judged = await judgeAll(ids, opened, runOptions, results);
   const reports = judged.reports.map((report) =>
     mapViolation(report, (counterexample, { id, claims }) =>
       saveCounterexample(
@@ -98,7 +103,7 @@ export async function check(args: string[], options: Options): Promise<number> {
 /** What is to be judged, and how. */
 export async function planCheck(
   args: string[],
-  { seed, seeds, fresh, level, runs, falseAlarm, known, said }: CheckPlanOptions & Telling,
+  { seed, seeds, randomSeeds: fresh, level, runs, alpha: falseAlarm, quick: known, said }: CheckPlanOptions & Telling,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   const opened = await open(args, said);
   const theorems = select(opened, args);

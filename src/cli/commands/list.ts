@@ -41,13 +41,13 @@ export async function list(args: string[], { counts, survey, json }: ListOptions
     if (args.length > 0)
       throw new UsageError({ where: '--survey', expected: 'nothing beside it', received: args.join(' ') });
     stdout().write(
-      `${json ? JSON.stringify({ ...surveyOf(survey), provenance: SURVEY_PROVENANCE }, null, 1) : surveyText(survey)}\n`,
+      `${json ? JSON.stringify({ ...surveyOf(survey), provenance: SURVEY_PROVENANCE }) : surveyText(survey)}\n`,
     );
     return EXIT.asExpected;
   }
   const { entries, faults, note } = args.some(fileOf) ? await fromFiles(args) : fromHandbook(args);
   if (note) stderr().write(`${note}\n`);
-  if (json) stdout().write(`${JSON.stringify(note ? [] : entries, null, 1)}\n`);
+  if (json) stdout().write((note ? [] : entries).map((entry) => `${JSON.stringify(entry)}\n`).join(''));
   else if (counts) stdout().write(`${countsOf(entries)}\n`);
   else stdout().write(entries.map((entry) => `${paragraph(entry)}\n`).join(''));
   for (const fault of faults) stderr().write(`${fault}\n`);

@@ -4,12 +4,12 @@ import { mcpServer } from '../mcp/server.js';
 declare const BOUNDLAB_VERSION: string;
 
 interface Options {
-  readonly seconds: number;
+  readonly timeout: number;
   readonly memory: number;
 }
 
 /** Serves assistants over stdin and stdout until the client closes them. */
-export async function mcp(_: string[], { seconds, memory }: Options): Promise<number> {
+export async function mcp(_: string[], { timeout: seconds, memory }: Options): Promise<number> {
   const server = mcpServer(BOUNDLAB_VERSION, { seconds, megabytes: memory });
   if (process.stdin.isTTY)
     process.stderr.write('boundlab mcp serves an assistant, which starts it: see the guide. Ctrl-C ends it.\n');

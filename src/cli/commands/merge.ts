@@ -16,7 +16,7 @@ import { searchReport } from './search.js';
 interface Options {
   readonly json?: boolean;
   readonly junit?: string;
-  readonly timeless?: boolean;
+  readonly timings?: boolean;
   readonly verbose?: boolean;
 }
 
@@ -31,7 +31,7 @@ export async function merge(args: string[], options: Options): Promise<number> {
   const count = piecesOf(all.conditions).length;
   const some = missing.slice(0, 5).map(nameOf).join(', ');
   const { message } = new UsageError({
-    where: 'boundlab merge',
+    where: 'boundlab cluster merge',
     expected: `${count} results`,
     received: `${count - missing.length}`,
     advice: `Missing: ${some}${missing.length > 5 ? ', ...' : ''}. Finish their shards first.`,

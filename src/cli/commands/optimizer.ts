@@ -21,9 +21,9 @@ interface Options {
   readonly set?: Readonly<Record<string, number>>;
   readonly program?: string;
   readonly python?: string;
-  readonly seconds: number;
+  readonly timeout: number;
   readonly record?: string;
-  readonly recorded?: string;
+  readonly fromRecording?: string;
   readonly schedule?: string;
   readonly steps?: number;
   readonly json?: boolean;
@@ -41,13 +41,13 @@ export interface OptimizerOutput extends OptimizerVerdict {
 
 /** Tells which optimizer a program is, or where it parts from the one that it should be. */
 export async function optimizer([expression]: string[], options: Options): Promise<number> {
-  const { program, recorded, schedule } = options;
-  const sources = { expression, '--program': program, '--recorded': recorded };
+  const { program, fromRecording: recorded, schedule } = options;
+  const sources = { expression, '--program': program, '--from-recording': recorded };
   const given = Object.entries(sources).flatMap(([name, value]) => (value === undefined ? [] : name));
   if (given.length !== 1)
     throw new UsageError({
       where: 'boundlab optimizer',
-      expected: 'an expression such as "torch.optim.Adam(params, lr=lr)", or --program or --recorded',
+      expected: 'an expression such as "torch.optim.Adam(params, lr=lr)", or --program or --from-recording',
       received: given.join(' and ') || 'none of them',
       advice: schedule === undefined ? '' : `What a scheduler by itself costs: boundlab schedule "${schedule}"`,
     });
@@ -78,7 +78,7 @@ function caseOf(verdict: OptimizerVerdict): JUnitCase {
 
 async function asked(
   source: OptimizerSource,
-  { as, set, steps, schedule, python, seconds, record }: Options,
+  { as, set, steps, schedule, python, timeout: seconds, record }: Options,
 ): Promise<OptimizerVerdict> {
   const settings = { ...(steps !== undefined && { T: steps }), ...set };
   const { verdict, recording } = await askOptimizer(source, { as, settings, schedule, python, seconds });

@@ -19,7 +19,7 @@ import { bold } from '../table.js';
 import { EXIT, FileError, UsageError } from '../usage.js';
 
 interface Options extends Telling {
-  readonly claim?: number;
+  readonly claimIndex?: number;
   readonly write?: boolean;
   readonly latex?: boolean;
   /** Where the proof file goes; of several theorems, a folder. */
@@ -29,7 +29,7 @@ interface Options extends Telling {
   readonly workers: number;
   readonly shard?: Shard;
   /** Parts of the region, which then is covered by cells. */
-  readonly cells?: number;
+  readonly subdivide?: number;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -39,7 +39,7 @@ interface Options extends Telling {
  * theorems, or for a shard, every claim has its turn.
  */
 export async function prove(args: string[], options: Options): Promise<number> {
-  const { claim: index = 0, write, latex, lean, out, json, quiet, shard, cells, said } = options;
+  const { claimIndex: index = 0, write, latex, lean, out, json, quiet, shard, subdivide: cells, said } = options;
   const [argument] = args;
   const opened = await open(args, said);
   const own = write ? '--write' : latex ? '--latex' : lean ? '--lean' : undefined;
@@ -47,7 +47,7 @@ export async function prove(args: string[], options: Options): Promise<number> {
     throw new UsageError({
       where: own,
       expected: 'one proof by formulas',
-      received: shard ? 'a part of many, by --shard' : 'one in cells, by --cells',
+      received: shard ? 'a part of many, by --shard' : 'one in cells, by --subdivide',
     });
   if (shard || cells || (!own && select(opened, [argument]).length > 1)) return proveAll(args, options);
   const { id, theorem } = selectOne(opened, argument);

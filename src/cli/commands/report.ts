@@ -67,7 +67,7 @@ export async function report(args: string[], options: Options): Promise<number> 
   const parts = pageParts();
   const opened = await open(args);
   const [folder] = args.length === 1 && isFolder(args[0]) ? args : [];
-  if (folder !== undefined && (options.level !== 'quick' || options.seed !== 1))
+  if (folder !== undefined && (options.level !== 'default' || options.seed !== 1))
     throw new UsageError({
       where: `boundlab report ${folder}`,
       expected: 'no --level and no --seed, as its verdicts were made with their own',

@@ -11,15 +11,19 @@ import { stderr, stdout } from '../streams.js';
 import { columns, dim, shortNumber } from '../table.js';
 
 interface Options extends RunOptions, Telling {
+  readonly steps?: number;
+  readonly set?: RunOptions['params'];
+  readonly ignoreAssumptions?: boolean;
   readonly json?: boolean;
-  readonly claim?: number;
+  readonly claimIndex?: number;
   readonly plot?: string;
   readonly parquet?: string;
 }
 
 /** Simulates a theorem at one point and prints both sides of each claim, row by row; also as a plot and as a data file. */
 export async function run([argument, ...files]: string[], options: Options): Promise<number> {
-  const { json, claim, plot, parquet, said, ...point } = options;
+  const { json, claimIndex: claim, plot, parquet, said, steps, set, ignoreAssumptions, ...others } = options;
+  const point = { ...others, horizon: steps, params: set, outside: ignoreAssumptions };
   const plotting = plot === undefined ? undefined : await import('../plot.js');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
@@ -45,7 +49,7 @@ function speakingSeries(simulation: Simulation, claim: number | undefined): Seri
       where: '--plot',
       expected: 'a claim that speaks of some row of this run',
       received: 'none',
-      advice: 'Try another instance, or a longer --horizon.',
+      advice: 'Try another instance, or a longer --steps.',
     });
   return speaking;
 }

@@ -16,7 +16,8 @@ interface Options extends ShapeOptions {
   readonly steps?: number;
   readonly column?: string;
   readonly python?: string;
-  readonly seconds: number;
+  readonly timeout: number;
+  readonly finalLrFraction?: number;
   readonly plot?: string;
   readonly json?: boolean;
 }
@@ -26,15 +27,17 @@ const SHOWN_PARTS = 3;
 const WIDTH = 116;
 /** Steps of a named schedule. */
 const STEPS = 1000;
+const flagName = (option: string): string => (option === 'floor' ? '--final-lr-fraction' : `--${option}`);
 const SHAPE_OPTIONS = ['warmup', 'cooldown', 'floor', 'power'] as const;
 
 /** What a schedule costs against the best one; without a name, all shapes in a table. */
-export async function schedule([name]: string[], options: Options): Promise<number> {
+export async function schedule([name]: string[], given: Options): Promise<number> {
+  const options = { ...given, floor: given.finalLrFraction };
   if (name === undefined) {
     const one = (['plot', 'column', ...SHAPE_OPTIONS] as const).find((option) => options[option] !== undefined);
     if (one)
       throw new UsageError({
-        where: `--${one}`,
+        where: flagName(one),
         expected: `the name of a schedule before it: ${Object.keys(SHAPES).join(', ')}, or a file`,
         received: 'none',
       });
@@ -49,8 +52,8 @@ export async function schedule([name]: string[], options: Options): Promise<numb
 async function ofScheduler(expression: string, options: Options): Promise<Pick<LoggedSchedule, 'rates'>> {
   const wrong = (['column', ...SHAPE_OPTIONS] as const).find((option) => options[option] !== undefined);
   if (wrong)
-    throw new UsageError({ where: expression, expected: 'only --steps with a scheduler', received: `--${wrong}` });
-  return { rates: await pythonRates(expression, options.steps ?? STEPS, options) };
+    throw new UsageError({ where: expression, expected: 'only --steps with a scheduler', received: flagName(wrong) });
+  return { rates: await pythonRates(expression, options.steps ?? STEPS, { ...options, seconds: options.timeout }) };
 }
 
 /** Prints what rates cost, and draws them. */
@@ -86,8 +89,8 @@ export function named(name: string, options: ShapeOptions & { readonly steps: nu
   if (wrong)
     throw new UsageError({
       where: `boundlab schedule ${name}`,
-      expected: takes.length > 0 ? `only ${takes.map((option) => `--${option}`).join(', ')}` : 'no options of shape',
-      received: `--${wrong}`,
+      expected: takes.length > 0 ? `only ${takes.map(flagName).join(', ')}` : 'no options of shape',
+      received: flagName(wrong),
     });
   const { warmup = 0, cooldown = 0.2 } = options;
   if (name === 'wsd' && warmup + cooldown > 1)
@@ -105,7 +108,7 @@ function logged(path: string, options: Options): LoggedSchedule {
     throw new UsageError({
       where: `boundlab schedule ${path}`,
       expected: 'only --steps and --column with the log of a run',
-      received: `--${wrong}`,
+      received: flagName(wrong),
     });
   let text: string;
   try {

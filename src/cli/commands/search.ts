@@ -5,7 +5,7 @@ import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
 import { saveCounterexample } from '../counterexampleFile.js';
-import type { Telling } from '../inlineTheorem.js';
+import { printInferred, type Telling } from '../inlineTheorem.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { Results, sourceOf, unfinished } from '../results.js';
@@ -14,12 +14,12 @@ import { stderr, stdout } from '../streams.js';
 import { shortNumber } from '../table.js';
 import { workThrough } from '../taskRunner.js';
 import { ownPart, type Piece, piecesOf, ROUND, type WorkPlan } from '../tasks.js';
-import { EXIT, UsageError } from '../usage.js';
+import { EXIT, isCodeFile, UsageError } from '../usage.js';
 
 export interface SearchPlanOptions {
   readonly seed: number;
   /** Evaluations in all. */
-  readonly runs?: number;
+  readonly evaluations?: number;
 }
 
 interface Options extends SearchPlanOptions, Telling {
@@ -31,17 +31,20 @@ interface Options extends SearchPlanOptions, Telling {
   readonly quiet?: boolean;
 }
 
-/** Evaluations of a search without a budget. */
-const EVALUATIONS = 4000;
-
 /** What is to be searched, in independent rounds. */
 export async function planSearch(
   [argument, ...files]: string[],
-  { seed, runs = EVALUATIONS, said }: SearchPlanOptions & Telling,
+  { seed, evaluations: runs, said }: SearchPlanOptions & Telling,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
+  if (argument === undefined || !files.every(isCodeFile))
+    throw new UsageError({
+      where: runs === undefined ? '--budget' : '--evaluations',
+      expected: 'exactly one theorem',
+      received: argument === undefined ? 'none' : 'several',
+    });
   const opened = await open([argument, ...files], said);
   const { id } = selectOne(opened, argument);
-  return { opened, conditions: { work: 'search', seed, level: 'quick', runs, theorems: [id] } };
+  return { opened, conditions: { work: 'search', seed, level: 'default', runs, theorems: [id] } };
 }
 
 /**
@@ -52,6 +55,7 @@ export async function planSearch(
 export async function search(args: string[], options: Options): Promise<number> {
   const { budget, seed, workers, shard, out, json, quiet = false } = options;
   const { opened, conditions } = await planSearch(args, options);
+  printInferred(options.said);
   const { runs = 0, theorems } = conditions;
   const [id] = theorems;
   const own = ownPart(piecesOf(conditions), shard);
@@ -60,7 +64,7 @@ export async function search(args: string[], options: Options): Promise<number> 
       where: '--shard',
       expected: `at most ${Math.ceil(runs / ROUND)} parts, the rounds of ${runs} evaluations`,
       received: `part ${shard?.index} of ${shard?.count}`,
-      advice: 'Ask for more --runs, or a --budget.',
+      advice: 'Ask for more --evaluations, or a --budget.',
     });
   const results = out ? Results.open<Exploration>(out, conditions, sourceOf(opened.files)) : undefined;
   const found: Exploration[] = [];

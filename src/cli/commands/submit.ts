@@ -19,7 +19,7 @@ import { planCheck } from './check.js';
 import { merge } from './merge.js';
 import { planSearch } from './search.js';
 
-interface Options extends Needs {
+interface Options extends Omit<Needs, 'atOnce'> {
   readonly shards: number;
   readonly out?: string;
   readonly partition?: string;
@@ -33,9 +33,11 @@ interface Options extends Needs {
   readonly seed: number;
   readonly seeds?: number;
   readonly runs?: number;
-  readonly falseAlarm?: number;
-  readonly claim?: number;
-  readonly cells?: number;
+  readonly alpha?: number;
+  readonly evaluations?: number;
+  readonly maxParallel?: number;
+  readonly claimIndex?: number;
+  readonly subdivide?: number;
 }
 
 interface Work {
@@ -45,12 +47,13 @@ interface Work {
 }
 
 const WORK: Readonly<Record<string, Work>> = {
-  check: { plan: planCheck, takes: ['level', 'seed', 'seeds', 'runs', 'falseAlarm'] },
-  prove: { plan: planProve, takes: ['claim', 'cells'] },
-  search: { plan: planSearch, takes: ['seed', 'runs'] },
+  check: { plan: planCheck, takes: ['level', 'seed', 'seeds', 'runs', 'alpha'] },
+  prove: { plan: planProve, takes: ['claimIndex', 'subdivide'] },
 };
-const OWN = [...new Set(Object.values(WORK).flatMap(({ takes }) => takes))];
-const USUAL: Partial<Options> = { level: 'quick', seed: 1 };
+/** `check --evaluations` runs only the adversarial search. */
+const SEARCH: Work = { plan: planSearch, takes: ['seed', 'evaluations'] };
+const OWN = [...new Set([...Object.values(WORK), SEARCH].flatMap(({ takes }) => takes))];
+const USUAL: Partial<Options> = { level: 'default', seed: 1 };
 
 /** Where pods see the user's files. */
 const MOUNT = '/work';
@@ -60,13 +63,18 @@ const MOUNT = '/work';
  * far it is, submits what failed, and in the end reports.
  */
 export async function submit([name, ...args]: string[], options: Options): Promise<number> {
-  const work = Object.hasOwn(WORK, name) ? WORK[name] : undefined;
-  if (!work)
-    throw new UsageError({ where: 'boundlab submit', expected: Object.keys(WORK).join(', '), received: `"${name}"` });
+  if (!Object.hasOwn(WORK, name))
+    throw new UsageError({
+      where: 'boundlab cluster submit',
+      expected: Object.keys(WORK).join(', '),
+      received: `"${name}"`,
+      advice: name === 'search' ? 'Did you mean check --evaluations N?' : '',
+    });
+  const work = name === 'check' && options.evaluations !== undefined ? SEARCH : WORK[name];
   const command = [name, ...args, ...passedOn(name, work, options)];
   const { opened, conditions } = await work.plan(args, options);
   const pieces = piecesOf(conditions);
-  const { shards, out = `boundlab-${name}`, cpus, memory, atOnce, partition, time } = options;
+  const { shards, out = `boundlab-${name}`, cpus, memory, maxParallel: atOnce, partition, time } = options;
   const parts = Math.min(shards, pieces.length);
   const job: ClusterJob = {
     name: `boundlab-${name}`,
@@ -95,7 +103,7 @@ function passedOn(name: string, { takes }: Work, options: Options): string[] {
   const wrong = given.find((option) => !takes.includes(option));
   if (wrong)
     throw new UsageError({
-      where: `boundlab submit ${name}`,
+      where: `boundlab cluster submit ${name}`,
       expected: `only ${takes.map(flag).join(', ')}`,
       received: flag(wrong),
     });

@@ -20,9 +20,10 @@ import { claimLine } from './verify.js';
 
 interface Options extends Telling, WorstCaseOptions {
   readonly valueOnly?: boolean;
-  readonly horizon?: number;
+  readonly steps?: number;
+  readonly tolerance?: number;
   readonly set?: Readonly<Record<string, number>>;
-  readonly claim?: number;
+  readonly claimIndex?: number;
   readonly json?: boolean;
   /** `true` where no file is named. */
   readonly certify?: string | true;
@@ -47,16 +48,16 @@ interface Exported {
 export async function worstCase(
   [argument, ...files]: string[],
   {
-    horizon: wanted,
+    steps: wanted,
     set,
-    claim,
+    claimIndex: claim,
     json,
     certify,
     export: exportFile,
     quiet,
     said,
     valueOnly,
-    accuracy,
+    tolerance: accuracy,
     lowDimension,
   }: Options,
 ): Promise<number> {

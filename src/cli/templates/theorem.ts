@@ -6,7 +6,7 @@ import { huber, quadratic } from 'boundlab/scenarios';
 const kinked = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * h + 1), start: 1 }), { h, T });
 
 // A theorem of your own. Check it with:  boundlab check ./my-bound.ts
-// It is tried on every scenario that satisfies what it assumes. `boundlab words` lists what you can write here.
+// It is tried on every scenario that satisfies what it assumes. `boundlab builtins` lists what you can write here.
 export default theorem({
   title: 'my-bound: gradient descent, convex',
   summary: 'Ten times the steps, a tenth of the gap',

@@ -74,7 +74,7 @@ export function completed(read: ReadClaim, horizon: number, given: Symbols, draw
     const settable = Object.keys(symbols).filter((symbol) => symbol !== 'T' && symbol !== 'kappa');
     const advice =
       unknown === 'T'
-        ? 'The number of steps is the horizon: --horizon, or { horizon } in code.'
+        ? 'The number of steps is the horizon: --steps, or { horizon } in code.'
         : didYouMean(unknown, settable).trim();
     throw new InstanceError({
       where,

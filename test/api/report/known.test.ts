@@ -8,7 +8,7 @@ it('knows the sharpest bound for each kind of function, exact and noisy', () => 
     ...['momentum/triple-momentum', 'sgd/pl-constant-step', 'sgd/nonconvex-fixed-step', 'sync/minibatch-sgd-nonconvex'],
   ];
   const { steps, conditions, noises, rows, bounds } = knownOf({
-    ...{ ids, library, verdicts: new Map(), version: '0', seed: 1, level: 'quick' },
+    ...{ ids, library, verdicts: new Map(), version: '0', seed: 1, level: 'default' },
   });
   const [k, c, s] = [steps.indexOf(1000), conditions.indexOf(100), noises.indexOf(0.1)];
   const best = Object.fromEntries(
@@ -31,7 +31,7 @@ it('knows the sharpest bound for each kind of function, exact and noisy', () => 
 describe('a bound of the table', () => {
   /** For 1000 steps, the condition number 100 and the noise 0.1: its formula without marks, and its letters. */
   const shown = (id: string, about: string, cell: 'exact' | 'noisy') => {
-    const input = { ids: [id], library, verdicts: new Map(), version: '0', seed: 1, level: 'quick' };
+    const input = { ids: [id], library, verdicts: new Map(), version: '0', seed: 1, level: 'default' };
     const { steps, conditions, noises, rows, bounds } = knownOf(input);
     const place =
       cell === 'exact' ? conditions.indexOf(100) : conditions.indexOf(100) * noises.length + noises.indexOf(0.1);
@@ -52,7 +52,7 @@ describe('a bound of the table', () => {
       verdicts: new Map(),
       version: '0',
       seed: 1,
-      level: 'quick',
+      level: 'default',
     });
     const values = bounds.map(({ chosen }) => chosen?.replaceAll(/<[^>]*>/g, ''));
     expect(values).toContainEqual(expect.stringMatching(/^h=1\.99\d/));
@@ -76,7 +76,7 @@ describe('the marks of the table', () => {
       verdicts: new Map(),
       version: '0',
       seed: 1,
-      level: 'quick',
+      level: 'default',
     });
     const at = conditions.indexOf(100) * steps.length + steps.indexOf(1000);
     return Object.fromEntries(

@@ -25,9 +25,9 @@ afterAll(async () => {
 
 const boundlab = (line: string) => told(line, { cwd: folder, env: kubernetes.env });
 
-describe('boundlab submit --kubernetes, on a real control plane', () => {
+describe('boundlab cluster submit --kubernetes, on a real control plane', () => {
   it('judges theorems in parts, goes on after one is killed, and joins them', async () => {
-    const line = `submit check ${THEOREMS} --shards 4 --kubernetes --image boundlab --volume files`;
+    const line = `cluster submit check ${THEOREMS} --shards 4 --kubernetes --image boundlab --volume files`;
     expect(await boundlab(line)).toMatchObject({
       status: 0,
       stdout: 'job.batch/boundlab-check created\njob.batch/boundlab-check-merge created\n',
@@ -43,14 +43,14 @@ describe('boundlab submit --kubernetes, on a real control plane', () => {
     console.log(kubernetes.ask('get', 'jobs,pods'));
     const report = readFileSync(join(out, 'report.txt'), 'utf8');
     console.log(report.trimEnd().split('\n').at(-1));
-    const whole = await boundlab(`check ${THEOREMS} --json --timeless --quiet`);
+    const whole = await boundlab(`check ${THEOREMS} --json --no-timings --quiet`);
     expect(readFileSync(join(out, 'results.jsonl'), 'utf8')).toBe(whole.stdout);
     expect(report).toMatch(/\d passed/);
     expect(kubernetes.ask('get', 'pods')).toMatch(/Error|Failed/);
   });
 
   it('says how far it is, and submits again what is missing', async () => {
-    const line = `submit check ${THEOREMS} --shards 4 --kubernetes --image boundlab --volume files`;
+    const line = `cluster submit check ${THEOREMS} --shards 4 --kubernetes --image boundlab --volume files`;
     const again = await boundlab(line);
     console.log(again.stdout);
     expect(again).toMatchObject({ status: 0, stdout: expect.stringMatching(/boundlab-check +Complete +4\/4/) });
@@ -59,7 +59,7 @@ describe('boundlab submit --kubernetes, on a real control plane', () => {
   });
 
   it('hands on what Kubernetes refuses', async () => {
-    const line = 'submit prove gd/* --shards 2 --memory lots --kubernetes --image boundlab --volume files';
+    const line = 'cluster submit prove gd/* --shards 2 --memory lots --kubernetes --image boundlab --volume files';
     const refused = await boundlab(line);
     expect(refused.status).toBe(2);
     expect(refused.stderr).toMatch(/^--kubernetes: expected kubectl to take the jobs, got .{1,300}\n$/);

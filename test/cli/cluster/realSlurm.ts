@@ -27,22 +27,27 @@ const ask = (command: string, ...args: string[]): string =>
 const kept = (out: string): string => readFileSync(join(folder, out, 'results.jsonl'), 'utf8');
 const lastLines = (text: string): string => text.trimEnd().split('\n').slice(-2).join('\n');
 
-describe('boundlab submit, on a real Slurm', () => {
+describe('boundlab cluster submit, on a real Slurm', () => {
   it('says in a sentence that there is no such partition, or no room', async () => {
-    expect(await boundlab(`submit check ${CHEAP} --shards 2 --partition mian --out none`)).toMatchObject({
+    expect(await boundlab(`cluster submit check ${CHEAP} --shards 2 --partition mian --out none`)).toMatchObject({
       status: 2,
       stderr: '--partition: expected one of main, got "mian".\n',
     });
     const held = ask('sbatch', '--parsable', '--hold', '--array=1-140', '--wrap=true').trim();
-    const refused = await boundlab(`submit check ${CHEAP} --seeds 20 --shards 20 --out none-2`);
+    const refused = await boundlab(`cluster submit check ${CHEAP} --seeds 20 --shards 20 --out none-2`);
     ask('scancel', held);
-    expect(refused).toMatchObject({ status: 2, stderr: expect.stringMatching(/^boundlab submit: .*--shards\.\n$/) });
+    expect(refused).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/^boundlab cluster submit: .*--shards\.\n$/),
+    });
     expect(ask('squeue', '--noheader')).toBe('');
   });
 
   it('gives the same bytes for 1, 10 and 100 parts', async () => {
     for (const shards of [1, 10, 100]) {
-      const ended = await boundlab(`submit check ${CHEAP} --seeds 100 --shards ${shards} --out parts-${shards} --wait`);
+      const ended = await boundlab(
+        `cluster submit check ${CHEAP} --seeds 100 --shards ${shards} --out parts-${shards} --wait`,
+      );
       expect(ended).toMatchObject({
         status: 0,
         stdout: expect.stringMatching(/100 seeds from 1 on, 100 verdicts: 0 /),
@@ -55,7 +60,7 @@ describe('boundlab submit, on a real Slurm', () => {
   });
 
   it('checks theorems in 20 parts; of killed ones only what was unfinished is done again', async () => {
-    const line = `submit check ${CHECKED.join(' ')} --shards 20 --out handbook`;
+    const line = `cluster submit check ${CHECKED.join(' ')} --shards 20 --out handbook`;
     expect((await boundlab(line)).status).toBe(0);
     const results = (): number => readdirSync(join(folder, 'handbook')).filter((name) => name.endsWith('.json')).length;
     while (results() < 8) await setTimeout(500);
@@ -72,10 +77,12 @@ describe('boundlab submit, on a real Slurm', () => {
   });
 
   it('searches for proofs and for the largest ratio in parts', async () => {
-    const proofs = await boundlab('submit prove gd/convex* --shards 4 --out proofs --wait');
+    const proofs = await boundlab('cluster submit prove gd/convex* --shards 4 --out proofs --wait');
     console.log(lastLines(proofs.stdout));
     expect(proofs.stdout).toMatch(/\d+ claims: [1-9]\d* proved/);
-    const search = await boundlab('submit search gd/pl-linear --runs 2000 --shards 4 --out search --wait');
+    const search = await boundlab(
+      'cluster submit check gd/pl-linear --evaluations 2000 --shards 4 --out search --wait',
+    );
     expect(search).toMatchObject({ status: 0, stdout: expect.stringMatching(/2000 evaluations, largest/) });
   });
 });

@@ -51,13 +51,13 @@ export default theorem({
 
 const THEOREMS = 'quantization/stochastic-rounding byzantine/mean-breaks shampoo/one-step-is-muon';
 
-describe('boundlab submit', () => {
+describe('boundlab cluster submit', () => {
   it('gives the bytes of one check, in any number of parts, and makes again only what is missing', () => {
     const folder = folderWith({ sbatch: SBATCH, squeue: '' });
     const kept = (): string => readFileSync(join(folder, 'boundlab-check', 'results.jsonl'), 'utf8');
-    const whole = shell(folder, `boundlab check ${THEOREMS} --json --timeless --quiet`);
+    const whole = shell(folder, `boundlab check ${THEOREMS} --json --no-timings --quiet`);
     expect(whole.status).toBe(0);
-    const line = `boundlab submit check ${THEOREMS} --shards 100`;
+    const line = `boundlab cluster submit check ${THEOREMS} --shards 100`;
     const first = shell(folder, line);
     expect(first).toMatchObject({
       status: 0,
@@ -75,7 +75,10 @@ describe('boundlab submit', () => {
     const folder = folderWith({ sbatch: SBATCH, squeue: '' });
     writeFileSync(join(folder, 'own.ts'), OWN);
     const kept = [1, 10, 100].map((shards) => {
-      const ended = shell(folder, `boundlab submit prove ./own.ts --cells 4 --shards ${shards} --out parts-${shards}`);
+      const ended = shell(
+        folder,
+        `boundlab cluster submit prove ./own.ts --subdivide 4 --shards ${shards} --out parts-${shards}`,
+      );
       expect(ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/^4 of 4 results are to be made/) });
       return readFileSync(join(folder, `parts-${shards}`, 'results.jsonl'), 'utf8');
     });
@@ -85,7 +88,7 @@ describe('boundlab submit', () => {
 
   it('describes for Kubernetes what does the same', () => {
     const folder = folderWith({});
-    const line = 'boundlab submit search gd/pl-linear --runs 100 --shards 3 --kubernetes --dry-run';
+    const line = 'boundlab cluster submit check gd/pl-linear --evaluations 100 --shards 3 --kubernetes --dry-run';
     const described = shell(folder, `${line} --image mine --volume files`);
     const { items } = JSON.parse(described.stdout) as ReturnType<typeof kubernetesJobs>;
     const [parts, last] = items.map(({ spec }) => spec!.template.spec!.containers[0].command!);
@@ -106,29 +109,31 @@ describe('boundlab submit', () => {
     [
       'a full queue, without waiting for it',
       'echo "sbatch: error: Slurm temporarily unable to accept job, sleeping and retrying" >&2; exec sleep 600',
-      'boundlab submit: expected room in the queue for all parts and the job behind them, got a full one. Try again later, or with fewer --shards.',
+      'boundlab cluster submit: expected room in the queue for all parts and the job behind them, got a full one. Try again later, or with fewer --shards.',
     ],
     [
       'whatever else it refuses',
       'echo "sbatch: error: Batch job submission failed: Requested node configuration is not available" >&2; exit 1',
-      'boundlab submit: expected Slurm to take the job, got "Batch job submission failed: Requested node configuration is not available".',
+      'boundlab cluster submit: expected Slurm to take the job, got "Batch job submission failed: Requested node configuration is not available".',
     ],
   ])('has one sentence for %s', (_, sbatch, sentence) => {
     const folder = folderWith({ sbatch, sinfo: 'echo main; echo gpu', squeue: '' });
-    const ended = shell(folder, 'boundlab submit check gd/pl-linear --shards 1 --partition mian');
+    const ended = shell(folder, 'boundlab cluster submit check gd/pl-linear --shards 1 --partition mian');
     expect(ended).toMatchObject({ status: 2, stdout: '', stderr: `${sentence}\n` });
   });
 
   it('says where Slurm is missing, and that a command has no such option', () => {
     const folder = folderWith({});
     const nowhere = { PATH: join(folder, 'bin') };
-    const ended = shell(folder, `/bin/bash bin/boundlab submit check gd/pl-linear --shards 1`, nowhere);
+    const ended = shell(folder, `/bin/bash bin/boundlab cluster submit check gd/pl-linear --shards 1`, nowhere);
     expect(ended).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/^boundlab submit: expected sbatch, .*\n$/),
+      stderr: expect.stringMatching(/^boundlab cluster submit: expected sbatch, .*\n$/),
     });
-    const other = shell(folder, 'boundlab submit prove "gd/*" --level deep --shards 2');
-    expect(other.stderr).toBe('boundlab submit prove: expected only --claim, --cells, got --level.\n');
+    const other = shell(folder, 'boundlab cluster submit prove "gd/*" --level deep --shards 2');
+    expect(other.stderr).toBe(
+      'boundlab cluster submit prove: expected only --claim-index, --subdivide, got --level.\n',
+    );
   });
 });
 
@@ -136,7 +141,7 @@ describe('parts of a piece of work', () => {
   const conditions = fc.record({
     seed: fc.nat(5),
     seeds: fc.option(fc.integer({ min: 1, max: 9 }), { nil: undefined }),
-    level: fc.constant('quick'),
+    level: fc.constant('default'),
     theorems: fc.uniqueArray(fc.string(), { maxLength: 9 }),
   });
 

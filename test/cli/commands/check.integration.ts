@@ -21,7 +21,7 @@ async function expectOutput(
   status: number,
   folder = emptyFolder(),
 ): Promise<void> {
-  const ended = await boundlab(['check', ...args, '--known', '--quiet'], folder);
+  const ended = await boundlab(['check', ...args, '--quick', '--quiet'], folder);
   expect(ended).toMatchObject({ status, stderr: '' });
   const output = ended.stdout.replace(/\d+\.\d s\)/g, '_ s)');
   await expect(output).toMatchFileSnapshot(`snapshots/check-${name}.txt`);
@@ -102,7 +102,7 @@ describe('boundlab check', () => {
   it('names a mutant that survives; exit status 1', async () => {
     const folder = emptyFolder();
     const path = writeTheorem(folder, 'blunt', [["'L*D^2 / (2*k + 1)^2'", "'L*D^2 / (4*k*h + 1)'"]]);
-    const { status, stdout } = await boundlab(['check', path, '--known'], folder);
+    const { status, stdout } = await boundlab(['check', path, '--quick'], folder);
     expect(status).toBe(1);
     expect(stdout).toMatch(/^MUTANT SURVIVED {2}blunt\.ts .*Mutants +2 of 3 killed/s);
     expect(stdout).toContain('survived: "L*D^2 / (4*k*h + 1)"');
@@ -115,13 +115,13 @@ describe('boundlab check', () => {
       [/ {2}wrong: .*\n/, ''],
       [/ {2}without: \{[\s\S]*?\n {2}\},\n/, ''],
     ]);
-    const { status, stdout } = await boundlab(['check', path, '--known'], folder);
+    const { status, stdout } = await boundlab(['check', path, '--quick'], folder);
     expect(status).toBe(0);
     expect(stdout).toMatch(/^HOLDS {2}untested\.ts /);
   });
 
   it('passes a true one-line theorem, and prints its inferred assumptions on stderr with --json', async () => {
-    const ended = await boundlab(['check', ...inline('gap <= L*D^2/(4*k + 2)'), '--known', '--json', '--quiet']);
+    const ended = await boundlab(['check', ...inline('gap <= L*D^2/(4*k + 2)'), '--quick', '--json', '--quiet']);
     expect(ended).toMatchObject({ status: 0, stderr: 'Inferred assumptions: smooth(L), minimizer\n' });
     expect(jsonLines<Verdict>(ended)).toMatchObject([{ verdict: 'holds' }]);
   });

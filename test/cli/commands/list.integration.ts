@@ -5,9 +5,9 @@ import { boundlab, jsonLines, start } from '../boundlab.js';
 
 describe('boundlab list', () => {
   it('gives every theorem with what a program wants to know of it', async () => {
-    const { status, stdout } = await boundlab(['list', '--json']);
-    expect(status).toBe(0);
-    const entries = JSON.parse(stdout) as { id: string; stages: string[]; quantifiers: string[]; expected: string }[];
+    const ended = await boundlab(['list', '--json']);
+    expect(ended.status).toBe(0);
+    const entries = jsonLines<{ id: string; stages: string[]; quantifiers: string[]; expected: string }>(ended);
     expect(entries.map(({ id }) => id)).toEqual(Object.keys(library.theorems));
     const huber = entries.find(({ id }) => id === 'gd/convex-last-iterate-exact');
     expect(huber).toMatchObject({
@@ -59,7 +59,7 @@ describe('boundlab list', () => {
     expect(status).toBe(0);
     expect(stderr).toBe('No theorem speaks of "xyzzy". The nearest are:\n');
     expect(stdout.match(/^\S+\/\S+ {2}/gm)?.length).toBe(3);
-    expect((await boundlab(['list', 'xyzzy', '--json'])).stdout).toBe('[]\n');
+    expect((await boundlab(['list', 'xyzzy', '--json'])).stdout).toBe('');
   });
 
   it('stops quietly when its reader has seen enough', async () => {
@@ -70,9 +70,9 @@ describe('boundlab list', () => {
   });
 });
 
-describe('boundlab words', () => {
+describe('boundlab builtins', () => {
   it('has schedules, and what formulas may call', async () => {
-    const ended = await boundlab(['words', '--json']);
+    const ended = await boundlab(['builtins', '--json']);
     const words = jsonLines<{ kind: string; word: string }>(ended);
     const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ word }) => word);
     expect(ofKind('schedules').sort()).toEqual(Object.keys(schedules).sort());
@@ -80,7 +80,7 @@ describe('boundlab words', () => {
   });
 
   it('sends those who ask for a subject to the theorems', async () => {
-    const { status, stderr } = await boundlab(['words', 'double descent']);
+    const { status, stderr } = await boundlab(['builtins', 'double descent']);
     expect(status).toBe(2);
     expect(stderr).toContain('Theorems speak of it: boundlab list "double descent".');
   });

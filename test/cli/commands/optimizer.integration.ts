@@ -52,7 +52,7 @@ describe('boundlab optimizer', () => {
     const folder = emptyFolder();
     const asked = ['optimizer', 'torch.optim.Adam(params, lr=lr)', '--as', 'adamax', '--python', python(folder)];
     const first = await boundlab([...asked, '--record', 'adam.jsonl'], folder);
-    const again = await boundlab(['optimizer', '--recorded', 'adam.jsonl', '--junit', 'adam.xml'], folder);
+    const again = await boundlab(['optimizer', '--from-recording', 'adam.jsonl', '--junit', 'adam.xml'], folder);
     expect(readFileSync(join(folder, 'adam.xml'), 'utf8')).toMatch(
       /failures="1".*\n.*<failure message=".* is not AdaMax/s,
     );
@@ -65,8 +65,9 @@ describe('boundlab optimizer', () => {
     const theoremsOn = async (optimizer: string): Promise<readonly string[]> => {
       const folder = emptyFolder();
       writeText(folder, 'one.jsonl', JSON.stringify(recordings.find((one) => one.optimizer === optimizer)));
-      return jsonLines<OptimizerOutput>(await boundlab(['optimizer', '--recorded', 'one.jsonl', '--json'], folder))[0]
-        .theorems;
+      return jsonLines<OptimizerOutput>(
+        await boundlab(['optimizer', '--from-recording', 'one.jsonl', '--json'], folder),
+      )[0].theorems;
     };
     expect(await theoremsOn('torch.optim.SGD(params, lr=lr)')).toEqual(
       expect.arrayContaining(['gd/convex-last-iterate-exact', 'schedule/cosine-against-linear']),
@@ -97,7 +98,7 @@ describe('boundlab optimizer', () => {
     [['a.b(lr)', '--program', './c'], /got expression and --program/],
     [['a.b(lr)', '--as', 'adm'], /expected an optimizer that boundlab knows, got "adm"\. Did you mean "adam"/],
     [['--program', plain('dies')], /got an end with status 1\. It printed/],
-    [['--recorded', 'nothing.jsonl'], /expected a file that --record wrote, got no such file/],
+    [['--from-recording', 'nothing.jsonl'], /expected a file that --record wrote, got no such file/],
     [['a.b(lr)', '--python', './no-python'], /can't be started/],
   ])('refuses %j', async (args, sentence) => {
     const { status, stderr } = await boundlab(['optimizer', ...args], emptyFolder());

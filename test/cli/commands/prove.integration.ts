@@ -6,17 +6,17 @@ import { boundlab, emptyFolder, writeText } from '../boundlab.js';
 const GD = 'gd/convex-last-iterate-exact';
 
 describe('boundlab prove --out', () => {
-  it('writes a proof that verify-certificate accepts, and refuses once it is another', async () => {
+  it('writes a proof that verify accepts, and refuses once it is another', async () => {
     const folder = emptyFolder();
     expect((await boundlab(['prove', GD, '--out', 'proof.json'], folder)).status).toBe(0);
-    const checked = await boundlab(['verify-certificate', 'proof.json'], folder);
+    const checked = await boundlab(['verify', 'proof.json'], folder);
     expect(checked).toMatchObject({ status: 0, stderr: '' });
     expect(checked.stdout).toMatch(/^proved: gap <= .*\n.*for every k >= 0, .*\n.*\n.*are those of gd\/convex-last/);
 
     const text = readFileSync(join(folder, 'proof.json'), 'utf8');
     const verify = (name: string, other: string) => {
       expect(other).not.toBe(text);
-      return boundlab(['verify-certificate', writeText(folder, name, other)], folder);
+      return boundlab(['verify', writeText(folder, name, other)], folder);
     };
     const sharper = await verify('sharper.json', text.replace('L/(4*k*h + 2)', 'L/(4*k*h + 3)'));
     expect(sharper).toMatchObject({ status: 1, stdout: expect.stringMatching(/^not proved: in end /) });
@@ -27,7 +27,7 @@ describe('boundlab prove --out', () => {
       const gap = measure({ title: 'gap', symbol: 'gap', is: '2*(f(x) - f*) - <∇f(x), x - x*>/2' });
       export default theorem({ assumes: ['convex'], method: 'x+ = x', measures: [gap], claim: 'gap <= Delta' });`;
     writeText(folder, 'lookalike.ts', lookalike);
-    expect(await boundlab(['verify-certificate', 'proof.json', './lookalike.ts'], folder)).toMatchObject({
+    expect(await boundlab(['verify', 'proof.json', './lookalike.ts'], folder)).toMatchObject({
       status: 2,
       stdout: '',
       stderr: expect.stringContaining('a name that is not built in, got "gap"'),

@@ -10,7 +10,7 @@ const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
 const writeFalseTheorem = (folder: string): string => writeTheorem(folder, 'too-small', [[BOUND, TOO_SMALL]]);
 
 async function findCounterexample(args: readonly string[], folder: string): Promise<Counterexample> {
-  const ended = await boundlab(['check', ...args, '--json', '--quiet', '--known'], folder);
+  const ended = await boundlab(['check', ...args, '--json', '--quiet', '--quick'], folder);
   expect(ended.status).toBe(1);
   return jsonLines<Verdict>(ended)[0].counterexample!;
 }
@@ -68,7 +68,7 @@ describe('a saved counterexample', () => {
     const found = await findCounterexample([writeFalseTheorem(folder), '--out', 'results'], folder);
     expect(readdirSync(folder)).toEqual(['results', 'too-small.ts']);
     await expectReproduced(join(folder, 'results/too-small.counterexample.json'), found);
-    expect(await boundlab(['merge', 'results'], folder)).toMatchObject({
+    expect(await boundlab(['cluster', 'merge', 'results'], folder)).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('boundlab replay results/too-small.counterexample.json'),
     });
@@ -77,7 +77,7 @@ describe('a saved counterexample', () => {
   it('is skipped with a warning if it cannot be written', async () => {
     const folder = emptyFolder();
     mkdirSync(join(folder, 'too-small.counterexample.json'));
-    expect(await boundlab(['check', writeFalseTheorem(folder), '--known', '--quiet'], folder)).toEqual({
+    expect(await boundlab(['check', writeFalseTheorem(folder), '--quick', '--quiet'], folder)).toEqual({
       status: 1,
       stdout: expect.stringMatching(/^VIOLATED .*Reproduce: {2}boundlab check \.\/too-small\.ts\n/s),
       stderr: expect.stringMatching(/^warning: the counterexample was not saved to too-small\.counterexample\.json: /),
@@ -143,7 +143,7 @@ describe('boundlab replay of a handbook theorem', () => {
     at: { k: 3 },
     run: 0,
     seed: 1,
-    level: 'quick',
+    level: 'default',
   };
 
   function replayText(content: string): Promise<Ended> {

@@ -12,7 +12,7 @@ async function table(...args: string[]): Promise<RunTable> {
 
 describe('boundlab run', () => {
   it('prints k, what is measured, and both sides of the claim', async () => {
-    const { status, stdout } = await boundlab(['run', GD, '--scenario', 'convex/huber', '--horizon', '5']);
+    const { status, stdout } = await boundlab(['run', GD, '--scenario', 'convex/huber', '--steps', '5']);
     expect(status).toBe(0);
     expect(stdout).toMatch(/^gd\/convex-last-iterate-exact: .*\non convex\/huber: \{.*\nwith L = .*T = 5/);
     expect(stdout).toMatch(/\nk +gap +left 0 +right 0 +ratio 0 +left 1 /);
@@ -21,7 +21,7 @@ describe('boundlab run', () => {
 
   it('takes the instance of the named scenario alone', async () => {
     const given = ['--scenario', 'convex/huber', '--instance', '{"L":1,"kink":0.5,"start":1}'];
-    const { rows, instance } = await table(GD, ...given, '--params', '{"h":0.5,"T":1}');
+    const { rows, instance } = await table(GD, ...given, '--set', 'h=0.5', 'T=1');
     expect(instance).toEqual({ objective: { scenario: 'convex/huber', instance: { L: 1, kink: 0.5, start: 1 } } });
     expect(rows).toMatchObject([
       { at: { k: 0 }, measured: { gap: 0.375 }, claims: [{ left: 0.375, right: 0.5 }, null] },
@@ -37,14 +37,12 @@ describe('boundlab run', () => {
   });
 
   it('takes the workers and the silence that check takes', async () => {
-    const given = ['run', GD, '--horizon', '2'];
-    expect(await boundlab([...given, '--workers', '2', '--quiet', '--false-alarm', '1e-9'])).toEqual(
-      await boundlab(given),
-    );
+    const given = ['run', GD, '--steps', '2'];
+    expect(await boundlab([...given, '--workers', '2', '--quiet', '--alpha', '1e-9'])).toEqual(await boundlab(given));
   });
 
   it('gives the exact expectation beside the mean of the runs', async () => {
-    const { runs, claims, rows } = await table('sgd/strongly-convex-additive-noise', '--runs', '50', '--horizon', '3');
+    const { runs, claims, rows } = await table('sgd/strongly-convex-additive-noise', '--runs', '50', '--steps', '3');
     expect(runs).toBe(50);
     expect(claims[0].how).toBe('exact expectation by moments');
     expect(rows.at(-1)?.claims[0]?.ratio).toBeCloseTo(1, 12);
@@ -54,11 +52,11 @@ describe('boundlab run', () => {
   it('spells out a run that leaves the range of numbers', async () => {
     const { outside, rows } = await table(
       GD,
-      '--params',
-      '{"h":200}',
-      '--horizon',
+      '--set',
+      'h=200',
+      '--steps',
       '300',
-      '--outside',
+      '--ignore-assumptions',
       '--scenario',
       'strongly-convex/quadratic',
     );
@@ -70,7 +68,7 @@ describe('boundlab run', () => {
     const { status, stderr } = await boundlab(['run', GD, '--scenario', 'non-convex/gaussian-dip']);
     expect(status).toBe(2);
     expect(stderr).toMatch(
-      /^scenario: expected scenarios that satisfy what .* assumes: .*got non-convex\/gaussian-dip\. Add --outside/,
+      /^scenario: expected scenarios that satisfy what .* assumes: .*got non-convex\/gaussian-dip\. Add --ignore-assumptions/,
     );
   });
 });

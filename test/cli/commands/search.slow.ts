@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Exploration } from '../../../src/testing/explore.js';
 import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
 
-describe('boundlab search', () => {
+describe('boundlab check --budget and --evaluations', () => {
   it('finds the same largest ratio with any number of workers', async () => {
     const [one, two] = await Promise.all(
-      ['1', '2'].map((n) => boundlab(['search', 'gd/pl-linear', '--runs', '900', '--workers', n, '--json', '--quiet'])),
+      ['1', '2'].map((n) =>
+        boundlab(['check', 'gd/pl-linear', '--evaluations', '900', '--workers', n, '--json', '--quiet']),
+      ),
     );
     expect(one).toEqual(two);
     expect(one.status).toBe(0);
@@ -18,7 +20,7 @@ describe('boundlab search', () => {
   it('finds in its shards what it finds in whole', async () => {
     const [whole, ...parts] = await Promise.all(
       [[], ['--shard', '1/2'], ['--shard', '2/2']].map(async (part) => {
-        const ended = await boundlab(['search', 'gd/pl-linear', '--runs', '900', ...part, '--json', '--quiet']);
+        const ended = await boundlab(['check', 'gd/pl-linear', '--evaluations', '900', ...part, '--json', '--quiet']);
         return jsonLines<Exploration>(ended)[0];
       }),
     );
@@ -29,7 +31,7 @@ describe('boundlab search', () => {
   it('refutes a bound that no draw needs to hit, within a budget of time', async () => {
     const folder = emptyFolder();
     const path = writeTheorem(folder, 'close', [[BOUND, 'L*D^2 / (4*k*h + 2.001)']]);
-    const { status, stdout } = await boundlab(['search', path, '--budget', '1', '--quiet'], folder);
+    const { status, stdout } = await boundlab(['check', path, '--budget', '1', '--quiet'], folder);
     expect(status).toBe(1);
     expect(stdout).toMatch(/^VIOLATED {2}close\.ts\n.*\(exceeded by 0\.0\d+%\)/s);
     expect(stdout).toContain('boundlab replay close.counterexample.json');
@@ -37,7 +39,7 @@ describe('boundlab search', () => {
   });
 
   it('says why a theorem has nothing to climb', async () => {
-    expect(await boundlab(['search', 'sgd/noisy-quadratic-exact', '--quiet'])).toMatchObject({
+    expect(await boundlab(['check', 'sgd/noisy-quadratic-exact', '--budget', '1', '--quiet'])).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('expected a claim whose ratio can be climbed, got equalities'),
     });

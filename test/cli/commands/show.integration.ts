@@ -38,7 +38,13 @@ describe('boundlab show', () => {
     const { tight, claims } = JSON.parse(stdout);
     expect(claims[0]).toMatchObject({ left: 'gap', is: '<=', right: 'L*D^2 / (4*k*h + 2)' });
     const [{ instance, params }] = tight;
-    const given = ['--instance', JSON.stringify(instance), '--params', JSON.stringify(params), '--json'];
+    const given = [
+      '--instance',
+      JSON.stringify(instance),
+      '--set',
+      ...Object.entries(params).map(([name, value]) => `${name}=${value}`),
+      '--json',
+    ];
     const table = JSON.parse((await boundlab(['run', 'gd/convex-last-iterate-exact', ...given])).stdout);
     expect(table.rows.at(-1).claims[0].ratio).toBeCloseTo(1, 12);
   });

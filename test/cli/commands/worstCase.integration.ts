@@ -20,7 +20,7 @@ interface Json {
 
 describe('boundlab worst-case', () => {
   it('prints the worst case, its bracket, the bound and a function that attains it', async () => {
-    const { status, stdout } = await boundlab(['worst-case', GD, '--horizon', '3']);
+    const { status, stdout } = await boundlab(['worst-case', GD, '--steps', '3']);
     expect(status).toBe(0);
     expect(stdout).toMatch(/^gd\/convex-last-iterate-exact, claim 0, after 3 steps, over smooth convex functions/);
     expect(stdout).toMatch(/\nworst case +0\.0714285714/);
@@ -28,14 +28,14 @@ describe('boundlab worst-case', () => {
   });
 
   it('prints the points of a worst case in few dimensions', async () => {
-    const { stdout } = await boundlab(['worst-case', GD, '--horizon', '1', '--low-dimension']);
+    const { stdout } = await boundlab(['worst-case', GD, '--steps', '1', '--low-dimension']);
     expect(stdout).toContain('\npoints of dimension 1; x* is 0, and the start is 1\n');
     // Huber's function with the slope 1/3.
     expect(stdout).toMatch(/\n {2}f +1 +0\.333\d* +0\.277\d*\n {2}f +0\.666\d* +0\.333\d* +0\.166\d*\n/);
   });
 
   it('gives the value alone, as accurately as it is asked', async () => {
-    const args = ['worst-case', GD, '--horizon', '2', '--value-only', '--accuracy'];
+    const args = ['worst-case', GD, '--steps', '2', '--value-only', '--tolerance'];
     const [worst] = jsonLines<{ lower: number; upper: number }>(await boundlab([...args, '1e-4', '--json']));
     expect(worst).toMatchObject({ status: 'solved', says: 'at most' });
     expect(worst).not.toHaveProperty('worstFunction');
@@ -50,9 +50,7 @@ describe('boundlab worst-case', () => {
 
   it('keeps to its contract as JSON', async () => {
     const folder = emptyFolder();
-    const [worst] = jsonLines<Json>(
-      await boundlab(['worst-case', GD, '--horizon', '2', '--json', '--certify'], folder),
-    );
+    const [worst] = jsonLines<Json>(await boundlab(['worst-case', GD, '--steps', '2', '--json', '--certify'], folder));
     expect(worst).toMatchObject({
       schema: 'boundlab/worst-case@1',
       id: GD,
@@ -67,38 +65,38 @@ describe('boundlab worst-case', () => {
 
   it('writes a certificate that is verified again, with the theorem it is about', async () => {
     const folder = emptyFolder();
-    const made = await boundlab(['worst-case', GD, '--horizon', '4', '--certify', 'c.json'], folder);
+    const made = await boundlab(['worst-case', GD, '--steps', '4', '--certify', 'c.json'], folder);
     expect(made.status).toBe(0);
     expect(made.stdout).toMatch(/proved +at most \d+\/\d+ = 0\.0555555/);
     expect(made.stdout).toMatch(/the claim is proved here: the worst case is at most the bound times 1 \+ /);
-    const checked = await boundlab(['verify-certificate', 'c.json'], folder);
+    const checked = await boundlab(['verify', 'c.json'], folder);
     expect(checked).toMatchObject({ status: 0, stderr: '' });
     expect(checked.stdout).toMatch(/^verified: .* after 4 steps .*gap <= \d+\/\d+ \(about 0\.0555555/);
     expect(checked.stdout).toMatch(/the program is that of gd\/convex-last-iterate-exact/);
   });
 
   it('takes the length of a Polyak step without being told which claim is meant', async () => {
-    const asked = ['worst-case', 'gd/polyak-step-smooth', '--horizon', '1', '--set', 'taken=1.2', '--json'];
+    const asked = ['worst-case', 'gd/polyak-step-smooth', '--steps', '1', '--set', 'taken=1.2', '--json'];
     expect(jsonLines<Json>(await boundlab(asked))).toMatchObject([{ symbols: { taken: 1.2 } }]);
   });
 
   it('exports the program for other solvers', async () => {
     const folder = emptyFolder();
-    const { stdout } = await boundlab(['worst-case', GD, '--horizon', '2', '--export', 'out/p.dat-s'], folder);
+    const { stdout } = await boundlab(['worst-case', GD, '--steps', '2', '--export', 'out/p.dat-s'], folder);
     expect(stdout).toMatch(/program written to out\/p\.dat-s; the optimum of other solvers is the worst case/);
     expect(solveSdp(fromSdpa(readFileSync(join(folder, 'out/p.dat-s'), 'utf8'))).value).toBeCloseTo(0.1, 7);
   });
 
   it.each([
-    ['no step', [GD, '--horizon', '0'], /expected a whole number of steps, at least 1, got 0\./],
-    ['a negative horizon', [GD, '--horizon', '-3'], /--horizon: expected a whole number/],
-    ['half a step', [GD, '--horizon', '1.5'], /--horizon: expected a whole number/],
+    ['no step', [GD, '--steps', '0'], /expected a whole number of steps, at least 1, got 0\./],
+    ['a negative horizon', [GD, '--steps', '-3'], /--steps: expected a whole number/],
+    ['half a step', [GD, '--steps', '1.5'], /--steps: expected a whole number/],
     [
       'more steps than memory holds',
-      [GD, '--horizon', '100000'],
+      [GD, '--steps', '100000'],
       /100000 steps: at least \d+ conditions .* at least \d+ GB\. Take fewer/,
     ],
-    ['a claim that there is not', [GD, '--claim', '9'], /expected 0 to 1, the claims of .*, got 9\./],
+    ['a claim that there is not', [GD, '--claim-index', '9'], /expected 0 to 1, the claims of .*, got 9\./],
     ['a mistyped symbol', [GD, '--set', 'et=1'], /symbols among L, D, h, eta, got "et"\. Did you mean "eta"\?/],
     ['a value outside of the region', [GD, '--set', 'h=3'], /expected h in \(0, 1\], got 3\./],
     [
@@ -130,16 +128,16 @@ describe('boundlab worst-case', () => {
       ['method: gradientDescent', 'method: backtrackingGradientDescent'],
       ["eta: 'h/L' }", "s: '1/L', b: '1/2', c: '1/2' }"],
     ]);
-    const { status, stderr } = await boundlab(['worst-case', file, '--horizon', '2'], folder);
+    const { status, stderr } = await boundlab(['worst-case', file, '--steps', '2'], folder);
     expect(status).toBe(2);
     expect(stderr).toMatch(/not analysable exactly because it needs a branch on an inner product or function value/);
   });
 });
 
-describe('boundlab verify-certificate', () => {
+describe('boundlab verify', () => {
   async function certificate(): Promise<{ folder: string; file: Record<string, unknown> }> {
     const folder = emptyFolder();
-    await boundlab(['worst-case', GD, '--horizon', '2', '--certify', 'c.json'], folder);
+    await boundlab(['worst-case', GD, '--steps', '2', '--certify', 'c.json'], folder);
     return { folder, file: JSON.parse(readFileSync(join(folder, 'c.json'), 'utf8')) };
   }
   type Program = { constraints: { constant: string }[] };
@@ -164,7 +162,7 @@ describe('boundlab verify-certificate', () => {
     ];
     for (const [change, message] of changes) {
       const path = writeText(folder, 'tampered.json', JSON.stringify({ ...file, ...change }));
-      const { status, stdout, stderr } = await boundlab(['verify-certificate', path], folder);
+      const { status, stdout, stderr } = await boundlab(['verify', path], folder);
       expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
       expect(stdout).toMatch(/^not verified: /);
       expect(stdout).toMatch(message);
@@ -176,7 +174,7 @@ describe('boundlab verify-certificate', () => {
     const id = 'gd/of-someone-else';
     const says = (file.says as string).replace(GD, id);
     const path = writeText(folder, 'other.json', JSON.stringify({ ...file, id, says }));
-    const { status, stdout } = await boundlab(['verify-certificate', path], folder);
+    const { status, stdout } = await boundlab(['verify', path], folder);
     expect(status).toBe(3);
     expect(stdout).toMatch(/is no theorem known here: that the program is the worst case it speaks of was not checked/);
   });
@@ -185,19 +183,19 @@ describe('boundlab verify-certificate', () => {
     const folder = emptyFolder();
     const texts = ['', '{', '[]', '{"schema":"boundlab/certificate@1"}', '{"schema":"boundlab/verdict@2"}'];
     for (const text of texts) {
-      const { status, stderr } = await boundlab(['verify-certificate', writeText(folder, 'c.json', text)], folder);
+      const { status, stderr } = await boundlab(['verify', writeText(folder, 'c.json', text)], folder);
       expect(status).toBe(2);
       expect(stderr).toMatch(/^\.\/c\.json: expected a certificate .*, got something else: /);
     }
-    expect((await boundlab(['verify-certificate', 'none.json'], folder)).stderr).toMatch(/got no such file or folder/);
+    expect((await boundlab(['verify', 'none.json'], folder)).stderr).toMatch(/got no such file or folder/);
     expect(existsSync(join(folder, 'none.json'))).toBe(false);
   });
 
   it('compares with a theorem of a file that is given too', async () => {
     const folder = emptyFolder();
     const file = writeTheorem(folder, 'mine');
-    await boundlab(['worst-case', file, '--horizon', '2', '--certify', 'c.json'], folder);
-    const { status, stdout } = await boundlab(['verify-certificate', 'c.json', file], folder);
+    await boundlab(['worst-case', file, '--steps', '2', '--certify', 'c.json'], folder);
+    const { status, stdout } = await boundlab(['verify', 'c.json', file], folder);
     expect(status).toBe(0);
     expect(stdout).toMatch(/the program is that of mine/);
   });

@@ -39,7 +39,7 @@ const awaiting = (promise: string): string =>
 describe('boundlab mcp', () => {
   let client: Client;
   beforeAll(async () => {
-    client = await assistant('--seconds', '300');
+    client = await assistant('--timeout', '300');
   }, 120_000);
   afterAll(() => client.close());
 
@@ -212,10 +212,10 @@ const copies = []; for (;;) copies.push(E.a27.toUpperCase());`;
 
 describe('the limits of an answer', () => {
   it.each([
-    ['time', ['--seconds', '3'], 'for (;;);', 'it takes longer than 3 s'],
+    ['time', ['--timeout', '3'], 'for (;;);', 'it takes longer than 3 s'],
     [
       'memory',
-      ['--seconds', '300', '--memory', '400'],
+      ['--timeout', '300', '--memory', '400'],
       'const all: unknown[] = []; for (;;) all.push(new Float64Array(1e6).fill(1));',
       'it takes more than 400 MB of memory',
     ],

@@ -29,7 +29,7 @@ import { gaussian, huber, quadratic } from 'boundlab/scenarios';
 }
 
 export async function checked(code: string, fields: string): Promise<Verdict> {
-  const ended = await asked(['check', '--known', '--json', '--quiet'], code, fields);
+  const ended = await asked(['check', '--quick', '--json', '--quiet'], code, fields);
   if (ended.stderr) throw new Error(ended.stderr);
   return jsonLines<Verdict>(ended)[0];
 }

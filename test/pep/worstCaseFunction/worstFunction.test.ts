@@ -56,7 +56,9 @@ describe('the worst function', () => {
       scenario: 'worst/smooth-convex-interpolant',
       instance: { L: 1, anchors: [[0.9091]], heights: [expect.closeTo(0.0826, 4)], start: [1] },
     });
-    expect(worstFunction!.replay).toMatch(/^boundlab run gd\/convex-last-iterate-exact --instance '.*' --params '.*'$/);
+    expect(worstFunction!.replay).toMatch(
+      /^boundlab run gd\/convex-last-iterate-exact --instance '.*' --set( \w+=\S+)+$/,
+    );
   });
 
   it.each<[string, string, string, number[]]>([

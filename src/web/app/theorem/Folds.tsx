@@ -221,7 +221,7 @@ function Tried({ theorem: { verdict } }: Pick<Props, 'theorem'>) {
 }
 
 function Commands({ theorem: { id, tightest, refutation }, seed, level }: Pick<Props, 'theorem' | 'seed' | 'level'>) {
-  const options = `${level === 'quick' ? '' : ` --level ${level}`}${seed === 1 ? '' : ` --seed ${seed}`}`;
+  const options = `${level === 'default' ? '' : ` --level ${level}`}${seed === 1 ? '' : ` --seed ${seed}`}`;
   const lines = [`boundlab check ${id}${options}`, refutation?.command, tightest?.command]
     .filter((line) => line !== undefined)
     .map((line) => `npx ${line}`);
