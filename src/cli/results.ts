@@ -191,7 +191,7 @@ function readConditions(folder: string): WorkPlan {
 function readKept<T extends KeptResult>(path: string): T | undefined {
   if (!existsSync(path)) return undefined;
   const { sum, ...kept } = readJson(path) as T & { readonly sum?: string };
-  if (!/^boundlab\/\w+@1$/.test(kept.schema))
+  if (!/^boundlab\/\w+@\d+$/.test(kept.schema))
     throw new FileError({ where: path, expected: 'a result of boundlab', received: shown(kept.schema) });
   if (sum === sumOf(kept)) return kept as unknown as T;
   throw new FileError({

@@ -62,7 +62,7 @@ describe('a file that can not be used', () => {
     [
       'imports a name that boundlab does not have',
       file('misspelt.ts', "import { theorm } from 'boundlab';\nexport default theorm({});\n"),
-      /^\.\/misspelt\.ts: expected a module that loads, got SyntaxError: The requested module 'boundlab' does not provide an export named 'theorm'\. Did you mean "theorem"\?\n$/,
+      /^\.\/misspelt\.ts: expected a module that loads, got SyntaxError: The requested module 'boundlab' does not provide an export named 'theorm'\. Did you mean "theorem" or "theorems"\?\n$/,
     ],
     [
       'exports nothing usable',
@@ -133,7 +133,7 @@ describe('a theorem that is ill formed', () => {
       'code that throws',
       [
         /^import \{(.*)$([\s\S]*)method: gradientDescent,/m,
-        "import { gap,$1$2method: gradientDescent,\n  measures: [{ ...gap, start() { throw new Error('lost') } }],",
+        "import { gap } from 'boundlab/measures';\nimport {$1$2method: gradientDescent,\n  measures: [{ ...gap, start() { throw new Error('lost') } }],",
       ],
       /^faulty\.ts:\d+: expected code that runs, got Error: lost/,
     ],

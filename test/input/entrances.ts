@@ -31,7 +31,7 @@ const parabola = {
 
 const smooth = () => ({
   title: 'Gradient descent, convex',
-  says: 'Ten times the steps, a tenth of the gap',
+  summary: 'Ten times the steps, a tenth of the gap',
   source: 'notes: mine',
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
@@ -58,7 +58,7 @@ const noisy = () => ({
   claims: {
     mean: {
       claim: 'E[distSquared] <= D^2 + k*h^2*sigma2/L^2',
-      says: 'noise adds up',
+      summary: 'noise adds up',
       tightness: { 0.1: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { h: 1 }) },
     },
     never: { claim: 'E[gap] <= 1e9*(Delta + k*sigma2/L)', assumes: ['quadratic'] },

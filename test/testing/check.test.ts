@@ -242,7 +242,7 @@ describe('exact expectations', () => {
       mutants: { sides: 'dice that start at one' },
     });
     const verdict = check('test/dice', dice, library);
-    expect(verdict.claims[0]).toMatchObject({ verdict: 'holds', how: 'exact expectation by enumeration' });
+    expect(verdict.claims[0]).toMatchObject({ verdict: 'holds', testMethod: 'exact expectation by enumeration' });
     expect(verdict.mutants[0]).toMatchObject({ status: 'killed' });
   });
 });
@@ -267,7 +267,7 @@ describe('sampled claims', () => {
           return { x: Math.abs(u + 0.1 - 0.1 - u) + off };
         },
       });
-      const text = { experiment: run, claim: 'E[x] = 0', given: 'E[x^2] <= 0', scale: '1' };
+      const text = { experiment: run, claim: 'E[x] = 0', samplingBound: 'E[x^2] <= 0', scale: '1' };
       return check('test/mean', theorem(text), library).claims[0]!.verdict;
     };
     expect(verdictOf(0)).not.toBe('violated');

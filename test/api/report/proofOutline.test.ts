@@ -38,16 +38,16 @@ describe('whyEntry', () => {
   });
 });
 
-describe('because', () => {
-  const line = { that: 'f(x+) <= f(x)', by: 'short steps' };
+describe('proofSketch', () => {
+  const line = { statement: 'f(x+) <= f(x)', reason: 'short steps' };
   it.each([
-    [Array(5).fill(line), /because: expected 4 lines at most, got 5/],
-    [[{ ...line, that: 'f(x+) <=' }], /because: expected/],
-    [[{ ...line, needs: ['smoth'] }], /expected needs among what is assumed: smooth, minimizer.*Did you mean "smooth"/],
-    [[{ that: line.that }], /by/],
-  ])('refuses %j', (because, message) => {
+    [Array(5).fill(line), /proofSketch: expected 4 lines at most, got 5/],
+    [[{ ...line, statement: 'f(x+) <=' }], /proofSketch: expected/],
+    [[{ ...line, uses: ['smoth'] }], /to name only the assumptions: smooth, minimizer.*Did you mean "smooth"/],
+    [[{ statement: line.that }], /by/],
+  ])('refuses %j', (proofSketch, message) => {
     const text = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - 1/L*∇f(x)', claim: 'gap <= Delta' } as const;
-    expect(() => theorem({ ...text, proofSketch: because })).toThrow(message);
+    expect(() => theorem({ ...text, proofSketch })).toThrow(message);
   });
 });
 

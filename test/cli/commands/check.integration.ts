@@ -112,7 +112,7 @@ describe('boundlab check', () => {
     const folder = emptyFolder();
     const path = writeTheorem(folder, 'untested', [
       ['  attainedAt: [kinked(1, 10), kinked(0.5, 4)],\n', ''],
-      [/ {2}wrong: .*\n/, ''],
+      [/ {2}mutants: .*\n/, ''],
       [/ {2}without: \{[\s\S]*?\n {2}\},\n/, ''],
     ]);
     const { status, stdout } = await boundlab(['check', path, '--quick'], folder);

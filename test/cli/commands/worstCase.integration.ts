@@ -124,7 +124,7 @@ describe('boundlab worst-case', () => {
   it('says why a method whose steps depend on inner products is not analysable', async () => {
     const folder = emptyFolder();
     const file = writeTheorem(folder, 'backtracking', [
-      ['import { gradientDescent,', 'import { backtrackingGradientDescent,'],
+      ['import { gradientDescent }', 'import { backtrackingGradientDescent }'],
       ['method: gradientDescent', 'method: backtrackingGradientDescent'],
       ["eta: 'h/L' }", "s: '1/L', b: '1/2', c: '1/2' }"],
     ]);

@@ -8,10 +8,10 @@ const text = {
   parameters: { eta: '1/L' },
 } as const;
 
-describe('errata', () => {
+describe('falseClaims', () => {
   it('are claims that are expected to fail, with their source', () => {
     const { claims } = theorem({ ...text, falseClaims: { 'gap <= 0': 'folklore: it is over after a step' } });
-    expect(claims).toMatchObject([{ expected: 'violated', says: 'folklore: it is over after a step' }]);
+    expect(claims).toMatchObject([{ expected: 'violated', summary: 'folklore: it is over after a step' }]);
   });
 
   it('say what they are measured against, as other claims do', () => {

@@ -243,7 +243,7 @@ describe('a theorem in matrices', () => {
     expect(check(balanced)).toMatchObject({
       verdict: 'holds',
       mutants: [{ status: 'killed' }, { status: 'killed' }],
-      counterexamples: [{ verdict: 'violated' }],
+      ablations: [{ verdict: 'violated' }],
     });
   });
 
@@ -254,7 +254,7 @@ describe('a theorem in matrices', () => {
       claim: "|I - eta*B'*B|_2 <= 1",
       without: { 'eta*|B|_2^2 <= 2': { counterexample: on({ B: [[1]], eta: 3 }), reason: 'too long a step' } },
     });
-    expect(check(stable)).toMatchObject({ verdict: 'holds', counterexamples: [{ verdict: 'violated' }] });
+    expect(check(stable)).toMatchObject({ verdict: 'holds', ablations: [{ verdict: 'violated' }] });
   });
 
   it('may be about a list of matrices', () => {
@@ -317,7 +317,7 @@ describe('a letter that is drawn', () => {
   ])('has exact means where its outcomes are few: %j', (where, left, right) => {
     expect(judged(where, `E[${left}] = ${right}`)).toMatchObject({
       verdict: 'holds',
-      how: expect.stringContaining('enumeration'),
+      testMethod: expect.stringContaining('enumeration'),
     });
     expect(judged(where, `E[${left}] = 1.001*(${right})`).verdict).toBe('violated');
   });

@@ -19,7 +19,7 @@ const build = (spec: Spec): Theorem => theorem({ assumes: STRONGLY_CONVEX, claim
 /** Both sides of the claim at step k. By default f = x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 3), so L = 2. */
 function sidesAt(k: number, spec: Spec): { left: number; right: number } {
   const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-  const { rows } = run(build({ tried, ...spec }), {});
+  const { rows } = run(build({ examples: tried, ...spec }), {});
   return rows.find(({ at }) => at.k === k)!.claims[0] as never;
 }
 
@@ -120,7 +120,7 @@ describe('an update rule', () => {
     ['v+ = v/2 + ∇f(x); x+ = x - v+/4', 0.75],
   ])('takes the step %s from 1 to %f on x^2/2', (method, expected) => {
     const tried = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
-    const spec = { assumes: [...STRONGLY_CONVEX, 'proximable'], method, claim: 'dist <= D', tried };
+    const spec = { assumes: [...STRONGLY_CONVEX, 'proximable'], method, claim: 'dist <= D', examples: tried };
     expect(sidesAt(1, spec).left).toBeCloseTo(expected, 12);
   });
 

@@ -24,7 +24,7 @@ describe('what happens without a part', () => {
       }),
       library,
     );
-    expect(ablations).toMatchObject([{ drops: 'the factor 2', verdict: 'violated', ratio: 1.5 }]);
+    expect(ablations).toMatchObject([{ removedAssumption: 'the factor 2', verdict: 'violated', ratio: 1.5 }]);
     expect(mutants.every(({ status }) => status === 'killed')).toBe(true);
   });
 

@@ -1,13 +1,13 @@
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
-import type * as Entry from '../../src/api/worstCase.js';
+import type * as Entry from '../../src/index.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
 import { fromSdpa } from '../../src/pep/gram/sdpa.js';
 import { theorems } from '../../theorems/index.generated.js';
 
 /** As one who installed the package imports it. */
 const { ask, certify, InstanceError, minimize, UnsupportedError, toSdpa, verify, worstCase }: typeof Entry =
-  await import(createRequire(import.meta.url).resolve('boundlab/worst-case'));
+  await import(createRequire(import.meta.url).resolve('boundlab'));
 
 const ID = 'gd/convex-last-iterate-exact';
 /** L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization, 2014. */
@@ -17,7 +17,7 @@ const EXACT = 1 / 14;
 const ACCURACY = 1e-6;
 const close = (value: number): boolean => Math.abs(value / EXACT - 1) <= ACCURACY;
 
-describe('boundlab/worst-case', () => {
+describe('boundlab', () => {
   it('computes a worst case, with the function that attains it', () => {
     const { status, value, worstFunction } = worstCase(ID, { horizon: HORIZON });
     expect(status).toBe('solved');
