@@ -11,7 +11,7 @@ export const book: ReadingOrder = {
     Curvature: 'Is a second derivative worth it?',
     'Deep networks': 'Which parts of the theory survive?',
     'Many machines': 'How rarely may workers talk?',
-    'New data': 'Why does it work on what was never seen?',
+    Generalization: 'Why does it work on what was never seen?',
     'Large models': 'What do compression and tuning lose?',
   },
   chapters: {
@@ -606,7 +606,7 @@ export const book: ReadingOrder = {
       ],
       'Which rule is hardest to mislead?': ['byzantine/trimmed-mean-exact', 'byzantine/nearest-neighbour-mixing'],
     },
-    'New data': {
+    Generalization: {
       'Does a small training error mean a small risk?': ['uniform/finite-class-hoeffding', 'uniform/realizable-occam'],
       'What if there are infinitely many models?': [
         'uniform/sauer-shelah-growth',

@@ -12,7 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const nesterovWorst = scenario({
   title: "Nesterov's worst smooth function",
-  satisfies: 'convex smooth minimizer quadratic chain',
+  satisfies: 'convex smooth minimizer quadratic nesterov-worst',
   instance: record({ d: integer(1, 24), L: positive(0.1, 10), unit: positive(0.01, 2) }),
 
   build({ d, L, unit }) {
@@ -27,7 +27,7 @@ export const nesterovWorst = scenario({
       minimum: 0,
       objective: shifted(sumOfSquares(differences, L / 4), minimizer),
       hessian: sumOfSquaresHessian(differences, L / 4),
-      facts: { convex: [], smooth: [L], minimizer: [], quadratic: [], chain: [L] },
+      facts: { convex: [], smooth: [L], minimizer: [], quadratic: [], 'nesterov-worst': [L] },
     };
   },
 });

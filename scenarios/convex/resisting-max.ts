@@ -10,7 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const resistingMax = scenario({
   title: 'The max function that resists n subgradients',
-  satisfies: 'convex lipschitz minimizer constrained resisting',
+  satisfies: 'convex lipschitz minimizer constrained nemirovski-worst',
   instance: record({ n: integer(1, 30), G: positive(0.1, 10), s: positive(0.1, 10) }),
 
   build({ n, G, s }) {
@@ -25,7 +25,13 @@ export const resistingMax = scenario({
         everywhere.map((end) => -end),
         everywhere,
       ),
-      facts: { convex: [], lipschitz: [n === 1 ? G : roundedUp(G)], minimizer: [], constrained: [], resisting: [G] },
+      facts: {
+        convex: [],
+        lipschitz: [n === 1 ? G : roundedUp(G)],
+        minimizer: [],
+        constrained: [],
+        'nemirovski-worst': [G],
+      },
     };
   },
 });

@@ -10,7 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const nesterovWorstStronglyConvex = scenario({
   title: "Nesterov's worst strongly convex function",
-  satisfies: 'strongly-convex smooth minimizer quadratic stiff-chain',
+  satisfies: 'strongly-convex smooth minimizer quadratic nesterov-worst-strongly-convex',
   instance: record({ d: integer(2, 12), mu: positive(0.1, 10), kappa: positive(2, 100) }),
 
   build({ d, mu, kappa }) {
@@ -26,7 +26,13 @@ export const nesterovWorstStronglyConvex = scenario({
       minimizer,
       minimum: 0,
       objective: quadraticForm(matrix, minimizer),
-      facts: { 'strongly-convex': [mu], smooth: [L], minimizer: [], quadratic: [], 'stiff-chain': [L, mu] },
+      facts: {
+        'strongly-convex': [mu],
+        smooth: [L],
+        minimizer: [],
+        quadratic: [],
+        'nesterov-worst-strongly-convex': [L, mu],
+      },
     };
   },
 });

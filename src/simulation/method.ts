@@ -37,6 +37,8 @@ type Given<P extends MethodParameters> = { readonly [K in keyof P]: ParameterKin
 export interface Method<P extends MethodParameters = MethodParameters> {
   /** The text it was made of, if it is lines of mathematics. */
   readonly lines?: readonly Line[];
+  /** The source text of `lines`. */
+  readonly rule?: string;
   /** Of a program that `boundlab/external` starts. */
   readonly outside?: OutsideMethod;
   readonly title: string;
@@ -70,6 +72,7 @@ export interface WrittenMethod {
 
 const FIELDS: Readonly<Record<keyof Method, Check>> = {
   lines: () => undefined,
+  rule: () => undefined,
   outside: () => undefined,
   title: text,
   latex: words,
@@ -120,7 +123,10 @@ function written(definition: WrittenMethod): Method {
         Object.entries(made.parameters).map(([letter, [kind]]) => [letter, [kind, where[letter] ?? letter]]),
       ),
   });
-  return Object.defineProperties({ title, init: made.init }, Object.getOwnPropertyDescriptors(said)) as Method;
+  return Object.defineProperties(
+    { title, rule: [steps].flat().join('; '), init: made.init },
+    Object.getOwnPropertyDescriptors(said),
+  ) as Method;
 }
 
 function tunable<const P extends MethodParameters>(definition: Method<P>): Tunable<P> {

@@ -19,7 +19,7 @@ export default theorem({
     g: 'gradients of one weight',
     beta: '$\\beta$ memory of the gradient and of its square',
     m: 'weighted mean of the gradients, the older the lighter',
-    v: 'that of their squares',
+    v: 'moving average of the squared gradients',
     variance: '$S$ their weighted variance',
   },
   claims: {

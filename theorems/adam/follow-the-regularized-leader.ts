@@ -7,7 +7,7 @@ export default theorem({
   summary: 'With beta_2 = beta_1^2, each Adam step minimizes past losses, discounted, plus a penalty',
   notes:
     'The leader minimizes the linear losses g_i s so far plus a penalty, whose weight is that of AdaGrad. One weight ' +
-    'of the model, no epsilon and no corrections of the start.',
+    'of the model, no epsilon and no bias correction.',
   source: ['ahn2024', 'derived here: the constant'],
 
   parameters: { k: '1..10', g: '[-1, 1]^k', beta: '[0.1, 0.99]', beta2: 'beta^2', u: '[-5, 5]' },

@@ -9,7 +9,7 @@ export default theorem({
   notes:
     'Whatever the other gradients are. The first term fades soon, if beta1^2 < beta2. The second stays below 1 for ' +
     'log((1 - beta2) R^2)/log(1/beta2) steps: after a gradient 1000 times too large, for about 6900 with beta2 = 0.999, ' +
-    'and for 210 with 0.95. Late in a run, and so without corrections of the start.',
+    'and for 210 with 0.95. Late in a run, and so without bias correction.',
   source: 'derived here',
 
   parameters: {
@@ -30,9 +30,9 @@ export default theorem({
     k: 'steps since then',
     g: 'their gradients',
     a: 'average of the gradients before it',
-    b: 'that of their squares',
+    b: 'moving average of the squared gradients',
     m: 'average of the gradients now',
-    v: 'that of their squares',
+    v: 'moving average of the squared gradients',
   },
   claim: '|m|/sqrt(v) <= ((1 - beta1)*beta1^k + 1/R)/sqrt((1 - beta2)*beta2^k)',
   falseClaims: {

@@ -22,7 +22,7 @@ export default theorem({
     k: 'steps made',
     g: 'gradients of one weight',
     m: 'their average, corrected for the start',
-    v: 'that of their squares',
+    v: 'moving average of the squared gradients',
     q: 'how memories of both kinds fade against each other',
   },
   claim: '|m|/sqrt(v) <= (1 - beta1)/sqrt(1 - beta2)*sqrt((1 - q^k)/(1 - q))*sqrt(1 - beta2^k)/(1 - beta1^k)',

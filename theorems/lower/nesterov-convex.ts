@@ -13,7 +13,7 @@ export default theorem({
     'of 2k + 1 coordinates.',
   source: 'nesterov2018, Theorem 2.1.7',
 
-  assumes: ['chain(L)', 'quadratic', 'minimizer'],
+  assumes: ['nesterov-worst(L)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
   parameters: { T: '1..11' },
   claims: {
@@ -23,12 +23,12 @@ export default theorem({
         {
           statement: '<e_i, x> = 0',
           reason: 'for $i > k$: from $x_0 = 0$ each gradient opens one new coordinate',
-          uses: ['chain'],
+          uses: ['nesterov-worst'],
         },
         {
           statement: 'f(x) - f* >= L*c^2*(d + 1)*(d - k)/(8*(k + 1))',
           reason: 'the least that $k$ coordinates allow, where $x^\\star_i = c\\,(d + 1 - i)$',
-          uses: ['chain'],
+          uses: ['nesterov-worst'],
         },
         { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'a sum of squares; now put in $d = 2k + 1$' },
       ],
@@ -46,7 +46,7 @@ export default theorem({
     },
   },
   without: {
-    chain: {
+    'nesterov-worst': {
       counterexample: on(quadratic({ spectrum: [1, 2, 1, 2, 1], start: [1, 1, 1, 1, 1] }), { T: 2, L: 2 }),
       reason: 'two curvatures, which two gradients reveal',
     },

@@ -13,7 +13,7 @@ export default theorem({
     'The distance does, too: they leave all coordinates beyond the k-th at 0. The last factor is 1 in infinitely many dimensions.',
   source: 'nesterov2018, Theorem 2.1.13',
 
-  assumes: ['stiff-chain(L, mu)', 'quadratic', 'minimizer'],
+  assumes: ['nesterov-worst-strongly-convex(L, mu)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
   parameters: { T: '1..8', q: '(sqrt(kappa) - 1)/(sqrt(kappa) + 1)' },
   symbols: { q: 'share that one step leaves at best' },
@@ -29,7 +29,7 @@ export default theorem({
     },
   },
   without: {
-    'stiff-chain': {
+    'nesterov-worst-strongly-convex': {
       counterexample: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
       reason: 'two curvatures, which two gradients reveal',
     },

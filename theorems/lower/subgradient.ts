@@ -12,7 +12,7 @@ export default theorem({
     'of the subgradients so far; the runs take arbitrary weights.',
   source: ['drori2016, Appendix A', 'nemirovski1983'],
 
-  assumes: ['resisting(G)', 'minimizer'],
+  assumes: ['nemirovski-worst(G)', 'minimizer'],
   method: anyFirstOrder,
   parameters: { T: '1..29' },
   claim: 'gap >= G*D/sqrt(d) when k < d',
@@ -20,12 +20,12 @@ export default theorem({
     {
       statement: '<e_d, x - x0> = 0',
       reason: 'each subgradient opens one new coordinate at most, and $k < d$',
-      uses: ['resisting'],
+      uses: ['nemirovski-worst'],
     },
     {
       statement: 'f(x) - f* >= G*D/sqrt(d)',
       reason: '$f$ is at least $G$ times what this coordinate has left to go',
-      uses: ['resisting'],
+      uses: ['nemirovski-worst'],
     },
   ],
 
@@ -38,7 +38,7 @@ export default theorem({
     },
   },
   without: {
-    resisting: {
+    'nemirovski-worst': {
       counterexample: on(absoluteValues({ weights: [1, 1, 1], center: [0, 0, 0], start: [1, 1, 1] }), {
         T: 2,
         G: 3 ** 0.5,

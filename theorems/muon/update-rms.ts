@@ -24,7 +24,7 @@ export default theorem({
     U: 'its polar factor, Muon’s step',
     g: 'gradients of one weight: pure noise',
     m: 'Adam’s average of them',
-    v: 'that of their squares',
+    v: 'moving average of the squared gradients',
   },
   claims: {
     muon: {

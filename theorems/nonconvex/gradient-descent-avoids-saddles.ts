@@ -46,7 +46,7 @@ export default theorem({
     h: 'step size times it',
     others: 'its other curvatures, times the step size',
     apart: '$\\|x_k - y_k\\|$ distance of the two runs [X]',
-    shift: '$\\|x_0 - y_0\\|$ that of their starts [X]',
+    shift: '$\\|x_0 - y_0\\|$ distance of the initial points [X]',
   },
   claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
 

@@ -47,7 +47,7 @@ const unnamed = (label: string): string =>
 /** What the usual fields of instances are. */
 const OF_INSTANCES: Readonly<Record<string, string>> = {
   n: 'size of the problem',
-  L: 'largest curvature',
+  L: 'smoothness constant',
   mu: 'least curvature',
   G: 'largest slope',
   sigma2: 'variance of the noise',

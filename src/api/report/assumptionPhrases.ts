@@ -34,9 +34,9 @@ export const PHRASES: Readonly<Record<string, AssumptionPhrase>> = {
   'dominant-curvature': ['f', 'be', 'a quadratic whose largest curvature $#1$ stands alone'],
   isotropic: ['f', 'be', 'a quadratic of curvature $#1$ in every direction'],
   falling: ['f', 'be', 'a saddle that falls with curvature $#1$'],
-  chain: ['f', 'be', 'Nesterov’s worst $#1$-smooth function'],
-  'stiff-chain': ['f', 'be', 'Nesterov’s worst function with curvatures from $#2$ to $#1$'],
-  resisting: ['f', 'be', 'the worst convex $#1$-Lipschitz function of $d$ variables'],
+  'nesterov-worst': ['f', 'be', 'Nesterov’s worst $#1$-smooth function'],
+  'nesterov-worst-strongly-convex': ['f', 'be', 'Nesterov’s worst function with curvatures from $#2$ to $#1$'],
+  'nemirovski-worst': ['f', 'be', 'the worst convex $#1$-Lipschitz function of $d$ variables'],
   'three-slopes': [
     'f',
     'be',

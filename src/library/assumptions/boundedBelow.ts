@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const boundedBelow = assumption({
   axis: 'objective',
-  definition: 'f is bounded below, with f* known; it need not be attained.',
+  definition: 'Bounded below: the infimum f* is finite and known, but need not be attained.',
   holds: 'f(x) >= f*',
   implies: [implication(['minimizer'], 'bounded-below', () => [])],
 });

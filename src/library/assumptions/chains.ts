@@ -25,17 +25,18 @@ function offChain(
   return undefined;
 }
 
-const SHAPE =
-  'each coordinate is tied to the next, so that from the start 0 a gradient opens one new coordinate, and k of them say nothing ' +
-  'about the others.';
+const SHAPE = 'From x_0 = 0, each gradient reveals one new coordinate.';
 
-export const chain = assumption({
+export const nesterovWorst = assumption({
   axis: 'objective',
-  definition: `f is Nesterov's worst smooth function for a given number of steps: ${SHAPE}`,
+  definition: `Nesterov's worst-case smooth function: f(x) = L/8 (y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2) with y = x - x*. ${SHAPE}`,
   latex:
     'f(x) = \\tfrac L8 \\bigl(y_1^2 + \\textstyle\\sum_i (y_i - y_{i+1})^2 + y_d^2\\bigr),\\; y = x - x^\\star,\\; x_i^\\star \\propto d + 1 - i',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'exact' }],
-  implies: [implication(['chain'], 'convex', () => []), implication(['chain'], 'smooth', ([L]) => [L])],
+  implies: [
+    implication(['nesterov-worst'], 'convex', () => []),
+    implication(['nesterov-worst'], 'smooth', ([L]) => [L]),
+  ],
   audit(world, [L], stream) {
     const { dim, minimizer } = world.objective!;
     const bent = minimizer?.findIndex(
@@ -46,9 +47,9 @@ export const chain = assumption({
   },
 });
 
-export const stiffChain = assumption({
+export const nesterovWorstStronglyConvex = assumption({
   axis: 'objective',
-  definition: `f is Nesterov's worst strongly convex function, cut off after d coordinates: ${SHAPE}`,
+  definition: `Nesterov's worst-case strongly convex function in d coordinates: a tridiagonal quadratic with eigenvalues in [mu, L]. ${SHAPE}`,
   latex:
     '\\nabla f(x) = \\bigl(\\tfrac{L-\\mu}{4} T + \\mu I\\bigr) y,\\; y = x - x^\\star,\\; x_i^\\star \\propto q^i,\\; q = \\tfrac{\\sqrt\\kappa-1}{\\sqrt\\kappa+1}',
   constants: [
@@ -56,8 +57,8 @@ export const stiffChain = assumption({
     { symbol: 'mu', dimension: 'F/X^2', is: 'exact' },
   ],
   implies: [
-    implication(['stiff-chain'], 'strongly-convex', ([, mu]) => [mu]),
-    implication(['stiff-chain'], 'smooth', ([L]) => [L]),
+    implication(['nesterov-worst-strongly-convex'], 'strongly-convex', ([, mu]) => [mu]),
+    implication(['nesterov-worst-strongly-convex'], 'smooth', ([L]) => [L]),
   ],
   audit(world, [L, mu], stream) {
     const root = Math.sqrt(L / mu);
@@ -69,14 +70,18 @@ export const stiffChain = assumption({
   },
 });
 
-export const resisting = assumption({
+export const nemirovskiWorst = assumption({
   axis: 'objective',
   definition:
-    'f is the largest coordinate of x - x*, or where that is larger the distance from the start less D, times G; all coordinates of ' +
-    'x_0 - x* are equal. Of several largest the subgradient names the first, so that k of them say nothing about the others.',
+    "Nemirovski's worst-case nonsmooth function: f(x) = G max(max_i (x - x*)_i, |x - x_0| - D), where all " +
+    'coordinates of x_0 - x* are equal. The subgradient selects the first largest coordinate, so each query ' +
+    'reveals one.',
   latex: 'f(x) = G \\max\\bigl(\\max_i (x - x^\\star)_i,\\; \\|x - x_0\\| - D\\bigr)',
   constants: [{ symbol: 'G', dimension: 'F/X', is: 'exact' }],
-  implies: [implication(['resisting'], 'convex', () => []), implication(['resisting'], 'lipschitz', ([G]) => [G])],
+  implies: [
+    implication(['nemirovski-worst'], 'convex', () => []),
+    implication(['nemirovski-worst'], 'lipschitz', ([G]) => [G]),
+  ],
   audit(world, [G], stream) {
     const { minimizer, objective, start } = world.objective!;
     if (!objective || !minimizer) return 'the problem gives no minimizer';

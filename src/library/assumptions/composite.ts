@@ -44,8 +44,8 @@ function around(p: Float64Array, stream: Stream, count = 40): Float64Array[] {
 export const composite = assumption({
   axis: 'objective',
   definition:
-    'The problem is min f + h with h closed and convex, its proximal step exact, and x* a known minimizer of f + h. ' +
-    'Facts such as smooth(L) are about f.',
+    'Composite problem: minimize f + h, where h is closed and convex with an exact proximal operator. x* ' +
+    'minimizes f + h. Other assumptions, such as smooth(L), refer to f.',
   latex: '\\min_x f(x) + h(x),\\quad \\mathrm{prox}_{t h}(z) = \\arg\\min_x h(x) + \\tfrac{1}{2t}\\|x - z\\|^2',
   audit(world, _constants, stream) {
     const problem = world.objective;
@@ -74,7 +74,8 @@ export const composite = assumption({
 
 export const constrained = assumption({
   axis: 'objective',
-  definition: 'x* minimizes f over a closed convex set that contains x_0, and the projection onto it is exact.',
+  definition:
+    'Constrained problem: x* minimizes f over a closed convex set that contains x_0 and has an exact projection.',
   latex: 'x^\\star \\in \\arg\\min_{x \\in X} f(x),\\quad x_0 \\in X \\text{ closed and convex}',
   implies: [implication(['constrained'], 'composite', () => [])],
   audit(world, constants, stream, subject) {
@@ -87,7 +88,9 @@ export const constrained = assumption({
 
 export const proximable = assumption({
   axis: 'objective',
-  definition: 'The proximal step of f + h is known exactly, for steps at which its subproblem is convex.',
+  definition:
+    'Proximal oracle: the proximal operator of f + h is known exactly, for step sizes at which its subproblem is ' +
+    'convex.',
   latex: '\\mathrm{prox}_{t (f + h)}(z) = \\arg\\min_x f(x) + h(x) + \\tfrac{1}{2t}\\|x - z\\|^2',
   audit(world, _constants, stream) {
     const problem = world.objective;
@@ -108,7 +111,9 @@ export const proximable = assumption({
 
 export const splittable = assumption({
   axis: 'objective',
-  definition: 'The proximal steps of f and of h are each known exactly: the resolvents of the operators A and B.',
+  definition:
+    'Separate proximal oracles: the proximal operators of f and of h, which are the resolvents of the operators A ' +
+    'and B, are both known exactly.',
   latex: '\\mathrm{prox}_{t f},\\; \\mathrm{prox}_{t h} \\text{ known},\\quad A = \\partial f,\\; B = \\partial h',
   audit(world, _constants, stream) {
     const problem = world.objective;
@@ -132,7 +137,7 @@ export const splittable = assumption({
 
 export const linearlyMinimizable = assumption({
   axis: 'objective',
-  definition: 'Linear functions are minimized over the feasible set exactly.',
+  definition: 'Linear minimization oracle: linear functions can be minimized exactly over the feasible set.',
   latex: 's_g \\in \\arg\\min_{s \\in X} \\langle g, s\\rangle',
   audit(world, _constants, stream) {
     const problem = world.objective;

@@ -2,15 +2,14 @@ import { assumption } from '../../problems/assumption.js';
 
 export const contraction = assumption({
   axis: 'compressor',
-  definition: 'Of every vector something is left: the error is shorter than the vector in the mean square.',
+  definition: 'Contractive compressor: in mean square, the error is at most a fraction 1 - delta of the input.',
   holds: 'E[|C(v) - v|^2] <= (1 - delta)*|v|^2',
   constants: { delta: 'lower' },
 });
 
 export const unbiasedCompressor = assumption({
   axis: 'compressor',
-  definition:
-    'The compressed vector has the vector as its mean, and omega times its squared length as variance, at most.',
+  definition: 'Unbiased compressor with relative variance at most omega.',
   holds: ['E[C(v)] = v', 'E[|C(v) - v|^2] <= omega*|v|^2'],
   constants: { omega: 'upper' },
 });

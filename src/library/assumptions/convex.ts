@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const convex = assumption({
   axis: 'objective',
-  definition: 'f lies above its tangents, those of every subgradient.',
+  definition: 'Convexity, for every subgradient.',
   holds: 'f(y) >= f(x) + <∇f(x), y - x>',
   implies: [
     implication(['convex@each'], 'convex', () => []),

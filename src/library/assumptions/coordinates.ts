@@ -5,7 +5,7 @@ import { auditPairs, rounding } from './pairs.js';
 
 export const coordinates = assumption({
   axis: 'objective',
-  definition: 'f has n coordinates, one by one of which a method may move.',
+  definition: 'Coordinate oracle: f has n coordinates, which a method may update one at a time.',
   latex: 'x \\in \\mathbb R^n',
   constants: [{ symbol: 'n', dimension: '1', is: 'exact' }],
   audit: ({ objective }, [n]) => (objective?.dim === n ? undefined : `there are ${objective?.dim} coordinates`),
@@ -13,7 +13,8 @@ export const coordinates = assumption({
 
 export const coordinateSmooth = assumption({
   axis: 'objective',
-  definition: 'Each of the n partial derivatives of f is L-Lipschitz along its own coordinate.',
+  definition:
+    'Coordinate-wise smoothness: |d_i f(x + t e_i) - d_i f(x)| <= L |t| for each of the n partial derivatives.',
   latex: '|\\partial_i f(x + t e_i) - \\partial_i f(x)| \\le L |t|',
   constants: [
     { symbol: 'L', dimension: 'F/X^2', is: 'upper' },

@@ -13,7 +13,7 @@ function oddsOf({ components = [], lots }: Problem): number[] | undefined {
 
 export const knownCurvatures = assumption({
   axis: 'objective',
-  definition: 'Component i is L_i-smooth; the proportions of the L_i are known, and L is their mean.',
+  definition: 'Known component smoothness: f_i is L_i-smooth, the ratios of the L_i are known, and L is their mean.',
   latex: 'f_i \\text{ is } L_i\\text{-smooth},\\; \\tfrac1n \\sum_i L_i \\le L',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
   audit(world, [L], stream) {
@@ -35,7 +35,8 @@ export const knownCurvatures = assumption({
 export const curvatureSampledVariance = assumption({
   axis: 'objective',
   definition:
-    'Drawn in proportion to their curvatures, and scaled so that they have the gradient as their mean, the gradients at x* have mean square at most sigma^2.',
+    'Variance at the minimizer under importance sampling: mean_i (L/L_i) |grad f_i(x*)|^2 <= sigma2, where L is ' +
+    'the mean of the L_i.',
   latex: '\\tfrac1n \\sum_i \\tfrac{\\bar L}{L_i} \\|\\nabla f_i(x^\\star)\\|^2 \\le \\sigma_\\star^2',
   constants: [{ symbol: 'sigma2', dimension: 'F^2/X^2', is: 'upper' }],
   audit({ objective: problem }, [sigma2]) {

@@ -4,7 +4,7 @@ import { sampledPoints } from './pairs.js';
 
 export const diagonalQuadratic = assumption({
   axis: 'objective',
-  definition: 'f(x) = 1/2 sum_i lambda_i (x_i - c_i)^2: each coordinate is an eigendirection.',
+  definition: 'Diagonal quadratic: f(x) = 1/2 sum_i lambda_i (x_i - c_i)^2.',
   latex: 'f(x) = \\tfrac12 \\textstyle\\sum_i \\lambda_i (x_i - c_i)^2',
   implies: [implication(['diagonal-quadratic'], 'quadratic', () => [])],
   audit(world, _constants, stream) {
@@ -24,7 +24,7 @@ export const diagonalQuadratic = assumption({
 
 export const distinctCurvatures = assumption({
   axis: 'objective',
-  definition: 'f is a quadratic whose Hessian has at most m different eigenvalues.',
+  definition: 'Clustered spectrum: f is a quadratic whose Hessian has at most m distinct eigenvalues.',
   latex: '|\\{\\lambda_i\\}| \\le m',
   constants: [{ symbol: 'm', dimension: '1', is: 'exact' }],
   implies: [implication(['distinct-curvatures'], 'quadratic', () => [])],

@@ -5,7 +5,7 @@ import { audited, rounding, sampledPoints } from './pairs.js';
 
 export const isotropic = assumption({
   axis: 'objective',
-  definition: 'f is a quadratic with one curvature in all directions.',
+  definition: 'Isotropic quadratic: the Hessian is h times the identity.',
   holds: '∇f(x) - ∇f(y) = h*(x - y)',
   constants: { h: 'exact' },
   implies: [
@@ -20,7 +20,9 @@ export const isotropic = assumption({
 
 export const quadraticForm = assumption({
   axis: 'objective',
-  definition: 'f(x) = 1/2 (x - b)^T A (x - b), with the positive definite matrix A and the center b given.',
+  definition:
+    'Explicit quadratic: f(x) = 1/2 (x - b)^T A (x - b), where the positive definite matrix A and the center b ' +
+    'are given.',
   latex: 'f(x) = \\tfrac12 (x - b)^\\top A (x - b),\\; A \\succ 0',
   implies: [
     implication(['quadratic-form'], 'quadratic', () => []),
@@ -49,7 +51,7 @@ export const quadraticForm = assumption({
 
 export const meanSquaredSmooth = assumption({
   axis: 'objective',
-  definition: 'The components are smooth in the mean square.',
+  definition: 'Mean-squared (average) smoothness of the components.',
   holds: 'mean_i |∇f_i(x) - ∇f_i(y)|^2 <= Lt^2*|x - y|^2',
   constants: { Lt: 'upper' },
   implies: [

@@ -8,8 +8,8 @@ const OTHERS = [0.3, 0.75] as const;
 export const dominantCurvature = assumption({
   axis: 'objective',
   definition:
-    'f is a quadratic whose largest curvature h is simple, every other one lies between 0.3 h and 0.75 h, and x_0 - x* has a ' +
-    'part in the direction of h.',
+    'Dominant eigenvalue: f is a quadratic whose largest eigenvalue h is simple, all others lie in [0.3 h, 0.75 ' +
+    'h], and x_0 - x* has a nonzero component along the top eigenvector.',
   latex:
     'h = \\lambda_1 > \\tfrac43 \\lambda_2,\\; \\lambda_d \\ge 0.3\\, h,\\; \\langle x_0 - x^\\star, v_1\\rangle \\ne 0',
   constants: [{ symbol: 'h', dimension: 'F/X^2', is: 'exact' }],

@@ -2,7 +2,7 @@ import { assumption } from '../../problems/assumption.js';
 
 export const falling = assumption({
   axis: 'objective',
-  definition: 'f falls alike in all directions: a saddle along those that lead down.',
+  definition: 'Isotropic concave quadratic: the model of the descent directions at a saddle point.',
   holds: 'f(x) = -b/2*|x|^2',
   constants: { b: 'exact' },
 });

@@ -16,7 +16,7 @@ export function gradientsAtMinimizer({ components = [], minimizer = [], dim }: P
 
 export const finiteSum = assumption({
   axis: 'objective',
-  definition: 'f is the mean of n functions.',
+  definition: 'Finite sum: f = (f_1 + ... + f_n)/n.',
   latex: 'f = \\tfrac1n \\sum_{i=1}^n f_i',
   constants: [{ symbol: 'n', dimension: '1', is: 'exact' }],
   audit(world, [n], stream) {
@@ -44,13 +44,13 @@ export const finiteSum = assumption({
 
 export const interpolation = assumption({
   axis: 'objective',
-  definition: 'x* is a stationary point of every component: one point fits all of them.',
+  definition: 'Interpolation: x* is a stationary point of every component.',
   holds: '∇f_i(x*) = 0',
 });
 
 export const varianceAtMinimizer = assumption({
   axis: 'objective',
-  definition: 'The gradients of the components at x* have mean square at most sigma^2.',
+  definition: 'Bounded variance of the component gradients at the minimizer.',
   holds: 'mean_i |∇f_i(x*)|^2 <= sigma2',
   constants: { sigma2: 'upper' },
   implies: [implication(['interpolation'], 'variance-at-minimizer', () => [0])],
@@ -58,7 +58,9 @@ export const varianceAtMinimizer = assumption({
 
 export const storedPoints = assumption({
   axis: 'objective',
-  definition: 'Any point phi_i for each component, from which the memory of a method is filled before it starts.',
+  definition:
+    "Arbitrary initial table: a method's memory is filled from any points phi_1, ..., phi_n, one for each " +
+    'component.',
   latex: '\\phi_1, \\dots, \\phi_n \\text{ arbitrary}',
   audit({ objective: problem }) {
     const { stored, components, dim } = problem ?? {};
@@ -70,7 +72,7 @@ export const storedPoints = assumption({
 
 export const expectedSmoothness = assumption({
   axis: 'objective',
-  definition: 'The closer f(x) is to f*, the closer the gradients of the components are to those at x*.',
+  definition: 'Expected smoothness under uniform sampling of the components.',
   holds: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*L*(f(x) - f*)',
   constants: { L: 'upper' },
   implies: [implication(['convex@each', 'smooth@each', 'minimizer'], 'expected-smoothness', (_convex, [L]) => [L])],
@@ -78,14 +80,16 @@ export const expectedSmoothness = assumption({
 
 export const componentMinima = assumption({
   axis: 'objective',
-  definition: 'The least value of each component is known, and at x* they lie S above it in the mean.',
+  definition: 'Known component minima f_i*, which lie at most S below the values at x* on average.',
   holds: ['mean_i (f_i(x*) - f_i*) <= S', 'f_i(x) >= f_i*'],
   constants: { S: 'upper' },
 });
 
 export const meanStronglyConvex = assumption({
   axis: 'objective',
-  definition: 'Each component is strongly convex with a constant of its own, perhaps 0; the mean of these is mu.',
+  definition:
+    'Average strong convexity: f_i is mu_i-strongly convex with mu_i >= 0, and the mean of the mu_i is at least ' +
+    'mu.',
   latex: 'f_i \\text{ is } \\mu_i\\text{-strongly convex},\\; \\tfrac1n \\sum_i \\mu_i \\ge \\mu',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
   audit({ objective: problem }, [mu], stream) {

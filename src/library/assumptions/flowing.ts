@@ -8,7 +8,7 @@ const LEFT = 0.05;
 
 export const flowing = assumption({
   axis: 'objective',
-  definition: 'The gradient flow dx/dt = -grad f(x) is known in closed form.',
+  definition: 'Exact gradient flow: the solution of dx/dt = -grad f(x) is known in closed form.',
   latex: '\\dot x = -\\nabla f(x) \\text{ is solved}',
   /** Flows in a row are one flow, and a short one goes along the mean of the gradients at its ends. */
   audit(world, _constants, stream) {

@@ -2,8 +2,7 @@ import { assumption } from '../../problems/assumption.js';
 
 export const skew = assumption({
   axis: 'objective',
-  definition:
-    'The operator is that of a bilinear game of coupling b: it changes at right angles to a step, and b times as much.',
+  definition: 'Skew-symmetric operator of a bilinear game with coupling b.',
   holds: ['<A(x) - A(y), x - y> = 0', '|A(x) - A(y)| = b*|x - y|'],
   constants: { b: 'exact' },
 });
@@ -12,7 +11,8 @@ export const skew = assumption({
 export const players = assumption({
   axis: 'objective',
   definition:
-    'A and B are the sides of the two players of a bilinear game of coupling b, neither of which depends on what its player does.',
+    "Bilinear game with coupling b, split by player: A and B are the two players' gradients, and neither depends " +
+    "on its own player's variables.",
   holds: ['<A(x) + B(x), x - x*> = 0', '|A(x) + B(x)| = b*|x - x*|', 'A(x + t*A(x)) = A(x)', 'B(x + t*B(x)) = B(x)'],
   constants: { b: 'exact' },
 });

@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const generalizedSmooth = assumption({
   axis: 'objective',
-  definition: 'The curvature of f is at most L0 + L1 ||grad f(x)||: it may grow with the gradient.',
+  definition: 'Generalized (L0, L1)-smoothness: the local smoothness constant is at most L0 + L1 |grad f(x)|.',
   holds: '|∇f(x) - ∇f(y)| <= (L0 + L1*|∇f(x)|)*exp(L1*|x - y|)*|x - y|',
   constants: { L0: 'upper', L1: 'upper' },
   implies: [implication(['smooth'], 'generalized-smooth', ([L]) => [L, 0])],

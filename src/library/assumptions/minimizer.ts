@@ -5,7 +5,7 @@ import { sampledPoints } from './pairs.js';
 
 export const minimizer = assumption({
   axis: 'objective',
-  definition: 'A minimizer x* exists and is known, with its value f*.',
+  definition: 'Existence of a minimizer: x* is known, and f* = f(x*) = min f.',
   latex: 'f^\\star = f(x^\\star) = \\min f',
   audit(world, _constants, stream) {
     const problem = world.objective;

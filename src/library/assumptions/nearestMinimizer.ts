@@ -24,7 +24,7 @@ function otherMinimizer({ objective, minimizer, dim, facts }: Problem, stream: S
 
 export const nearestMinimizer = assumption({
   axis: 'objective',
-  definition: 'Of all minimizers, x* is the one nearest to x_0.',
+  definition: 'Nearest minimizer: among all minimizers, x* is the closest to x_0.',
   latex: 'x^\\star = \\operatorname{argmin}\\{\\|x - x_0\\| : f(x) = f^\\star\\}',
   implies: [implication(['strongly-convex', 'minimizer'], 'nearest-minimizer', () => [])],
   audit(world, _constants, stream) {

@@ -2,7 +2,7 @@ import { assumption } from '../../problems/assumption.js';
 
 export const doublyStochastic = assumption({
   axis: 'network',
-  definition: 'The mixing matrix is symmetric, has no negative entry, and its rows and columns sum to one.',
+  definition: 'Symmetric doubly stochastic mixing matrix: W = W^T >= 0, and each row sums to 1.',
   latex: 'W = W^\\top \\ge 0,\\; W\\mathbf 1 = \\mathbf 1',
   audit({ network }) {
     if (!network) return 'there is no network';
@@ -19,7 +19,7 @@ export const doublyStochastic = assumption({
 
 export const mixing = assumption({
   axis: 'network',
-  definition: 'Averaging over the network brings vectors closer to their mean: ||W x - mean|| <= rho ||x - mean||.',
+  definition: 'Mixing rate rho, which is 1 minus the spectral gap: |W x - mean(x)| <= rho |x - mean(x)|.',
   latex: '\\|W - \\tfrac1n\\mathbf 1\\mathbf 1^\\top\\| \\le \\rho',
   constants: [{ symbol: 'rho', dimension: '1', is: 'upper' }],
   audit({ network }, [rho], stream) {

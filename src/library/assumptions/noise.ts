@@ -3,13 +3,13 @@ import { implication } from '../../problems/facts.js';
 
 export const unbiased = assumption({
   axis: 'noise',
-  definition: 'The stochastic gradient has the gradient as its mean, given the past.',
+  definition: 'Unbiased stochastic gradient, conditionally on the past.',
   holds: 'E[g(x)] = ∇f(x)',
 });
 
 export const boundedVariance = assumption({
   axis: 'noise',
-  definition: 'The stochastic gradient is off by sigma at most in the mean square, in total over the coordinates.',
+  definition: 'Bounded variance of the stochastic gradient, summed over the coordinates.',
   holds: 'E[|g(x) - ∇f(x)|^2] <= sigma2',
   constants: { sigma2: 'upper' },
   implies: [implication(['additive-noise'], 'bounded-variance', ([sigma2]) => [sigma2])],
@@ -17,15 +17,14 @@ export const boundedVariance = assumption({
 
 export const sameNoise = assumption({
   axis: 'noise',
-  definition: 'One sample can be asked at two points, and has the same noise at both.',
+  definition: 'Shared noise: one sample can be queried at two points, and has the same noise at both.',
   holds: 'g(x) - ∇f(x) = g(y) - ∇f(y)',
   implies: [implication(['additive-noise'], 'same-noise', () => [])],
 });
 
 export const additiveNoise = assumption({
   axis: 'noise',
-  definition:
-    'The stochastic gradient is off by noise that does not depend on the point, and has variance sigma^2 exactly.',
+  definition: 'Additive noise that does not depend on the point, with variance exactly sigma2.',
   holds: ['E[g(x)] = ∇f(x)', 'E[|g(x) - ∇f(x)|^2] = sigma2'],
   constants: { sigma2: 'exact' },
 });

@@ -6,9 +6,7 @@ import { difference, dot, sampledPoints, scalars } from './pairs.js';
 
 export const normSmooth = assumption({
   axis: 'objective',
-  definition:
-    'Steps are measured in a norm, gradients in its dual norm, and the gradient is C-Lipschitz between them: ' +
-    '||grad f(x) - grad f(y)||_* <= C ||x - y||.',
+  definition: 'Smoothness in a general norm: |grad f(x) - grad f(y)|_* <= C |x - y|, where |.|_* is the dual norm.',
   latex: '\\|\\nabla f(x) - \\nabla f(y)\\|_* \\le C\\,\\|x - y\\|',
   constants: [{ symbol: 'C', dimension: 'F/X^2', is: 'upper' }],
   implies: [

@@ -57,7 +57,9 @@ const largest = (x: readonly number[]): number => Math.max(...x.map(Math.abs));
 
 export const onlineLosses = assumption({
   axis: 'objective',
-  definition: 'Losses l_1, l_2, ... are convex on the decisions, and the best fixed decision in hindsight is known.',
+  definition:
+    'Online convex optimization: the losses l_1, l_2, ... are convex, and the best fixed decision in hindsight is ' +
+    'known.',
   latex: '\\ell_1, \\ell_2, \\dots \\text{ convex},\\; \\min_u \\sum_{s \\le t} \\ell_s(u) \\text{ known}',
   audit(world, _constants, stream) {
     const problem = world.objective;
@@ -86,7 +88,7 @@ export const onlineLosses = assumption({
 
 export const box = assumption({
   axis: 'objective',
-  definition: 'The feasible set is a box whose longest side is at most D_inf, and it contains the start.',
+  definition: 'Box constraint: the feasible set is a box that contains x_0, with sides of length at most Dinf.',
   latex: '\\|x - y\\|_\\infty \\le D_\\infty \\text{ on the box } X \\ni x_0',
   constants: [{ symbol: 'Dinf', dimension: 'X', is: 'upper' }],
   audit: (world, [Dinf], stream) =>
@@ -102,21 +104,21 @@ export const box = assumption({
 
 export const boundedSet = assumption({
   axis: 'objective',
-  definition: 'The feasible set is convex with Euclidean diameter at most diam, and contains the start.',
+  definition: 'Bounded domain: the feasible set is convex, contains x_0, and has Euclidean diameter at most diam.',
   holds: ['|proj(x) - proj(y)| <= diam', 'proj(x0) = x0'],
   constants: { diam: 'upper' },
 });
 
 export const feasibleRadius = assumption({
   axis: 'objective',
-  definition: 'The feasible set is convex, contains the start, and no point of it is further than R from x*.',
+  definition: 'Bounded domain: the feasible set is convex, contains x_0, and lies within distance R of x*.',
   holds: ['|proj(x) - x*| <= R', 'proj(x0) = x0'],
   constants: { R: 'upper' },
 });
 
 export const simplex = assumption({
   axis: 'objective',
-  definition: 'The feasible set is the simplex of R^d with total mass R, 1 for probabilities, and contains the start.',
+  definition: 'Simplex constraint: the feasible set is {x >= 0, sum_i x_i = R}, and contains x_0.',
   latex: 'X = \\{x \\ge 0 : \\textstyle\\sum_i x_i = R\\} \\ni x_0',
   constants: [{ symbol: 'R', dimension: 'X', is: 'exact' }],
   audit: (world, [R], stream) =>
@@ -130,35 +132,37 @@ export const simplex = assumption({
 
 export const lipschitzLosses = assumption({
   axis: 'objective',
-  definition: 'Every loss has gradients of Euclidean length at most G on the feasible set.',
+  definition: 'Lipschitz losses on the feasible set, in the Euclidean norm.',
   holds: ['|∇l(x)| <= G', 'G > 0'],
   constants: { G: 'upper' },
 });
 
 export const coordinateLipschitzLosses = assumption({
   axis: 'objective',
-  definition: 'Every loss has gradients with coordinates of size at most G_inf on the feasible set.',
+  definition: 'Bounded gradient coordinates of every loss on the feasible set.',
   holds: '|∇l(x)|_inf <= Ginf',
   constants: { Ginf: 'upper' },
 });
 
 export const boundedLosses = assumption({
   axis: 'objective',
-  definition: 'Every loss lies between 0 and M on the feasible set.',
+  definition: 'Bounded losses on the feasible set.',
   holds: '0 <= l(x) <= M',
   constants: { M: 'upper' },
 });
 
 export const stronglyConvexLosses = assumption({
   axis: 'objective',
-  definition: 'Every loss is mu-strongly convex on the feasible set.',
+  definition: 'Strongly convex losses on the feasible set.',
   holds: 'l(y) >= l(x) + <∇l(x), y - x> + mu/2*|y - x|^2',
   constants: { mu: 'lower' },
 });
 
 export const rareLargeGradient = assumption({
   axis: 'objective',
-  definition: 'On [-radius, radius], losses slope C x, -slope x, -slope x in turn, from the right end, with C > 2.',
+  definition:
+    'Periodic linear losses with a rare large gradient: slope C x, -slope x, -slope x in turn on [-radius, ' +
+    'radius], with C > 2 and x_0 = radius.',
   latex: '\\ell_t(x) = C s x \\text{ for } t \\equiv 1 \\ (\\mathrm{mod}\\ 3),\\; -s x \\text{ else},\\; x_1 = \\max X',
   constants: [
     { symbol: 'C', dimension: '1', is: 'exact' },

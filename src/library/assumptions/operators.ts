@@ -17,13 +17,13 @@ function forEachOperator(premises: readonly string[], conclusion: string, consta
 
 export const monotone = assumption({
   axis: 'objective',
-  definition: 'The operator is maximal monotone: its values never turn against the way between two points.',
+  definition: 'Maximal monotone operator.',
   holds: '<A(x) - A(y), x - y> >= 0',
 });
 
 export const stronglyMonotone = assumption({
   axis: 'objective',
-  definition: 'The operator is maximal monotone, and still is without mu times the point.',
+  definition: 'Maximal mu-strongly monotone operator.',
   holds: '<A(x) - A(y), x - y> >= mu*|x - y|^2',
   constants: { mu: 'lower' },
   implies: forEachOperator(['strongly-monotone'], 'monotone', () => []),
@@ -31,7 +31,7 @@ export const stronglyMonotone = assumption({
 
 export const cocoercive = assumption({
   axis: 'objective',
-  definition: 'The operator has values everywhere, and its inverse is strongly monotone.',
+  definition: 'Cocoercive operator with full domain.',
   holds: '<A(x) - A(y), x - y> >= beta*|A(x) - A(y)|^2',
   constants: { beta: 'lower' },
   implies: [
@@ -42,20 +42,20 @@ export const cocoercive = assumption({
 
 export const lipschitzOperator = assumption({
   axis: 'objective',
-  definition: 'The operator has values everywhere, which change by L times the way at most.',
+  definition: 'Lipschitz operator with full domain.',
   holds: '|A(x) - A(y)| <= L*|x - y|',
   constants: { L: 'upper' },
 });
 
 export const nonexpansive = assumption({
   axis: 'objective',
-  definition: 'The map T does not take points further apart.',
+  definition: 'Nonexpansive map T.',
   holds: '|T(x) - T(y)| <= |x - y|',
 });
 
 export const resolvable = assumption({
   axis: 'objective',
-  definition: 'The resolvent of the operator is known exactly.',
+  definition: 'Resolvent oracle: the resolvent of the operator is known exactly.',
   holds: 'prox(t*A, x + t*A(x)) = x',
   constants: {},
 });
@@ -65,7 +65,8 @@ const SOLVED = 1e-9;
 
 export const zero = assumption({
   axis: 'objective',
-  definition: 'A zero x* of A, or of A + B where there are both, is known.',
+  definition:
+    'Existence of a zero: x* is known and satisfies 0 in A(x*), or 0 in A(x*) + B(x*) if there are two operators.',
   latex: '0 \\in Ax^\\star + Bx^\\star',
   audit({ objective: problem }) {
     const { A, B } = problem?.operators ?? {};
@@ -104,6 +105,6 @@ function misses(
 
 export const fixedPoint = assumption({
   axis: 'objective',
-  definition: 'A fixed point x* of the map T is known.',
+  definition: 'Existence of a fixed point x* of the map T, which is known.',
   holds: 'T(x*) = x*',
 });

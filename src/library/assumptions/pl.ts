@@ -2,7 +2,7 @@ import { assumption } from '../../problems/assumption.js';
 
 export const pl = assumption({
   axis: 'objective',
-  definition: 'Polyak-Lojasiewicz: where f is above f*, it is steep.',
+  definition: 'Polyak-Lojasiewicz inequality.',
   holds: '|∇f(x)|^2 >= 2*mu*(f(x) - f*)',
   constants: { mu: 'lower' },
 });

@@ -2,6 +2,6 @@ import { assumption } from '../../problems/assumption.js';
 
 export const quadratic = assumption({
   axis: 'objective',
-  definition: 'f is a quadratic: its value is the trapezoid rule of its gradient along every segment.',
+  definition: 'Quadratic function: the trapezoid rule integrates its gradient exactly along every segment.',
   holds: 'f(y) - f(x) = <∇f(x) + ∇f(y), y - x>/2',
 });

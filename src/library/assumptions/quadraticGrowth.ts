@@ -5,7 +5,8 @@ import { difference, dot, sampledPoints } from './pairs.js';
 export const quadraticGrowth = assumption({
   axis: 'objective',
   definition:
-    'f(x) - f* >= mu/2 dist(x, X*)^2 below the level of the start, for the distance to the set X* of minimizers.',
+    'Quadratic growth on the initial sublevel set: f(x) - f* >= mu/2 dist(x, X*)^2, where X* is the set of ' +
+    'minimizers.',
   latex: 'f(x) - f^\\star \\ge \\tfrac{\\mu}{2}\\,\\mathrm{dist}(x, X^\\star)^2 \\text{ where } f(x) \\le f(x_0)',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
   implies: [implication(['pl', 'minimizer'], 'quadratic-growth', ([mu]) => [mu])],

@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const scaleInvariant = assumption({
   axis: 'objective',
-  definition: 'Weights that feed a normalization: only their direction matters.',
+  definition: 'Scale invariance, as for the weights before a normalization layer.',
   holds: 'f(c*x) = f(x) when c > 0',
   constants: {},
   implies: [implication(['scale-invariant@each'], 'scale-invariant', () => [])],
@@ -11,7 +11,8 @@ export const scaleInvariant = assumption({
 
 export const sphereSmooth = assumption({
   axis: 'objective',
-  definition: 'The curvature is at most L/||x||^2. Of a loss that ignores the scale: at most L on the unit sphere.',
+  definition:
+    'Smoothness on the unit sphere: for a scale-invariant loss, the smoothness constant at x is at most L/|x|^2.',
   holds: '|x|*|y|*|∇f(x) - ∇f(y)| <= L*|x - y|',
   constants: { L: 'upper' },
 });

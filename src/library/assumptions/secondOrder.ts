@@ -27,14 +27,14 @@ const norm = (x: Float64Array): number => Math.sqrt(dot(x, x));
 
 export const hessianLipschitz = assumption({
   axis: 'objective',
-  definition: 'f is twice differentiable and its Hessian is M-Lipschitz: along a line the gradient bends by M at most.',
+  definition: 'Lipschitz Hessian: f is twice differentiable, and its Hessian is M-Lipschitz.',
   holds: '|∇f(x + v) - 2*∇f(x) + ∇f(x - v)| <= M*|v|^2',
   constants: { M: 'upper' },
 });
 
 export const nondegenerateMinimizer = assumption({
   axis: 'objective',
-  definition: 'A local minimizer x* is known, and f curves at least mu there: grad f(x*) = 0 and H(x*) >= mu I.',
+  definition: 'Nondegenerate local minimizer: x* is known, grad f(x*) = 0, and the Hessian satisfies H(x*) >= mu I.',
   latex: '\\nabla f(x^\\star) = 0,\\; \\nabla^2 f(x^\\star) \\succeq \\mu I',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
   implies: [
@@ -62,7 +62,9 @@ export const nondegenerateMinimizer = assumption({
 
 export const twiceDifferentiable = assumption({
   axis: 'objective',
-  definition: 'The Hessian exists where a method asks for it, and the problem solves H(x) d = g.',
+  definition:
+    'Newton oracle: the Hessian H(x) exists wherever a method queries it, and the system H(x) d = g is solved ' +
+    'exactly.',
   latex: '\\nabla^2 f(x) \\text{ exists}',
   /** Moving x by a little of d changes the gradient by as much of g: what is off vanishes with the step. */
   audit(world, _constants, stream) {
@@ -90,7 +92,8 @@ export const twiceDifferentiable = assumption({
 export const regularizable = assumption({
   axis: 'objective',
   definition:
-    'The smallest eigenvalue of the Hessian is known, and so is the step that minimizes the cubic-regularized model.',
+    'Cubic regularization oracle: the smallest eigenvalue of the Hessian and the minimizer of the cubic model are ' +
+    'known.',
   latex:
     '\\arg\\min_d \\langle \\nabla f(x), d\\rangle + \\tfrac12 d^\\top \\nabla^2 f(x) d + \\tfrac M6 \\|d\\|^3 \\text{ is known}',
   /** f does not fall by more than the model says, and curves no less than the smallest curvature. */

@@ -5,9 +5,7 @@ import { difference, dot, sampledPoints, scalars } from './pairs.js';
 
 export const selfConcordant = assumption({
   axis: 'objective',
-  definition:
-    'f/s is self-concordant: along every line f curves by at most 2/sqrt(s) times its curvature to the power 3/2 more or less. So ' +
-    'curvature tells how far it can be trusted.',
+  definition: "Self-concordance of f/s: along every line, |f'''| <= 2/sqrt(s) (f'')^(3/2).",
   latex: "|f'''[h,h,h]| \\le \\tfrac{2}{\\sqrt s}\\, (f''[h,h])^{3/2}",
   constants: [{ symbol: 's', dimension: 'F', is: 'lower' }],
   /** Then <grad f(y) - grad f(x), y - x> >= r^2/(1 + r/sqrt(s)) with r = ||y - x|| measured by the Hessian at x. */

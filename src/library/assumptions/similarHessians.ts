@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const similarHessians = assumption({
   axis: 'objective',
-  definition: 'Hessians of the components are within delta of their mean, in the mean square.',
+  definition: 'Bounded Hessian dissimilarity of the components, in mean square.',
   holds: 'mean_i |∇f_i(x) - ∇f_i(y) - ∇f(x) + ∇f(y)|^2 <= delta^2*|x - y|^2',
   constants: { delta: 'upper' },
   implies: [implication(['strongly-convex@each', 'smooth@each'], 'similar-hessians', ([mu], [L]) => [(L - mu) / 2])],

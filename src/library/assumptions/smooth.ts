@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const smooth = assumption({
   axis: 'objective',
-  definition: 'The gradient is L-Lipschitz.',
+  definition: 'Smoothness: the gradient is L-Lipschitz.',
   holds: '|∇f(x) - ∇f(y)| <= L*|x - y|',
   constants: { L: 'upper' },
   implies: [implication(['smooth@each'], 'smooth', ([L]) => [L])],

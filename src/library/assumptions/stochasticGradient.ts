@@ -16,7 +16,7 @@ function drawNoise(world: World, stream: Stream): Float64Array {
 
 export const boundedSecondMoment = assumption({
   axis: 'noise',
-  definition: 'The stochastic gradient is at most G long in the mean square, at every (feasible) point.',
+  definition: 'Bounded second moment of the stochastic gradient, at every (feasible) point.',
   holds: 'E[|g(x)|^2] <= G^2',
   constants: { G: 'upper' },
   implies: [implication(['surely-bounded-gradient'], 'bounded-second-moment', ([G]) => [G])],
@@ -24,14 +24,14 @@ export const boundedSecondMoment = assumption({
 
 export const surelyBoundedGradient = assumption({
   axis: 'noise',
-  definition: 'Every stochastic gradient is at most G long, at every (feasible) point and in every run.',
+  definition: 'Bounded stochastic gradients, at every (feasible) point and in every run.',
   holds: '|g(x)| <= G',
   constants: { G: 'upper' },
 });
 
 export const boundedNoise = assumption({
   axis: 'noise',
-  definition: 'Every stochastic gradient is off by B at most, in every run.',
+  definition: 'Bounded gradient noise, in every run.',
   holds: '|g(x) - ∇f(x)| <= B',
   constants: { B: 'upper' },
   implies: [implication(['bounded-noise'], 'bounded-variance', ([B]) => [B * B * (1 + Number.EPSILON)])],
@@ -39,7 +39,7 @@ export const boundedNoise = assumption({
 
 export const symmetricNoise = assumption({
   axis: 'noise',
-  definition: 'g - grad f(x) and its negative have the same law, given the past.',
+  definition: 'Symmetric noise: g - grad f(x) and its negative have the same distribution, conditionally on the past.',
   latex: 'g_k - \\nabla f(x_k) \\overset{d}{=} \\nabla f(x_k) - g_k',
   audit(world, _constants, stream) {
     if (!world.noise?.additive) return undefined;
@@ -58,7 +58,9 @@ export const symmetricNoise = assumption({
 
 export const uniformSampling = assumption({
   axis: 'noise',
-  definition: 'g = grad f_i(x) with i uniform on the n components, independent of the past.',
+  definition:
+    'Uniform sampling with replacement: g = grad f_i(x), where i is uniform on the n components and independent ' +
+    'of the past.',
   latex: 'g_k = \\nabla f_{i_k}(x_k),\\; i_k \\sim \\mathrm{Unif}\\{1, \\dots, n\\}',
   audit: ({ noise, objective }) =>
     noise?.sampling === 'uniform' && objective?.components ? undefined : 'no component is sampled',
@@ -66,7 +68,7 @@ export const uniformSampling = assumption({
 
 export const strongGrowth = assumption({
   axis: 'noise',
-  definition: 'Noise that dies with the gradient.',
+  definition: 'Strong growth condition: the noise vanishes with the gradient.',
   holds: 'E[|g(x)|^2] <= rho*|∇f(x)|^2',
   constants: { rho: 'upper' },
 });
@@ -74,15 +76,15 @@ export const strongGrowth = assumption({
 export const boundedMoment = assumption({
   axis: 'noise',
   definition:
-    'The stochastic gradient has a moment of some order 1 < p <= 2 at every (feasible) point: the variance may be infinite.',
+    'Bounded p-th moment of the stochastic gradient, with 1 < p <= 2, at every (feasible) point. The variance may ' +
+    'be infinite.',
   holds: 'E[(|g(x)|/G)^p] <= 1',
   constants: { p: 'exact', G: 'upper' },
 });
 
 export const noiseMoment = assumption({
   axis: 'noise',
-  definition:
-    'What the stochastic gradient is off by has a moment of some order 1 < p <= 2: the variance may be infinite.',
+  definition: 'Bounded p-th moment of the gradient noise, with 1 < p <= 2 (heavy tails). The variance may be infinite.',
   holds: 'E[(|g(x) - ∇f(x)|/sigma)^p] <= 1',
   constants: { p: 'exact', sigma: 'upper' },
 });

@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const stronglyConvex = assumption({
   axis: 'objective',
-  definition: 'f lies above a parabola of curvature mu that touches it, wherever that is.',
+  definition: 'Strong convexity with modulus mu.',
   holds: 'f(y) >= f(x) + <∇f(x), y - x> + mu/2*|y - x|^2',
   constants: { mu: 'lower' },
   implies: [

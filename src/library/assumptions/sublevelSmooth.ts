@@ -9,8 +9,8 @@ const CUTS = 8;
 export const sublevelSmooth = assumption({
   axis: 'objective',
   definition:
-    'The gradient is L-Lipschitz on every segment of {f <= f(x_0)}. Enough for methods that never increase f: ' +
-    'a gradient step of length below 2/L can not leave the set.',
+    'Smoothness on the initial sublevel set: |grad f(x) - grad f(y)| <= L |x - y| on every segment in {f <= ' +
+    'f(x_0)}. A gradient step with step size below 2/L cannot leave this set.',
   latex: '\\|\\nabla f(x) - \\nabla f(y)\\| \\le L\\,\\|x - y\\| \\text{ for } [x, y] \\subseteq \\{f \\le f(x_0)\\}',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
   implies: [implication(['smooth'], 'sublevel-smooth', ([L]) => [L])],
@@ -40,7 +40,7 @@ export const sublevelSmooth = assumption({
 
 export const sublevelRadius = assumption({
   axis: 'objective',
-  definition: 'No point that is at least as good as the start is farther than R from x*.',
+  definition: 'Bounded initial sublevel set, with radius R around x*.',
   holds: '|x - x*| <= R when f(x) <= f(x0)',
   constants: { R: 'upper' },
 });

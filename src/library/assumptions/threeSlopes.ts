@@ -4,7 +4,8 @@ import { sampledPoints } from './pairs.js';
 export const threeSlopes = assumption({
   axis: 'objective',
   definition:
-    'f is a function of one variable with minimizer 0, and its derivative has slope L up to s, mu from s to 2s, and L beyond.',
+    "Piecewise quadratic function of one variable with minimizer 0: f'' = L for x < s, mu for s < x < 2s, and L " +
+    'for x > 2s.',
   latex: "f''(x) = L \\text{ for } x < s,\\; \\mu \\text{ for } s < x < 2s,\\; L \\text{ for } x > 2s,\\quad f'(0) = 0",
   constants: [{ symbol: 's', dimension: 'X', is: 'exact' }],
   audit(world, [s], stream) {

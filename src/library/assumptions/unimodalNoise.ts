@@ -8,7 +8,8 @@ const BINS = 12;
 export const unimodalNoise = assumption({
   axis: 'noise',
   definition:
-    'Every coordinate of g - grad f(x) has a law that is symmetric and densest at 0, with a standard deviation of at most sigma.',
+    'Unimodal symmetric noise: each coordinate of g - grad f(x) has a symmetric unimodal distribution with ' +
+    'standard deviation at most sigma.',
   latex: '\\xi_{k,i} \\sim -\\xi_{k,i} \\text{ unimodal},\\; \\mathbb E\\,\\xi_{k,i}^2 \\le \\sigma^2',
   constants: [{ symbol: 'sigma', dimension: 'F/X', is: 'upper' }],
   implies: [implication(['unimodal-noise'], 'symmetric-noise', () => [])],

@@ -3,7 +3,7 @@ import { implication } from '../../problems/facts.js';
 
 export const weaklyConvex = assumption({
   axis: 'objective',
-  definition: 'f + rho/2 ||x||^2 is convex.',
+  definition: 'Weak convexity: f + rho/2 |x|^2 is convex.',
   holds: 'f(y) >= f(x) + <∇f(x), y - x> - rho/2*|y - x|^2',
   constants: { rho: 'upper' },
   implies: [implication(['smooth'], 'weakly-convex', ([L]) => [L])],
