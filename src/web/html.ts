@@ -22,7 +22,7 @@ export function reportHtml(data: ReportData, { script, styles, packed }: PagePar
     '<meta charset="utf-8">',
     `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
     ...HEAD,
-    '<title>boundlab: theorems of optimization you can break</title>',
+    '<title>boundlab: executable theorems of optimization</title>',
     `<style>${styles.replaceAll('</style', '<\\/style')}</style>`,
     '</head>',
     '<body>',

@@ -22,7 +22,7 @@ interface Site {
 /** The screens besides the theorems: file, title, and what they are for. */
 const SCREENS = [
   ['ask', 'Ask', 'Write what you know of a method and ? where you don’t: a sharp bound, a theorem, or both.'],
-  ['known', 'What is known', 'The best promise for each kind of function, from exact and from noisy gradients.'],
+  ['known', 'What is known', 'The best known guarantee for each function class, from exact and from noisy gradients.'],
   [
     'schedules',
     'Draw a learning-rate schedule',
@@ -30,12 +30,12 @@ const SCREENS = [
   ],
   [
     'false',
-    'Claims that were false',
+    'Known false claims',
     'Published claims and common beliefs of optimization theory, each with a run that refutes it.',
   ],
 ] as const;
 
-const TITLE = 'boundlab: theorems of optimization you can break';
+const TITLE = 'boundlab: executable theorems of optimization';
 
 /**
  * The handbook as files for a web server, by their paths: a page for each theorem that search engines and previews can read,

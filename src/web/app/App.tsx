@@ -39,7 +39,7 @@ export function App({ first, data }: Props) {
           main.focus();
         }}
       >
-        To the content
+        Skip to content
       </button>
       <Masthead view={view} />
       <Page first={first} data={data} route={route} />
@@ -85,10 +85,10 @@ function titleOf({ theorems, stories }: ReportData, { view, id }: Route): string
     ask: 'Ask',
     known: 'What is known',
     schedules: 'Draw a schedule',
-    false: 'Claims that were false',
+    false: 'Known false claims',
     handout: 'Handout',
     notebook: stories.find(({ name }) => name === id)?.title ?? 'Notebooks',
   };
   const name = theorem ? `${theorem.title}: ${headline(theorem)}` : names[view];
-  return name ? `${name}. boundlab` : 'boundlab: theorems of optimization you can break';
+  return name ? `${name}. boundlab` : 'boundlab: executable theorems of optimization';
 }

@@ -9,12 +9,12 @@ export function FalsePage({ data }: { readonly data: ReportData }) {
   return (
     <main id="main">
       <div class="title">
-        <h1>Claims that were false</h1>
+        <h1>Known false claims</h1>
       </div>
-      <p class="lead">Each is refuted here by a run that you can make again, with as many digits as it takes.</p>
+      <p class="lead">Each has a counterexample that you can reproduce, confirmed in high precision.</p>
       {refuted.length === 0 && (
         <p>
-          None is among the theorems of this report. <a href={hashOf('ask', '', { q: ' ' })}>Search them</a>
+          This report contains no known false claim. <a href={hashOf('ask', '', { q: ' ' })}>Search them</a>
         </p>
       )}
       <Refuted title="Published claims" theorems={refuted.filter(({ claimedIn }) => claimedIn)} />

@@ -61,8 +61,8 @@ function Field({ isHere }: { readonly isHere: boolean }) {
         <input
           ref={field}
           type="search"
-          aria-label="Ask anything: words, a formula, an arXiv number"
-          placeholder="Words, a formula, an arXiv number"
+          aria-label="Search by keyword, formula or arXiv number"
+          placeholder="Keyword, formula or arXiv number"
           autocomplete="off"
         />
         <kbd>/</kbd>

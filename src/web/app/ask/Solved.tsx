@@ -59,7 +59,7 @@ export function Result({ text, now, use }: Props) {
         {found && <p>{meaningOf(found)}</p>}
         {found?.claim && found.math && (found.says === 'loose' || found.says === 'false') && (
           <p class="sharp">
-            Sharp is <Formula text={found.math} />.{' '}
+            The tight bound is <Formula text={found.math} />.{' '}
             <button type="button" class="link" onClick={() => use(withClaim(text, found.claim!))}>
               Use this
             </button>
@@ -101,11 +101,11 @@ function meaningOf({ says, failsAt, slack, why, best }: AskFound): string {
   switch (says) {
     case 'bound':
     case 'sharp':
-      return 'After every number of steps that was asked some function gets this far, and none gets farther.';
+      return 'At every number of steps that was computed, the worst case over the function class equals this bound.';
     case 'loose':
-      return `It is up to ${numberText(slack!, 3)} times what the worst function reaches.`;
+      return `It is up to ${numberText(slack!, 3)} times the worst case.`;
     case 'false':
-      return `After ${stepsText(failsAt!)} some function is above it.`;
+      return `After ${stepsText(failsAt!)} some function in the class exceeds it.`;
     case 'numbers':
       return `The ${best ? 'best values' : 'worst cases'} themselves are the answer${why ? `: ${why}` : ''}.`;
   }
@@ -134,7 +134,7 @@ function Evidence({
 function proofLine(proof: AskAnswer | undefined, isSought: boolean) {
   if (proof?.region)
     return <li>proved for {proof.region.join(', ').replaceAll('>=', '≥').replaceAll('<=', '≤')}, in any dimension</li>;
-  if (isSought) return <li class="is-inconclusive">a proof for every k is looked for</li>;
+  if (isSought) return <li class="is-inconclusive">searching for a proof for every k</li>;
   return proof ? <li class="is-inconclusive">not proved for every k: {proof.unproved}</li> : null;
 }
 
@@ -181,7 +181,7 @@ function Worst({ found: { worst, says, attaining } }: { readonly found: AskFound
     is: '<=',
     index: 'steps k',
     isIndexLog: false,
-    never: says === 'false' ? undefined : 'no function gets here',
+    never: says === 'false' ? undefined : 'excluded by the bound',
   };
   return (
     <Figure
@@ -189,7 +189,7 @@ function Worst({ found: { worst, says, attaining } }: { readonly found: AskFound
       isGap={false}
       picture={shown < 0 ? undefined : attaining?.picture}
       ball={shown < 0 ? worst.length - 1 : shown}
-      says={`The worst of all functions after ${worst.map(({ k, value }) => `${k} steps: ${numberText(value)}`).join(', ')}`}
+      says={`The worst case after ${worst.map(({ k, value }) => `${k} steps: ${numberText(value)}`).join(', ')}`}
     />
   );
 }

@@ -25,7 +25,7 @@ export function Book({ data }: { readonly data: ReportData }) {
   };
   return (
     <section id="book" aria-labelledby="read">
-      <h2 id="read">Read it like a book</h2>
+      <h2 id="read">Reading order</h2>
       {orders.length > 1 && (
         <fieldset class="chips small-chips">
           <legend class="sr">In which order</legend>

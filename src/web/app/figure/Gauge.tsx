@@ -40,7 +40,7 @@ export function Gauge({
       )}
       <text x={middle} y={box.y + box.h + 24 * em} text-anchor="middle">
         {runs.length > 0
-          ? 'each run, and what is claimed of them'
+          ? 'each run, and the claimed bound'
           : `measured here${finite(value) && sides.is !== '<=>' ? `: ${numberText(value)}` : ''}`}
       </text>
     </g>

@@ -163,7 +163,7 @@ export function PlanePicture({ box, picture, step, isBroken, em, clip }: Common 
         {minimizer && <path class="axis" d={crossAt([x(minimizer[0]), y(minimizer[1])], 5)} />}
       </g>
       <text x={left + side / 2} y={box.y + side + 24 * em} text-anchor="middle">
-        the function from above, × its minimum
+        contours of the function; × marks its minimizer
       </text>
     </g>
   );
@@ -200,7 +200,7 @@ export function SpectrumPicture({ box, picture, em }: Common & { readonly pictur
         );
       })}
       <text x={box.x} y={bottom + 40 * em}>
-        distance along each curvature: at the start ○, at the end ●
+        error along each eigenvector: initial ○, final ●
       </text>
     </g>
   );
@@ -231,7 +231,7 @@ export function GraphPicture({ box, picture, em }: Common & { readonly picture: 
         return <circle key={node} class="ball" cx={x} cy={y} r={(nodes > 16 ? 5 : 9) * em} />;
       })}
       <text x={cx} y={box.y + box.h + 24 * em} text-anchor="middle">
-        {nodes} workers, and who averages with whom
+        {nodes} workers and their communication graph
       </text>
     </g>
   );

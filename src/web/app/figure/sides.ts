@@ -45,9 +45,9 @@ export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | '
 }
 
 const NEVER: Readonly<Record<string, string>> = {
-  'every-run': 'no run gets here',
-  'in-expectation': 'no mean gets here',
-  'with-probability': 'hardly a run gets here',
+  'every-run': 'excluded by the bound',
+  'in-expectation': 'excluded in expectation',
+  'with-probability': 'excluded with high probability',
 };
 
 /** A claim along a slider. */

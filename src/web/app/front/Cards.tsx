@@ -37,18 +37,18 @@ function AskDoor() {
           location.hash = hashOf('ask', '', { q: `${KNOWN}\n${claim}` });
         }}
       >
-        <p>Write what you know, and ? where you don’t. You get the sharp bound.</p>
+        <p>Write what you know, and ? where you don’t. boundlab infers the tight bound.</p>
         <div class="typed">
           {KNOWN}
           <input
-            aria-label="What you ask of gradient descent"
+            aria-label="Your query about gradient descent"
             value={claim}
             spellcheck={false}
             autocomplete="off"
             onInput={({ currentTarget }) => setClaim(currentTarget.value)}
           />
         </div>
-        <button type="submit">Work it out</button>
+        <button type="submit">Infer the bound</button>
       </form>
     </section>
   );
@@ -59,7 +59,7 @@ function KnownDoor({ data: { known } }: { readonly data: ReportData }) {
   return (
     <section aria-labelledby="door-known">
       <h2 id="door-known">What is known</h2>
-      <p>The best promise for each kind of function. The gap after {USUAL.steps} steps:</p>
+      <p>The best known guarantee for each function class. The gap after {USUAL.steps} steps:</p>
       <dl>
         {known.rows.slice(0, ROWS).map(({ about, exact }) => {
           const best = bestAt(exact, known, { k, c, s: 0 });
@@ -74,7 +74,7 @@ function KnownDoor({ data: { known } }: { readonly data: ReportData }) {
         })}
       </dl>
       <a class="button" href={hashOf('known')}>
-        Turn the numbers to yours
+        Set your own parameters
       </a>
     </section>
   );

@@ -27,7 +27,7 @@ export function Find({ data, wanted, want }: Props) {
   const shown = fitting.slice(0, most);
   return (
     <section id="find" aria-labelledby="textbook">
-      <h2 id="textbook">{wanted.q ? 'What the handbook has' : 'The textbook, tested'}</h2>
+      <h2 id="textbook">{wanted.q ? 'Results in the handbook' : 'The textbook, tested'}</h2>
       <search>
         <form class="ask" onSubmit={(event) => event.preventDefault()}>
           <Chips
@@ -55,8 +55,8 @@ export function Find({ data, wanted, want }: Props) {
       </search>
       <p class="small">
         <span role="status">{isNear ? NEAR : countOf(fitting.length, theorems.length, isTextbook)}</span>{' '}
-        {fitting.length === 0 && <a href={hashOf('ask')}>Have it worked out</a>}
-        {isTextbook && <a href={hashOf('known')}>See what is the best for your numbers</a>}
+        {fitting.length === 0 && <a href={hashOf('ask')}>Infer a bound</a>}
+        {isTextbook && <a href={hashOf('known')}>Find the best guarantee for your parameters</a>}
       </p>
       {shown.length > 0 && <Table theorems={shown} />}
       {fitting.length > shown.length && (
@@ -70,11 +70,11 @@ export function Find({ data, wanted, want }: Props) {
   );
 }
 
-const NEAR = 'No theorem speaks of this. The nearest are:';
+const NEAR = 'No theorem matches exactly. The closest are:';
 
 function countOf(fitting: number, all: number, isTextbook: boolean): string {
-  if (isTextbook) return `${fitting} of ${all} theorems: those that a textbook has.`;
-  if (fitting === 0) return 'No theorem fits. Ask for less, or:';
+  if (isTextbook) return `${fitting} of ${all} theorems: the textbook results.`;
+  if (fitting === 0) return 'No theorem matches. Remove a filter, or:';
   return `${fitting} of ${all} theorems.`;
 }
 

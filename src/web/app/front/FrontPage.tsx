@@ -31,7 +31,7 @@ export function FrontPage({ first, data, query }: Props) {
           <All data={data} />
           {data.stories.length > 0 && (
             <section class="walks" aria-labelledby="walks">
-              <h2 id="walks">Longer walks</h2>
+              <h2 id="walks">Notebooks</h2>
               <Stories stories={data.stories} />
             </section>
           )}

@@ -92,12 +92,12 @@ export function Hero({ front, h: remembered, keep }: Props) {
       <div class="two head">
         <h1 id="title">Break a theorem</h1>
         <p class="lead">
-          <strong>Gradient descent promises:</strong> after <i>k</i> steps, at most this far above the minimum of any
-          smooth convex function. Lengthen the steps to break it.
+          <strong>Gradient descent guarantees:</strong> after <i>k</i> steps, at most this far above the minimum of any
+          smooth convex function. Increase the step size to violate the bound.
         </p>
       </div>
       <div class="two caption">
-        <p>{isBroken ? 'A function that breaks it' : 'The worst function there is'}, and the steps on it</p>
+        <p>{isBroken ? 'A counterexample' : 'The worst-case function'}, and the steps on it</p>
         <div>
           <a class="claimed" href={hashOf('theorem', front.id)}>
             <span class="sr">The theorem:</span>
@@ -126,7 +126,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
         </div>
         <div class="pull">
           <button type="button" class="main" onClick={() => slideTo(isBroken ? START : BREAK)}>
-            {isBroken ? 'Mend it' : 'Break it'}
+            {isBroken ? 'Reset' : 'Break it'}
           </button>
           <Slider
             label="Step size"
@@ -173,7 +173,7 @@ function sidesOf({ gaps, bounds }: Frame, isBroken: boolean): PlottedSides {
     is: '<=',
     index: 'steps k',
     isIndexLog: false,
-    never: isBroken ? undefined : 'no function gets here',
+    never: isBroken ? undefined : 'excluded by the bound',
   };
 }
 
@@ -188,16 +188,16 @@ function reading(frame: Frame): { word: string; says: string } {
   const k = worstStep(frame);
   if (zone === 'broken')
     return {
-      word: 'Broken',
-      says: `After ${stepsText(k)} the gap is ${beyondText(gaps[k] / bounds[k])} the bound${h >= 2 ? ', and it never comes down' : ''}.`,
+      word: 'Violated',
+      says: `After ${stepsText(k)} the gap is ${beyondText(gaps[k] / bounds[k])} the bound${h >= 2 ? ', and it does not converge' : ''}.`,
     };
   if (zone === 'still true')
     return {
       word: 'Still true',
-      says: 'The theorem stops at h = 1. Its formula survives longer steps, up to a point.',
+      says: 'The theorem assumes h ≤ 1. The formula remains valid for somewhat larger step sizes.',
     };
   return {
-    word: 'It holds, with nothing to spare',
+    word: 'It holds, and is attained',
     says: `After ${stepsText(k)} the gap is ${numberText(gaps[k])}, exactly what the bound allows. No smooth convex function does worse.`,
   };
 }

@@ -9,7 +9,7 @@ export function Table({ theorems }: { readonly theorems: readonly Listed[] }) {
     <table class="theorems">
       <thead>
         <tr>
-          <th scope="col">What is claimed</th>
+          <th scope="col">Result</th>
           <th scope="col">The bound</th>
           <th scope="col">How tight</th>
           <th scope="col">What breaks it</th>

@@ -24,7 +24,7 @@ export const FUNCTIONS: readonly (SelectOption & { readonly value: '' | Function
   { value: '', words: 'anything' },
   { value: 'convex', words: 'smooth convex' },
   { value: 'strong', words: 'strongly convex or PL' },
-  { value: 'kinks', words: 'convex with kinks' },
+  { value: 'kinks', words: 'convex, nonsmooth' },
   { value: 'nonconvex', words: 'not convex' },
 ];
 

@@ -48,9 +48,9 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
   return (
     <main id="main">
       <div class="title two asks">
-        <h1>What is the best one can promise?</h1>
+        <h1>What is the best known guarantee?</h1>
         <p class="lead">
-          A row for what you know of <i>f</i>, a column for the gradients you have. Turn the numbers to yours.
+          Each row is an assumption on <i>f</i>, and each column a gradient oracle. Set your own parameters.
         </p>
       </div>
       <div class="numbers">
@@ -101,10 +101,10 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
         ))}
       </p>
       <p class="small">
-        The sharpest bound of the handbook for these numbers, at its best parameters. The gap at the start, <i>L</i> and{' '}
-        <i>G</i> are 1, and <i>D</i> is √2, the least that a smooth function allows. A mark leads to its lower bound,
-        which speaks for all methods built from gradients; “up to a constant” means that none gets as far in a tenth of
-        the steps.
+        Each cell shows the handbook’s smallest bound for these values, with the best parameters. The initial gap,{' '}
+        <i>L</i> and <i>G</i> are 1, and <i>D</i> is √2, the least that a smooth function allows. A mark leads to its
+        lower bound, which applies to all first-order methods; “up to a constant” means that none gets as far in a tenth
+        of the steps.
       </p>
       <Book data={data} />
     </main>
@@ -126,7 +126,7 @@ function Cell({ known: { bounds }, about, title, best }: CellProps) {
     <td data-title={title}>
       <a class="promise" href={hashOf('theorem', id, { claim: String(claim) })}>
         <Formula text={math} />
-        {value < (TRIVIAL[about] ?? 1) ? <b>{promiseText(value)}</b> : <span class="small">says nothing yet</span>}
+        {value < (TRIVIAL[about] ?? 1) ? <b>{promiseText(value)}</b> : <span class="small">still vacuous</span>}
       </a>
       <p class="small">
         {limit ? (

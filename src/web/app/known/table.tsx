@@ -5,9 +5,9 @@ import { numberText } from '../figure/scale.js';
 export const KINDS: Readonly<Record<KnownClass, readonly [title: ComponentChildren, says: string]>> = {
   kinks: [
     <>
-      Convex, slopes up to <i>G</i>
+      Convex and <i>G</i>-Lipschitz
     </>,
-    'kinks allowed',
+    'nonsmooth',
   ],
   convex: [
     <>
@@ -15,9 +15,9 @@ export const KINDS: Readonly<Record<KnownClass, readonly [title: ComponentChildr
     </>,
     '',
   ],
-  strong: ['Strongly convex, smooth', 'curvatures from μ to L'],
-  pl: ['PL and smooth', 'not convex, but no false minimum'],
-  smooth: ['Smooth', 'nothing else: some slope gets small'],
+  strong: ['Strongly convex, smooth', 'Hessian eigenvalues in [μ, L]'],
+  pl: ['PL and smooth', 'nonconvex, but every stationary point is optimal'],
+  smooth: ['Smooth', 'nonconvex: bounds on the gradient norm'],
 };
 
 /** The numbers that a reader begins with. */

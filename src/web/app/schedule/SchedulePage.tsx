@@ -243,17 +243,17 @@ function priceText(price: number): string {
 }
 
 function meaning(price: number): string {
-  if (price < BEST) return 'No schedule promises more. This is linear decay with its best learning rate.';
+  if (price < BEST) return 'No schedule has a better guarantee. This is linear decay with its best learning rate.';
   const steps = price ** 2;
   const more =
     steps < 2 ? `${Math.round((steps - 1) * 100)} % more steps` : `${numberText(steps, 2)} times as many steps`;
-  return `above the worst case of linear decay. About ${more} for the same promise.`;
+  return `above the worst case of linear decay. About ${more} for the same guarantee.`;
 }
 
 function torchText({ name, lengths, knots }: Drawn): string {
   const share =
     name === 'own'
-      ? `points = [${knots.map((value) => Number(value.toFixed(2))).join(', ')}]  # share of the peak, evenly spaced over the run
+      ? `points = [${knots.map((value) => Number(value.toFixed(2))).join(', ')}]  # fraction of the peak, evenly spaced over the run
 
 def share(k, T=${lengths.steps}):
     t = min(k / T, 1) * (len(points) - 1)

@@ -30,7 +30,7 @@ export function Answers({ theorem, claim, without, show, turn }: Props & Pick<Ho
   return (
     <section class="answers" aria-label="Three answers">
       {dropped && entry.expected === 'holds' ? (
-        <Answer question="Is it true?" answer="Not without it" isNo>
+        <Answer question="Is it true?" answer="Not without this assumption" isNo>
           {upper(dropped.breaks)}: {dropped.why}.
         </Answer>
       ) : (
@@ -142,7 +142,7 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
           .
         </>
       )}
-      {isSwitched && <span class="noprint"> Click an assumption to do without it.</span>}
+      {isSwitched && <span class="noprint"> Click an assumption to remove it.</span>}
     </Answer>
   );
 }
@@ -175,7 +175,7 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
     return (
       <Answer question="Is it tight?" answer={tightness === 0 ? 'It never failed' : 'It fails as rarely as it says'}>
         {tightness === 0
-          ? 'A small share of runs may exceed it, and none did.'
+          ? 'A small fraction of runs may exceed it, and none did.'
           : `Runs exceed it ${numberText(tightness, 2)} times as often as it allows, at most.`}{' '}
         {seen}
       </Answer>
@@ -188,7 +188,7 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
   const known = worst.length > 0 && `The ${exact}`;
   if (tightness >= 0.999)
     return (
-      <Answer question="Is it tight?" answer={isLoose ? 'In places' : 'Attained'}>
+      <Answer question="Is it tight?" answer={isLoose ? 'For some parameters' : 'Attained'}>
         {isLoose
           ? `A run reaches it. Elsewhere the ${exact}`
           : known || `A run reaches it: no ${beyond} constant is true.`}{' '}
@@ -278,7 +278,7 @@ function WhatBreaks({ theorem, claim, show }: Props) {
   if (!first)
     return (
       <Answer question="What breaks it?" answer="No example yet">
-        Nothing here shows what happens when one of its assumptions is dropped.
+        This theorem has no ablation, that is, no counterexample without one of its assumptions.
       </Answer>
     );
   return (

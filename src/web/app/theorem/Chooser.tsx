@@ -20,7 +20,7 @@ const SHOWN: readonly (readonly [PlaceGroup, number])[] = [
 
 const GROUPS: readonly (readonly [PlaceGroup, string])[] = [
   ['attains', 'attains the bound'],
-  ['fits', 'satisfies what is assumed'],
+  ['fits', 'satisfies the assumptions'],
   ['drops', 'breaks it'],
   ['lacks', 'lacks an assumption'],
 ];
@@ -39,7 +39,7 @@ export function Chooser({ places, chosen, choose, isRefuted, breaks }: Props) {
   });
   const nameOf = (place: PlaceOption): string => {
     const [group, { words, key }] = [groupOf(place), place];
-    if (group === 'attains') return isRefuted ? 'where it breaks' : 'where it is closest';
+    if (group === 'attains') return isRefuted ? 'counterexample' : 'tightest instance';
     if (words === OWN) return 'drawn at random';
     return group === 'drops' ? (breaks[Number(key.replace('drops ', ''))] ?? words) : words;
   };
@@ -47,7 +47,7 @@ export function Chooser({ places, chosen, choose, isRefuted, breaks }: Props) {
   return (
     <div class="chooser">
       <fieldset class="chips">
-        <legend class="sr">Where it is tried</legend>
+        <legend class="sr">Test case</legend>
         {shown.map((place) => (
           <label key={place.key} title={place.words}>
             <input type="radio" name="place" checked={place.key === chosen} onChange={() => choose(place.key)} />
@@ -56,11 +56,7 @@ export function Chooser({ places, chosen, choose, isRefuted, breaks }: Props) {
         ))}
       </fieldset>
       {places.length > shown.length && (
-        <select
-          aria-label="More places to try it"
-          value=""
-          onChange={({ currentTarget }) => choose(currentTarget.value)}
-        >
+        <select aria-label="More test cases" value="" onChange={({ currentTarget }) => choose(currentTarget.value)}>
           <option value="">{places.length - shown.length} more</option>
           {GROUPS.map(([group, title]) => {
             const own = places.filter((place) => groupOf(place) === group && !shown.includes(place));

@@ -115,7 +115,7 @@ function Sentence({ claim: { sentence }, without, drop }: StatedProps) {
             tabIndex={0}
             class="switch"
             aria-pressed={own !== without}
-            title={own === without ? 'Take it back' : 'Do without it'}
+            title={own === without ? 'Restore this assumption' : 'Remove this assumption'}
             onClick={() => drop(own === without ? undefined : own)}
             onKeyDown={press}
             dangerouslySetInnerHTML={{ __html: html }}

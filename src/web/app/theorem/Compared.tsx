@@ -14,7 +14,7 @@ export function Compared({ id, compared: { steps, lines, unit } }: { readonly id
     <section class="compared" aria-labelledby="compared">
       <div>
         <h2 id="compared">What else could you run?</h2>
-        <p class="small">Bounds on the gap for the same functions. A lower line promises more.</p>
+        <p class="small">Bounds on the gap for the same functions. A lower line is a better guarantee.</p>
         <ol class="rank">
           {lines.map((line, i) => {
             const now = promisedAt(line.bounds[0], at);

@@ -44,14 +44,14 @@ const WORDS: Record<Stage, readonly [name: string, description: string]> = {
 function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem' | 'claim'>) {
   if (!verdict)
     return (
-      <Fold title="How we know" summary="not tested yet">
+      <Fold title="Evidence" summary="not tested yet">
         <p>The results that this page was made from have no verdict on it.</p>
       </Fold>
     );
   const { stages, stageReasons, runs, interval } = verdict;
   const held = STAGES.filter((stage) => stages[stage] === 'holds' && !['validation', 'units'].includes(stage));
   return (
-    <Fold title="How we know" summary={held.map((stage) => WORDS[stage][0].toLowerCase()).join(', ')}>
+    <Fold title="Evidence" summary={held.map((stage) => WORDS[stage][0].toLowerCase()).join(', ')}>
       <ul class="stages">
         {STAGES.map((stage) => (
           <li key={stage} class={`is-${stages[stage]}`}>
@@ -68,7 +68,8 @@ function Evidence({ theorem: { verdict, sources }, claim }: Pick<Props, 'theorem
         {interval &&
           `. The sampled mean closest to its bound is ${numberText(interval.mean)} of it, from ${numberText(interval.lower)} to ${numberText(interval.upper)}`}
         . {sources[0] && `First shown by ${sources[0].text}.`}
-        {claim.insensitiveConstants && ` ${upper(claim.insensitiveConstants)}: such constants are generous, or wrong.`}
+        {claim.insensitiveConstants &&
+          ` ${upper(claim.insensitiveConstants)}: the tests do not determine such constants.`}
       </p>
     </Fold>
   );
@@ -132,7 +133,7 @@ function Assumed({ theorem: { assumptions, region }, claim }: Pick<Props, 'theor
           <div>
             <dt>rounding</dt>
             <dd>
-              It would spoil some comparisons. They are made only where
+              Claims are compared only where
               {claim.compared.map((condition, i) => (
                 <Formula key={i} class="line" text={condition} />
               ))}
@@ -154,7 +155,7 @@ function Wrong({ theorem }: Pick<Props, 'theorem'>) {
   const mutants = unlike(theorem.mutants);
   if (mutants.length === 0) return null;
   return (
-    <Fold title="Wrong variants that the same test rejects" summary="how far something gets beyond them">
+    <Fold title="Mutants (deliberately false variants)" summary="by how much each is violated">
       <div class="scroll">
         <table>
           <tbody>
@@ -171,7 +172,7 @@ function Wrong({ theorem }: Pick<Props, 'theorem'>) {
                       ? ratio === null || ratio <= 1
                         ? (reason ?? 'rejected')
                         : beyondText(ratio)
-                      : 'not rejected'}
+                      : 'survived'}
                 </td>
               </tr>
             ))}
@@ -188,13 +189,13 @@ function Tried({ theorem: { verdict } }: Pick<Props, 'theorem'>) {
   const scenarios = [...(verdict?.scenarios ?? [])].sort((a, b) => (b.maxRatio ?? -1) - (a.maxRatio ?? -1));
   if (scenarios.length === 0) return null;
   return (
-    <Fold title="Where it was tried" summary="largest share of the bound, comparisons">
+    <Fold title="Tested scenarios" summary="largest measured/bound, comparisons">
       <div class="scroll">
         <table>
           <thead class="sr">
             <tr>
               <th scope="col">kind of problem</th>
-              <th scope="col">share of the bound</th>
+              <th scope="col">measured/bound</th>
               <th scope="col">in numbers</th>
               <th scope="col">comparisons</th>
             </tr>
@@ -242,14 +243,14 @@ function Extremes({ theorem: { extremes } }: Pick<Props, 'theorem'>) {
   if (extremes.length === 0) return null;
   const [{ best }] = extremes;
   return (
-    <Fold title="On the worst function" summary={best ? 'with the parameter at its best' : 'over the whole class'}>
+    <Fold title="Worst case over the class" summary={best ? 'with the parameter at its best' : 'over the whole class'}>
       {extremes.map(({ math, says, unproved, verdict }, i) => (
         <div key={i}>
           <Formula text={math} />
           <p>
             {says && `${upper(says)}. `}
             {verdict && `Tested against computed worst cases: ${STANDING[verdict]}. `}
-            {unproved && `Not proved, supported by numbers: ${unproved}.`}
+            {unproved && `Supported numerically, not proved: ${unproved}.`}
           </p>
         </div>
       ))}

@@ -156,7 +156,7 @@ function Shown({ theorem, turned, turn, answer, main, trouble }: ShownProps) {
       </div>
       {(others.length > 0 || answer.random || answer.drawn) && (
         <details class="others">
-          <summary>More to turn</summary>
+          <summary>More parameters</summary>
           <div>
             {others.map((control) =>
               control.kind === 'slider' ? (
@@ -172,7 +172,7 @@ function Shown({ theorem, turned, turn, answer, main, trouble }: ShownProps) {
             </p>
             {(answer.random || answer.drawn) && (
               <button type="button" onClick={() => turn({ seed: turned.seed + 1 })}>
-                Draw again
+                Sample again
               </button>
             )}
           </div>
@@ -191,7 +191,7 @@ function runText({ series }: LiveAnswer): string {
   const { how } = series.measured;
   return how === 'one run'
     ? 'this run'
-    : how.replace(/^exact expectation.*/, 'mean of all runs').replace(/^1 − δ.*/, 'all but the allowed share');
+    : how.replace(/^exact expectation.*/, 'mean of all runs').replace(/^1 − δ.*/, 'the 1 − δ quantile');
 }
 
 /** The newest sweep along the main slider, as long as nothing else was turned. */

@@ -199,7 +199,7 @@ function Walks({ data: { stories }, id }: { readonly data: ReportData; readonly 
   if (own.length === 0) return null;
   return (
     <section class="near" aria-labelledby="walks">
-      <h2 id="walks">Where it is walked through</h2>
+      <h2 id="walks">Notebooks about it</h2>
       <Stories stories={own} />
     </section>
   );

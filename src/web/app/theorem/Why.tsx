@@ -50,4 +50,4 @@ export function Idea({ idea, without }: Pick<Props, 'without'> & { readonly idea
   );
 }
 
-const Outside = () => <p class="closing fails">The figure is outside of what these lines take for granted.</p>;
+const Outside = () => <p class="closing fails">The figure shows a case outside the assumptions of this argument.</p>;

@@ -29,7 +29,7 @@ export function readingOf({ series, axis, reading, dropped, place }: LiveAnswer)
     says: [says, where].filter(Boolean).join(' '),
     isBroken,
   });
-  if (!worst) return say('Nothing to compare', 'The claim speaks of no step of this run.');
+  if (!worst) return say('Nothing to compare', 'The claim applies to no iteration of this run.');
   const after = (row: number): string =>
     at.length === 1
       ? ''
@@ -42,34 +42,33 @@ export function readingOf({ series, axis, reading, dropped, place }: LiveAnswer)
   const who = measured.how.startsWith('one')
     ? 'It'
     : measured.how.startsWith('1 −')
-      ? 'All but the allowed share of runs'
+      ? 'The 1 − δ quantile of the runs'
       : measured.how.startsWith('the worst')
         ? 'The worst run'
         : 'The mean';
   if (quantifier === 'rate')
     return isBroken
-      ? say('Broken', 'It falls more slowly than claimed.')
+      ? say('Violated', 'It falls more slowly than claimed.')
       : say('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
     const at = sides(measured.values[measured.values.length - 1] !== 0);
     return isBroken
-      ? say('Broken', `One side is true and the other is not${ending(broken)}.`)
+      ? say('Violated', `One side is true and the other is not${ending(broken)}.`)
       : say(isOutside ? 'Still true' : 'Both sides agree', at);
   }
   if (is === '=')
     return isBroken
-      ? say('Broken', `The two sides differ${ending(broken)}.`)
+      ? say('Violated', `The two sides differ${ending(broken)}.`)
       : say(
           isOutside ? 'Still true' : 'Both sides agree',
           measured.lower
-            ? 'The mean of the runs is the claimed one, within what chance allows.'
+            ? 'The mean of the runs is the claimed one, within sampling error.'
             : worst.ratio - 1 < SAME
               ? 'They are the same to five digits.'
               : `The largest difference is ${numberText(worst.ratio - 1, 2)} of their size.`,
         );
-  if (isBroken && unmeetable)
-    return say('Broken', `The bound is negative${ending(broken)}, and says nothing that is true.`);
-  if (isBroken) return say('Broken', `${who} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isBroken && unmeetable) return say('Violated', `The bound is negative${ending(broken)}, so it cannot hold.`);
+  if (isBroken) return say('Violated', `${who} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
     return say(isOutside ? 'Still true' : 'Attained', `${who} reaches exactly the bound${ending(worst.at)}.`);
   return say(
