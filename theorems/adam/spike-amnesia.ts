@@ -30,9 +30,9 @@ export default theorem({
     k: 'steps since then',
     g: 'their gradients',
     a: 'average of the gradients before it',
-    b: 'moving average of the squared gradients',
+    b: 'average of the squared gradients before it',
     m: 'average of the gradients now',
-    v: 'moving average of the squared gradients',
+    v: 'average of the squared gradients now',
   },
   claim: '|m|/sqrt(v) <= ((1 - beta1)*beta1^k + 1/R)/sqrt((1 - beta2)*beta2^k)',
   falseClaims: {

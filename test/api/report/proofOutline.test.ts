@@ -44,7 +44,7 @@ describe('proofSketch', () => {
     [Array(5).fill(line), /proofSketch: expected 4 lines at most, got 5/],
     [[{ ...line, statement: 'f(x+) <=' }], /proofSketch: expected/],
     [[{ ...line, uses: ['smoth'] }], /to name only the assumptions: smooth, minimizer.*Did you mean "smooth"/],
-    [[{ statement: line.that }], /by/],
+    [[{ statement: line.statement }], /reason/],
   ])('refuses %j', (proofSketch, message) => {
     const text = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - 1/L*∇f(x)', claim: 'gap <= Delta' } as const;
     expect(() => theorem({ ...text, proofSketch })).toThrow(message);

@@ -35,10 +35,9 @@ describe('what happens without a part', () => {
   });
 
   it('is told what may change by the compiler', () => {
+    const ablation = { variant: { factr: 3 }, counterexample: doubled({ x: 1 }), reason: '' };
     // @ts-expect-error: the experiment has no such variant
-    const but = { factr: 3 };
-    const make = () =>
-      theorem({ ...statement, without: { it: { variant: but, counterexample: doubled({ x: 1 }), reason: '' } } });
+    const make = () => theorem({ ...statement, without: { it: ablation } });
     expect(make).toBeTypeOf('function');
   });
 });
