@@ -49,7 +49,7 @@ function program(end: (status: number) => void): Command {
         .slice(0, -2)
         .flat()
         .filter((arg) => arg !== undefined) as string[];
-      if (/ \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
+      if (/> \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
       expectJsonForTimings(given.at(-2) as object);
       const asked = isSaid(given.at(-2) as SaidOptions)
         ? await (await import('./inlineTheorem.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
