@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DefinitionError, InstanceError, shown } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
 

@@ -241,9 +241,7 @@ describe.skipIf(!browser)('what the page was accepted for', () => {
       for (const part of [page.locator('h1'), page.locator('.claim math').first(), ...(await answers.all())])
         expect(await isInView(part)).toBe(true);
       expect(await answers.allTextContents()).toEqual([
-        expect.stringMatching(
-          id === SINGLE || id.startsWith('gossip') ? /^Is it true\?No counterexample found/ : /^Is it true\?Proved/,
-        ),
+        expect.stringMatching(id === SINGLE ? /^Is it true\?No counterexample found/ : /^Is it true\?Proved/),
         expect.stringMatching(/^Is it tight\?./),
         expect.stringMatching(/^(?:What breaks it\?|How long to a )./),
       ]);
@@ -341,7 +339,7 @@ describe.skipIf(!browser)('what the page was accepted for', () => {
       await soon(() => first.textContent()).toBe(says);
     }
     await page.getByRole('textbox').fill('xyzzy');
-    await soon(() => page.locator('#find [role=status]').textContent()).toContain('The nearest are');
+    await soon(() => page.locator('#find [role=status]').textContent()).toContain('The closest are');
     expect(await page.locator('#find table .name').count()).toBe(3);
   });
 
@@ -453,7 +451,7 @@ describe.skipIf(!browser)('a theorem', () => {
     await soon(() => answers.count()).toBe(3);
     expect(await answers.first().textContent()).toMatch(/^Is it true\?No counterexample found/);
     expect(await page.locator('.claim s').count()).toBe(0);
-    await page.getByRole('region', { name: 'Known false claim' }).getByRole('button').click();
+    await page.locator('.false-claim', { hasText: 'Known false claim' }).getByRole('button').first().click();
     await soon(() => page.locator('.claim s').count()).toBe(1);
     expect(await answers.allTextContents()).toEqual([
       expect.stringMatching(/^Is the crossed-out claim true\?No/),
@@ -739,7 +737,7 @@ describe.skipIf(!browser)('what is known', () => {
 
   it('marks what no method beats, and leads to the lower bound that shows it', async () => {
     await open('#/known');
-    const marks = ['slopes up to', 'Convex and L-smooth', 'PL and smooth'].map((row) =>
+    const marks = ['G-Lipschitz', 'Convex and L-smooth', 'PL and smooth'].map((row) =>
       exact(row).locator('.mark').textContent(),
     );
     expect(await Promise.all(marks)).toEqual([
@@ -747,7 +745,7 @@ describe.skipIf(!browser)('what is known', () => {
       'best up to a constant',
       'no lower bound matches',
     ]);
-    await exact('slopes up to').locator('.mark').click();
+    await exact('G-Lipschitz').locator('.mark').click();
     await soon(() => page.locator('h1').textContent()).toMatch(/^With kinks in high dimension/);
   });
 });

@@ -60,7 +60,7 @@ function usual(part: Tree): Tree | undefined {
 const COMPOSITE_GAP = 'Here f* is the minimum of f + h: write gap, f(x) + h(x) - f* or f(x) + h(x) - f(x*) - h(x*).';
 
 const calls = (tree: Tree, name: string): boolean =>
-  parts(tree).some((part) => part.is === 'call' && part.name === name);
+  parts(tree).some((part) => part.is === 'call' && part.name === name && !part.index);
 
 /** In a composite problem f* is f(x*) + h(x*), and f(x*) alone has no name. */
 function withOptimalValue(tree: Tree, refuse: Unread): Tree {

@@ -23,7 +23,7 @@ export const composite: Family = {
   accelerated_proximal_gradient: {
     assumes: ['convex', 'smooth(L)', 'composite'],
     method: ['t0 = 1', 't+ = (1 + sqrt(1 + 4*t^2))/2', 'x+ = prox(h/L, y - ∇f(y)/L)', 'y+ = x+ + (t - 1)/t+*(x+ - x)'],
-    claim: 'f(x) - f* <= 2*L*|x0 - x*|^2/(k + 1)^2',
+    claim: 'f(x) + h(x) - f* <= 2*L*|x0 - x*|^2/(k + 1)^2',
     steps: 4,
     at: { L: 1 },
     found: 0.0516733,
@@ -31,7 +31,7 @@ export const composite: Family = {
   accelerated_proximal_gradient_simplified: {
     assumes: ['convex', 'smooth(L)', 'composite'],
     method: ['x+ = prox(h/L, y - ∇f(y)/L)', 'y+ = x+ + k/(k + 3)*(x+ - x)'],
-    claim: 'f(x) - f* <= 2*L*|x0 - x*|^2/(k^2 + 5*k + 2)',
+    claim: 'f(x) + h(x) - f* <= 2*L*|x0 - x*|^2/(k^2 + 5*k + 2)',
     steps: 4,
     at: { L: 1 },
   },
@@ -84,7 +84,7 @@ export const composite: Family = {
   frank_wolfe: {
     assumes: ['convex', 'smooth(L)', 'constrained', 'bounded-set(diam)', 'linearly-minimizable'],
     method: 'x+ = (1 - 2/(k + 2))*x + 2/(k + 2)*lmo(∇f(x))',
-    claim: 'f(x) - f* <= 2*L*diam^2/(k + 2)',
+    claim: 'f(x) + h(x) - f* <= 2*L*diam^2/(k + 2)',
     steps: 5,
     published: 10,
     at: { L: 1, diam: 1 },

@@ -92,7 +92,9 @@ export function Claims({ claims, chosen, choose }: Pick<Props, 'claims' | 'chose
       {claims.map((one, i) => (
         <label key={i}>
           <input type="radio" name="claim" checked={i === chosen} onChange={() => choose(i)} />
-          <span>{one.published ? 'the known false claim' : (one.says ?? nameOf(one, i))}</span>
+          <span>
+            {one.published ? `false: ${one.published.quote ?? 'as published'}` : (one.says ?? nameOf(one, i))}
+          </span>
         </label>
       ))}
     </fieldset>

@@ -21,7 +21,7 @@ export function FalseClaims({ claims, chosen, choose }: Props) {
         (claim, i) =>
           claim.expected === 'violated' &&
           i !== chosen && (
-            <section key={i} class="false-claim" aria-label="Known false claim">
+            <div key={i} class="false-claim">
               <Attribution claim={claim} />
               <div class="formula">
                 <s>
@@ -33,7 +33,7 @@ export function FalseClaims({ claims, chosen, choose }: Props) {
               <button type="button" class="link noprint" onClick={() => showCounterexample(i)}>
                 Show the counterexample
               </button>
-            </section>
+            </div>
           ),
       )}
     </>
