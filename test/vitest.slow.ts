@@ -49,7 +49,7 @@ describe('the matchers', () => {
   });
 
   it('tell an optimizer from others, with the line that differs', async () => {
-    const program = `"${process.execPath}" "${fileURLToPath(new URL('outside/plainAdam.mjs', import.meta.url))}"`;
+    const program = `"${process.execPath}" "${fileURLToPath(new URL('diagnostics/optimizers/plainAdam.mjs', import.meta.url))}"`;
     await expect({ program }).toMatchOptimizer('adam', { settings: { lr: 0.002 } });
     await expect({ program }).not.toMatchOptimizer('adamw', { settings: { decay: 0.01 } });
     await expect(expect({ program }).toMatchOptimizer('lion')).rejects.toThrow(

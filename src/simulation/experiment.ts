@@ -147,6 +147,13 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
   const { objective: located } = instance;
   const before = located && problems.get(located);
   const objective = before?.library === library ? before.problem : (part('objective') as Problem | undefined);
+  // The search tries instances outside a scenario's range, such as more coordinates than a data set has columns.
+  if (objective?.minimizer && objective.minimizer.length !== objective.start.length)
+    throw new InstanceError({
+      where: `theorem ${id}, objective`,
+      expected: `an initial point with ${objective.minimizer.length} coordinates`,
+      received: String(objective.start.length),
+    });
   if (located && objective) problems.set(located, { library, problem: objective });
   const network = part('network', objective) as Network | undefined;
   const workers = objective?.components?.length;

@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/check/formula.js';
 import { hash } from '../numerics/random.js';
 import { type Comparison, comparer, rowScope, rowScopes } from '../simulation/compare.js';
 import { type ComparedRow, comparedRows, rowIndices, speaksOfRow, varying } from '../simulation/comparedRows.js';
@@ -308,6 +308,8 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
     const bound = A.toNumber(test.right(all));
     // Where a constant is infinite nothing is claimed.
     if (!Number.isFinite(bound) && Object.values(scope).some((value) => !Number.isFinite(A.toNumber(value)))) return [];
+    // Nor where the bound is 0/0, as D^2/eta is with eta = D/G if the run starts at the minimizer.
+    if (Number.isNaN(bound) && freeSymbols(claim.right).some((name) => A.toNumber(all[name]) === 0)) return [];
     const differs = (of: (scope: typeof all) => unknown): boolean => {
       ensemble.ensure(COMPARED);
       const runs = Array.from({ length: COMPARED }, (_, run) => rowScope(scope, ensemble.rows(run)[index] ?? {}, A));
