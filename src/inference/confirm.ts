@@ -151,7 +151,7 @@ function stated({ about, claim }: Question, bound: Formula, where: Answer['where
     if (low === undefined || high === undefined || rule.kind !== 'range') return [name, rule];
     return low === high
       ? [name, { kind: 'formula', formula: String(low) }]
-      : [name, { ...rule, low: String(low), high: String(high) }];
+      : [name, { ...rule, low: String(low), high: String(high), hypothesis: undefined }];
   });
   return subject(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
 }

@@ -1,6 +1,7 @@
 import { type Formula, freeSymbols } from '../language/check/formula.js';
 import { toLatex } from '../language/print/latex.js';
 import { claimLatex, meaningsOf } from '../simulation/claimLatex.js';
+import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 import { type Argument, type ArgumentStep, argumentOf, type Factored, factorLatex, type Square } from './argument.js';
 import { cellOf } from './cell.js';
@@ -258,7 +259,7 @@ function assumedLatex(text: string): string {
 
 /** The step, and what its parameters are. */
 function methodLatex(theorem: Theorem): string {
-  const { parameters } = theorem;
+  const parameters = hypothesesOf(theorem);
   const { method, with: bound } = theorem.observe?.twoRunsOf ?? theorem;
   const letters = Object.entries(method?.parameters ?? {}).flatMap(([name, [, letter]]) => {
     const rule = Object.hasOwn(parameters, letter) ? parameters[letter] : undefined;
@@ -269,7 +270,9 @@ function methodLatex(theorem: Theorem): string {
 }
 
 /** What the bound speaks of by names that the method does not have. */
-function namedLatex({ method, parameters }: Theorem, { right }: Claim): string {
+function namedLatex(theorem: Theorem, { right }: Claim): string {
+  const { method } = theorem;
+  const parameters = hypothesesOf(theorem);
   const known = Object.values(method?.parameters ?? {}).map(([, letter]) => letter);
   const named = freeSymbols(right).flatMap((name) => {
     const rule = !known.includes(name) && Object.hasOwn(parameters, name) ? parameters[name] : undefined;

@@ -3,6 +3,7 @@ import { compile, type Formula, freeSymbols } from '../language/check/formula.js
 import { findAmbiguousName } from '../language/check/reservedNames.js';
 import { compared, isZero, ONE, type Rational, ratio, written, ZERO } from '../numerics/exact/rational.js';
 import { requirement } from '../problems/assumption.js';
+import { claimedHorizons, hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 import { cellOf, isPlace, type RationalEnds, type RegionCell } from './cell.js';
 import { type ChosenBy, ChosenStep } from './chosenStep.js';
@@ -320,7 +321,9 @@ export const between = (low: string, name: string, high: string, open: readonly 
   `${low} ${open.includes(0) ? '<' : '<='} ${name} ${open.includes(1) ? '<' : '<='} ${high}`;
 
 /** Whether roots are taken in a theorem, or in what a part of its proof is about: symbols of constants are then roots themselves. */
-export function isRooted({ with: bound, parameters }: Theorem, { right }: Claim, given: GivenParameters = {}): boolean {
+export function isRooted(theorem: Theorem, { right }: Claim, given: GivenParameters = {}): boolean {
+  const { with: bound } = theorem;
+  const parameters = hypothesesOf(theorem);
   const pieces = Object.values(given).filter((rule) => typeof rule === 'object' && rule.kind === 'range');
   const ends = [...Object.values(parameters), ...pieces].flatMap(formulasOf);
   return [right, ...Object.values(bound), ...ends].some((formula) => formula.includes('sqrt('));
@@ -330,7 +333,8 @@ export function isRooted({ with: bound, parameters }: Theorem, { right }: Claim,
 type Bounding = NonNullable<Widened['bounding']> & { readonly steps: string };
 
 /** Of steps eta = q*min(1/(2*mu), 2/L) a claim knows both bounds, but where it has one of its own. */
-function boundingSteps({ parameters }: Theorem, { when }: Claim): Bounding | undefined {
+function boundingSteps(theorem: Theorem, { when }: Claim): Bounding | undefined {
+  const parameters = hypothesesOf(theorem);
   const all = Object.entries(parameters).flatMap(([steps, rule]) => {
     const { bounding } = widened(rule, parameters);
     return bounding && !Object.hasOwn(parameters, bounding.name) ? [{ steps, ...bounding }] : [];
@@ -409,7 +413,7 @@ function readParameters(
   const others = Object.entries(given).filter(
     ([name]) => !isPlace(name) && !scope[name] && !Object.hasOwn(theorem.parameters, name),
   );
-  for (const [name, own] of [...(others as [string, ProofParameterRule][]), ...Object.entries(theorem.parameters)]) {
+  for (const [name, own] of [...(others as [string, ProofParameterRule][]), ...Object.entries(hypothesesOf(theorem))]) {
     // The number of steps: any.
     if (name === 'T') continue;
     const told = given[name] ?? own;
@@ -426,7 +430,7 @@ function readParameters(
       scope[name] = reading.above(name, above);
       continue;
     }
-    const { rule: wide, positive = [] }: Widened = isOfTuned ? { rule: told } : widened(told, theorem.parameters);
+    const { rule: wide, positive = [] }: Widened = isOfTuned ? { rule: told } : widened(told, hypothesesOf(theorem));
     const rule = told === own ? narrowed(name, wide, conditions) : wide;
     const known = positive.filter((formula) => !bounding || !freeSymbols(formula).includes(bounding.name));
     const all = (seen: (a: RationalFunction) => boolean): boolean =>
@@ -496,7 +500,9 @@ const isWeighted = ({ method, measures }: Theorem): boolean =>
   measures.some(({ symbol }) => symbol === WEIGHT) || (method !== undefined && keepsNumbers(method));
 
 /** Parameters that the claim or the steps depend on, by way of others too. */
-function spokenOfIn({ parameters, method, with: bound }: Theorem, { left, right }: Claim): ReadonlySet<string> {
+function spokenOfIn(theorem: Theorem, { left, right }: Claim): ReadonlySet<string> {
+  const { method, with: bound } = theorem;
+  const parameters = hypothesesOf(theorem);
   const letters = Object.entries(method?.parameters ?? {}).map(([name, [, letter]]) => bound[name] ?? letter);
   const names = new Set([left, right, ...letters].flatMap((formula) => freeSymbols(formula)));
   for (const name of names)
@@ -537,7 +543,7 @@ function narrowed(name: string, rule: Widened['rule'], conditions: readonly stri
  * other parameters are symbols.
  */
 export function choicesOf(theorem: Theorem, claim: Claim): GivenParameters[] {
-  const { parameters } = theorem;
+  const parameters = hypothesesOf(theorem);
   const conditions = conditionsOf(claim);
   const isMeant = (name: string, value: number): boolean =>
     conditions.every((condition) => {
@@ -572,10 +578,10 @@ export const conditionsOf = ({ when = '' }: Claim): readonly string[] =>
   /\bor\b|\bnot\b|\?/.test(when) ? [] : when.split(' and ').map((part) => part.trim());
 
 /** The first k that a claim is about; of 'k == T' the fewest steps there are. */
-export function firstOf({ horizon }: Theorem, claim: Claim): number {
+export function firstOf(theorem: Theorem, claim: Claim): number {
   const conditions = conditionsOf(claim);
   const from = conditions.map((part) => /^k >= (\d+)$/.exec(part)?.[1]).find(Boolean);
   if (from) return Number(from);
   if (conditions.includes('k > 0')) return 1;
-  return conditions.includes('k == T') ? horizon[0] : 0;
+  return conditions.includes('k == T') ? claimedHorizons(theorem)[0] : 0;
 }

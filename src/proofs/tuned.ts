@@ -3,6 +3,7 @@ import { type Formula, freeSymbols } from '../language/check/formula.js';
 import { symbolOf, treeOf } from '../language/check/scalarExpression.js';
 import { parts, type Tree } from '../language/syntax/tree.js';
 import { requirement } from '../problems/assumption.js';
+import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../simulation/theorem.js';
 
 /** Lengths, gaps and numbers of steps that steps are tuned to: for a proof, any positive numbers. */
@@ -15,7 +16,9 @@ export function formulasOf(rule: ParameterRule): readonly Formula[] {
 }
 
 /** What the steps of a theorem are tuned to. */
-export function tunedTo({ with: bound, parameters }: Theorem): string[] {
+export function tunedTo(theorem: Theorem): string[] {
+  const { with: bound } = theorem;
+  const parameters = hypothesesOf(theorem);
   const formulas = [...Object.values(bound), ...Object.values(parameters).flatMap(formulasOf)];
   return TUNED_TO.filter((name) => formulas.some((formula) => freeSymbols(formula).includes(name)));
 }
@@ -110,7 +113,8 @@ const PART = /^(\w+)\*min\(([^,]+), ([^,]+)\)$/;
 const MIN = /^min\(([^,()]+), (.*)\)$/;
 
 /** Whether a bound speaks of what steps are tuned with, as of c in eta = c*D/(G*sqrt(T)): then it is about those steps only. */
-export function speaksOfTuning({ parameters }: Theorem, { right }: Claim): boolean {
+export function speaksOfTuning(theorem: Theorem, { right }: Claim): boolean {
+  const parameters = hypothesesOf(theorem);
   const factors = Object.values(parameters).flatMap((rule) =>
     rule.kind === 'formula' && isTuned(rule.formula) ? freeSymbols(rule.formula) : [],
   );
@@ -130,9 +134,11 @@ const [SHARE, MORE] = ['s', 'r'];
  * want of noise, too. Or c = a*s/w with s in (0, 1], and eta = a*s.
  */
 export function tunedCases(
-  { parameters, assumptions }: Theorem,
+  theorem: Theorem,
   { assumes }: Claim,
 ): readonly Readonly<Record<string, ProofParameterRule>>[] {
+  const { assumptions } = theorem;
+  const parameters = hypothesesOf(theorem);
   const constants = [...assumptions, ...assumes].flatMap((one) => requirement(one).symbols);
   const taken = [...constants, ...Object.keys(parameters)];
   const tuned = Object.entries(parameters).flatMap(([name, rule]) =>

@@ -1,6 +1,7 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { compile, type Formula } from '../language/check/formula.js';
 import { compared, ZERO } from '../numerics/exact/rational.js';
+import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../simulation/theorem.js';
 import { type Block, Blocks } from './blocks.js';
 import { cellOf, isFilled, isPlace, isWithin, type RegionCell } from './cell.js';
@@ -123,7 +124,7 @@ function expectWhole(theorem: Theorem, claim: Claim, parts: readonly Piece[]): v
   const split = [...new Set(parts.flatMap(({ region }) => Object.keys(region ?? {})))];
   if (split.length === 0 && parts.length === 1) return;
   const [name] = split;
-  const rule = theorem.parameters[name];
+  const rule = hypothesesOf(theorem)[name];
   if (split.length !== 1 || rule?.kind !== 'range' || parts.some(({ region }) => region?.[name]?.kind !== 'range'))
     throw new UnsupportedError('parts of a proof must split the range of one parameter');
   const ranges = parts.map(({ region }) => region![name] as Range);

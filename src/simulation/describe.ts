@@ -1,5 +1,6 @@
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
+import { isInfinite } from './hypotheses.js';
 import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
 /** 'gap <= L*D^2 / (4*k*h + 2)' */
@@ -47,7 +48,7 @@ export function parameterText(name: string, rule: ParameterRule | string): strin
   if (typeof rule === 'string') return `${name} = ${rule}`;
   if (rule.kind === 'formula') return `${name} = ${rule.formula}`;
   if (rule.kind === 'choice') return `${name} in {${rule.values.join(', ')}}`;
-  const [open, close] = [rule.open.low ? '(' : '[', rule.open.high ? ')' : ']'];
+  const [open, close] = [rule.open.low ? '(' : '[', rule.open.high || isInfinite(rule.high) ? ')' : ']'];
   return `${name} in ${open}${rule.low}, ${rule.high}${close}${rule.whole ? ', whole' : ''}`;
 }
 

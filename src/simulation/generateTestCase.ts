@@ -19,6 +19,7 @@ import {
   scopeOf,
   type Trial,
 } from './experiment.js';
+import { endValue, isInfinite } from './hypotheses.js';
 import { lackOf } from './missingOracles.js';
 import { candidates, following, GRADIENT_LENGTHS, type Library, requirementsOf, satisfiesAll } from './registry.js';
 import type { ParameterRule } from './theorem.js';
@@ -253,6 +254,7 @@ function drawParameters(
       continue;
     }
     drawn[name] = scope[name] = drawOne(rule, scope, random, `theorem ${id}, parameter ${name}`);
+    if (rule.hypothesis) expectWithin(name, rule.hypothesis, scope, `theorem ${id}, testRanges.${name}`);
   }
   const free = Object.keys(fixed).length === 0;
   const broken = free && brokenConditions(subject, { instance, parameters: drawn }, world).next().value;
@@ -260,17 +262,30 @@ function drawParameters(
   return drawn;
 }
 
-/** Whether a trial lies in the region the theorem speaks of: ranges of the parameters and the `where` conditions. */
+/** Ends of ranges may depend on the problem, so a test range is compared with its hypothesis at every draw. */
+function expectWithin(name: string, hypothesis: ParameterRule, scope: Record<string, number>, where: string): void {
+  const value = (formula: string): number => compile(formula, floatField, where)(scope as never) as unknown as number;
+  // A degenerate problem makes the ends undefined, and is rejected later.
+  const broken = Number.isFinite(scope[name]) && brokenRule(name, hypothesis, scope[name], value);
+  if (broken) throw new DefinitionError({ where, expected: 'a range within the hypothesis', received: broken });
+}
+
+/** Whether a trial lies within the test ranges of the parameters and satisfies the `where` conditions. */
 export function admissible(subject: Subject, trial: Trial): boolean {
   return brokenConditions(subject, trial, buildWorld(subject, trial.instance)).next().value === undefined;
 }
 
 /** Every range and condition that a trial breaks in its world, with the values that break it. */
-export function* brokenConditions(subject: Subject, trial: Trial, world: World): Generator<string, undefined> {
+export function* brokenConditions(
+  subject: Subject,
+  trial: Trial,
+  world: World,
+  rules = subject.theorem.parameters,
+): Generator<string, undefined> {
   const { theorem, id } = subject;
   const scope = scopeOf(subject, trial, world, floatField);
   const value = (formula: string): number => compile(formula, floatField, `theorem ${id}`)(scope) as unknown as number;
-  for (const [name, rule] of Object.entries(theorem.parameters)) {
+  for (const [name, rule] of Object.entries(rules)) {
     const broken = brokenRule(name, rule, scope[name] as unknown as number, value);
     if (broken !== undefined) yield broken;
   }
@@ -314,7 +329,7 @@ function brokenRule(
   if (rule.kind === 'choice')
     return rule.values.includes(x) ? undefined : `${name} = ${x}, not one of ${rule.values.join(', ')}`;
   if (rule.kind === 'formula') return undefined;
-  const [low, high] = [value(rule.low), value(rule.high)];
+  const [low, high] = [endValue(rule.low, value), endValue(rule.high, value)];
   const inside =
     (rule.open.low ? x > low : x >= low) &&
     (rule.open.high ? x < high : x <= high) &&
@@ -327,8 +342,8 @@ function brokenRule(
 /** '(0, 2/L] = (0, 0.5]' */
 function interval(rule: Extract<ParameterRule, { kind: 'range' }>, low: number, high: number): string {
   const between = (a: string | number, b: string | number): string =>
-    `${rule.open.low ? '(' : '['}${a}, ${b}${rule.open.high ? ')' : ']'}`;
-  const [text, numbers] = [between(rule.low, rule.high), between(low, high)];
+    `${rule.open.low ? '(' : '['}${a}, ${b}${rule.open.high || isInfinite(rule.high) ? ')' : ']'}`;
+  const [text, numbers] = [between(rule.low, rule.high), between(low, high).replaceAll('Infinity', 'inf')];
   return text === numbers ? text : `${text} = ${numbers}`;
 }
 

@@ -4,6 +4,7 @@ import { statedAssumption } from '../problems/statedAssumption.js';
 import { claimLatex, meaningsOf } from './claimLatex.js';
 import { claimText, isErratum, mutantText, parameterText, spoken } from './describe.js';
 import { type Composed, composed } from './experiment.js';
+import { hypothesesOf } from './hypotheses.js';
 import { type Citation, citation } from './reference.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
 import { type Claim, changed, type Quantifier, type Relation, type TestCase, type Theorem } from './theorem.js';
@@ -27,10 +28,13 @@ export interface Statement {
   }[];
   /** What it is about, where it says so itself: a function with the ranges of its letters, or data. */
   readonly given: readonly string[];
+  /** The hypotheses on the parameters, and on the horizon T if there is one. */
   readonly parameters: readonly string[];
+  /** The ranges that tests draw from, where they are narrower than the hypotheses. */
+  readonly testRanges: readonly string[];
   /** Conditions on parameters. */
   readonly where: readonly string[];
-  /** Fewest and most steps that are taken. */
+  /** The smallest and the largest horizon that tests draw. */
   readonly horizon: readonly [number, number];
   /** Missing for an experiment of its own. */
   readonly method?: { readonly title: string; readonly latex: string; readonly with: Readonly<Record<string, string>> };
@@ -80,8 +84,7 @@ interface PlaceStatement {
 }
 
 export function statementOf(id: string, theorem: Theorem, library: Library): Statement {
-  const { title, summary, notes, sources, method, parameters, where, horizon, measures, tight, mutants, ablations } =
-    theorem;
+  const { title, summary, notes, sources, method, where, horizon, measures, tight, mutants, ablations } = theorem;
   const letters = meaningsOf(theorem);
   const told = method ? { method, with: theorem.with } : theorem.iterated;
   const place = `theorem ${id}`;
@@ -105,7 +108,11 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
       };
     }),
     given: theorem.given,
-    parameters: Object.entries(parameters).map(([name, rule]) => parameterText(name, rule)),
+    parameters: [
+      ...Object.entries(hypothesesOf(theorem)).map(([name, rule]) => parameterText(name, rule)),
+      ...(theorem.horizonHypothesis ? [horizonText(theorem.horizonHypothesis)] : []),
+    ],
+    testRanges: testRangeTexts(theorem),
     where: where.map(spoken),
     horizon,
     method: told && { title: told.method.title, latex: told.method.latex, with: told.with },
@@ -129,6 +136,19 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     }),
     ablations: ablations.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
   };
+}
+
+function horizonText([low, high]: readonly [number, number]): string {
+  if (low === high) return `T = ${low}`;
+  return Number.isFinite(high) ? `T in ${low}..${high}` : `T >= ${low}`;
+}
+
+function testRangeTexts({ testRanges = {}, steps, horizon, horizonHypothesis }: Theorem): string[] {
+  const { T: _, ...ranges } = testRanges;
+  return [
+    ...Object.entries(ranges).map(([name, { range }]) => `${name} in ${range}`),
+    ...(steps && String(horizon) !== String(horizonHypothesis) ? [horizonText(horizon)] : []),
+  ];
 }
 
 function claimOf(claim: Claim, letters: Meanings): ClaimStatement {

@@ -136,7 +136,7 @@ export interface Proof {
 export type Invariant = Pick<Proof, 'potential' | 'start' | 'step'>;
 
 /** How a parameter is chosen: computed by a formula, drawn from a range, or one of a few values. */
-export type ParameterRule =
+export type ParameterRule = (
   | { readonly kind: 'formula'; readonly formula: Formula }
   | {
       readonly kind: 'range';
@@ -146,7 +146,11 @@ export type ParameterRule =
       readonly scale: 'linear' | 'log';
       readonly whole: boolean;
     }
-  | { readonly kind: 'choice'; readonly values: readonly number[] };
+  | { readonly kind: 'choice'; readonly values: readonly number[] }
+) & {
+  /** If this rule is only a test range: the wider range for which the theorem is claimed. Its ends may be `inf` and `-inf`. */
+  readonly hypothesis?: ParameterRule;
+};
 
 /** Symbols by name: numbers, or scalars of the arithmetic the observation was asked for. */
 export type ObservedRow = Readonly<Record<string, number | Scalar>>;
@@ -268,11 +272,16 @@ export interface Theorem {
   readonly instance?: InstanceGenerator<unknown>;
   /** What parameters may speak of in such an instance: d of eta: '(0, 1/d]'. */
   readonly counts?: (instance: unknown) => Readonly<Record<string, number>>;
+  /** The rules that tests draw from. `hypothesesOf` returns the ranges for which the theorem is claimed. */
   readonly parameters: Readonly<Record<string, ParameterRule>>;
+  /** The `testRanges` of the theorem's text, each with its hypothesis, as they were written. They include sizes of data. */
+  readonly testRanges?: Readonly<Record<string, { readonly range: string; readonly hypothesis: string }>>;
   readonly where: readonly Formula[];
   /** Steps taken, drawn for each run: [fewest, most]. */
   readonly horizon: readonly [number, number];
-  /** Whether it speaks of every number of steps, and the range is only what is usually tried. */
+  /** The horizons for which the theorem is claimed, if it restricts them. The upper end may be infinite. */
+  readonly horizonHypothesis?: readonly [number, number];
+  /** Whether `horizon` is only the default range, which the search and the worst cases may exceed. */
   readonly lasting: boolean;
   /** Whether there are steps: a method makes them, an experiment that was given a horizon too. */
   readonly steps: boolean;

@@ -4,6 +4,7 @@ import { number, recordOf } from '../common/validateFields.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { buildWorld, type Composed, factsOf, type Located, type Subject, type Trial, trialOf } from './experiment.js';
 import { brokenConditions, drawTrial, type Setting, settings } from './generateTestCase.js';
+import { claimedHorizons, hypothesesOf } from './hypotheses.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
 import type { Claim, TestCase } from './theorem.js';
 import { auditTrial } from './validateScenario.js';
@@ -52,15 +53,16 @@ export function completedTrial(about: Subject, given: UserPoint, seed: number): 
   const instance = composedOf(about, given);
   const parameters = parametersOf(about, given);
   const tight = longest(about.theorem.tight);
+  const why = about.theorem.horizonHypothesis && parameters.T !== undefined ? ruledOut : outsideTheorem;
   if (!instance && !given.scenario && tight) {
     const trial = trialOf(about.library, tight);
     const fits = Object.keys(parameters).length === 0;
     if (fits) return trial;
-    return inRegion(about, { ...trial, parameters: { ...trial.parameters, ...parameters } }, given);
+    return inRegion(about, { ...trial, parameters: { ...trial.parameters, ...parameters } }, given, why);
   }
   const setting = settingOf(about, given, instance);
   const fixed = { instance: { slack: undefined, ...instance }, parameters };
-  return inRegion(about, drawTrial(about, setting, seed, 0, undefined, fixed), given);
+  return inRegion(about, drawTrial(about, setting, seed, 0, undefined, fixed), given, why);
 }
 
 function longest(cases: readonly TestCase[]): TestCase | undefined {
@@ -203,11 +205,13 @@ export function outsideTheorem(about: Subject, trial: Trial): string | undefined
 
 /** The same, and why nothing is claimed after so many steps, where the theorem gives a range of T. */
 export function ruledOut(about: Subject, trial: Trial): string | undefined {
-  const { horizon, lasting } = about.theorem;
   const { T } = trial.parameters;
-  const [low, high] = horizon;
-  const isBeyond = T !== undefined && (T < low || (T > high && !lasting));
-  return outsideTheorem(about, trial) ?? (isBeyond ? `T = ${T}, not in ${low}..${high}` : undefined);
+  const [low, high] = claimedHorizons(about.theorem);
+  const isBeyond = T !== undefined && (T < low || T > high);
+  return (
+    outsideTheorem(about, trial) ??
+    (isBeyond ? `T = ${T}, not in ${low}..${Number.isFinite(high) ? high : 'inf'}` : undefined)
+  );
 }
 
 /** What a theorem assumes that speaks of no noise. */
@@ -241,7 +245,7 @@ export function* everythingDropped(about: Subject, trial: Trial): Generator<stri
     }
   }
   // Conditions speak of constants that nobody certified or told.
-  if (known) yield* brokenConditions(about, trial, world);
+  if (known) yield* brokenConditions(about, trial, world, hypothesesOf(theorem));
 }
 
 /** 'smooth(L)@each' */

@@ -1,3 +1,4 @@
+import { hypothesisOf, isInfinite } from '../../simulation/hypotheses.js';
 import type { Ablation, Theorem } from '../../simulation/theorem.js';
 import { prose } from './prose.js';
 
@@ -41,8 +42,8 @@ const SHORT = 36;
 
 /** What breaks a claim, in a few words: 'f with a kink', 'h beyond 1', 'a dozen copies of one example', 'without momentum'. */
 export function breaksOf({ drops, why }: Pick<Ablation, 'drops' | 'why'>, { parameters }: Theorem): string {
-  const rule = Object.hasOwn(parameters, drops) ? parameters[drops] : undefined;
-  if (rule?.kind === 'range') return prose(`${drops} beyond ${rule.high}`);
+  const rule = Object.hasOwn(parameters, drops) ? hypothesisOf(parameters[drops]) : undefined;
+  if (rule?.kind === 'range' && !isInfinite(rule.high)) return prose(`${drops} beyond ${rule.high}`);
   if (rule) return prose(`other values of ${drops}`);
   if (Object.hasOwn(LACKING, drops)) return LACKING[drops];
   const isSaid = why.length <= SHORT && !/[:;,]/.test(why);

@@ -65,6 +65,7 @@ export function theoremEntry(
     assumptions: assumed(library, theorem.assumptions),
     region: [
       ...Object.entries(parameters).map(([name, rule]) => mathml(parameterLatex(name, rule))),
+      ...(theorem.horizonHypothesis ? [mathml(horizonLatex(theorem.horizonHypothesis))] : []),
       ...where.flatMap(conditions).map((condition) => mathml(toLatex(condition))),
     ],
     tightest: record ? { ...placeEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
@@ -75,6 +76,11 @@ export function theoremEntry(
     reach: 'none' in opening ? undefined : reachedFrom(opening, theorem.claims[first], session, input.seed),
     opening,
   };
+}
+
+function horizonLatex([low, high]: readonly [number, number]): string {
+  if (low === high) return `T = ${low}`;
+  return Number.isFinite(high) ? `${low} \\le T \\le ${high}` : `T \\ge ${low}`;
 }
 
 function linkOf({ arxiv, doi, url }: Work): string | undefined {

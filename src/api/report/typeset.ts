@@ -3,18 +3,23 @@ import { treeOf } from '../../language/check/scalarExpression.js';
 import { toLatex } from '../../language/print/latex.js';
 import type { Meanings } from '../../language/print/meanings.js';
 import { conjunctsOf } from '../../language/syntax/tree.js';
+import { hypothesisOf, isInfinite } from '../../simulation/hypotheses.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 
 /** 'h \in (0, 1]', '\eta = h/L', 'n \in \{2, 4, 8\}' */
-export function parameterLatex(name: string, rule: ParameterRule, letters: Meanings = {}): string {
+export function parameterLatex(name: string, tested: ParameterRule, letters: Meanings = {}): string {
   const letter = toLatex(name, letters);
+  const rule = hypothesisOf(tested);
   switch (rule.kind) {
     case 'formula':
       return `${letter} = ${toLatex(rule.formula, letters)}`;
     case 'choice':
       return `${letter} \\in \\{${rule.values.join(', ')}\\}`;
     case 'range': {
-      const [low, high] = [toLatex(rule.low, letters), toLatex(rule.high, letters)];
+      const [low, high] = [rule.low, rule.high].map((end) =>
+        isInfinite(end) ? end.replace('inf', '\\infty') : toLatex(end, letters),
+      );
+      if (rule.whole && isInfinite(rule.high)) return `${letter} \\in \\{${low}, ${Number(low) + 1}, \\dots\\}`;
       const between = Number(high) === Number(low) + 1 ? ', ' : ', \\dots, ';
       if (rule.whole) return `${letter} \\in \\{${low}${between}${high}\\}`;
       return `${letter} \\in ${rule.open.low ? '(' : '['}${low},\\, ${high}${rule.open.high ? ')' : ']'}`;

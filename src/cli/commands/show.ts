@@ -40,7 +40,8 @@ function page(s: Statement, worst: Glance, called: string): string {
       s.assumptions.map(({ text, definition }) => long(`${text}: ${definition}`)),
     ),
     section('given', s.given),
-    section('parameters', [...s.parameters, ...s.where.map((condition) => `where ${condition}`), ...horizonLine(s)]),
+    section('parameters', [...s.parameters, ...s.where.map((condition) => `where ${condition}`)]),
+    section('test ranges', s.testRanges),
     section(
       'method',
       s.method
@@ -134,10 +135,6 @@ function wordsOf({ summary, unproved }: { readonly summary?: string; readonly un
   return [...(summary ? [summary] : []), ...(unproved ? [`not proved, supported by numbers: ${unproved}`] : [])]
     .map((line) => `\n   ${line}`)
     .join('');
-}
-
-function horizonLine({ horizon, method }: Statement): string[] {
-  return method ? [`T, steps taken: ${horizon[0]} to ${horizon[1]}`] : [];
 }
 
 function withLine(formulas: Readonly<Record<string, string>>): string[] {

@@ -6,8 +6,8 @@ import { unread } from '../syntax/syntaxError.js';
 import { letterNamed, tokensOf } from '../syntax/tokens.js';
 
 /** Fields whose strings are formulas, and fields whose keys are formulas or names. */
-const FORMULAS = new Set(['method', 'claim', 'when', 'where', 'parameters', 'scale']);
-const FORMULA_KEYS = new Set(['where', 'parameters', 'mutants', 'falseClaims']);
+const FORMULAS = new Set(['method', 'claim', 'when', 'where', 'parameters', 'testRanges', 'scale']);
+const FORMULA_KEYS = new Set(['where', 'parameters', 'testRanges', 'mutants', 'falseClaims']);
 /** Fields that contain further specs, by name. */
 const NESTED = new Set(['claims', 'without']);
 

@@ -9,13 +9,15 @@ import { compile, freeSymbols } from './formula.js';
  * logarithmic scale.
  */
 export function ruleOf(text: string | number, where: string): ParameterRule {
-  const trimmed = String(text).trim();
+  const trimmed = String(text)
+    .trim()
+    .replace(/\+?(∞|\binf\b)/g, 'inf');
   const range = (low: string, high: string, more: Ends): ParameterRule => {
     if (Number(low) > Number(high) || (low === high && (more.open?.low || more.open?.high)))
       throw new DefinitionError({ where, expected: 'a range with numbers in it', received: `"${trimmed}"` });
     return rangeOf(low, high, more);
   };
-  const whole = /^(\d+)\s*\.\.\s*(\d+)$/.exec(trimmed);
+  const whole = /^(\d+)\s*\.\.\s*(\d+|inf)$/.exec(trimmed);
   if (whole) return range(whole[1], whole[2], { whole: true });
   if (/^\{.*\}$/.test(trimmed))
     return { kind: 'choice', values: listed(trimmed.slice(1, -1)).map((one) => numberOf(one, where)) };
@@ -61,7 +63,8 @@ export function listed(text: string | number = ''): string[] {
 /** A power of a set, and what its lengths are called: '[-1, 1]' with n and d of '[-1, 1]^(n x d)'. That of a number has none: 2^p. */
 export function tableOf(text: string): { readonly item: string; readonly lengths: readonly string[] } {
   const [, item = '', power = ''] = /^(.*?)\^(\w+|\([\w ×]+\))$/.exec(text.trim()) ?? [];
-  const isSet = /^(\{.*\}|-?\d+\s*\.\.\s*-?\d+)$/.test(item) || (/^[([].*[)\]]$/.test(item) && outerComma(item) >= 0);
+  const isSet =
+    /^(\{.*\}|-?\d+\s*\.\.\s*(?:-?\d+|inf|∞))$/.test(item) || (/^[([].*[)\]]$/.test(item) && outerComma(item) >= 0);
   return isSet ? { item, lengths: power.replace(/[()]/g, '').split(/ x |\s*×\s*/) } : { item: text, lengths: [] };
 }
 

@@ -38,7 +38,7 @@ import { freeSymbols } from './formula.js';
 import { functions } from './functions.js';
 import { expectData, GivenData } from './givenData.js';
 import { renameIterate } from './iterateName.js';
-import { ruleOf, spread, wholeRange } from './parameters.js';
+import { ruleOf, spread } from './parameters.js';
 import { namedAsked } from './placeholders.js';
 import { reasonedLines } from './proofSketch.js';
 import { Quantities } from './quantities.js';
@@ -47,6 +47,7 @@ import { findShadowingMeasure, isReserved } from './reservedNames.js';
 import { treeOf } from './scalarExpression.js';
 import { type Letter, letterOf, letters } from './symbolTable.js';
 import { caseOf, isPlace, on, type Placeable, type Values } from './testCase.js';
+import { DEFAULT_HORIZON, parseHorizons, testedRules } from './testRanges.js';
 import {
   type AblationSpec,
   type AnyExperiment,
@@ -80,9 +81,6 @@ interface Read extends ClaimParts {
 /** Quoted quantities, numerals and names: the c of 2c is a name, the e3 of 1e3 is not. */
 const OPERANDS = /‹[^›]*›\w*|[\d.]+(?:e[-+]?\d+(?!\w))?|[a-z_]\w*'*/gi;
 
-/** Steps planned where a theorem does not say. */
-const HORIZON = '1..40';
-
 /** What `attainedAt` promises: a bound that is a thousandth smaller is refuted there. */
 const ATTAINED = 0.999;
 
@@ -100,7 +98,21 @@ export function theorem<const P extends Rules = Record<never, never>, V = Record
   checkFields(text, THEOREM_FIELDS, titled(text), 'the fields of a theorem');
   const spec = renameIterate({ ...text, ...namedAsked(text.method, text.parameters) });
   const named = { parameters: spelled(spec.parameters), symbols: spelled(spec.symbols), where: spelled(spec.where) };
-  return new Reader(alongFlow(defined({ ...spec, ...named }) as unknown as TheoremSpec<Rules>, titled(text))).theorem();
+  const testRanges = spelled(spec.testRanges);
+  const stated = alongFlow(defined({ ...spec, ...named, testRanges }) as unknown as TheoremSpec<Rules>, titled(text));
+  const hypotheses = stated.parameters ?? {};
+  const parameters = testedRules(hypotheses, testRanges ?? {}, (field) => `${titled(text)}, ${field}`);
+  const parsed = new Reader({ ...stated, parameters }, hypotheses).theorem();
+  specs.set(parsed, text as unknown as TheoremSpec<Rules>);
+  return parsed;
+}
+
+const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();
+
+/** Reads a result of `theorem` again, with some test ranges replaced. They must lie within its hypotheses. */
+export function withTestRanges(parsed: Theorem, testRanges: Rules): Theorem {
+  const text = specs.get(parsed)!;
+  return theorem({ ...text, testRanges: { ...text.testRanges, ...testRanges } });
 }
 
 /** Letters that are above 0: constants of the assumptions, and parameters that say so. */
@@ -162,7 +174,14 @@ class Reader {
   /** What it is about, where it has neither method nor experiment. */
   private readonly data?: GivenData;
 
-  constructor(private readonly text: TheoremSpec<Rules>) {
+  /**
+   * @param text - The theorem, with the rules that tests draw from as its `parameters`.
+   * @param hypotheses - The `parameters` as they were written.
+   */
+  constructor(
+    private readonly text: TheoremSpec<Rules>,
+    private readonly hypotheses: Rules,
+  ) {
     this.expectClaim();
     const { where: all = {}, parameters = {}, claims = {}, symbols = {} } = text;
     this.functions = madeOfOthers(all, named(text.assumes), (field) => this.at(field));
@@ -183,7 +202,7 @@ class Reader {
     const kinds = text.method && !this.function ? namedIn(lines).kinds : undefined;
     const told = Object.keys(symbols).filter((name) => kinds?.get(name) !== 'vector');
     this.numbers = new Set([...this.valued, ...told]);
-    const positive = positiveIn(text);
+    const positive = positiveIn({ ...text, parameters: hypotheses });
     this.quantities = new Quantities(
       (said) => this.written(said),
       (name) => this.own[name]?.unit,
@@ -204,7 +223,7 @@ class Reader {
     const { T: _, ...chosen } = this.data?.rules ?? parameters;
     const ofInstances = [...(this.function?.letters ?? []), ...(this.function ? ['d'] : [])];
     const others = Object.entries(chosen).filter(([name]) => !ofInstances.includes(name));
-    this.rules = this.rulesOf(Object.fromEntries(others), 'parameters');
+    this.rules = this.withHypotheses(this.rulesOf(Object.fromEntries(others), 'parameters'));
     this.parameters = [...Object.keys(this.rules), 'T'];
     for (const [name, claim] of Object.entries(claims)) checkFields(claim, CLAIM_FIELDS, this.at(`claims.${name}`));
     const assumed = [this.assumed, ...Object.values(claims).map((claim) => named(claim.assumes))].flat();
@@ -320,14 +339,18 @@ class Reader {
       ...(ends && { iterated: ends }),
       problem: this.function?.scenario,
       functions: this.functions,
-      given: this.function?.lines ?? this.data?.lines ?? [],
+      given: (this.function?.lines ?? this.data?.lines ?? []).map((line) => this.asHypothesis(line)),
       observe: observed?.observe,
       instance: observed?.shape as Theorem['instance'],
       counts: this.data?.counts,
       precision: steps ? 'any' : (observed?.precision ?? 'float64'),
       parameters: this.rules,
+      ...(text.testRanges && { testRanges: this.testRanges() }),
       horizon: this.horizon(),
-      steps: steps !== undefined || text.parameters?.T !== undefined,
+      ...(this.hypotheses.T !== undefined && {
+        horizonHypothesis: parseHorizons(this.hypotheses.T, this.at('parameters.T')),
+      }),
+      steps: steps !== undefined || (text.parameters?.T ?? this.hypotheses.T) !== undefined,
       lasting: steps !== undefined && text.parameters?.T === undefined,
       symbols: {
         ...Object.fromEntries(observed ? [...silent, ...(this.data?.sizes ?? [])].map((name) => [name, '1']) : []),
@@ -588,10 +611,34 @@ class Reader {
   }
 
   private horizon(): [number, number] {
-    const T = this.text.parameters?.T ?? HORIZON;
-    const range = wholeRange(String(T));
-    if (!range) this.refuse(this.at('parameters.T'), `a number of steps or a range such as '${HORIZON}'`, shown(T));
-    return range;
+    const [low, high] = parseHorizons(
+      this.text.parameters?.T ?? this.hypotheses.T ?? '1..inf',
+      this.at('parameters.T'),
+    );
+    return [low, Number.isFinite(high) ? high : Math.max(DEFAULT_HORIZON, 2 * low)];
+  }
+
+  /** Attaches its hypothesis to each rule that is only a test range. */
+  private withHypotheses(rules: Theorem['parameters']): Theorem['parameters'] {
+    const attach = ([name, rule]: [string, Theorem['parameters'][string]]) => {
+      if (this.text.testRanges?.[name] === undefined) return [name, rule] as const;
+      const hypothesis = this.rulesOf({ [name]: this.hypotheses[name] }, 'parameters')[name];
+      return [name, { ...rule, hypothesis }] as const;
+    };
+    return Object.fromEntries(Object.entries(rules).map(attach));
+  }
+
+  private testRanges(): Theorem['testRanges'] {
+    const entry = ([name, range]: [string, string | number]) =>
+      [name, { range: String(range), hypothesis: String(this.hypotheses[name] ?? '1..inf') }] as const;
+    return Object.fromEntries(Object.entries(this.text.testRanges ?? {}).map(entry));
+  }
+
+  /** Replaces the test range by the hypothesis in a line about data, such as 'n in 1..4'. */
+  private asHypothesis(line: string): string {
+    const [name] =
+      Object.entries(this.text.testRanges ?? {}).find(([key, range]) => line === `${key} in ${range}`) ?? [];
+    return name === undefined ? line : `${name} in ${this.hypotheses[name]}`;
   }
 
   private tuned(text: MethodText): Tuned {
@@ -621,7 +668,10 @@ class Reader {
     if (evidence === undefined) return [];
     if (typeof evidence !== 'function' || isPlace(evidence) || 'scenario' in evidence)
       return [evidence].flat().map((place) => this.case(place as Placeable, where));
-    const ranges = Object.entries({ ...this.rules, T: ruleOf(this.text.parameters?.T ?? HORIZON, where) });
+    const ranges = Object.entries({
+      ...this.rules,
+      T: ruleOf(this.text.parameters?.T ?? this.horizon().join('..'), where),
+    });
     const drawn = ranges.map(([name, rule]) => [name, spread(rule)] as const).filter(([, values]) => values.length > 0);
     return Array.from({ length: FAMILY }, (_, i) => {
       const at: Values = Object.fromEntries(drawn.map(([name, values]) => [name, values[i % values.length]]));

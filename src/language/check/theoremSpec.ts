@@ -120,8 +120,16 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   /** One of the library, or lines: 'x+ = x - eta*∇f(x)'. */
   readonly method?: MethodText;
   readonly experiment?: AnyExperiment<V>;
-  /** How each is chosen, in the order they depend on each other. T is the horizon: '1..40' where missing. */
+  /**
+   * The hypotheses on the parameters, in the order in which they depend on each other: '(0, 2/L]', '(0, inf)', '2..inf' or a
+   * formula. T is the horizon; without it the theorem is claimed for every T >= 1.
+   */
   readonly parameters?: P;
+  /**
+   * The bounded ranges that tests draw from, within the hypotheses: { m: '2..3', T: '1..20' }. An unbounded parameter needs
+   * one. The default is the hypothesis, and '1..40' for an unbounded T.
+   */
+  readonly testRanges?: Rules;
   /** Words, LaTeX and unit of letters and short forms of this theorem's own: '$\\sigma_w^2$ variance of a weight [F/X]'. */
   readonly symbols?: Readonly<Record<string, string>>;
   /** Short forms, { a: 'eta*h + alpha', best: 'min_{j<=k} gap_j' }, and sequences, { S: 'S0 = 0, S+ = S + eta^2' }. */
@@ -216,6 +224,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   method: isMethod,
   experiment,
   parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
+  testRanges: recordOf(formula, "a range such as '[0.01, 10]' or '1..20'"),
   when: texts,
   where: recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"),
   symbols: recordOf(text, 'words'),

@@ -4,6 +4,7 @@ import { dimension, isPure } from '../../language/check/dimension.js';
 import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
+import { endValue, hypothesisOf } from '../../simulation/hypotheses.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 import type { GramUnits } from '../gram/gramSpace.js';
 import type { ReadClaim } from './readClaim.js';
@@ -129,9 +130,11 @@ export function valueIn(formula: Formula, symbols: Symbols, where: string): numb
 function outsideRule(name: string, rule: ParameterRule, value: number, symbols: Symbols): string | undefined {
   if (rule.kind === 'formula') return undefined;
   if (rule.kind === 'choice') return rule.values.includes(value) ? undefined : `one of ${rule.values.join(', ')}`;
-  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols, `parameter ${name}`));
+  const [low, high] = [rule.low, rule.high].map((end) =>
+    endValue(end, (formula) => valueIn(formula, symbols, `parameter ${name}`)),
+  );
   // Ends that were computed are met to their rounding.
-  const slack = 4 * Number.EPSILON * Math.abs(high);
+  const slack = 4 * Number.EPSILON * Math.abs([high, low, 0].find(Number.isFinite)!);
   const fits =
     (rule.open.low ? value > low : value >= low - slack) &&
     (rule.open.high ? value < high : value <= high + slack) &&
@@ -141,7 +144,7 @@ function outsideRule(name: string, rule: ParameterRule, value: number, symbols: 
 
 function expectInside({ where, parameters, conditions }: ReadClaim, symbols: Symbols): void {
   for (const [name, rule] of Object.entries(parameters)) {
-    const expected = outsideRule(name, rule, symbols[name], symbols);
+    const expected = outsideRule(name, hypothesisOf(rule), symbols[name], symbols);
     if (expected) throw new InstanceError({ where, expected: `${name} in ${expected}`, received: `${symbols[name]}` });
   }
   for (const condition of conditions) {

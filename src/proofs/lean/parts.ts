@@ -3,6 +3,7 @@ import { type Formula, freeSymbols } from '../../language/check/formula.js';
 import { treeOf } from '../../language/check/scalarExpression.js';
 import { textOf } from '../../language/print/printer.js';
 import { parts } from '../../language/syntax/tree.js';
+import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../../simulation/theorem.js';
 import type { ByName, Inequality, ProofFilePart, WrittenFormula } from '../checker/read.js';
 import { proofFile } from '../proofFile.js';
@@ -31,7 +32,10 @@ export function withRanges(theorem: Theorem): Theorem {
     if (low === high) return { kind: 'formula', formula: low };
     return { kind: 'range', low, high, open: { low: false, high: false }, scale: 'linear', whole: false };
   };
-  return { ...theorem, parameters: mapped(theorem.parameters, (rule, name) => (name === 'T' ? rule : ranged(rule))) };
+  return {
+    ...theorem,
+    parameters: mapped(hypothesesOf(theorem), (rule, name) => (name === 'T' ? rule : ranged(rule))),
+  };
 }
 
 /** Square roots that a statement speaks of, but for those of what changes with k. */
@@ -52,7 +56,7 @@ export function spokenPart({ theorem, index, given }: ClaimedHere, statement: Le
   const values = Object.entries(given).flatMap(([name, value]) =>
     typeof value === 'number' ? [[name, { kind: 'choice', values: [value] }] as const] : [],
   );
-  const parameters = { ...theorem.parameters, ...Object.fromEntries(values) };
+  const parameters = { ...hypothesesOf(theorem), ...Object.fromEntries(values) };
   const about = { id: '', theorem: { ...statement.forProofs, parameters }, index, says: '' };
   const [{ inequalities, ...rest }] = proofFile(about, [speaking]).parts;
   const { multipliers } = inequalities.step;

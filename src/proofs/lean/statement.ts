@@ -1,6 +1,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import type { Formula } from '../../language/check/formula.js';
 import { requirement } from '../../problems/assumption.js';
+import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { isMean, MEANS } from '../provableClaim.js';
 import { ENDLESS, fromTop, type GivenParameters, statementOf } from '../statement.js';
@@ -104,7 +105,7 @@ export class LeanStatement {
   private readonly parameters: Theorem['parameters'];
 
   constructor({ theorem, index, claim, given, largest, until }: ClaimedHere) {
-    [this.given, this.parameters] = [given, theorem.parameters];
+    [this.given, this.parameters] = [given, hypothesesOf(theorem)];
     const needs = [...theorem.assumptions, ...claim.assumes].map(requirement);
     this.assumed = new Map(needs.map(({ fact, symbols }) => [fact, symbols]));
     const other = needs.find(({ property }) => !WRITTEN.has(property));
@@ -114,7 +115,7 @@ export class LeanStatement {
     this.method = new LeanMethod(theorem, this);
     this.forProofs = this.isOfTwoRuns ? asOneRun(theorem) : this.method.asOneDraw(theorem);
     const { draws } = this.method;
-    const rounds = draws?.are === 'rounds' && !given[draws.count] ? theorem.parameters[draws.count] : undefined;
+    const rounds = draws?.are === 'rounds' && !given[draws.count] ? hypothesesOf(theorem)[draws.count] : undefined;
     this.isOfCases = rounds?.kind === 'range';
     const some = rounds?.kind === 'range' ? { ...given, [draws!.count]: Number(rounds.low) } : given;
     const { region, said } = statementOf(this.forProofs, this.forProofs.claims[index], some, largest);

@@ -5,6 +5,7 @@ import { textOf } from '../../language/print/printer.js';
 import { parts, replaced, type Tree } from '../../language/syntax/tree.js';
 import { ONE } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
+import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { type RationalFunction, RationalFunctions } from '../rationalFunctions.js';
 import { Region, type RegionSymbol } from '../region.js';
@@ -73,7 +74,7 @@ export class LinesRegion {
         );
     const stranger = Object.keys(given).find((name) => !Object.hasOwn(theorem.parameters, name));
     if (stranger) throw new UnsupportedError(`a part of the proof is about ${stranger}, which is no parameter`);
-    for (const [name, own] of Object.entries(theorem.parameters)) {
+    for (const [name, own] of Object.entries(hypothesesOf(theorem))) {
       const rule = given[name] ?? own;
       if (typeof rule === 'object' && rule.kind === 'positive')
         throw new UnsupportedError('the bound speaks of how steps are tuned');

@@ -2,6 +2,7 @@ import { type Dimension, dimension, pure, standardDimensions } from '../../langu
 import { freeSymbols } from '../../language/check/formula.js';
 import { exactly, ONE, type Rational, ratio } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
+import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { choicesOf, isRooted, statementOf } from '../statement.js';
 import type { SearchedPiece } from './pieces.js';
@@ -58,7 +59,7 @@ export function basesOf(
         ]
       : []),
     ...free.map(({ name, symbol }) => ({ name, symbol, unit: unit(name), places: PLACES })),
-    ...Object.entries(theorem.parameters).flatMap(([name, rule]) =>
+    ...Object.entries(hypothesesOf(theorem)).flatMap(([name, rule]) =>
       rule.kind === 'choice' && spokenOf.has(name)
         ? [{ name, unit: unit(name), places: rule.values.map((value) => exactly(value)) }]
         : [],

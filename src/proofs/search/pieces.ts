@@ -1,6 +1,7 @@
 import { compile } from '../../language/check/formula.js';
 import { textOf } from '../../language/print/printer.js';
 import { ONE } from '../../numerics/exact/rational.js';
+import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { Polynomial } from '../polynomial.js';
 import type { RationalFunction, RationalFunctions } from '../rationalFunctions.js';
@@ -26,7 +27,7 @@ export function piecesOf(theorem: Theorem, claim: Claim): readonly SearchedPiece
   const largestAt = (point: readonly number[]): number =>
     Math.abs(ring.at(a, point)) >= Math.abs(ring.at(b, point)) ? 1 : 2;
   for (const { name, symbol } of free) {
-    const rule = theorem.parameters[name];
+    const rule = hypothesesOf(theorem)[name];
     if (rule?.kind !== 'range') continue;
     const index = ring.region.names.indexOf(symbol);
     const place = zeroOf(ring.add(a, b), index, ring) ?? zeroOf(ring.sub(a, b), index, ring);

@@ -5,6 +5,7 @@ import { read } from '../../../language/syntax/parser.js';
 import { parts, type Tree } from '../../../language/syntax/tree.js';
 import { ONE } from '../../../numerics/exact/rational.js';
 import { partsIn } from '../../../simulation/compile/nameResolution.js';
+import { hypothesesOf } from '../../../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../../../simulation/theorem.js';
 import type { SymbolicForm } from '../../form.js';
 import type { WeightedTerms } from '../../lines/claim.js';
@@ -52,7 +53,7 @@ export function argumentInTerms(
   const byRanges = (given: GivenParameters): string[] => {
     const of = (proof: Proof, piece?: ConstructorParameters<typeof TermsLetters>[3]): string[] => {
       const posed = new ProofInTerms(theorem, claim, proof, given);
-      const letters = new TermsLetters(statement, posed.region, theorem.parameters, piece);
+      const letters = new TermsLetters(statement, posed.region, hypothesesOf(theorem), piece);
       return new TermsArgument(statement, claim, proof, posed, letters).lines();
     };
     if (proofs.length === 1 && !proofs[0].region) return of(proofs[0]);

@@ -2,6 +2,7 @@ import { UnsupportedError } from '../../../common/errors.js';
 import { textOf } from '../../../language/print/printer.js';
 import { read } from '../../../language/syntax/parser.js';
 import { requirement } from '../../../problems/assumption.js';
+import { hypothesesOf } from '../../../simulation/hypotheses.js';
 import type { Claim, Theorem } from '../../../simulation/theorem.js';
 import { isOfFirstStep, linesOf } from '../../lines/claim.js';
 import { factOf } from '../../lines/inequalities.js';
@@ -73,7 +74,7 @@ export class TermsStatement {
     if (other) throw new UnsupportedError(`the assumption ${other} is not written for Lean yet, in a proof in terms`);
     // The size of a batch has a case for each of its values: as a letter it makes equations too dear.
     const sizes = linesOf(theorem).lines.flatMap((line) => (line.is === 'times' ? textOf(line.value) : []));
-    this.choices = Object.entries(theorem.parameters).flatMap(([letter, rule]) => {
+    this.choices = Object.entries(hypothesesOf(theorem)).flatMap(([letter, rule]) => {
       if (rule.kind === 'choice') return [[letter, rule.values.map(Number)] as const];
       if (rule.kind !== 'range' || !sizes.includes(letter)) return [];
       const [low, high] = [rule.low, rule.high].map(Number);
@@ -112,7 +113,7 @@ export class TermsStatement {
 
   private letters(words: readonly string[], rest: string): string {
     const { text, theorem } = this;
-    const defined = Object.entries(theorem.parameters).flatMap(([letter, rule]) =>
+    const defined = Object.entries(hypothesesOf(theorem)).flatMap(([letter, rule]) =>
       rule.kind === 'formula' && !isTuned(rule.formula) ? [[letter, text.formula(rule.formula)] as const] : [],
     );
     const spoken = new Set([rest, ...defined.flat()].join(' ').match(/\w+/g));

@@ -1,0 +1,22 @@
+/** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
+import type { ParameterRule, Theorem } from './theorem.js';
+
+/** The hypothesis on a parameter: its test range, unless the theorem states a wider one. */
+export const hypothesisOf = (rule: ParameterRule): ParameterRule => rule.hypothesis ?? rule;
+
+/** The hypotheses on all parameters, in the order in which they depend on each other. */
+export function hypothesesOf({ parameters }: Pick<Theorem, 'parameters'>): Theorem['parameters'] {
+  if (!Object.values(parameters).some(({ hypothesis }) => hypothesis)) return parameters;
+  return Object.fromEntries(Object.entries(parameters).map(([name, rule]) => [name, hypothesisOf(rule)]));
+}
+
+/** The smallest and the largest horizon for which a theorem makes its claims. The largest may be infinite. */
+export const claimedHorizons = ({ horizon, horizonHypothesis }: Theorem): readonly [number, number] =>
+  horizonHypothesis ?? [Math.min(1, horizon[0]), Number.POSITIVE_INFINITY];
+
+/** Whether an end of a range is `inf` or `-inf`. */
+export const isInfinite = (end: string): boolean => end === 'inf' || end === '-inf';
+
+/** The value of an end of a range, where `evaluate` computes a finite one. */
+export const endValue = (end: string, evaluate: (formula: string) => number): number =>
+  isInfinite(end) ? Number(end.replace('inf', 'Infinity')) : evaluate(end);
