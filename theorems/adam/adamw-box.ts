@@ -22,7 +22,7 @@ export default theorem({
   source: ['xie2024', 'derived here: the constants, see docs/derivations.md'],
 
   parameters: {
-    T: '1..40',
+    T: '1..inf',
     g: '[-1, 1]^T',
     eta: '[0.001, 1]',
     w: '[-3, 3]',
@@ -30,6 +30,7 @@ export default theorem({
     beta1: '[0, beta2]',
     lambda: '[0.1, 1]',
   },
+  testRanges: { T: '1..40' },
   when: 'g_1 != 0',
   where: {
     m_0: '0',

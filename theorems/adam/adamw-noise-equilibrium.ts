@@ -9,7 +9,8 @@ export default theorem({
   source: ['kosson2023', 'derived here: the exact form'],
 
   method: ['m+ = beta1*m + (1 - beta1)*g(x)', 'x+ = (1 - eta*lambda)*x - eta*m+'],
-  parameters: { eta: '[0.0001, 0.1]', lambda: '[0.01, 1]', beta1: '[0, 0.95]', x0: '0' },
+  parameters: { eta: '(0, 1]', lambda: '(0, 1]', beta1: '[0, 1)', x0: '0' },
+  testRanges: { eta: '[0.0001, 0.1]', lambda: '[0.01, 1]', beta1: '[0, 0.95]' },
   symbols: { lambda: '$\\lambda$ weight decay', a: 'what a step leaves of a weight' },
   where: { a: '(1 - eta*lambda)' },
   claims: {

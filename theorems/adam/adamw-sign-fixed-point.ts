@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: 'x+ = (1 - eta*lambda)*x - eta*sign(∇f(x))',
-  parameters: { T: '1..40', a: '[0.0001, 1]', c: '[0.01, 10]', lambda: 'c*sqrt(L/Delta)', eta: 'a/lambda' },
+  parameters: { a: '(0, 1]', c: '(0, inf)', lambda: 'c*sqrt(L/Delta)', eta: 'a/lambda' },
+  testRanges: { T: '1..40', a: '[0.0001, 1]', c: '[0.01, 10]' },
   when: 'Delta > 0',
   where: { inside: 'lambda*|x0|_inf <= 1' },
   symbols: {

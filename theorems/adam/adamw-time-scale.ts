@@ -8,7 +8,8 @@ export default theorem({
     'One weight, and any updates of size at most 1. With ten times the steps at one rate, decay has to fall to a ' +
     'tenth for the same share of the run.',
   source: ['wang2024', 'derived here: the bound'],
-  parameters: { T: '1..60', u: '[-1, 1]^T', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
+  parameters: { T: '1..inf', u: '[-1, 1]^T', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
+  testRanges: { T: '1..60' },
   when: 'm <= T',
   where: { a: 'eta*lambda', x_0: '0', x_t: '(1 - eta*lambda)*x_{t-1} - eta*u_t' },
   symbols: {

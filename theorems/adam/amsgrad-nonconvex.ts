@@ -16,15 +16,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: amsGrad({ c1: 1, c2: 1 }),
-  parameters: {
-    T: '1..20',
-    beta1: '{0, 0.5, 0.9}',
-    beta2: '{0.9, 0.5, 0.999}',
-    c: '[0.01, 10]',
-    s: '{1, 0.1, 10}',
-    alpha: 'c*G/L',
-    eps: 's*G',
-  },
+  parameters: { beta1: '[0, 1)', beta2: '[0, 1)', c: '(0, inf)', s: '(0, inf)', alpha: 'c*G/L', eps: 's*G' },
+  testRanges: { T: '1..20', beta1: '{0, 0.5, 0.9}', beta2: '{0.9, 0.5, 0.999}', c: '[0.01, 10]', s: '{1, 0.1, 10}' },
   where: {
     b: 'beta1/(1 - beta1)',
     start: 'Delta/(alpha*k)',

@@ -18,14 +18,8 @@ export default theorem({
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
   assumes: ['online-losses', 'box(Dinf)'],
   method: amsGrad('max(v, s+)'),
-  parameters: {
-    T: '1..60',
-    beta2: '{0.75, 0.1, 0.99}',
-    q: '[0, 0.9]',
-    beta1: 'sqrt(q*beta2)',
-    c: '[0.05, 20]',
-    alpha: 'c*Dinf*sqrt(1 - beta2)',
-  },
+  parameters: { beta2: '(0, 1)', q: '[0, 1)', beta1: 'sqrt(q*beta2)', c: '(0, inf)', alpha: 'c*Dinf*sqrt(1 - beta2)' },
+  testRanges: { T: '1..60', beta2: '{0.75, 0.1, 0.99}', q: '[0, 0.9]', c: '[0.05, 20]' },
 
   symbols: {
     q: '$\\gamma$ squared momentum over the memory of the squares',

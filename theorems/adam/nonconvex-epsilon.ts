@@ -25,15 +25,8 @@ export default theorem({
     'v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2',
     'x+ = x - eta*m+/(sqrt(v+) + eps)',
   ],
-  parameters: {
-    T: '1..20',
-    beta1: '[0, 0.99]',
-    beta2: '{0.9, 0.5, 0.999}',
-    s: '[0.01, 100]',
-    eps: 's*G',
-    h: '(0, 1]',
-    eta: 'h*(1 - beta1)*eps/L',
-  },
+  parameters: { beta1: '[0, 1)', beta2: '[0, 1)', s: '(0, inf)', eps: 's*G', h: '(0, 1]', eta: 'h*(1 - beta1)*eps/L' },
+  testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', s: '[0.01, 100]' },
 
   symbols: {
     eps: '$\\varepsilon$ what is added to the root [F/X]',

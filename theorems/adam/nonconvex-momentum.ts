@@ -19,15 +19,8 @@ export default theorem({
     'v+ = beta2*v + g(x)^2',
     'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*m+/sqrt(eps + v+)',
   ],
-  parameters: {
-    T: '1..20',
-    beta2: '{0.9, 0.5, 0.999}',
-    beta1: '[0, 0.99]',
-    c: '[0.01, 10]',
-    s: '{0.1, 0.001, 1}',
-    alpha: 'c*G/L',
-    eps: '(s*G)^2',
-  },
+  parameters: { beta2: '(0, 1)', beta1: '[0, 1)', c: '(0, inf)', s: '(0, inf)', alpha: 'c*G/L', eps: '(s*G)^2' },
+  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', beta1: '[0, 0.99]', c: '[0.01, 10]', s: '{0.1, 0.001, 1}' },
   where: {
     R: 'G + sqrt(eps)',
     C: 'log(1 + R^2/((1 - beta2)*eps)) - T*log(beta2)',

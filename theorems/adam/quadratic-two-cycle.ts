@@ -27,8 +27,8 @@ export default theorem({
     c: '{1, 1.01, 2, 1000}',
     A: 'c*D',
     eta: '2*(1 + beta1)/(1 - beta1)*(A + eps/h)',
-    T: '20',
   },
+  testRanges: { T: '20' },
   symbols: {
     h: 'curvature',
     eta: 'learning rate',

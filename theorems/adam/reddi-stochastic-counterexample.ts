@@ -15,7 +15,8 @@ export default theorem({
     'v+ = beta2*v + (1 - beta2)*g^2',
     'x+ = x - g/sqrt(v+)',
   ],
-  parameters: { m: '2..16', beta2: '[0, 0.99]', x0: '0', T: '1..3' },
+  parameters: { m: '2..inf', beta2: '[0, 1)', x0: '0' },
+  testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
   symbols: { m: 'how rare the large gradient is', c: 'least mean climb of a step' },
   claims: {
     climbs: {

@@ -9,7 +9,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: ['v+ = v + g(x)^2', 'x+ = x - alpha*g(x)/sqrt(eps + v+)'],
-  parameters: { T: '1..20', c: '[0.01, 10]', s: '{0.1, 0.001, 1}', alpha: 'c*G/L', eps: '(s*G)^2' },
+  parameters: { c: '(0, inf)', s: '(0, inf)', alpha: 'c*G/L', eps: '(s*G)^2' },
+  testRanges: { T: '1..20', c: '[0.01, 10]', s: '{0.1, 0.001, 1}' },
   where: { R: 'G + sqrt(eps)' },
   symbols: {
     c: 'length of the steps',

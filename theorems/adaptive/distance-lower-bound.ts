@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
-  parameters: { T: '1..12', h: '(0, 8)', c: '{1, 0.1, 100}', eta: 'h/L' },
+  parameters: { h: '(0, 8)', c: '{1, 0.1, 100}', eta: 'h/L' },
+  testRanges: { T: '1..12' },
   symbols: { c: 'how much more a later gradient counts' },
   claims: {
     below: {

@@ -14,7 +14,7 @@ export default theorem({
 
   assumes: ['generalized-smooth(L0, L1)', 'bounded-below'],
   method: 'x+ = x - ∇f(x)/(L0 + 3/2*L1*|∇f(x)|)',
-  parameters: { T: '1..20' },
+  testRanges: { T: '1..20' },
   claims: {
     rate: {
       claim: 'min_{j<k} |∇f(x_j)| <= sqrt(2*L0*Delta/k) + 3*L1*Delta/k when k >= 1',

@@ -14,14 +14,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: ['v+ = beta2*v + g(x)^2', 'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*g(x)/sqrt(eps + v+)'],
-  parameters: {
-    T: '1..20',
-    beta2: '{0.9, 0.5, 0.999}',
-    c: '[0.01, 10]',
-    s: '{0.1, 0.001, 1}',
-    alpha: 'c*G/L',
-    eps: '(s*G)^2',
-  },
+  parameters: { beta2: '(0, 1)', c: '(0, inf)', s: '(0, inf)', alpha: 'c*G/L', eps: '(s*G)^2' },
+  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', c: '[0.01, 10]', s: '{0.1, 0.001, 1}' },
   where: { R: 'G + sqrt(eps)', C: '4*d*R^2/sqrt(1 - beta2) + alpha*d*R*L/(1 - beta2)' },
   symbols: {
     c: 'length of the steps',

@@ -11,7 +11,15 @@ export default theorem({
     'If no gradient has a spectral norm above 1, each trace is at most k^(1/4) times a side of the matrix. The best eta gives sqrt(2 r) D times their product.',
   source: 'gupta2018, Theorem 7',
 
-  parameters: { k: '1..20', m: '1..3', n: '1..3', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)', eta: '[0.1, 10]' },
+  parameters: {
+    k: '1..inf',
+    m: '1..inf',
+    n: '1..inf',
+    G: '[-2, 2]^(k x m x n)',
+    U: '[-2, 2]^(m x n)',
+    eta: '(0, inf)',
+  },
+  testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]' },
   where: {
     L_t: "sum_{s<=t} G_s*G_s'",
     R_t: "sum_{s<=t} G_s'*G_s",

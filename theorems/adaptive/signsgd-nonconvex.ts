@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: signSgd,
-  parameters: { T: '1..16', c: '[0.01, 10]', b: '{1, 4}', eta: 'c*sqrt(Delta/L)' },
+  parameters: { c: '[0.01, 10]', b: '{1, 4}', eta: 'c*sqrt(Delta/L)' },
+  testRanges: { T: '1..16' },
 
   symbols: {
     c: 'length of the steps',

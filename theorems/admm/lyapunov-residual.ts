@@ -16,7 +16,8 @@ export default theorem({
   source: ['boyd2011, Appendix A', 'he2012'],
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'convex@each', 'minimizer'],
   method: consensusAdmm,
-  parameters: { T: '1..30', c: '[0.01, 1000]', rho: 'c*L' },
+  parameters: { c: '[0.01, 1000]', rho: 'c*L' },
+  testRanges: { T: '1..30' },
   symbols: {
     rho: '$\\rho$ penalty [F/X^2]',
     c: 'the same in units of L',

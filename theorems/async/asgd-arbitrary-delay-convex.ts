@@ -17,7 +17,8 @@ export default theorem({
   source: ['mishchenko2022asgd', 'derived here: the constants'],
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: orderedAsynchronousSgd({ m: anyOf('M') }),
-  parameters: { T: '1..18', M: '1..6', o: '[0, 1)', c: '[0.02, 5]', eta: 'c*D/G' },
+  parameters: { M: '1..inf', o: '[0, 1)', c: '(0, inf)', eta: 'c*D/G' },
+  testRanges: { T: '1..18', M: '1..6', c: '[0.02, 5]' },
   when: 'D > 0',
   symbols: {
     M: 'workers',

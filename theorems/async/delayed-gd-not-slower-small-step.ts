@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer'],
   method: delayedGradientDescent,
-  parameters: { T: '1..60', tau: '0..8', c: '(0, 1]', eta: 'c*limit/h' },
+  parameters: { tau: '0..8', c: '(0, 1]', eta: 'c*limit/h' },
+  testRanges: { T: '1..60' },
   where: { limit: 'tau^tau/(tau + 1)^(tau + 1)' },
   symbols: {
     tau: '$\\tau$ delay in steps',

@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: delayedGradientDescent,
-  parameters: { T: '1..40', tau: '0..6', h: '(0, 1]', eta: 'h/(L*(tau + 1))' },
+  parameters: { tau: '0..inf', h: '(0, 1]', eta: 'h/(L*(tau + 1))' },
+  testRanges: { T: '1..40', tau: '0..6' },
   symbols: { tau: '$\\tau$ delay in steps' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau) when k >= 1',
 

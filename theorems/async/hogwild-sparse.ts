@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['coordinates(n)', 'smooth(L)', 'bounded-below'],
   method: ['i ~ 1..n', 'j = 1..M', 'x+ = x - eta*∇_i f(y_M)', 'y_j+ = x+ if j = 1 else y_{j-1}'],
-  parameters: { T: '1..8', tau: '0..6', M: 'tau + 1', h: '(0, 1]', eta: 'h/(L*(1 + sqrt(tau/n) + tau/n))' },
+  parameters: { tau: '0..inf', M: 'tau + 1', h: '(0, 1]', eta: 'h/(L*(1 + sqrt(tau/n) + tau/n))' },
+  testRanges: { T: '1..8', tau: '0..6' },
   symbols: {
     n: 'weights',
     tau: '$\\tau$ updates that a gradient is late',

@@ -13,7 +13,8 @@ export default theorem({
   source: ['meterez2025', 'derived here: the differences'],
   assumes: ['diagonal-quadratic', 'convex', 'smooth(L)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: ['j = 1..c', 'x+ = x - gamma/c*g(x)', 'y+ = y - gamma*mean_j g_j(y) if mod(k + 1, c) = 0 else y'],
-  parameters: { T: '1..48', c: '2..8', q: '(0, 1]', gamma: 'q/L' },
+  parameters: { c: '2..8', q: '(0, 1]', gamma: 'q/L' },
+  testRanges: { T: '1..48' },
   symbols: {
     c: 'factor by which the rate falls, or the batch grows',
     gamma: '$\\gamma$ step size before that [X^2/F]',

@@ -12,7 +12,8 @@ export default theorem({
     'order for the logistic loss, whose tail this is, and show that it can’t be improved.',
   source: ['soudry2018', 'ji2021', 'derived here: the constants'],
 
-  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..200', eta: '[0.01, 1]' },
+  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..inf', eta: '[0.01, 1]' },
+  testRanges: { T: '1..200' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

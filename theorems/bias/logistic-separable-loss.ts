@@ -9,7 +9,8 @@ export default theorem({
   notes: 'Any examples of length at most 1 that a plane through 0 separates. Descent starts at 0.',
   source: ['ji2019', 'derived here: the constants'],
 
-  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..40', eta: '[0.01, 4]' },
+  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..inf', eta: '[0.01, 4]' },
+  testRanges: { T: '1..40' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

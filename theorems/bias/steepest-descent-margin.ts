@@ -14,8 +14,9 @@ export default theorem({
 
   parameters: {
     ...{ n: '1..4', d: '1..3', z: '[-0.3, 1]^(n x d)', u: '[0.2, 1]^d' },
-    ...{ p: '[1.2, 20]', q: 'p/(p - 1)', eta: '[0.01, 1]', T: '1..40' },
+    ...{ p: '[1.2, 20]', q: 'p/(p - 1)', eta: '[0.01, 1]', T: '1..inf' },
   },
+  testRanges: { T: '1..40' },
   when: 'gamma > eps',
   where: {
     'f(x)': 'mean_i exp(-<z_i, x>)',

@@ -23,7 +23,8 @@ export default theorem({
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: conjugateGradient,
-  parameters: { T: '1..12', q: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)' },
+  parameters: { q: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)' },
+  testRanges: { T: '1..12' },
   symbols: { q: 'contraction factor' },
   when: 'kappa > 1',
   claims: {

@@ -16,7 +16,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'distinct-curvatures(m)', 'minimizer'],
   method: conjugateGradient,
-  parameters: { T: '1..8' },
+  testRanges: { T: '1..8' },
   symbols: { m: 'number of different curvatures' },
   claim: 'gradNorm = 0 when k >= m',
   scale: 'gradNorm0',

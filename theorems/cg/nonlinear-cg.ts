@@ -18,7 +18,7 @@ export default theorem({
     'x+ = x - t*p',
     'q+ = p',
   ],
-  parameters: { T: '1..12' },
+  testRanges: { T: '1..12' },
   claims: {
     rate: {
       claim: 'min_{j<k} |∇f(x_j)|^2 <= 2*L*Delta/(sum_{j<k} 1/(j + 1)) when k >= 1',

@@ -33,7 +33,7 @@ export default theorem({
     'z+ = y + (x+ - x)/gamma',
     'y+ = z+ + (t - 1)/t+*(z+ - z) + t/t+*(z+ - y)',
   ],
-  parameters: { T: '1..8' },
+  testRanges: { T: '1..8' },
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_N$ weight of the last step, from the momentum weights t of FISTA' },
   claim: 'gap <= L*D^2/(2*(theta^2 - 1)) when k == T',

@@ -21,7 +21,8 @@ export default theorem({
     'unbiased-compressor(omega)',
   ],
   method: diana,
-  parameters: { T: '1..20', h: '(0, 1]', a: '(0, 1]', alpha: 'a/(1 + omega)', eta: 'h/(L*(1 + 6*omega/n))' },
+  parameters: { h: '(0, 1]', a: '(0, 1]', alpha: 'a/(1 + omega)', eta: 'h/(L*(1 + 6*omega/n))' },
+  testRanges: { T: '1..20' },
   symbols: {
     omega: '$\\omega$ what the compressor adds, over the squared norm',
     alpha: '$\\alpha$ share by which the estimates follow [1]',

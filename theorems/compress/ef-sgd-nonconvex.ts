@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'bounded-second-moment(G)', 'contraction(delta)'],
   method: errorFeedback,
-  parameters: { T: '1..40', c: '[0.01, 2]', eta: 'c/L' },
+  parameters: { c: '(0, inf)', eta: 'c/L' },
+  testRanges: { T: '1..40', c: '[0.01, 2]' },
   symbols: {
     G: 'largest root mean square of a gradient [F/X]',
     r: 'share of its length that a message loses',

@@ -17,7 +17,8 @@ export default theorem({
     'v_i+ = ∇f_i(x) if k = 0 or c = 1 else v_i + q_i',
     'x+ = x - eta*mean_i v_i+',
   ],
-  parameters: { T: '1..4', m: '1..4', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)*omega/n)))' },
+  parameters: { m: '1..4', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)*omega/n)))' },
+  testRanges: { T: '1..4' },
   symbols: {
     omega: '$\\omega$ what the compressor adds, over the squared norm',
     m: 'steps from one full gradient to the next, in the mean',

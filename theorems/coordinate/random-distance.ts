@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['coordinates(n)', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: randomCoordinateDescent,
-  parameters: { T: '1..4', h: '(0, 2]', eta: 'h/L', r: 'max((1 - eta*mu)^2, (1 - eta*L)^2)' },
+  parameters: { h: '(0, 2]', eta: 'h/L', r: 'max((1 - eta*mu)^2, (1 - eta*L)^2)' },
+  testRanges: { T: '1..4' },
   symbols: { r: 'contraction of one step on all coordinates' },
   claim: 'E[distSquared] <= (1 - (1 - r)/n)^k*D^2',
   proof: [

@@ -21,7 +21,8 @@ export default theorem({
 
   assumes: ['convex', 'coordinate-smooth(L, n)', 'minimizer'],
   method: randomCoordinateDescent,
-  parameters: { T: '1..4', eta: '1/L' },
+  parameters: { eta: '1/L' },
+  testRanges: { T: '1..4' },
   claims: {
     linear: {
       claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',

@@ -48,7 +48,8 @@ export default theorem({
     'mixing(rho)',
   ],
   method: decentralizedSgd,
-  parameters: { T: '1..12', a: '(0, 1)', eta: 'a*(1 - rho)/L' },
+  parameters: { a: '(0, 1)', eta: 'a*(1 - rho)/L' },
+  testRanges: { T: '1..12' },
   when: 'rho < 1',
   symbols: {
     a: 'step in units of the largest allowed',

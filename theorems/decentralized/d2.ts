@@ -18,7 +18,8 @@ export default theorem({
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
   when: 'rho < 0.999',
   method: dSquared,
-  parameters: { c: '[0.01, 3]', eta: 'c/h' },
+  parameters: { c: '(0, inf)', eta: 'c/h' },
+  testRanges: { c: '[0.01, 3]' },
   symbols: {
     c: 'step size times curvature',
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the network',

@@ -19,7 +19,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)', 'doubly-stochastic', 'mixing(rho)'],
   method: decentralizedGradientDescent,
-  parameters: { T: '1..30', a: '(0, 1)', eta: 'a*(1 - rho)/L' },
+  parameters: { a: '(0, 1)', eta: 'a*(1 - rho)/L' },
+  testRanges: { T: '1..30' },
   when: 'rho < 1',
   symbols: {
     a: 'step in units of the largest allowed',

@@ -28,7 +28,8 @@ export default theorem({
     'mixing(rho)',
   ],
   method: decentralizedGradientDescent,
-  parameters: { T: '1..40', c: '(0, 1]', eta: 'c*(1 + lambdaMin)/(mu + L)' },
+  parameters: { c: '(0, 1]', eta: 'c*(1 + lambdaMin)/(mu + L)' },
+  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     c: 'step in units of the longest one',

@@ -29,7 +29,8 @@ export default theorem({
     'mixing(rho)',
   ],
   method: ['y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
-  parameters: { T: '1..12', a: '(0, 1]', eta: 'a*(1 - rho)/L' },
+  parameters: { a: '(0, 1]', eta: 'a*(1 - rho)/L' },
+  testRanges: { T: '1..12' },
   when: 'rho < 1',
   symbols: {
     a: 'step in units of the largest allowed',

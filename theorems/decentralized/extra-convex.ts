@@ -33,7 +33,8 @@ export default theorem({
     'mixing(rho)',
   ],
   method: extra,
-  parameters: { T: '1..40', c: '(0, 1)', eta: 'c*(1 + lambdaMin)/L' },
+  parameters: { c: '(0, 1)', eta: 'c*(1 + lambdaMin)/L' },
+  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     c: 'step in units of the longest one',

@@ -29,7 +29,8 @@ export default theorem({
   ],
   when: 'rho < 1',
   method: extra,
-  parameters: { T: '1..40', c: '(0, 1)', eta: 'c*limit/L' },
+  parameters: { c: '(0, 1)', eta: 'c*limit/L' },
+  testRanges: { T: '1..40' },
   symbols: {
     c: 'step in units of the limit',
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the network',

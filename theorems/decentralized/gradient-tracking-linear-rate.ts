@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)', 'smooth(L)@each', 'minimizer', 'doubly-stochastic', 'mixing(rho)'],
   method: gradientTracking,
-  parameters: { T: '1..40', c: '(0, 1]', eta: 'c*(1 - rho)^2*sqrt(mu/L)/(5*L)' },
+  parameters: { c: '(0, 1]', eta: 'c*(1 - rho)^2*sqrt(mu/L)/(5*L)' },
+  testRanges: { T: '1..40' },
   when: 'rho < 1',
   where: { zeta: 'sqrt(mean_i |∇f_i(x0) - ∇f(x0)|^2)' },
   symbols: {

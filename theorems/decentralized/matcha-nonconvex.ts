@@ -51,7 +51,8 @@ export default theorem({
     'x_i+ = y_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))',
     'x+ = mean_i x_i+',
   ],
-  parameters: { T: '1..8', m: '1..4', a: '(0, 1)', eta: 'a*(1 - q)/L' },
+  parameters: { m: '1..inf', a: '(0, 1)', eta: 'a*(1 - q)/L' },
+  testRanges: { T: '1..8', m: '1..4' },
   when: 'rho < 1',
   symbols: {
     m: 'steps between two rounds, on average',

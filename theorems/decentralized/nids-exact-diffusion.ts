@@ -27,7 +27,8 @@ export default theorem({
   ],
   when: 'rho < 1',
   method: exactDiffusion,
-  parameters: { T: '1..40', c: '(0, 2)', eta: 'c/L' },
+  parameters: { c: '(0, 2)', eta: 'c/L' },
+  testRanges: { T: '1..40' },
   symbols: {
     c: 'step size times largest curvature',
     sigma2: '$\\sigma_\\star^2$ mean squared gradient of the nodes at x* [F^2/X^2]',

@@ -32,7 +32,8 @@ export default theorem({
     'mixing(rho)',
   ],
   method: exactDiffusion,
-  parameters: { T: '1..40', c: '(0, 1]', eta: '2*c/(mu + L)' },
+  parameters: { c: '(0, 1]', eta: '2*c/(mu + L)' },
+  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     c: 'step in units of the longest one',

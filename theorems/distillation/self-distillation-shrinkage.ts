@@ -15,9 +15,10 @@ export default theorem({
     d: '[0.01, 10]^n',
     A: '[-2, 2]^(n x n)',
     z: '[-1, 1]^n',
-    T: '1..12',
+    T: '1..inf',
     lambda: '[0.01, 10]^T',
   },
+  testRanges: { T: '1..12' },
   when: ['d_1 <= d_2', '|<V_2, z>| > 0.01'],
   where: {
     V: "expm(A - A')",

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
-  parameters: { p: '1..6', c: '[0.05, 1.5]', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: 'c/h' },
+  parameters: { p: '1..inf', c: '(0, 2)', alpha: '(0, inf)', beta: '(0, inf)', eta: 'c/h' },
+  testRanges: { p: '1..6', c: '[0.05, 1.5]', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]' },
   when: 'beta*(2 - c) < 4 - 2*c - 2*alpha',
   symbols: {
     p: 'workers',

@@ -20,7 +20,8 @@ export default theorem({
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
-  parameters: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]', beta: '(0, 1]', h: '(0, 1]', eta: 'h*(1 - alpha)/L' },
+  parameters: { p: '1..inf', alpha: '(0, 1)', beta: '(0, 1]', h: '(0, 1]', eta: 'h*(1 - alpha)/L' },
+  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
   symbols: {
     p: 'workers',
     alpha: '$\\alpha$ pull of the center on a worker [1]',

@@ -14,14 +14,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
-  parameters: {
-    T: '1..30',
-    p: '1..4',
-    alpha: '[0.01, 0.5]',
-    beta: '(0, 1]',
-    h: '(0, 1]',
-    eta: '2*h*(1 - alpha)/(mu + L)',
-  },
+  parameters: { p: '1..inf', alpha: '(0, 1)', beta: '(0, 1]', h: '(0, 1]', eta: '2*h*(1 - alpha)/(mu + L)' },
+  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.5]' },
   symbols: {
     p: 'workers',
     alpha: '$\\alpha$ share of the way to the center that a worker is pulled [1]',

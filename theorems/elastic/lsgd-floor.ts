@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: leaderSgd,
-  parameters: { T: '1..8', h: '(0, 1]', eta: 'h/(2*L)', p: '1..4', pull: '(0, 1]', lambda: 'pull/(2*kappa*eta)' },
+  parameters: { h: '(0, 1]', eta: 'h/(2*L)', p: '1..inf', pull: '(0, 1]', lambda: 'pull/(2*kappa*eta)' },
+  testRanges: { T: '1..8', p: '1..4' },
   symbols: {
     p: 'workers',
     lambda: '$\\lambda$ pull towards the best worker [F/X^2]',

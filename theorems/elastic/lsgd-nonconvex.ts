@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: leaderSgd,
-  parameters: { T: '1..20', p: '1..4', h: '(0, 1]', eta: 'h/L', c: '[0, 3]', lambda: 'c*L' },
+  parameters: { p: '1..inf', h: '(0, 1]', eta: 'h/L', c: '[0, inf)', lambda: 'c*L' },
+  testRanges: { T: '1..20', p: '1..4', c: '[0, 3]' },
   symbols: { p: 'workers', c: 'pull in units of L', lambda: '$\\lambda$ pull towards the best worker [F/X^2]' },
   claim: 'E[mean_{j<k} min_i |∇f(x_{i,j})|^2] <= 2*Delta/(eta*k) + eta*L*sigma2 when k >= 1',
 

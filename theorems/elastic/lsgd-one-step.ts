@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0 - b/L*∇f(x0)', 'z+ = z', 'x+ = x - eta*(g(x) + lambda*(x - z))'],
-  parameters: { T: '1..4', b: '[-2, 4]', h: '(0, 1]', eta: 'h/(2*L)', c: '[0, 1]', lambda: 'c*mu/(2*L*eta)' },
+  parameters: { b: '(-inf, inf)', h: '(0, 1]', eta: 'h/(2*L)', c: '[0, 1]', lambda: 'c*mu/(2*L*eta)' },
+  testRanges: { T: '1..4', b: '[-2, 4]' },
   where: { q: '1 - eta*(mu + lambda)' },
   symbols: {
     b: 'how far ahead the leader stands',

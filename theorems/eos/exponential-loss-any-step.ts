@@ -6,7 +6,8 @@ export default theorem({
   notes: 'Any examples of length at most 1 that a plane through 0 separates, and any step size.',
   source: ['zhang2025', 'derived here: the constant'],
 
-  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..20', eta: '[0.1, 30]' },
+  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..inf', eta: '[0.1, 30]' },
+  testRanges: { T: '1..20' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
   method: backtrackingGradientDescent,
-  parameters: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
+  parameters: { s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
+  testRanges: { T: '1..20' },
   symbols: {
     s: 'first trial [X^2/F]',
     b: 'factor of a trial to the one before',

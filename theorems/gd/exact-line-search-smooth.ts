@@ -13,7 +13,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: steepestDescent,
-  parameters: { T: '1..15' },
+  testRanges: { T: '1..15' },
   where: { q: '((L - mu)/(L + mu))^2' },
   symbols: { q: 'what a step leaves of the gap' },
   claim: 'gap <= q^k * Delta',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'absolute-error(delta)'],
   method: inexactGradientDescent,
-  parameters: { T: '1..20', h: '(0, 2)', eta: 'h/L', r: 'max(abs(1 - eta*mu), abs(1 - eta*L))' },
+  parameters: { h: '(0, 2)', eta: 'h/L', r: 'max(abs(1 - eta*mu), abs(1 - eta*L))' },
+  testRanges: { T: '1..20' },
   symbols: { r: 'contraction of one exact step', ball: 'where the errors lead' },
   where: { ball: 'eta*delta*(1 - r^k)/(1 - r)' },
   claim: 'dist <= r^k * D + ball',

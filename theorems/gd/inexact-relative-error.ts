@@ -20,7 +20,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'relative-error(eps)'],
   method: inexactGradientDescent,
-  parameters: { T: '1..20', Le: '(1 + eps)*L', me: '(1 - eps)*mu', eta: '(0, 2/Le]' },
+  parameters: { Le: '(1 + eps)*L', me: '(1 - eps)*mu', eta: '(0, 2/Le]' },
+  testRanges: { T: '1..20' },
   symbols: {
     r: 'contraction of a step, between the curvatures felt',
     Le: '$L_\\epsilon$ largest curvature felt',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['generalized-smooth(L0, L1)', 'bounded-below'],
   method: hardClippedGradientDescent,
-  parameters: { T: '1..80', s: '[0.02, 0.6]' },
+  parameters: { s: '[0.02, 0.6]' },
+  testRanges: { T: '1..80' },
   where: { c: 's - 2 + 2*(1 - s)*exp(s)' },
   symbols: { s: 'longest step, in units of 1/L1', c: 'what a step gains at least, about s - s^2' },
   claim: 'leastGradSquared <= L0*Delta/(c*(k + 1)) when k + 1 > Delta*L1^2/(c*L0)',

@@ -26,7 +26,8 @@ export default theorem({
     'r0 = 1',
     'r+ = r + 2*h',
   ],
-  parameters: { T: '1..31', rho: '1 + sqrt(2)' },
+  parameters: { rho: '1 + sqrt(2)' },
+  testRanges: { T: '1..31' },
   where: { end },
   symbols: {
     rho: 'the silver ratio',

@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: polyakGradientDescent,
-  parameters: { T: '1..20', c: '2' },
+  parameters: { c: '2' },
+  testRanges: { T: '1..20' },
   symbols: {
     q: 'what a step of the worst length leaves',
     factor: 'what a step of the length taken leaves',

@@ -17,7 +17,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: polyakGradientDescent,
-  parameters: { T: '1..20', c: '1' },
+  parameters: { c: '1' },
+  testRanges: { T: '1..20' },
   symbols: { c: 'step in units of the Polyak step' },
   claims: {
     best: {

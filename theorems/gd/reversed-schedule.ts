@@ -16,7 +16,7 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
   method: ['r0 = 1', `h = ${long} if k + 1 = 2^nu2(k + 1) else ${silver}`, 'x+ = x - h/L*∇f(x)', 'r+ = r + 2*h'],
-  parameters: { T: '1..31' },
+  testRanges: { T: '1..31' },
   where: { end },
   symbols: { r: 'one and twice the sum of the steps so far, times L', end: 'a whole pattern of steps has been made' },
   claims: {

@@ -18,7 +18,7 @@ export default theorem({
 
   assumes: ['curvature(C)', 'minimizer'],
   method: steepestByCurvature,
-  parameters: { T: '1..30' },
+  testRanges: { T: '1..30' },
   claims: {
     step: {
       claim: 'gap + dualNormPrev^2/(2*C) <= gapPrev when k >= 1',

@@ -15,7 +15,7 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
   method: gradientDescent({ eta: `${silver}/L` }),
-  parameters: { T: '1..31' },
+  testRanges: { T: '1..31' },
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claim: 'gradSquared <= 2*L*Delta/(2*S - 1) when end',

@@ -16,7 +16,7 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent({ eta: `${silver}/L` }),
-  parameters: { T: '1..32' },
+  testRanges: { T: '1..32' },
 
   claims: {
     worst: {

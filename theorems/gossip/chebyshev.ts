@@ -19,7 +19,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
   method: chebyshevGossip,
-  parameters: { T: '1..25', eta: '1/h' },
+  parameters: { eta: '1/h' },
+  testRanges: { T: '1..25' },
   when: 'rho > 0.01 and rho < 1',
   symbols: { q: 'rate with momentum' },
   where: { q: 'rho/(1 + sqrt(1 - rho^2))' },

@@ -25,7 +25,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)', 'contraction(delta)'],
   method: chocoGossip,
-  parameters: { T: '1..40', eta: '1/h', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
+  parameters: { eta: '1/h', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
+  testRanges: { T: '1..40' },
   when: 'rho < 1',
   where: { s: '1 - rho', beta: '1 - lambdaMin', V: 'sum_i (|x_i - mean_j x_j|^2 + |x_i - z_i|^2)' },
   symbols: {

@@ -37,7 +37,8 @@ export default theorem({
   source: ['pennington2017', 'saxe2014, for linear units', 'derived here: equality for every width'],
 
   experiment: jacobian,
-  parameters: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
+  parameters: { n: '2..inf', N: '1..inf', p: '(0, 1]' },
+  testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
   symbols: {
     n: 'units in a layer',
     N: 'number of layers',

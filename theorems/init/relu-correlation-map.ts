@@ -8,7 +8,8 @@ export default theorem({
     'signals of length 1 the squared distance is 2 (1 - x).',
   source: ['daniely2016', 'cho2009', 'derived here: the constant of the limit holds for every depth'],
   method: 'x+ = (sqrt(1 - x^2) + acos(-x)*x)/pi',
-  parameters: { x0: '[-1, 0.99]', T: '300' },
+  parameters: { x0: '[-1, 0.99]' },
+  testRanges: { T: '300' },
   symbols: { x: 'correlation of the inputs', k: 'number of layers' },
   claims: {
     merge: { claim: 'x+ >= x', mutants: { 'x+ <= x': 'layers said to tell inputs apart' } },

@@ -26,7 +26,8 @@ export default theorem({
   source: ['lu2020', 'safran2018, for other bad minima', 'derived here: a plainer lower bound, for any inputs'],
 
   experiment: network,
-  parameters: { m: '1..3', N: '2..8' },
+  parameters: { m: '1..inf', N: '2..inf' },
+  testRanges: { m: '1..3', N: '2..8' },
   symbols: {
     m: 'units in a layer',
     N: 'number of ReLU layers',

@@ -12,7 +12,8 @@ export default theorem({
   source: ['nesterov2017, Theorem 1', 'duchi2012', 'derived here: the constant of the curvature'],
   assumes: ['lipschitz(G)', 'minimizer'],
   method: ['y0 = x0 - r*∇f(x0)/|∇f(x0)|', 'u ~ normal', 'x+ = x + s*u', 'y+ = y + s*u'],
-  parameters: { T: '1..1', q: '[0.05, 3]', s: 'q*D', c: '[0.5, 2]', r: 'c*s' },
+  parameters: { T: '1..1', q: '(0, inf)', s: 'q*D', c: '(0, inf)', r: 'c*s' },
+  testRanges: { q: '[0.05, 3]', c: '[0.5, 2]' },
   when: 'D > 0',
   symbols: {
     s: 'width of the blur [X]',

@@ -15,7 +15,7 @@ export default theorem({
 
   parameters: {
     d: '1..3',
-    T: '1..6',
+    T: '1..inf',
     h: '[0, 4]^d',
     s: '[-0.1, 0.1]^d',
     w: '[-1, 1]^(T x d)',
@@ -23,6 +23,7 @@ export default theorem({
     M: '[0, 1]',
     r: '[0.01, 2]',
   },
+  testRanges: { T: '1..6' },
   where: {
     x_0: 's',
     'x_{t+1}': 'x_t - eta*(diag(h)*x_t + M/2*|x_t|^2*w_{t+1}/max(1, |w_{t+1}|))',

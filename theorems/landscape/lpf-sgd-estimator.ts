@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: ['y = x', 'M times: u ~ normal, y = y - eta/M*∇f(x + s*u)', 'x+ = y'],
-  parameters: { T: '1..12', M: '1..4', h: '(0, 1]', eta: 'h/L', q: '[0.01, 10]', s: 'q*D' },
+  parameters: { M: '1..inf', h: '(0, 1]', eta: 'h/L', q: '(0, inf)', s: 'q*D' },
+  testRanges: { T: '1..12', M: '1..4', q: '[0.01, 10]' },
   when: 'D > 0',
   where: { noise: 'eta*L^2*s^2*d/M', blur: 'L*s^2*d/2' },
   symbols: {

@@ -11,7 +11,8 @@ export default theorem({
   source: ['xiong2023, for matrix sensing', 'derived here: the scalar case'],
 
   method: ['x+ = x - eta*x*y^2', 'y+ = y - eta*y*x^2', 'y0 = r*x0'],
-  parameters: { x0: '[0.1, 3]', r: '[0, 1]', eta: '[0.001, 0.1]', T: '100' },
+  parameters: { x0: '[0.1, 3]', r: '[0, 1]', eta: '[0.001, 0.1]' },
+  testRanges: { T: '100' },
   symbols: { x: 'the larger factor', y: 'the smaller one', r: 'their ratio at the start' },
   claims: {
     linear: {

@@ -17,7 +17,8 @@ export default theorem({
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: sharpnessAwareMinimization,
-  parameters: { T: '1..40', h: '(0, 2)', eta: 'h/L', s: '[0.01, 3]', rho: 's*D' },
+  parameters: { h: '(0, 2)', eta: 'h/L', s: '[0.01, 3]', rho: 's*D' },
+  testRanges: { T: '1..40' },
   where: { m: '|x + x- - 2*x*|' },
   symbols: {
     rho: '$\\rho$ radius of the perturbation [X]',

@@ -17,7 +17,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: stochasticSam,
-  parameters: { T: '1..8', h: '(0, 1]', eta: 'h/L', r: '[0.01, 100]', rho: 'r*sqrt(Delta/L)' },
+  parameters: { h: '(0, 1]', eta: 'h/L', r: '(0, inf)', rho: 'r*sqrt(Delta/L)' },
+  testRanges: { T: '1..8', r: '[0.01, 100]' },
   symbols: { rho: 'radius of the perturbation [X]', r: 'the same, in units of the start' },
   where: { start: '2*Delta/(eta*k)', radius: 'L^2*rho^2', noise: '2*L*eta*(sigma2 + L^2*rho^2)' },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',

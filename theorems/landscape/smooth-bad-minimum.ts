@@ -14,8 +14,8 @@ export default theorem({
   source: ['ding2019', 'auer1996, for many minima of one unit', 'derived here: the bounds'],
 
   parameters: {
-    n: '3..6',
-    m: '1..5',
+    n: '3..inf',
+    m: '1..inf',
     z: '[-1, 1]^n',
     r: '[-2, 2]^n',
     a: '[0, 2]^m',
@@ -23,6 +23,7 @@ export default theorem({
     b: '[0.1, 2]^m',
     c: '[-6, 4]',
   },
+  testRanges: { n: '3..6', m: '1..5' },
   when: '|u| > 0.1',
   where: {
     u: 'z - mean_l z_l',

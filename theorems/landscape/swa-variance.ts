@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['y = x', 'c times: y = y - eta*g(y)', 'x+ = y'],
-  parameters: { T: '1..4', c: '1..2', h: '(0, 1]', eta: 'h/L' },
+  parameters: { c: '1..inf', h: '(0, 1]', eta: 'h/L' },
+  testRanges: { T: '1..4', c: '1..2' },
   where: { r: '(1 - eta*mu)^c', V: 'eta*sigma2/(mu*(2 - eta*mu))' },
   symbols: {
     c: 'steps between two snapshots',

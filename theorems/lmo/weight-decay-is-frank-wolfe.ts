@@ -15,13 +15,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'bounded-below'],
   method: 'x+ = (1 - eta*lambda)*x + eta*steepest(∇f(x))',
-  parameters: {
-    T: '1..40',
-    c: '[0.1, 10]',
-    lambda: 'sqrt(C/Delta)/c',
-    a: '(0, 1]',
-    eta: 'a/lambda',
-  },
+  parameters: { c: '[0.1, 10]', lambda: 'sqrt(C/Delta)/c', a: '(0, 1]', eta: 'a/lambda' },
+  testRanges: { T: '1..40' },
   when: 'Delta > 0',
   where: { W: '|∇f(x)|_* + lambda*<∇f(x), x>' },
   symbols: {

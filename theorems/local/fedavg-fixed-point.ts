@@ -27,7 +27,8 @@ export default theorem({
     'variance-at-minimizer(sigma2)',
   ],
   method: fedAvg,
-  parameters: { T: '1..10', H: '1..8', h: '(0, 1]', eta: 'h/L' },
+  parameters: { H: '1..8', h: '(0, 1]', eta: 'h/L' },
+  testRanges: { T: '1..10' },
   where: { q: '(1 - eta*mu)^H', drift: 'eta^2*H*(H - 1)*(L - mu)*sqrt(sigma2)/4' },
   symbols: { H: 'local steps in a round', q: 'contraction of a round', drift: 'how far a round leads from x* [X]' },
   claims: {

@@ -22,7 +22,8 @@ export default theorem({
     'variance-at-minimizer(sigma2)',
   ],
   method: fedProx,
-  parameters: { T: '1..10', p: '[0.1, 100]', rho: 'p*L' },
+  parameters: { p: '[0.1, 100]', rho: 'p*L' },
+  testRanges: { T: '1..10' },
   where: { q: 'rho/(rho + mu)', bias: '(L - mu)*sqrt(sigma2)/(mu*(2*rho + L + mu))' },
   symbols: {
     rho: '$\\rho$ pull towards the shared model [F/X^2]',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)', 'bounded-below'],
   method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i) + rho*(y_i - x))', 'x+ = mean_i y_i'],
-  parameters: { T: '1..20', H: '1..20', p: '[3, 20]', rho: 'p*L', c: '(0, 1]', eta: 'c/rho' },
+  parameters: { H: '1..inf', p: '[3, inf)', rho: 'p*L', c: '(0, 1]', eta: 'c/rho' },
+  testRanges: { T: '1..20', H: '1..20', p: '[3, 20]' },
   symbols: {
     H: 'local steps in a round',
     p: 'pull towards the shared model, over L',

@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { T: '1..20', h: '(0, 1]', eta: 'h/L', H: '1..8', M: '1..4' },
+  parameters: { h: '(0, 1]', eta: 'h/L', H: '1..inf', M: '1..inf' },
+  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
   symbols: { M: 'workers', H: 'steps between two rounds', drift: 'by working alone [F]' },
   where: { drift: 'L*eta^2*(H - 1)*(1 - 1/M)*sigma2/4' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',

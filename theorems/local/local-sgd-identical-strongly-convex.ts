@@ -19,7 +19,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { T: '1..20', h: '(0, 1]', eta: 'h/L', H: '1..8', M: '1..4' },
+  parameters: { h: '(0, 1]', eta: 'h/L', H: '1..8', M: '1..4' },
+  testRanges: { T: '1..20' },
   symbols: {
     M: 'workers',
     H: 'steps between two rounds',

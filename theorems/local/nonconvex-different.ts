@@ -28,7 +28,8 @@ export default theorem({
     'x+ = mean_i y_i',
     'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
   ],
-  parameters: { T: '1..20', H: '1..8', h: '(0, 1]', eta: 'h/L' },
+  parameters: { H: '1..inf', h: '(0, 1]', eta: 'h/L' },
+  testRanges: { T: '1..20', H: '1..8' },
   symbols: {
     zeta2: '$\\zeta^2$ mean squared difference of the gradients of the workers [F^2/X^2]',
     H: 'steps between two rounds',

@@ -13,7 +13,8 @@ export default theorem({
   source: ['wang2021cooperative', 'yu2019', 'derived here: the constants'],
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { T: '1..4', H: '1..8', M: '1..3', h: '(0, 1]', eta: 'h/(L*max(1, sqrt(2*H*(H - 1))))' },
+  parameters: { H: '1..inf', M: '1..inf', h: '(0, 1]', eta: 'h/(L*max(1, sqrt(2*H*(H - 1))))' },
+  testRanges: { T: '1..4', H: '1..8', M: '1..3' },
   symbols: {
     M: 'workers',
     H: 'steps between two rounds',

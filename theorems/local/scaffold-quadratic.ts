@@ -27,7 +27,8 @@ export default theorem({
     'minimizer',
   ],
   method: scaffold,
-  parameters: { T: '1..6', c: '(0, 1]', eta: 'c/L', H: '1..12' },
+  parameters: { c: '(0, 1]', eta: 'c/L', H: '1..12' },
+  testRanges: { T: '1..6' },
   where: {
     a: '(1 - (1 - eta*L)^H)/L',
     b: '(1 - (1 - eta*mu)^H)/mu',

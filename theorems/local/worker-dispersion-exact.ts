@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { T: '1..12', c: '(0, 1.9]', eta: 'c/L', M: '1..4', H: '1..12' },
+  parameters: { c: '(0, 1.9]', eta: 'c/L', M: '1..4', H: '1..12' },
+  testRanges: { T: '1..12' },
   symbols: {
     M: 'workers',
     H: 'steps between two rounds',

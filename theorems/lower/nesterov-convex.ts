@@ -15,7 +15,7 @@ export default theorem({
 
   assumes: ['nesterov-worst(L)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
-  parameters: { T: '1..11' },
+  testRanges: { T: '1..11' },
   claims: {
     gap: {
       claim: 'gap >= 3*L*D^2 / (32*(k + 1)^2) when d == 2*k + 1',

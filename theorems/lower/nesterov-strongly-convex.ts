@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['nesterov-worst-strongly-convex(L, mu)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
-  parameters: { T: '1..8', q: '(sqrt(kappa) - 1)/(sqrt(kappa) + 1)' },
+  parameters: { q: '(sqrt(kappa) - 1)/(sqrt(kappa) + 1)' },
+  testRanges: { T: '1..8' },
   symbols: { q: 'share that one step leaves at best' },
   claims: {
     distance: {

@@ -14,7 +14,7 @@ export default theorem({
 
   assumes: ['nemirovski-worst(G)', 'minimizer'],
   method: anyFirstOrder,
-  parameters: { T: '1..29' },
+  testRanges: { T: '1..29' },
   claim: 'gap >= G*D/sqrt(d) when k < d',
   proofSketch: [
     {

@@ -45,7 +45,8 @@ export default theorem({
   source: ['mei2018, for the limit', 'derived here: quadratic units'],
 
   experiment: widths,
-  parameters: { delta: '{0.5, 0.2}' },
+  parameters: { delta: '(0, 1)' },
+  testRanges: { delta: '{0.5, 0.2}' },
   where: { eps: '(sqrt(d) + sqrt(2*log(2/delta)))/sqrt(N)' },
   symbols: {
     eps: '$\\epsilon$ error of sampling',

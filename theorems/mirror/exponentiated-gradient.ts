@@ -19,7 +19,8 @@ export default theorem({
 
   assumes: ['online-losses', 'simplex(R)', 'coordinate-lipschitz-losses(G)'],
   method: exponentiatedGradient,
-  parameters: { T: '1..60', scale: '[0.01, 10]', eta: 'scale * sqrt(2*log(d)/T) / G' },
+  parameters: { scale: '[0.01, 10]', eta: 'scale * sqrt(2*log(d)/T) / G' },
+  testRanges: { T: '1..60' },
   symbols: {
     scale: '$s$ step size in units of the best one',
     eta: 'step size [X/F]',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'strong-growth(rho)'],
   method: acceleratedSgd,
-  parameters: { T: '1..6', eta: '1/(rho*L)', tau: 'sqrt(mu/L)/rho' },
+  parameters: { eta: '1/(rho*L)', tau: 'sqrt(mu/L)/rho' },
+  testRanges: { T: '1..6' },
   symbols: { tau: '$\\tau$ share that a step takes', rho: 'mean square of a sample over that of the gradient' },
   claim: 'E[gap + mu/2*anchorSquared] <= (1 - tau)^k*(Delta + mu/2*D^2)',
   proof: {

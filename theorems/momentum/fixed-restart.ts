@@ -9,7 +9,8 @@ export default theorem({
 
   assumes: ['convex', 'quadratic-growth(mu)', 'smooth(L)', 'minimizer'],
   method: restartedNesterov,
-  parameters: { T: '40..80', P: 'ceil(2*sqrt(exp(1)*kappa) - 1)', eta: '1/L' },
+  parameters: { P: 'ceil(2*sqrt(exp(1)*kappa) - 1)', eta: '1/L' },
+  testRanges: { T: '40..80' },
   symbols: { P: 'steps between two restarts' },
   claim: 'gap <= exp(-k/P) * Delta when mod(k, P) == 0',
 

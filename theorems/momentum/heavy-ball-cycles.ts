@@ -11,10 +11,11 @@ export default theorem({
 
   parameters: {
     kappa: '[1.1, 100]',
-    k: '2..7',
+    k: '2..inf',
     eta: '4/(sqrt(kappa) + 1)^2',
     beta: '((sqrt(kappa) - 1)/(sqrt(kappa) + 1))^2',
   },
+  testRanges: { k: '2..7' },
   where: {
     c_t: '[cos(2*pi*t/3), sin(2*pi*t/3)]',
     v_j: '((1 + beta - eta)*c_j - beta*c_{j-1} - c_{j+1})/(eta*(kappa - 1))',

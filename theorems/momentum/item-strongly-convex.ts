@@ -15,7 +15,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: informationTheoreticExact,
-  parameters: { T: '1..20' },
+  testRanges: { T: '1..20' },
   when: 'kappa > 1',
   where: { q: 'mu/L', A: 'A0 = 0, A+ = ((1 + q)*A + 2*(1 + sqrt((1 + A)*(1 + q*A)))) / (1 - q)^2' },
   symbols: { q: 'inverse condition number', A: 'grows by a factor of about (1 - sqrt(q))^-2 a step' },

@@ -17,12 +17,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticHeavyBall({ eta: '(1 - beta)*alpha' }),
-  parameters: {
-    T: '1..12',
-    beta: '{0.5, 0.1, 0.9}',
-    h: '(0, 1]',
-    alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))',
-  },
+  parameters: { beta: '{0.5, 0.1, 0.9}', h: '(0, 1]', alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))' },
+  testRanges: { T: '1..12' },
   where: { start: '2*Delta/(alpha*k)', noise: '((beta + 3*beta^2)/(2*(1 + beta)) + 1)*L*alpha*sigma2' },
   symbols: {
     h: 'step size in units of the longest one',

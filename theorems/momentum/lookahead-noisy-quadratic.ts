@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: lookahead,
-  parameters: { T: '1..12', q: '(0, 2)', m: '1..6', w: '{0.5, 0.1, 1}', eta: 'q/h' },
+  parameters: { q: '(0, 2)', m: '1..6', w: '{0.5, 0.1, 1}', eta: 'q/h' },
+  testRanges: { T: '1..12' },
   where: {
     a: '1 - q',
     left: '(1 - w + w*a^m)^2',

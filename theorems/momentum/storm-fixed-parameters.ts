@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'dissimilarity(zeta2)', 'bounded-below'],
   method: ['i ~ 1..n', 'v+ = ∇f_i(x) if k = 0 else ∇f_i(x) + (1 - a)*(v - ∇f_i(x-))', 'x+ = x - eta*v+'],
-  parameters: { T: '1..8', h: '(0, 1]', eta: 'h/(2*L)', a: 'h^2' },
+  parameters: { h: '(0, 1]', eta: 'h/(2*L)', a: 'h^2' },
+  testRanges: { T: '1..8' },
   where: { start: '2*Delta/(eta*k)', first: 'zeta2/(h^2*k)', noise: '2*h^2*zeta2' },
   symbols: {
     h: 'step size in units of 1/(2 L)',

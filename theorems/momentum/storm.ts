@@ -19,7 +19,7 @@ export default theorem({
     'v+ = ∇f_i(x) if k = 0 else ∇f_i(x) + (1 - k^(-2/3))*(v - ∇f_i(x-))',
     'x+ = x - (k + 1)^(-1/3)/(2*L)*v+',
   ],
-  parameters: { T: '1..8' },
+  testRanges: { T: '1..8' },
   claim: 'E[meanGradSquared] <= (4*L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3) when k >= 1',
 
   tightness: { 0.49: on(parabolas(1, 0), { T: 1 }) },

@@ -16,13 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
-  parameters: {
-    T: '1..20',
-    beta: '{0.5, 0, 0.9}',
-    s: '[0, 1/(1 - beta)]',
-    c: '[0.1, 10]',
-    alpha: 'c*(1 - beta)*D/(G*sqrt(T))',
-  },
+  parameters: { beta: '[0, 1)', s: '[0, 1/(1 - beta)]', c: '(0, inf)', alpha: 'c*(1 - beta)*D/(G*sqrt(T))' },
+  testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
   when: 'D > 0',
   symbols: {
     s: 'how far ahead momentum looks',

@@ -10,7 +10,8 @@ export default theorem({
   source: ['jordan2024', 'derived here: the ends of the interval'],
 
   method: 'x+ = 3.4445*x - 4.775*x^3 + 2.0315*x^5',
-  parameters: { x0: '(0, 1]', T: '40' },
+  parameters: { x0: '(0, 1]' },
+  testRanges: { T: '40' },
   symbols: { x: 'a singular value over the norm of the matrix' },
   falseClaims: {
     'abs(1 - x) <= 0.05 when k >= 20 and x0 >= 0.01': 'folklore: more steps come nearer to the polar factor',

@@ -10,15 +10,16 @@ export default theorem({
   source: ['amari1998', 'martens2020, Section 12', 'derived here: the remainder'],
 
   parameters: {
-    n: '3..5',
-    d: '1..3',
+    n: '3..inf',
+    d: '1..inf',
     S: '[-1, 1]^(n x d)',
     g: '[-1, 1]^d',
-    eta: '[0.01, 1]',
+    eta: '(0, inf)',
     A: '[-2, 2]^(d x d)',
     b: '[-1, 1]^d',
     c: '[-1, 1]^d',
   },
+  testRanges: { n: '3..5', d: '1..3', eta: '[0.01, 1]' },
   when: ['sigmaMin(S) > 0.2', 'sigmaMin(A) > 0.2'],
   where: { 'phi(u)': 'A*u + <b, u>^2*c/2', M: '|b|^2*|c|', F: "S'*S/n", w: '-eta*F^-1*g', v: "-eta*(A'*F*A)^-1*A'*g" },
   symbols: {

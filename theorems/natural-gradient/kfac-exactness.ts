@@ -14,14 +14,15 @@ export default theorem({
   source: ['martens2015, for the method', 'bernacchia2018, for short steps', 'derived here: steps of any length'],
 
   parameters: {
-    N: '1..4',
-    d: '1..3',
+    N: '1..inf',
+    d: '1..inf',
     W: '[-2, 2]^(N x d x d)',
-    h: '[0.05, 1.5]',
-    n: '3..5',
+    h: '(0, inf)',
+    n: '3..inf',
     X: '[-2, 2]^(n x d)',
     R: '[-0.3, 0.3]^(d x d)',
   },
+  testRanges: { N: '1..4', d: '1..3', n: '3..5', h: '[0.05, 1.5]' },
   when: ['sigmaMin(X) > 0.15', 'min_{l<=N} sigmaMin(W_l) > 0.15'],
   where: {
     A_0: 'I_d',

@@ -11,15 +11,16 @@ export default theorem({
   source: ['zhang2019, Theorem 1', 'derived here: the linear case'],
 
   parameters: {
-    n: '1..3',
-    p: '4..6',
+    n: '1..inf',
+    p: '4..inf',
     A: '[-1, 1]^(n x p)',
     B: '[-1, 1]^(n x p)',
     y: '[-2, 2]^n',
-    k: '0..10',
-    C: '[0, 0.45]',
+    k: '0..inf',
+    C: '[0, 0.5)',
     eta: '(0, (1 - 2*C)/(1 + C)^2]',
   },
+  testRanges: { n: '1..3', p: '4..6', k: '0..10', C: '[0, 0.45]' },
   when: ['sigmaMin(A) > 0.2', '|y| > 0.1', '|B|_F > 0.1'],
   where: {
     'u(v)': 'A*v + c*(B*v)^2/2',

@@ -11,7 +11,7 @@ export default theorem({
 
   assumes: ['convex', 'hessian-lipschitz(M)', 'regularizable', 'sublevel-radius(R)', 'minimizer'],
   method: cubicNewton,
-  parameters: { T: '1..20' },
+  testRanges: { T: '1..20' },
   symbols: { R: 'radius of the level set of the start [X]' },
   claim: 'gap <= 9*M*R^3 / (k + 4)^2 when k >= 1',
 

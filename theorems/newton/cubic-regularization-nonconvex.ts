@@ -14,7 +14,7 @@ export default theorem({
 
   assumes: ['hessian-lipschitz(M)', 'regularizable', 'minimizer'],
   method: cubicNewton,
-  parameters: { T: '1..10' },
+  testRanges: { T: '1..10' },
   claims: {
     rate: {
       claim: 'min_{j<=k} |∇f(x_j)| <= M*(12*Delta/(M*k))^(2/3) when k >= 1',

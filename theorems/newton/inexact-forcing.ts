@@ -17,7 +17,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'hessian-lipschitz(M)', 'twice-differentiable', 'minimizer', 'relative-error(eps)'],
   method: inexactNewton,
-  parameters: { T: '1..4' },
+  testRanges: { T: '1..4' },
   symbols: { quadratic: 'what an exact step leaves of the gradient [F/X]', eps: '$\\epsilon$ relative residual' },
   where: { quadratic: 'M/(2*mu^2)*gradNormPrev^2' },
   claims: {

@@ -11,7 +11,7 @@ export default theorem({
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: dampedNewton,
-  parameters: { T: '1..10' },
+  testRanges: { T: '1..10' },
   symbols: {
     s: 'f/s is self-concordant; 1 in the sources [F]',
     r: '$\\lambda_k$ Newton decrement of f/s',

@@ -12,7 +12,7 @@ export default theorem({
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: newton,
-  parameters: { T: '1..6' },
+  testRanges: { T: '1..6' },
   symbols: {
     s: 'f/s is self-concordant; 1 in the sources [F]',
     r: '$\\lambda_k$ Newton decrement of f/s',

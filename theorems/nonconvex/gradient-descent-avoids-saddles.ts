@@ -39,7 +39,8 @@ export default theorem({
 
   assumes: ['smooth(L)'],
   experiment: pair,
-  parameters: { T: '1..12', g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
+  parameters: { g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
+  testRanges: { T: '1..12' },
   symbols: {
     gamma: '$\\gamma$ curvature of the saddle downwards [F/X^2]',
     g: 'the same in units of L',

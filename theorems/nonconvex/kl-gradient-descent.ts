@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['kl(theta, g)', 'sublevel-smooth(L)', 'minimizer'],
   method: gradientDescent,
-  parameters: { T: '1..100', eta: '1/L' },
+  parameters: { eta: '1/L' },
+  testRanges: { T: '1..100' },
   symbols: {
     pace: 'progress of a step',
     theta: '$\\theta$ how flat the bottom is, from 1/2 to 1',

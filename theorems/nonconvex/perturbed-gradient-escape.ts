@@ -16,7 +16,7 @@ export default theorem({
   assumes: ['smooth(L)', 'hessian-lipschitz(M)', 'regularizable', 'minimizer'],
   method: kicked('s'),
   parameters: {
-    T: '2..16',
+    T: '2..inf',
     h: '[0.5, 1]',
     eta: 'h/L',
     R: '1/(3*eta*M*T)',
@@ -24,6 +24,7 @@ export default theorem({
     s: 'c*R',
     delta: '{0.5, 0.2, 0.05}',
   },
+  testRanges: { T: '2..16' },
   where: {
     soon: 'lowest0 < 0 and (1 - eta*lowest0)^(T - 1) >= 4*R/(3*s*delta)',
     small: 'max(4*s*(sqrt(d) + sqrt(2*log(1/delta))), 2*eta*|∇f(x0)|) <= R/sqrt(T)',

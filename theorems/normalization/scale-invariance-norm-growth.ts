@@ -11,7 +11,8 @@ export default theorem({
   source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
-  parameters: { T: '1..20', h: '[0.01, 2]', eta: 'h*size^2/spread', c: '[0.1, 10]' },
+  parameters: { h: '[0.01, 2]', eta: 'h*size^2/spread', c: '[0.1, 10]' },
+  testRanges: { T: '1..20' },
   symbols: {
     spread: '$M$ largest loss [F]',
     size: '$r$ norm of the weights at the start [X]',

@@ -14,7 +14,8 @@ export default theorem({
   source: ['vanlaarhoven2017', 'wan2021', 'derived here: the exact forms'],
   assumes: ['scale-invariant@each'],
   method: decayedGradientDescent,
-  parameters: { T: '1..20', h: '[0.05, 2]', eta: 'h*size^2/spread', a: '[0.001, 0.6]', lambda: 'a/eta' },
+  parameters: { h: '[0.05, 2]', eta: 'h*size^2/spread', a: '[0.001, 0.6]', lambda: 'a/eta' },
+  testRanges: { T: '1..20' },
   where: { U: '|x|*|∇f(x)|', S: 'U*sqrt(eta/(lambda*(2 - eta*lambda)))' },
   symbols: {
     spread: '$M$ largest loss [F]',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'surely-bounded-gradient(G)'],
   method: projectedSgd,
-  parameters: { T: '1..20', c: '[0.1, 10]', eta: 'c*R/(G*sqrt(T))' },
+  parameters: { c: '[0.1, 10]', eta: 'c*R/(G*sqrt(T))' },
+  testRanges: { T: '1..20' },
   symbols: { c: 'step size in units of the best one' },
   claims: {
     regret: {

@@ -11,7 +11,7 @@ export default theorem({
 
   assumes: ['nonexpansive@T', 'fixed-point'],
   method: ['y+ = T(x)', 'y0 = x0', 'x+ = x + (T - k)/(T - k + 1)*(y+ - y)'],
-  parameters: { T: '1..20' },
+  testRanges: { T: '1..20' },
   symbols: { T: '$N$ steps, planned' },
   claim: 'residual <= 2*D/(T + 1) when k == T',
 

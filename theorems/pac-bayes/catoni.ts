@@ -20,7 +20,8 @@ export default theorem({
   source: ['catoni2007'],
 
   experiment: posteriors,
-  parameters: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
+  parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)', C: '(0, inf)' },
+  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
   symbols: {
     m: 'number of hypotheses',
     n: 'number of examples',

@@ -51,7 +51,8 @@ export default theorem({
   source: ['foret2021, Theorem 1', 'maurer2004', 'derived here: for a fixed prior'],
 
   experiment: lines,
-  parameters: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
+  parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },
+  testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   where: { KL: 'length^2*(sqrt(k) + sqrt(log(n)))^2/(2*rho^2)' },
   symbols: {
     n: 'number of examples',

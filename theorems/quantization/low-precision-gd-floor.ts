@@ -35,7 +35,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   experiment: rounded,
-  parameters: { T: '1..6', s: '[0.01, 2]', q: 's*D', c: '[0.01, 2]', eta: 'c*D/G' },
+  parameters: { s: '[0.01, 2]', q: 's*D', c: '[0.01, 2]', eta: 'c*D/G' },
+  testRanges: { T: '1..6' },
   // The points that a run can reach are all gone through.
   when: ['d <= 3', 'D > 0'],
   symbols: {

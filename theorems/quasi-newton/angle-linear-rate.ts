@@ -20,7 +20,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'relative-error(eps)'],
   method: inexactSteepestDescent,
-  parameters: { T: '1..15' },
+  testRanges: { T: '1..15' },
   symbols: { eps: '$\\epsilon$ sine of the largest angle', q: 'what a step leaves of the gap' },
   when: 'eps < 1',
   where: { q: '1 - mu/L*(1 - eps^2)' },

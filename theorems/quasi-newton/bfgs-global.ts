@@ -16,7 +16,7 @@ export default theorem({
   source: ['jin2024', 'derived here: the constants'],
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactBfgs,
-  parameters: { T: '1..6' },
+  testRanges: { T: '1..6' },
   claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
   tightness: { 0.9: valley },
   mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley, reason: 'an accelerated rate' } },

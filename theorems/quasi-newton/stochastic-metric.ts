@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['d = g(x)', 's = x - x-', 'c = (b - a)*<s, d>/|s|^2 if |s| > 0 else 0', 'x+ = x - eta*(a*d + c*s)'],
-  parameters: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]', h: '(0, 1]', eta: 'h*a/(L*b^2)' },
+  parameters: { a: '(0, 1]', b: '[1, inf)', h: '(0, 1]', eta: 'h*a/(L*b^2)' },
+  testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
   where: { floor: 'eta*L*b^2*sigma2/(2*mu*a)' },
   symbols: {
     h: 'step in units of the longest one',

@@ -11,15 +11,16 @@ export default theorem({
   source: 'jin2023',
 
   parameters: {
-    n: '1..4',
-    m: '1..3',
-    k: '1..8',
+    n: '1..inf',
+    m: '1..inf',
+    k: '1..inf',
     b: '[-1, 1]^(m x n)',
     B: '[-1, 1]^(n x n)',
     z: '[-1, 1]^n',
-    eps: '[0.0001, 1/50]',
-    delta: '[0.01, 1/7]',
+    eps: '(0, 1/50]',
+    delta: '(0, 1/7]',
   },
+  testRanges: { n: '1..4', m: '1..3', k: '1..8', eps: '[0.0001, 1/50]', delta: '[0.01, 1/7]' },
   when: ['|z| > 0', '|b|_F > 0', "|B + B'|_F > 0"],
   where: {
     'f(w)': '|w|^2/2 + (sum_l <b_l, w>^3)/(6*sum_l |b_l|^3)',

@@ -16,7 +16,8 @@ export default theorem({
   source: 'derived here',
 
   assumes: ['isotropic(h)', 'minimizer', 'additive-noise(sigma2)'],
-  parameters: { T: '1..120', c: '[0.2, 1]' },
+  parameters: { c: '[0.2, 1]' },
+  testRanges: { T: '1..120' },
   symbols: {
     c: 'peak of the step size times curvature',
     a: 'by how much that falls in a step',

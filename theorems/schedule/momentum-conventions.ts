@@ -11,7 +11,8 @@ export default theorem({
     'After a drop of the rate the second coasts on at the old speed.',
   source: ['derived here', 'sutskever2013'],
 
-  parameters: { T: '2..20', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
+  parameters: { T: '2..inf', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
+  testRanges: { T: '2..20' },
   where: {
     v_0: '0_d',
     v_t: 'beta*v_{t-1} + g_t',

@@ -10,7 +10,8 @@ export default theorem({
     'for the last one, too. With several it is not: there such greedy steps shrink far too early.',
   source: ['schaul2013', 'wu2018', 'derived here: the closed form'],
 
-  parameters: { T: '1..7', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
+  parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
+  testRanges: { T: '1..7' },
   where: {
     xi_t: '~ signs',
     x_0: 'D',

@@ -10,14 +10,8 @@ export default theorem({
     'differ in V alone: that is all that a cooldown can gain.',
   source: ['wen2024, for the picture', 'derived here: the exact loss in a straight valley'],
 
-  parameters: {
-    T: '1..5',
-    eta: '[0, 1]^T',
-    h: '[0.1, 2]',
-    s: '[0.1, 3]',
-    sigma: '[0.1, 3]',
-    a: '[-1, 1]^2',
-  },
+  parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', s: '[0.1, 3]', sigma: '[0.1, 3]', a: '[-1, 1]^2' },
+  testRanges: { T: '1..5' },
   where: {
     'f(u)': 'h*u_2^2/2 - s*u_1',
     z: '~ signs^T',

@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'bounded-moment(p, G)'],
   method: clippedSgd,
-  parameters: { T: '1..30', eta: 'R/(G*T^(1/p))', tau: 'G*T^(1/p)' },
+  parameters: { eta: 'R/(G*T^(1/p))', tau: 'G*T^(1/p)' },
+  testRanges: { T: '1..30' },
   where: { bias: '(p - 1)^(p - 1)/p^p' },
   symbols: { tau: 'length at which samples are clipped [F/X]', bias: 'what clipping takes from the mean' },
   claim: 'E[meanGap] <= (1 + bias)*R*G*k^((1 - p)/p) when k == T',

@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: stochasticGradientDescent({ eta: step }),
-  parameters: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
+  parameters: { c: '(0, inf)', q: '[0, inf)', b: '[0, 1)' },
+  testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
   symbols: {
     q: 'power at which steps shrink',
     b: 'depth of the waves',

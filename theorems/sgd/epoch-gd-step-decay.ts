@@ -13,7 +13,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'constrained', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: epochSgd({ eta: '1/(mu*2^k)', m: '4*2^k' }),
-  parameters: { T: '1..4' },
+  testRanges: { T: '1..4' },
   claim: 'E[gap] <= 2*G^2/(mu*2^k) when k >= 1',
 
   tightness: { 0.08: on(wide, { T: 4 }) },

@@ -27,7 +27,8 @@ export default theorem({
     'uniform-sampling',
   ],
   method: stochasticGradientDescent,
-  parameters: { T: '1..4', h: '(0, 1]', eta: 'h/(2*L)' },
+  parameters: { h: '(0, 1]', eta: 'h/(2*L)' },
+  testRanges: { T: '1..4' },
   where: { start: '(1 - eta*mu)^k*D^2', noise: '2*eta*sigma2/mu', pace: '2*mu*(1 - eta*L)' },
   symbols: {
     h: 'step size in units of the longest one',

@@ -18,7 +18,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'interpolation', 'minimizer', 'uniform-sampling'],
   method: stochasticGradientDescent,
-  parameters: { T: '1..4', h: '(0, 1]', eta: 'h/L' },
+  parameters: { h: '(0, 1]', eta: 'h/L' },
+  testRanges: { T: '1..4' },
   when: 'D > 0',
   claim: 'E[meanGap] <= D^2/(2*eta*k) when k >= 1',
   proof: { potential: { x: '1' }, step: { 'each x*, x': '2*eta' }, scale: '2*eta' },

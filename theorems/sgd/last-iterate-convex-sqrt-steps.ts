@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)@set', 'constrained', 'feasible-radius(R)', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '2*c*R/(G*sqrt(k + 1))' }),
-  parameters: { T: '1..20', c: '[0.1, 10]' },
+  parameters: { c: '[0.1, 10]' },
+  testRanges: { T: '1..20' },
   claim: 'E[gap] <= 2*R*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
 
   tightness: { 0.1: on(interval(1), exact, { c: 1, T: 1 }) },

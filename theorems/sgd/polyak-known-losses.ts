@@ -11,7 +11,7 @@ export default theorem({
   source: 'garrigos2023',
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer'],
   method: aimingAt('f_i(x*)'),
-  parameters: { T: '1..12' },
+  testRanges: { T: '1..12' },
   claim: 'E[avgGap] <= G*D/sqrt(k) when k >= 1',
   attainedAt: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }),
   mutants: { 'G*D/sqrt(2*k)': 'twice as many points' },

@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: randomReshuffling,
-  parameters: { T: '1..3', h: '(0, 1]', eta: 'h/(sqrt(2)*L*n)' },
+  parameters: { h: '(0, 1]', eta: 'h/(sqrt(2)*L*n)' },
+  testRanges: { T: '1..3' },
   symbols: { h: 'step size in units of the longest one' },
   claim: 'E[mean_{j<k} (f(x_{j+1}) - f*)] <= D^2/(2*eta*n*k) + eta^2*L*n*sigma2/4 when k >= 1',
 

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)'],
   method: stochasticPolyak,
-  parameters: { T: '1..3', c: '{0.5, 0.75, 1}', h: '[0.05, 20]', cap: 'h/L' },
+  parameters: { c: '{0.5, 0.75, 1}', h: '[0.05, 20]', cap: 'h/L' },
+  testRanges: { T: '1..3' },
   where: { A: 'min(1/(2*c*L), cap)', noise: '2*cap*S/A' },
   symbols: {
     c: 'caution: longer steps for a smaller one',

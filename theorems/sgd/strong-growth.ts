@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'strong-growth(rho)'],
   method: stochasticGradientDescent,
-  parameters: { T: '1..6', eta: '1/(rho*L)' },
+  parameters: { eta: '1/(rho*L)' },
+  testRanges: { T: '1..6' },
   symbols: { rho: 'mean square of a sample over that of the gradient' },
   claims: {
     gradients: {

@@ -18,7 +18,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'constrained', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '1/(mu*(k + 1))' }),
-  parameters: { T: '2..20' },
+  testRanges: { T: '2..20' },
   claims: {
     distance: {
       claim: 'E[distSquared] <= G^2/(mu^2*k) when k >= 1',

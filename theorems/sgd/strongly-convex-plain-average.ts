@@ -18,7 +18,7 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'constrained', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '1/(mu*(k + 1))' }),
-  parameters: { T: '1..20' },
+  testRanges: { T: '1..20' },
 
   claim: 'E[avgGap] <= G^2*(1 + log(k))/(2*mu*k) when k >= 1',
 

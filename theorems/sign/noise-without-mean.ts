@@ -30,7 +30,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   experiment: noisy,
-  parameters: { T: '1..6', c: '[0.01, 2]', eta: 'c*sqrt(Delta/L)', r: '[0.01, 10]', s: 'r*sqrt(Delta*L)' },
+  parameters: { c: '[0.01, 2]', eta: 'c*sqrt(Delta/L)', r: '[0.01, 10]', s: 'r*sqrt(Delta*L)' },
+  testRanges: { T: '1..6' },
   // The points that a run can reach are all gone through.
   when: ['d <= 3', 'Delta > 0'],
   symbols: {

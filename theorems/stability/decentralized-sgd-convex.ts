@@ -23,7 +23,8 @@ export default theorem({
   source: ['lebars2024', 'derived here: mixing brings two runs no further apart'],
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: ring,
-  parameters: { T: '1..3', h: '(0, 2]', eta: 'h/L', w: '[0, 1]', v: '[0, 1]' },
+  parameters: { h: '(0, 2]', eta: 'h/L', w: '[0, 1]', v: '[0, 1]' },
+  testRanges: { T: '1..3' },
   symbols: {
     w: 'weight of the neighbours',
     v: 'share of it of the one before',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)'],
   experiment: runs,
-  parameters: { T: '1..10', h: '(0, 2]', eta: 'h/L' },
+  parameters: { h: '(0, 2]', eta: 'h/L' },
+  testRanges: { T: '1..10' },
   symbols: {
     apart: '$\\|x_k - y_k\\|$ distance of two runs from different starts [X]',
     apart0: '$\\|x_0 - y_0\\|$ their distance at the start [X]',

@@ -21,7 +21,8 @@ export default theorem({
   source: ['hardt2016', 'derived here: averaging brings two runs no further apart'],
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: workers,
-  parameters: { T: '1..3', h: '(0, 2]', eta: 'h/L', H: '1..3' },
+  parameters: { h: '(0, 2]', eta: 'h/L', H: '1..3' },
+  testRanges: { T: '1..3' },
   symbols: {
     M: 'workers [1]',
     n: 'examples of each',

@@ -39,7 +39,8 @@ export default theorem({
   source: ['bisla2022', 'hardt2016, Theorem 3.12'],
 
   experiment: neighbours,
-  parameters: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]', beta: 'sqrt(2/pi)/s' },
+  parameters: { c: '(0, inf)', s: '(0, inf)', beta: 'sqrt(2/pi)/s' },
+  testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
   symbols: {
     s: '$\\sigma$ deviation of the noise in each weight',
     n: 'number of examples',

@@ -32,7 +32,8 @@ export default theorem({
   source: ['hardt2016, Section 5', 'derived here: the constants'],
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'minimizer'],
   experiment: learner,
-  parameters: { T: '1..3', m: '{1, 2, 5, 10, 100}', h: '[0.01, 2]', eta: 'h/L' },
+  parameters: { m: '{1, 2, 5, 10, 100}', h: '[0.01, 2]', eta: 'h/L' },
+  testRanges: { T: '1..3' },
   symbols: {
     m: 'examples in the sample',
     excess: '$f(\\bar x_T) - f^\\star$ risk of the average iterate above the least [F]',

@@ -13,7 +13,8 @@ export default theorem({
   source: 'hardt2016, Theorem 3.12',
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: ['i ~ 1..m', 'x+ = x - c/(k + 1)*∇f_i(x)', 'y0 = x0', 'j = n if i = 1 else i', 'y+ = y - c/(k + 1)*∇f_j(y)'],
-  parameters: { T: '1..3', m: '2..3', q: '[0.05, 16]', c: 'q/L', b: '[0.1, 40]', B: 'b*G^2/L' },
+  parameters: { m: '2..inf', q: '(0, inf)', c: 'q/L', b: '(0, inf)', B: 'b*G^2/L' },
+  testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
   when: 'm < n',
   symbols: {
     m: 'examples in a sample',

@@ -21,7 +21,8 @@ export default theorem({
   source: ['hardt2016, Theorem 3.9', 'derived here: every number of steps'],
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: sgd,
-  parameters: { T: '1..3', h: '(0, 1]', q: '[0.01, 10]', mu: 'q*L', eta: 'h/(L + mu)' },
+  parameters: { h: '(0, 1]', q: '(0, inf)', mu: 'q*L', eta: 'h/(L + mu)' },
+  testRanges: { T: '1..3', q: '[0.01, 10]' },
   symbols: {
     h: 'step size in units of 1/(L + mu)',
     q: 'weight decay in units of L',

@@ -26,7 +26,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: layerwiseDescent({ S: 'R*s' }),
-  parameters: { T: '1..40', eta: '[0.001, 1]', r: '[0.1, 30]', s: 'r*sqrt(Delta/C)', R: '[1, 3]' },
+  parameters: { eta: '(0, inf)', r: '(0, inf)', s: 'r*sqrt(Delta/C)', R: '[1, inf)' },
+  testRanges: { T: '1..40', eta: '[0.001, 1]', r: '[0.1, 30]', R: '[1, 3]' },
   symbols: {
     eta: 'step size [1]',
     s: 'least length of a layer that counts [X]',

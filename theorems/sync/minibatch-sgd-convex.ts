@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
-  parameters: { T: '1..40', h: '(0, 1.9]', eta: 'h/L', M: '1..4', b: '1..4' },
+  parameters: { h: '(0, 1.9]', eta: 'h/L', M: '1..4', b: '1..4' },
+  testRanges: { T: '1..40' },
   symbols: { M: 'workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
   proof: [

@@ -30,7 +30,8 @@ export default theorem({
   source: 'koltchinskii2002',
 
   experiment: learned,
-  parameters: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
+  parameters: { n: '1..inf', margin: '(0, 1]', delta: '(0, 1)' },
+  testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
   symbols: {
     n: 'number of examples',
     margin: '$\\gamma$ margin asked for, fixed in advance',

@@ -30,7 +30,8 @@ export default theorem({
     'x+ = y + theta*(z+ - z)',
     'w+ = x if c = 1 else w',
   ],
-  parameters: { T: '1..2', theta: 'min(sqrt(2*n*mu/(3*L)), 1/2)', eta: '1/(3*theta)' },
+  parameters: { theta: 'min(sqrt(2*n*mu/(3*L)), 1/2)', eta: '1/(3*theta)' },
+  testRanges: { T: '1..2' },
   where: {
     Z: '(L + eta*mu)/(2*eta)*|z - x*|^2',
     Y: '(f(x) - f*)/theta',

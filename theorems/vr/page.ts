@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: page,
-  parameters: { T: '1..4', m: '1..4', b: '1..2', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)/b)))' },
+  parameters: { m: '1..4', b: '1..2', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)/b)))' },
+  testRanges: { T: '1..4' },
   symbols: {
     m: 'steps from one full gradient to the next, in the mean',
     b: 'size of the batch',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: sag,
-  parameters: { T: '1..4', eta: '1/(16*L)' },
+  parameters: { eta: '1/(16*L)' },
+  testRanges: { T: '1..4' },
   where: { start: 'Delta + 4*L*D^2/n + sigma2/(16*L)' },
   symbols: { start: 'what the start costs [F]' },
   claims: {

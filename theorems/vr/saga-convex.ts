@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer'],
   method: saga,
-  parameters: { T: '1..8', eta: '1/(3*L)' },
+  parameters: { eta: '1/(3*L)' },
+  testRanges: { T: '1..8' },
   claim: 'E[avgGap] <= (3*L*D^2 + 4*n*Delta/3)/k when k >= 1',
   proof: {
     terms: { '|x - x*|^2': '3*L', 'mean_i |t_i - ∇f_i(x*)|^2': '2*n/(3*L)' },

@@ -25,12 +25,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: saga,
-  parameters: {
-    T: '1..8',
-    eta: '1/(3*L)',
-    rate: 'min(1/(4*n), mu/(3*L))',
-    memory: '2*n/(3*L)',
-  },
+  parameters: { eta: '1/(3*L)', rate: 'min(1/(4*n), mu/(3*L))', memory: '2*n/(3*L)' },
+  testRanges: { T: '1..8' },
   symbols: {
     rate: '$r$ share that a step takes',
     memory: '$m$ weight of the table',

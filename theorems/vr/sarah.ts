@@ -24,7 +24,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: sarah,
-  parameters: { T: '1', h: '(0, 1)', eta: 'h/L', m: '1..6' },
+  parameters: { h: '(0, 1)', eta: 'h/L', m: '1..inf' },
+  testRanges: { T: '1', m: '1..6' },
   symbols: { m: 'inner steps' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
 

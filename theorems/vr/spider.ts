@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: spider,
-  parameters: { T: '1..5', m: '1..4', b: '1..2', h: '(0, 1]', eta: '2*h/(L*(1 + sqrt(1 + 4*(m - 1)/b)))' },
+  parameters: { m: '1..inf', b: '1..inf', h: '(0, 1]', eta: '2*h/(L*(1 + sqrt(1 + 4*(m - 1)/b)))' },
+  testRanges: { T: '1..5', m: '1..4', b: '1..2' },
   symbols: {
     m: 'steps from one full gradient to the next',
     b: 'size of the batch',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: ['i ~ 1..n', 'x+ = x - eta*(∇f_i(x) - ∇f_i(w) + ∇f(w))', 'w+ = x+ if mod(k + 1, m) = 0 else w'],
-  parameters: { T: '1..5', m: '1..6', h: '(0, 1]', eta: '2*h/(3*L*m^(2/3))' },
+  parameters: { m: '1..6', h: '(0, 1]', eta: '2*h/(3*L*m^(2/3))' },
+  testRanges: { T: '1..5' },
   symbols: { m: 'steps in an epoch', h: 'step size in units of the longest one' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
 

@@ -31,7 +31,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: svrg,
-  parameters: { T: '1', h: '(0, 0.5)', eta: 'h/L', m: '2..64' },
+  parameters: { h: '(0, 0.5)', eta: 'h/L', m: '2..inf' },
+  testRanges: { T: '1', m: '2..64' },
   symbols: { m: 'steps in an epoch' },
   claims: {
     epoch: {
