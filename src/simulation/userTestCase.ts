@@ -3,7 +3,7 @@ import { listed } from '../common/suggestions.js';
 import { number, recordOf } from '../common/validateFields.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { buildWorld, type Composed, factsOf, type Located, type Subject, type Trial, trialOf } from './experiment.js';
-import { brokenConditions, drawTrial, type Setting, settings } from './generateTestCase.js';
+import { brokenConditions, drawTrial, NeverFits, type Setting, settings } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf } from './hypotheses.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
 import type { Claim, TestCase } from './theorem.js';
@@ -58,11 +58,39 @@ export function completedTrial(about: Subject, given: UserPoint, seed: number): 
     const trial = trialOf(about.library, tight);
     const fits = Object.keys(parameters).length === 0;
     if (fits) return trial;
-    return inRegion(about, { ...trial, parameters: { ...trial.parameters, ...parameters } }, given, why);
+    const changed = { ...trial, parameters: { ...trial.parameters, ...parameters } };
+    // The conditions of the theorem may call for another problem, such as one with more components.
+    const isUnfit = !given.outside && why(about, changed)?.startsWith('"');
+    return inRegion(about, (isUnfit && fittingTrial(about, changed.parameters, seed)) || changed, given, why);
   }
   const setting = settingOf(about, given, instance);
   const fixed = { instance: { slack: undefined, ...instance }, parameters };
   return inRegion(about, drawTrial(about, setting, seed, 0, undefined, fixed), given, why);
+}
+
+/** Draws from each scenario in the search for a problem that fits given parameters. */
+const FITTING_DRAWS = 4;
+
+/** A random problem on which the given parameters satisfy the conditions of the theorem, if one is found. */
+function fittingTrial(about: Subject, parameters: Trial['parameters'], seed: number): Trial | undefined {
+  for (let draw = 0; draw < FITTING_DRAWS; draw++)
+    for (const setting of settings(about)) {
+      try {
+        const trial = drawTrial(
+          about,
+          setting,
+          seed,
+          draw,
+          undefined,
+          { instance: { slack: undefined }, parameters },
+          1,
+        );
+        if (outsideTheorem(about, trial) === undefined) return trial;
+      } catch (error) {
+        if (!(error instanceof NeverFits)) throw error;
+      }
+    }
+  return undefined;
 }
 
 function longest(cases: readonly TestCase[]): TestCase | undefined {
