@@ -1,0 +1,114 @@
+/** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
+import { describe, expect, test } from 'vitest';
+import { numberOf, ruleOf } from '../src/language/check/parameters.js';
+import { theorem as parseTheorem, withTestRanges } from '../src/language/check/theorem.js';
+import { effortOf } from '../src/simulation/effort.js';
+import { type Subject, subject } from '../src/simulation/experiment.js';
+import { drawTrial, NeverFits, settings } from '../src/simulation/generateTestCase.js';
+import { endValue } from '../src/simulation/hypotheses.js';
+import { type Entry, TestRunner } from '../src/simulation/testRunner.js';
+import type { Theorem } from '../src/simulation/theorem.js';
+import { completedTrial } from '../src/simulation/userTestCase.js';
+import { testClaim } from '../src/testing/testClaim.js';
+
+import { library } from './support/library.js';
+
+/** Test cases for each extension of the test ranges. HYPOTHESES_CASES asks for more. */
+const CASES = Number(process.env.HYPOTHESES_CASES ?? 2);
+
+/** Few sampled runs: this test looks for violations, and does not establish that a claim holds. */
+const EFFORT = { ...effortOf({ runs: 64 }), runs: 2, paths: 300, sampled: CASES };
+
+/** The smallest and the largest value of a range with constant ends. */
+function endsOf(text: string): [number, number] {
+  const rule = ruleOf(text, text);
+  const value = (end: string): number => endValue(end, (formula) => numberOf(formula, text));
+  if (rule.kind === 'range') return [value(rule.low), value(rule.high)];
+  const values = rule.kind === 'choice' ? rule.values : [value(rule.formula)];
+  return [Math.min(...values), Math.max(...values)];
+}
+
+/** Ranges within the hypothesis and outside the test range: one above it and one below it, as far as they exist. */
+function rangesBeyond(range: string, hypothesis: string): string[] {
+  const [[low, high], [least, most]] = [endsOf(range), endsOf(hypothesis)];
+  if (hypothesis.includes('..'))
+    return [
+      ...(high < most ? [`${high + 1}..${Math.min(most, Math.ceil(1.5 * high) + 1)}`] : []),
+      ...(least < low ? [`${least}..${low - 1}`] : []),
+    ];
+  const top = Number.isFinite(most) ? most - (most - high) / 10 : 10 * high;
+  const bottom = Number.isFinite(least) ? least + (low - least) / 10 : 10 * low;
+  const outside = [...(high < most ? [`(${high}, ${top}]`] : []), ...(least < low ? [`[${bottom}, ${low})`] : [])];
+  // A finite set that contains both ends leaves out the values between them.
+  return outside.length > 0 ? outside : [`(${low}, ${high})`];
+}
+
+/** Ranges that must grow with the range of another parameter, because a condition of the theorem couples them. */
+const COUPLED: Readonly<Record<string, Record<string, Record<string, string>>>> = {
+  'shampoo/one-step-is-muon': { r: { m: '9..10', n: '9..10' } },
+};
+
+/** Replacements of one test range each. */
+const extensionsOf = (id: string, { testRanges = {} }: Theorem): Record<string, string>[] =>
+  Object.entries(testRanges).flatMap(([name, { range, hypothesis }]) =>
+    rangesBeyond(range, hypothesis).map((beyond) => ({ [name]: beyond, ...COUPLED[id]?.[name] })),
+  );
+
+/** Draws test cases from scenarios across the list. A scenario that does not fit is replaced by the next one. */
+function drawCases(about: Subject): Entry[] {
+  const all = settings(about);
+  return Array.from({ length: CASES }, (_, i): Entry => {
+    const first = Math.floor(((i + 0.5) * all.length) / CASES);
+    for (let offset = 0; ; offset++) {
+      const setting = all[(first + offset) % all.length];
+      try {
+        return {
+          trial: drawTrial(about, setting, 1, i, undefined, {}, all.length > 1 ? 10 : undefined),
+          place: setting.name,
+          origin: 'drawn',
+        };
+      } catch (error) {
+        if (!(error instanceof NeverFits) || offset + 1 >= all.length) throw error;
+      }
+    }
+  });
+}
+
+/** The indices of the true claims that are violated on test cases from other test ranges. */
+function violatedClaims(id: string, theorem: Theorem, testRanges: Record<string, string>): number[] {
+  const about = subject(id, withTestRanges(theorem, testRanges), library);
+  const pool = drawCases(about);
+  const runner = new TestRunner(about, 1, EFFORT);
+  return about.theorem.claims.flatMap((claim, index) =>
+    claim.expected === 'holds' && testClaim(runner, claim, pool).verdict === 'violated' ? [index] : [],
+  );
+}
+
+describe('no claim is violated outside its test ranges', () => {
+  for (const [id, theorem] of Object.entries(library.theorems))
+    for (const testRanges of extensionsOf(id, theorem))
+      test(`${id} with ${JSON.stringify(testRanges)}`, () => {
+        expect(violatedClaims(id, theorem, testRanges)).toEqual([]);
+      });
+});
+
+test('a hypothesis that is too wide is detected', () => {
+  const tooWide = parseTheorem({
+    assumes: ['isotropic(L)', 'minimizer'],
+    method: 'x+ = x - eta*∇f(x)',
+    parameters: { h: '(0, inf)', eta: 'h/L' },
+    testRanges: { h: '(0, 2]' },
+    claim: 'gap <= Delta',
+  });
+  expect(extensionsOf('too-wide', tooWide).flatMap((ranges) => violatedClaims('too-wide', tooWide, ranges))).toEqual([
+    0,
+  ]);
+});
+
+test.each([
+  ['adam/nonconvex-momentum', { beta1: 0.9, beta2: 0.95 }],
+  ['elastic/easgd-strongly-convex', { p: 16 }],
+  ['stability/sgd-nonconvex-decaying-step', { m: 100 }],
+])('a run of %s accepts %j', (id, params) => {
+  expect(completedTrial(subject(id, library.theorems[id], library), { params }, 1).parameters).toMatchObject(params);
+});
