@@ -1,6 +1,6 @@
+import { isInfinite } from '../language/check/parameters.js';
 import { treeOf } from '../language/check/scalarExpression.js';
 import { textOf } from '../language/print/printer.js';
-import { isInfinite } from './hypotheses.js';
 import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
 /** 'gap <= L*D^2 / (4*k*h + 2)' */

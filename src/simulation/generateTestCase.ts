@@ -1,6 +1,7 @@
 import { DefinitionError, expectedly, InstanceError, shown } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
 import { compile, freeSymbols } from '../language/check/formula.js';
+import { endValue, isInfinite } from '../language/check/parameters.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { isCondition } from '../problems/assumption.js';
@@ -19,7 +20,6 @@ import {
   scopeOf,
   type Trial,
 } from './experiment.js';
-import { endValue, isInfinite } from './hypotheses.js';
 import { lackOf } from './missingOracles.js';
 import { candidates, following, GRADIENT_LENGTHS, type Library, requirementsOf, satisfiesAll } from './registry.js';
 import type { ParameterRule } from './theorem.js';

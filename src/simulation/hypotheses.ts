@@ -13,10 +13,3 @@ export function hypothesesOf({ parameters }: Pick<Theorem, 'parameters'>): Theor
 /** The smallest and the largest horizon for which a theorem makes its claims. The largest may be infinite. */
 export const claimedHorizons = ({ horizon, horizonHypothesis }: Theorem): readonly [number, number] =>
   horizonHypothesis ?? [Math.min(1, horizon[0]), Number.POSITIVE_INFINITY];
-
-/** Whether an end of a range is `inf` or `-inf`. */
-export const isInfinite = (end: string): boolean => end === 'inf' || end === '-inf';
-
-/** The value of an end of a range, where `evaluate` computes a finite one. */
-export const endValue = (end: string, evaluate: (formula: string) => number): number =>
-  isInfinite(end) ? Number(end.replace('inf', 'Infinity')) : evaluate(end);

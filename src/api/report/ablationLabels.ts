@@ -1,4 +1,5 @@
-import { hypothesisOf, isInfinite } from '../../simulation/hypotheses.js';
+import { isInfinite } from '../../language/check/parameters.js';
+import { hypothesisOf } from '../../simulation/hypotheses.js';
 import type { Ablation, Theorem } from '../../simulation/theorem.js';
 import { prose } from './prose.js';
 

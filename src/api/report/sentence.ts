@@ -164,12 +164,13 @@ function ownFunction({ given, method }: Theorem, letters: Meanings): SentencePar
 /** Where a letter lies: '\in [0, 1]', '= 2', '\in \{1, \dots, 5\}', '= (2, 1)' */
 function placeLatex(range: string): string {
   const [, first, last] = /^(\S+)\.\.(\S+)$/.exec(range) ?? [];
+  if (last === 'inf') return `\\in \\{${toLatex(first)}, ${Number(first) + 1}, \\dots\\}`;
   if (last) return `\\in \\{${toLatex(first)}, \\dots, ${toLatex(last)}\\}`;
   const sets = range.split(/, (?![^[({]*[\])}])/);
   if (sets.every((one) => !/^[[({]/.test(one)))
     return sets.length === 1 ? `= ${toLatex(range)}` : `= (${sets.map((one) => toLatex(one)).join(', ')})`;
   const each = sets.map((one) => (/^[[({]/.test(one) ? one : `{${one}}`).replaceAll(/[{}]/g, '\\$&'));
-  return `\\in ${each.join(' \\times ')}`;
+  return `\\in ${each.join(' \\times ').replaceAll(/\binf\b/g, '\\infty')}`;
 }
 
 /** Conditions that only keep a length from being nothing: the start is no minimizer. */

@@ -120,3 +120,10 @@ export function spread(rule: ParameterRule): number[] {
     return rule.whole ? Math.round(value) : Number(value.toPrecision(3));
   });
 }
+
+/** Whether an end of a range is `inf` or `-inf`. */
+export const isInfinite = (end: string): boolean => end === 'inf' || end === '-inf';
+
+/** The value of an end of a range, where `evaluate` computes a finite one. */
+export const endValue = (end: string, evaluate: (formula: string) => number): number =>
+  isInfinite(end) ? Number(end.replace('inf', 'Infinity')) : evaluate(end);

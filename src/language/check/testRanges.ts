@@ -1,10 +1,8 @@
 /** Checks the `testRanges` of a theorem against the hypotheses in its `parameters`. */
 import { DefinitionError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
-import { endValue } from '../../simulation/hypotheses.js';
-import type { ParameterRule } from '../../simulation/theorem.js';
 import { freeSymbols } from './formula.js';
-import { numberOf, ruleOf, tableOf, wholeRange } from './parameters.js';
+import { endValue, numberOf, ruleOf, tableOf, wholeRange } from './parameters.js';
 import type { Rules } from './theoremSpec.js';
 
 /** The largest horizon that is tested if a theorem gives none. */
@@ -86,7 +84,7 @@ function exceeds(range: string, hypothesis: string, where: string): boolean {
 
 /** Whether a rule certainly excludes a value, or the values next to it if `isOpen`. NaN stands for an unknown number. */
 function excludes(
-  rule: Exclude<ParameterRule, { kind: 'formula' }>,
+  rule: Exclude<ReturnType<typeof ruleOf>, { kind: 'formula' }>,
   value: number,
   isOpen: boolean,
   constant: (formula: string) => number,
