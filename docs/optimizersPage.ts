@@ -4,9 +4,9 @@ import { changeLines, smallestText } from '../src/diagnostics/optimizers/page.js
 
 const LIBRARIES: Readonly<Record<string, string>> = { torch: 'PyTorch', optax: 'Optax', timm: 'timm' };
 
-const INTRODUCTION = `What optimizers of well-known libraries do beside what their papers say. \`boundlab optimizer\` finds it out from their steps alone: it
-hands out gradients, and changes the lines of the paper until they make the same steps. A difference is no fault by itself: many are
-choices, and some are better than the paper. [The guide](guide.md#test-your-optimizer) tells how to ask about yours.`;
+const INTRODUCTION = `This page compares the optimizers of well-known libraries with the published algorithms. \`boundlab optimizer\` treats each one as a black box: it
+supplies gradients, and edits the published update rule until it reproduces the updates. A difference is not necessarily a bug: many are
+deliberate, and some improve on the paper. You can [test your own optimizer](how-to/test-an-optimizer.md) in the same way.`;
 
 const REPEAT = `## Repeat a run
 
@@ -48,9 +48,9 @@ export function optimizersPage(recordings: readonly OptimizerRecording[], all: r
     ['other steps, which no few changes explain', open.length],
   ] as const;
   return `${[
-    '# Real optimizers beside their papers',
+    '# Library optimizers compared with their papers',
     INTRODUCTION,
-    `${versions(recordings)}: ${all.length} optimizers, each with its defaults where nothing else stands in its line.`,
+    `${versions(recordings)}: ${all.length} optimizers, each with its default settings unless its expression gives others.`,
     table(
       ['what they make', ''],
       rows.map(([what, count]) => [what, String(count)]),

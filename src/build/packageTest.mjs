@@ -56,14 +56,14 @@ step('installed', () => {
   return `${megabytes.toFixed(1)} MB, ${shell('ls node_modules').stdout.trim().split('\n').join(', ')}`;
 });
 
-const guide = readFileSync(join(root, 'docs', 'guide.md'), 'utf8');
-const [, halving] = /```ts halving\.ts\n([\s\S]*?)```/.exec(guide);
+const page = (path) => readFileSync(join(root, 'docs', path), 'utf8');
+const [, tightRate] = /```ts tight-rate\.ts\n([\s\S]*?)```/.exec(page('tutorials/write-a-theorem.md'));
 
 step('read by TypeScript', () => {
-  write('halving.ts', halving);
+  write('tightRate.ts', tightRate);
   write(
     'uses.ts',
-    `import halving from './halving.js';
+    `import tightRate from './tightRate.js';
 import { check, type Verdict } from 'boundlab';
 import { theorems } from 'boundlab/theorems';
 import { quadratic } from 'boundlab/scenarios';
@@ -72,7 +72,7 @@ import { worstCase } from 'boundlab';
 import { seriesFigure } from 'boundlab/plots';
 import { show } from 'boundlab/notebook';
 
-const verdict: Verdict = check(halving);
+const verdict: Verdict = check(tightRate);
 const worst: number = worstCase('gd/pl-linear', { horizon: 1 }).value;
 export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, seriesFigure, show];
 `,
@@ -85,17 +85,18 @@ export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, seri
 });
 
 /** What the job of the guide runs: the installation, and the check. */
-const [install, check] = [...guide.matchAll(/^ *- \{ run: (.*) \}$/gm)].map(([, line]) => line);
+const workflow = page('how-to/continuous-integration.md');
+const [install, check] = [...workflow.matchAll(/^ *- \{ run: (.*) \}$/gm)].map(([, line]) => line);
 
 step('judged by the job of the guide', () => {
   const failures = () => /failures="(\d+)"/.exec(readFileSync(join(folder, 'bounds.xml'), 'utf8'))[1];
   mkdirSync(join(folder, 'bounds'));
-  write('bounds/halving.ts', halving);
+  write('bounds/tightRate.ts', tightRate);
   shell(install);
   shell(check);
   assert.equal(failures(), '0');
   assert.match(shell(check).stderr, /1 of 1 verdicts are in results already/);
-  write('bounds/halving.ts', halving.replace('(1 - eta*mu)^k * D', '(1 - eta*mu)^k * D/2'));
+  write('bounds/tightRate.ts', tightRate.replace('(1 - eta*mu)^k * D', '(1 - eta*mu)^k * D/2'));
   shell(check, { status: 1 });
   assert.equal(failures(), '1');
   return 'green, taken over when nothing changed, red for a false bound';
@@ -115,7 +116,7 @@ step('ready to be published', () => {
 });
 
 const started = performance.now();
-const { boundlab } = JSON.parse(/```json\n(.*mcpServers.*)\n```/.exec(guide)[1]).mcpServers;
+const { boundlab } = JSON.parse(/```json\n(.*mcpServers.*)\n```/.exec(page('how-to/ai-assistant.md'))[1]).mcpServers;
 const client = new Client({ name: 'assistant', version: '1' });
 await client.connect(new StdioClientTransport({ ...boundlab, cwd: folder }));
 const { structuredContent } = await client.callTool({ name: 'find', arguments: { words: 'heavy ball' } });

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { ExampleFolder, expectedStatus, HELPED, read, WRITTEN } from './examples.js';
+import { exampleFiles } from '../docs/pages.js';
+import { ExampleFolder, expectedStatus, HELPED, WRITTEN } from './examples.js';
 
 const folder = new ExampleFolder();
 
@@ -20,10 +21,7 @@ describe('every line that is shown', () => {
 
 const python = spawnSync('python3', ['--version']).status === 0;
 const torch = spawnSync('python3', ['-c', 'import pytest, torch']).status === 0;
-const blocks = [...read('docs/guide.md').matchAll(/^```python (\S+)\n([\s\S]*?)^```$/gm)].map(([, name, text]) => ({
-  name,
-  text,
-}));
+const blocks = exampleFiles('python');
 const isTest = ({ name }: { readonly name: string }): boolean => name.startsWith('test_');
 
 describe.runIf(python)('from Python (skipped where there is no python3)', () => {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../src/cli/commandTable.js';
+import { read } from '../docs/pages.js';
 import { boundlab } from './boundlab.js';
-import { ExampleFolder, expectedStatus, HELPED, PAGES, read } from './examples.js';
+import { ExampleFolder, expectedStatus, HELPED, PAGES } from './examples.js';
 
 const folder = new ExampleFolder();
 

@@ -1,19 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { COMMANDS } from '../../src/cli/commandTable.js';
+import { read, SITE_PAGES } from '../docs/pages.js';
 import { boundlab, type Ended, MAIN } from './boundlab.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-export const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
-export const PAGES = [
-  'README.md',
-  'CONTRIBUTING.md',
-  ...readdirSync(join(ROOT, 'docs')).map((name) => `docs/${name}`),
-].flatMap((path) => (path.endsWith('.md') ? [read(path)] : []));
+export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 
 /** These judge the whole handbook, which other tests do. */
 const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
@@ -22,9 +18,6 @@ const FAULTY = /^optimizer "mine\.training/;
 /** What stands for something of the reader's. */
 const PLACES: Readonly<Record<string, string>> = {
   ID: 'gd/strongly-convex-distance',
-  600: '2',
-  N: '2',
-  './name.ts': './my-bound.ts',
   'theorems/gd/contracts-squared.ts': './contracts-squared.ts',
 };
 
@@ -38,16 +31,17 @@ const placed = (line: string): string => {
     .replace(/\S+/g, (word) => (word === 'FILE' ? file : (PLACES[word] ?? word)));
 };
 
-const commands = COMMANDS.map(({ usage }) => usage.split(' ')[0]);
+const commands = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
+const isCommand = (text: string): boolean => commands.some((name) => `${text} `.startsWith(`${name} `));
 const runnable = (texts: readonly string[]): string[] => [
   ...new Set(
     texts
       .map(placed)
-      .filter((text) => commands.includes(text.split(' ')[0]) && !WHOLE.test(text) && !FAULTY.test(text)),
+      .filter((text) => isCommand(text) && !WHOLE.test(text) && !FAULTY.test(text)),
   ),
 ];
 
-/** The README's terminal sessions have a test of their own, which also compares their output. */
+/** Terminal sessions have a test of their own, which also compares their output. */
 const withoutSessions = (page: string): string => page.replace(/^```console\n[\s\S]*?^```$/gm, '');
 
 /** Lines of the program that people are shown: in the help of commands, and in our pages. */
@@ -56,7 +50,7 @@ export const WRITTEN = runnable(
   // In blocks, with the way a clone calls it, and between words; there a name alone speaks of the command.
   PAGES.map(withoutSessions).flatMap((page) => [
     ...[...page.matchAll(/^(?:\$ )?(?:npm run -s )?boundlab (?:-- )?([^#\n]+)/gm)].map(([, text]) => text.trim()),
-    ...[...page.matchAll(/`(?:boundlab )?([a-z-]+ [^`\n]+)`/g)].map(([, text]) => text),
+    ...[...page.matchAll(/`(?:boundlab )?([a-z-]+ [^`\n]+)`/g)].map(([, text]) => text).filter((text) => !commands.includes(text)),
   ]),
 );
 

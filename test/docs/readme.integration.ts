@@ -1,18 +1,22 @@
-/** Runs the terminal sessions of the README, and compares them and its counts with what the program prints. */
+/** Runs the terminal sessions of the README and the site, and compares them and the README's counts with what the program prints. */
 import { expect, it } from 'vitest';
 import { boundlab, emptyFolder } from '../cli/boundlab.js';
-import { read, splitWords } from '../cli/examples.js';
+import { splitWords } from '../cli/examples.js';
+import { read, SITE_PAGES } from './pages.js';
 
 const readme = read('README.md');
-const sessions = [...readme.matchAll(/^```console\n([\s\S]*?)^```$/gm)].flatMap(([, block]) =>
+// The first tutorial repeats the README's sessions; identical ones run once.
+const blocks = [readme, ...SITE_PAGES.map(read)].flatMap((page) =>
+  [...page.matchAll(/^```console\n([\s\S]*?)^```$/gm)].map(([, block]) => block),
+);
+const sessions = [...new Set(blocks.flatMap((block) =>
   block
     .split(/^\$ boundlab /m)
-    .slice(1)
+    .slice(1)))]
     .map((session) => {
       const [command, ...output] = session.split('\n');
       return { command, output: output.filter((line) => !['', '...'].includes(line.trim())) };
-    }),
-);
+    });
 
 it('finds a counterexample in its first example', () => {
   expect(sessions[0].output[0]).toMatch(/^VIOLATED/);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
-const guide = readFileSync(new URL('../../../docs/guide.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/how-to/evaluate-a-schedule.md', import.meta.url), 'utf8');
 
 /** Linear decay over 1000 steps, logged at every 50th. */
 const log = Array.from({ length: 20 }, (_, i) => 50 * (i + 1))

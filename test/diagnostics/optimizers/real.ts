@@ -68,7 +68,7 @@ describe('a real optimizer', () => {
 
   it('is tested by pytest as the guide says', () => {
     const folder = emptyFolder();
-    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/guide.md'))!;
+    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/how-to/test-suites.md'))!;
     writeText(folder, name, text);
     writeText(folder, 'boundlab', `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`);
     chmodSync(join(folder, 'boundlab'), 0o755);
@@ -115,7 +115,7 @@ describe('a real training step', () => {
     const folder = emptyFolder();
     const [, loop, args, said] =
       /^```python\n(import torch[^`]*)```\n\n```text\n\$ boundlab optimizer (.*)\n([^`]*)```/m.exec(
-        page('docs/guide.md'),
+        page('docs/how-to/test-a-training-loop.md'),
       )!;
     writeText(folder, 'mine.py', loop);
     const { stdout } = await boundlab(

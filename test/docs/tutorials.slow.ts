@@ -1,15 +1,15 @@
-import { readFileSync } from 'node:fs';
+/** Checks the theorem files that the tutorials and how-to guides show. */
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../src/testing/verdict.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.js';
+import { exampleFiles } from './pages.js';
 
-const guide = readFileSync(new URL('../../docs/guide.md', import.meta.url), 'utf8');
-const all = [...guide.matchAll(/^```ts (\S+)\n([\s\S]*?)^```$/gm)].map(([, name, text]) => ({ name, text }));
+const all = exampleFiles('ts');
 const isQuestion = ({ text }: { text: string }): boolean => text.includes("<= ?'");
 const blocks = all.filter((block) => !isQuestion(block));
 
-describe('docs/guide.md', () => {
-  it('has only examples that check as they stand, with every wrong variant refuted', async () => {
+describe('the tutorials and how-to guides', () => {
+  it('show only theorems that hold, with every mutant killed', async () => {
     const folder = emptyFolder();
     const paths = blocks.map(({ name, text }) => writeText(folder, name, text));
     expect(paths.length).toBeGreaterThan(8);
@@ -26,11 +26,11 @@ describe('docs/guide.md', () => {
     expect(ended).toMatchObject({ status: 0, stderr: '' });
   }, 400_000);
 
-  it.each(all.filter(isQuestion))('answers the question of $name as it says', async ({ name, text }) => {
+  it.each(all.filter(isQuestion))('show the answer to $name', async ({ name, text }) => {
     const folder = emptyFolder();
     const path = writeText(folder, name, text);
     const { stdout } = await boundlab(['ask', path, '--quiet', '--no-proof'], folder);
-    const [, answers] = new RegExp(`^\`\`\`text ${name}\\n([\\s\\S]*?)^\`\`\`$`, 'm').exec(guide)!;
+    const answers = exampleFiles('text').find((block) => block.name === name)!.text;
     expect(stdout.split('\n')).toEqual(expect.arrayContaining(answers.trim().split('\n')));
   });
 });

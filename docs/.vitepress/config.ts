@@ -1,0 +1,97 @@
+/** Configures the documentation site that `npm run docs` builds. */
+import { type DefaultTheme, defineConfig } from 'vitepress';
+import { math, repositoryLinks } from './markdown.js';
+
+/** Turns `{ path: title }` into a section of the sidebar. */
+const section = (text: string, pages: Record<string, string>): DefaultTheme.SidebarItem => ({
+  text,
+  collapsed: false,
+  items: Object.entries(pages).map(([path, title]) => ({ text: title, link: `/${path}` })),
+});
+
+export default defineConfig({
+  title: 'boundlab',
+  description: 'Test, solve and prove convergence theorems of optimization',
+  markdown: {
+    // Braces in formulas, as in x_{k+1}, are not HTML attributes.
+    attrs: { disable: true },
+    config: (markdown) => markdown.use(math).use(repositoryLinks),
+  },
+  themeConfig: {
+    search: { provider: 'local' },
+    nav: [
+      { text: 'Tutorials', link: '/tutorials/first-counterexample', activeMatch: '/tutorials/' },
+      { text: 'How-to guides', link: '/how-to/replay-a-counterexample', activeMatch: '/how-to/' },
+      { text: 'Reference', link: '/reference/theorem-fields', activeMatch: '/reference/' },
+      { text: 'Explanation', link: '/explanation/verdicts', activeMatch: '/explanation/' },
+    ],
+    sidebar: [
+      section('Tutorials', {
+        'tutorials/first-counterexample': 'Find your first counterexample',
+        'tutorials/write-a-theorem': 'Write, test and prove a bound',
+        'tutorials/sgd': 'A bound in expectation for SGD',
+        'tutorials/infer-a-bound': 'Infer a rate and a step size',
+        'tutorials/case-studies': 'Case studies',
+      }),
+      section('How to: work with results', {
+        'how-to/replay-a-counterexample': 'Replay a counterexample',
+        'how-to/resolve-inconclusive': 'Resolve an inconclusive verdict',
+        'how-to/write-a-proof': 'Add a proof',
+        'how-to/export-a-proof': 'Export and verify a proof',
+      }),
+      section('How to: state claims', {
+        'how-to/lyapunov-inequalities': 'Compare consecutive iterations',
+        'how-to/step-size-schedules': 'Use a step-size schedule',
+        'how-to/specific-function': 'Use a specific function',
+        'how-to/asymptotic-claims': 'State an asymptotic claim',
+        'how-to/vectors-and-matrices': 'Test a matrix inequality',
+        'how-to/custom-experiment': 'Test a custom experiment',
+      }),
+      section('How to: extend boundlab', {
+        'how-to/define-a-method': 'Define a method',
+        'how-to/define-a-measure': 'Define a measure',
+        'how-to/define-an-assumption': 'Define an assumption',
+        'how-to/define-a-scenario': 'Define a scenario',
+        'how-to/define-an-oracle': 'Define an oracle',
+        'how-to/add-to-the-handbook': 'Add to the handbook',
+      }),
+      section('How to: test training code', {
+        'how-to/test-an-optimizer': 'Test an optimizer',
+        'how-to/test-a-training-loop': 'Test a training loop',
+        'how-to/external-method': 'Check a theorem on external code',
+        'how-to/evaluate-a-schedule': 'Evaluate a schedule',
+      }),
+      section('How to: integrate', {
+        'how-to/test-suites': 'Vitest, fast-check and pytest',
+        'how-to/continuous-integration': 'Continuous integration',
+        'how-to/cluster': 'Slurm and Kubernetes',
+        'how-to/ai-assistant': 'AI assistants',
+        'how-to/python': 'Python',
+      }),
+      section('Reference', {
+        'reference/theorem-fields': 'Theorem fields',
+        'reference/formulas': 'Formula language',
+        'reference/questions': 'Questions with ?',
+        'reference/builtins': 'Built-in names',
+        'reference/cli': 'Commands',
+        'reference/exit-status': 'Exit status and errors',
+        'reference/glossary': 'Glossary',
+      }),
+      section('Explanation', {
+        'explanation/verdicts': 'What a verdict guarantees',
+        'explanation/stages': 'The stages of a check',
+        'explanation/statistics': 'Statistics and rounding',
+        'explanation/performance-estimation': 'Performance estimation',
+        'explanation/certificates': 'Certificates',
+        proofs: 'Lyapunov proofs and Lean',
+        'explanation/from-pepit': 'For PEPit and PESTO users',
+      }),
+      section('Results', {
+        sharper: 'Bounds that can be improved',
+        derivations: 'Derivations',
+        reasons: 'Proof ideas',
+        'real-optimizers': 'Library optimizers',
+      }),
+    ],
+  },
+});

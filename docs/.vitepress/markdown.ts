@@ -1,0 +1,42 @@
+/** Markdown plugins of the documentation site: mathematics, and links to files of the repository. */
+import { dirname, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import katex from 'katex';
+import type { MarkdownRenderer } from 'vitepress';
+
+const DOCS = fileURLToPath(new URL('..', import.meta.url));
+const FORMULA = /^(\$\$?)([^\s$](?:[^$]*[^\s$])?)\1/;
+
+/** Typesets `$inline$` and `$$displayed$$` formulas with KaTeX. Invalid LaTeX fails the build. */
+export function math(markdown: MarkdownRenderer): void {
+  markdown.inline.ruler.after('escape', 'math', (state, silent) => {
+    const match = state.src[state.pos] === '$' && FORMULA.exec(state.src.slice(state.pos, state.posMax));
+    if (!match) return false;
+    if (!silent) Object.assign(state.push('math', '', 0), { markup: match[1], content: match[2] });
+    state.pos += match[0].length;
+    return true;
+  });
+  markdown.renderer.rules.math = (tokens, index) => {
+    const { content, markup } = tokens[index];
+    const html = katex.renderToString(content, { displayMode: markup === '$$', strict: false });
+    // As one string, the markup is not compiled by Vue, which is slow for thousands of formulas.
+    return `<span v-html="${markdown.utils.escapeHtml(JSON.stringify(html))}"></span>`;
+  };
+}
+
+/** Renders links that leave docs/ as text, because the site does not contain their targets. */
+export function repositoryLinks(markdown: MarkdownRenderer): void {
+  markdown.core.ruler.push('repository-links', ({ tokens, env }) => {
+    for (const { children } of tokens)
+      children?.forEach((token, index) => {
+        const href = token.type === 'link_open' ? token.attrGet('href') : null;
+        if (!href?.startsWith('../')) return;
+        const target = resolve(dirname(env.path), href);
+        if (target.startsWith(DOCS)) return;
+        const close = children.slice(index).find(({ type }) => type === 'link_close')!;
+        const title = `${relative(resolve(DOCS, '..'), target)} in the repository`;
+        Object.assign(token, { type: 'span_open', tag: 'span', attrs: [['title', title]] });
+        Object.assign(close, { type: 'span_close', tag: 'span' });
+      });
+  });
+}

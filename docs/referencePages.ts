@@ -1,0 +1,49 @@
+/** Generates the reference of commands and built-in names from the built program, for the documentation site. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
+const OUTPUT = new URL('.vitepress/generated/', import.meta.url);
+
+/** A line of `boundlab builtins --json`. */
+interface Builtin {
+  readonly kind: string;
+  readonly word: string;
+  readonly means: string;
+  readonly unit?: string;
+}
+
+const boundlab = (...args: string[]): string => execFileSync(process.execPath, [MAIN, ...args], { encoding: 'utf8' });
+
+/** Returns a section with the help of a command, followed by those of its subcommands. */
+function helpSections(command: readonly string[]): string[] {
+  const help = boundlab(...command, '--help').trim();
+  const subcommands = /^Commands:\n((?: .*\n?)*)/m.exec(help)?.[1].match(/(?<=^ {2})[a-z-]+/gm) ?? [];
+  return [
+    `## ${command.join(' ') || 'Overview'}\n\n\`\`\`text\n${help}\n\`\`\``,
+    ...subcommands.filter((name) => name !== 'help').flatMap((name) => helpSections([...command, name])),
+  ];
+}
+
+function builtinRow({ word, means, unit }: Builtin): string {
+  const description = `${means}${unit ? ` [${unit}]` : ''}`.replace(/[\\`*_|<>[\]$]/g, '\\$&');
+  return `| \`${word.replaceAll('|', '\\|')}\` | ${description} |`;
+}
+
+function builtinSections(): string[] {
+  const lines = boundlab('builtins', '--json').trim().split('\n');
+  const builtins = lines.map((line): Builtin => JSON.parse(line));
+  return [...new Set(builtins.map(({ kind }) => kind))].map((kind) =>
+    [
+      `## ${kind[0].toUpperCase()}${kind.slice(1)}\n`,
+      '| Name | Description |',
+      '| --- | --- |',
+      ...builtins.filter((builtin) => builtin.kind === kind).map(builtinRow),
+    ].join('\n'),
+  );
+}
+
+mkdirSync(OUTPUT, { recursive: true });
+writeFileSync(new URL('cli.md', OUTPUT), `${helpSections([]).join('\n\n')}\n`);
+writeFileSync(new URL('builtins.md', OUTPUT), `${builtinSections().join('\n\n')}\n`);

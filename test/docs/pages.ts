@@ -1,0 +1,21 @@
+/** Reads the documentation, for the tests that execute its examples. */
+import { readdirSync, readFileSync } from 'node:fs';
+
+export const ROOT = new URL('../../', import.meta.url);
+
+/** Reads a file, given its path from the root of the repository. */
+export const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
+
+/** The paths of the pages of the documentation site. */
+export const SITE_PAGES = readdirSync(new URL('docs', ROOT), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.md') && !name.startsWith('.'))
+  .map((name) => `docs/${name}`)
+  .sort();
+
+/** Returns the code blocks of the tutorials and how-to guides that have this language and a file name. */
+export const exampleFiles = (language: string): { name: string; text: string }[] =>
+  SITE_PAGES.filter((path) => /^docs\/(tutorials|how-to)\//.test(path)).flatMap((path) =>
+    [...read(path).matchAll(/^```(\w+) (\S+)\n([\s\S]*?)^```$/gm)]
+      .filter((match) => match[1] === language)
+      .map(([, , name, text]) => ({ name, text })),
+  );
