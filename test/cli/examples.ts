@@ -34,11 +34,7 @@ const placed = (line: string): string => {
 const commands = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
 const isCommand = (text: string): boolean => commands.some((name) => `${text} `.startsWith(`${name} `));
 const runnable = (texts: readonly string[]): string[] => [
-  ...new Set(
-    texts
-      .map(placed)
-      .filter((text) => isCommand(text) && !WHOLE.test(text) && !FAULTY.test(text)),
-  ),
+  ...new Set(texts.map(placed).filter((text) => isCommand(text) && !WHOLE.test(text) && !FAULTY.test(text))),
 ];
 
 /** Terminal sessions have a test of their own, which also compares their output. */
@@ -50,7 +46,9 @@ export const WRITTEN = runnable(
   // In blocks, with the way a clone calls it, and between words; there a name alone speaks of the command.
   PAGES.map(withoutSessions).flatMap((page) => [
     ...[...page.matchAll(/^(?:\$ )?(?:npm run -s )?boundlab (?:-- )?([^#\n]+)/gm)].map(([, text]) => text.trim()),
-    ...[...page.matchAll(/`(?:boundlab )?([a-z-]+ [^`\n]+)`/g)].map(([, text]) => text).filter((text) => !commands.includes(text)),
+    ...[...page.matchAll(/`(?:boundlab )?([a-z-]+ [^`\n]+)`/g)]
+      .map(([, text]) => text)
+      .filter((text) => !commands.includes(text)),
   ]),
 );
 

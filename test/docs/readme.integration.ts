@@ -9,14 +9,10 @@ const readme = read('README.md');
 const blocks = [readme, ...SITE_PAGES.map(read)].flatMap((page) =>
   [...page.matchAll(/^```console\n([\s\S]*?)^```$/gm)].map(([, block]) => block),
 );
-const sessions = [...new Set(blocks.flatMap((block) =>
-  block
-    .split(/^\$ boundlab /m)
-    .slice(1)))]
-    .map((session) => {
-      const [command, ...output] = session.split('\n');
-      return { command, output: output.filter((line) => !['', '...'].includes(line.trim())) };
-    });
+const sessions = [...new Set(blocks.flatMap((block) => block.split(/^\$ boundlab /m).slice(1)))].map((session) => {
+  const [command, ...output] = session.split('\n');
+  return { command, output: output.filter((line) => !['', '...'].includes(line.trim())) };
+});
 
 it('finds a counterexample in its first example', () => {
   expect(sessions[0].output[0]).toMatch(/^VIOLATED/);

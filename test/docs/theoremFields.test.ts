@@ -4,7 +4,9 @@ import { PROOF_FIELDS, THEOREM_FIELDS } from '../../src/language/check/theoremSp
 import { read } from './pages.js';
 
 it('documents every field of a theorem and of its proof', () => {
-  const firstCells = read('docs/reference/theorem-fields.md').match(/^\| [^|]*/gm)!.join('');
+  const firstCells = read('docs/reference/theorem-fields.md')
+    .match(/^\| [^|]*/gm)!
+    .join('');
   const fields = Object.keys({ ...THEOREM_FIELDS, ...PROOF_FIELDS });
   expect(fields.filter((field) => !firstCells.includes(`\`${field}\``))).toEqual([]);
 });

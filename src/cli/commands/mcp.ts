@@ -12,7 +12,9 @@ interface Options {
 export async function mcp(_: string[], { timeout: seconds, memory }: Options): Promise<number> {
   const server = mcpServer(BOUNDLAB_VERSION, { seconds, megabytes: memory });
   if (process.stdin.isTTY)
-    process.stderr.write('This MCP server is meant to be started by an AI assistant (docs/how-to/ai-assistant.md). Press Ctrl-C to stop it.\n');
+    process.stderr.write(
+      'This MCP server is meant to be started by an AI assistant (docs/how-to/ai-assistant.md). Press Ctrl-C to stop it.\n',
+    );
   const closed = new Promise<void>((resolve) => process.stdin.once('close', resolve).once('end', resolve));
   await server.connect(new StdioServerTransport());
   await closed;
