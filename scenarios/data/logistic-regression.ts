@@ -18,14 +18,19 @@ export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
   satisfies:
     'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer',
-  instance: record(
-    {
-      dataset: choice(...DATASETS),
-      samples: integer(40, 150),
-      start: list('d', real(-2, 2)),
-      away: positive(0.01, 1),
-    },
-    { d: [2, 3] },
+  // The search also tests twice the largest dimension, which some data sets do not have.
+  instance: filter(
+    record(
+      {
+        dataset: choice(...DATASETS),
+        samples: integer(40, 150),
+        start: list('d', real(-2, 2)),
+        away: positive(0.01, 1),
+      },
+      { d: [2, 3] },
+    ),
+    'no more coordinates than the data set has columns',
+    ({ dataset, start }) => start.length <= columnsOf(dataset, 'classification'),
   ),
   build: ({ dataset, samples, start, away }) => started(fittedLogistic(dataset, samples, start.length, 0), start, away),
 });

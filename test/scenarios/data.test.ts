@@ -238,3 +238,8 @@ function expectConstants(problem: Problem): void {
   const variance = squares.reduce((sum, s) => sum + s / squares.length, 0);
   expect(variance / facts['variance-at-minimizer'][0]).toBeCloseTo(1, 12);
 }
+
+it('rejects a logistic regression with more coordinates than the data set has columns', () => {
+  const instance = { dataset: 'iris', samples: 150, start: [1, 1, 1, 1, 1, 1], away: 1 };
+  expect(() => logisticRegression.instance.check(instance, 'instance', {}, true)).toThrow(/no more coordinates/);
+});
