@@ -126,7 +126,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
 
 const withoutProof = (found: Answer, letter: string): Answer => ({
   ...found,
-  unproved: `proofs do not know ${letter.startsWith('‹') ? spoken(letter) : `the letter ${letter}`}`,
+  unproved: `proofs do not know ${letter.startsWith('‹') ? spoken(letter) : `the symbol ${letter}`}`,
 });
 
 /** The theorem with the found bound, and parameters where it was asked. */

@@ -105,7 +105,7 @@ export function* meaningsOf(question: Question, places: AskedPlaces): Generator<
     yield [far, { ...kink, isOpaque: true }];
   }
   if (!places.sizes.includes(VARIANCE)) return;
-  const quiet = own(['u', 'U'], `${symbol} on the parabola of curvature L without noise`, (at, k) =>
+  const quiet = own(['u', 'U'], `${symbol} on the quadratic with curvature L without noise`, (at, k) =>
     end(started(at.L, at), at, k, measured),
   );
   const noisy = own(['v', 'V'], 'what noise of variance 1 adds to it in expectation', (at, k) =>
