@@ -1,6 +1,6 @@
 /** Configures the documentation site that `npm run docs` builds. */
 import { type DefaultTheme, defineConfig } from 'vitepress';
-import { math, repositoryLinks } from './markdown.js';
+import { literalAsterisks, math, repositoryLinks } from './markdown.js';
 
 /** Turns `{ path: title }` into a section of the sidebar. */
 const section = (text: string, pages: Record<string, string>): DefaultTheme.SidebarItem => ({
@@ -15,7 +15,7 @@ export default defineConfig({
   markdown: {
     // Braces in formulas, as in x_{k+1}, are not HTML attributes.
     attrs: { disable: true },
-    config: (markdown) => markdown.use(math).use(repositoryLinks),
+    config: (markdown) => markdown.use(math).use(literalAsterisks).use(repositoryLinks),
   },
   themeConfig: {
     search: { provider: 'local' },
@@ -85,6 +85,7 @@ export default defineConfig({
         'explanation/certificates': 'Certificates',
         proofs: 'Lyapunov proofs and Lean',
         'explanation/from-pepit': 'For PEPit and PESTO users',
+        architecture: 'Architecture',
       }),
       section('Results', {
         sharper: 'Bounds that can be improved',

@@ -24,6 +24,13 @@ export function math(markdown: MarkdownRenderer): void {
   };
 }
 
+/** Keeps single asterisks, which are products or x* in these pages. Emphasis is written with underscores. */
+export function literalAsterisks(markdown: MarkdownRenderer): void {
+  for (const rule of ['em_open', 'em_close'])
+    markdown.renderer.rules[rule] = (tokens, index, options, _, renderer) =>
+      tokens[index].markup === '*' ? '*' : renderer.renderToken(tokens, index, options);
+}
+
 /** Renders links that leave docs/ as text, because the site does not contain their targets. */
 export function repositoryLinks(markdown: MarkdownRenderer): void {
   markdown.core.ruler.push('repository-links', ({ tokens, env }) => {

@@ -13,6 +13,8 @@ export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 
 /** These judge the whole handbook, which other tests do. */
 const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
+/** test/docs/tutorials.slow.ts checks this file. */
+const TUTORIAL = 'check ./linear-rate.ts';
 /** A training step that is wrong, and needs PyTorch: test/diagnostics/optimizers/real.ts runs it. */
 const FAULTY = /^optimizer "mine\.training/;
 /** What stands for something of the reader's. */
@@ -34,7 +36,9 @@ const placed = (line: string): string => {
 const commands = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
 const isCommand = (text: string): boolean => commands.some((name) => `${text} `.startsWith(`${name} `));
 const runnable = (texts: readonly string[]): string[] => [
-  ...new Set(texts.map(placed).filter((text) => isCommand(text) && !WHOLE.test(text) && !FAULTY.test(text))),
+  ...new Set(
+    texts.map(placed).filter((text) => isCommand(text) && text !== TUTORIAL && !WHOLE.test(text) && !FAULTY.test(text)),
+  ),
 ];
 
 /** Terminal sessions have a test of their own, which also compares their output. */
