@@ -37,6 +37,19 @@ const layerOrder = (later, from, allowed = []) =>
     pathNot: oneOf(allowed),
   });
 
+/** Entry points that only re-export a catalogue. */
+const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
+
+/** Front-end files that still call an engine directly. Move their logic to src/api, and do not add to this list. */
+const NOT_YET_THROUGH_API = [
+  'index.ts',
+  'cli/commands/(ask|check|prove|rate|verify|worstCase).ts',
+  'cli/(lean|proveAll|proving|verifyProof).ts',
+  'cli/mcp/.*',
+  'web/app/schedule/(rates.ts|SchedulePage.tsx)',
+  'web/app/theorem/Folds.tsx',
+];
+
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
@@ -47,6 +60,21 @@ module.exports = {
     ),
     ...Object.entries(EXCEPTIONS).map(([file, allowed]) =>
       layerOrder(after(file.split('/')[0]), { path: oneOf([file]) }, allowed),
+    ),
+    forbid(
+      'front-ends-use-the-api',
+      'The command line, the page and the entry points import code only from api and common. Types may come from anywhere.',
+      {
+        path: '^src/(cli|web)/|^src/[^/]+$',
+        pathNot: oneOf([...CATALOGUES.map((name) => `${name}.ts`), ...NOT_YET_THROUGH_API]),
+      },
+      { path: `${folders(before('api').slice(1))}|^(theorems|scenarios)/`, dependencyTypesNot: ['type-only'] },
+    ),
+    forbid(
+      'entry-points-use-no-front-end',
+      'An entry point of the library does not depend on the command line or the page.',
+      { path: '^src/[^/]+$' },
+      { path: folders(after('api')) },
     ),
     forbid(
       'engines-receive-the-handbook',
@@ -108,9 +136,11 @@ module.exports = {
     forbid(
       'catalog-loads-no-theorem',
       'Listing and searching start at once, because they read an index that the build wrote.',
-      { path: '^src/cli/(commands/list|names|handbook)[.]ts$|^src/api/catalog/(?!findables|claims|rarityScore)' },
       {
-        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/(handbook|catalog/findables)[.]ts$|^src/cli/(listEntry|loadTheoremFiles)[.]ts$|^(theorems|scenarios)/`,
+        path: '^src/cli/(commands/list|names|handbook)[.]ts$|^src/api/list[.]ts$|^src/api/catalog/(?!findables|claims|rarityScore|listEntry|buildIndex)',
+      },
+      {
+        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/(handbook|catalog/(findables|listEntry))[.]ts$|^src/cli/loadTheoremFiles[.]ts$|^(theorems|scenarios)/`,
         dependencyTypesNot: ['type-only', 'dynamic-import'],
       },
     ),
@@ -120,7 +150,7 @@ module.exports = {
       {
         path: '^(src|theorems|scenarios)/',
         pathNot:
-          '^src/(cli|build)/|^src/diagnostics/optimizers/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
+          '^src/(cli|build|api/node)/|^src/diagnostics/optimizers/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
       { dependencyTypes: ['core'] },
     ),

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { OPTIMIZE_LATE } from './src/cli/jitFlags.js';
+import { OPTIMIZE_LATE } from './src/api/node/jitFlags.js';
 
 /** Tests that change or measure the state of their process, and so need one of their own. */
 const ISOLATED_UNIT = ['test/notebook.test.ts', 'test/numerics/arena.test.ts'];

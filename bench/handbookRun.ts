@@ -1,5 +1,5 @@
 import { engines } from '../src/api/engines.js';
-import { optimizeLate } from '../src/cli/jitFlags.js';
+import { optimizeLate } from '../src/api/node/jitFlags.js';
 import { check } from '../src/testing/check.js';
 import { library } from '../test/support/library.js';
 

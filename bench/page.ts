@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { startChromium } from '../src/cli/browser.js';
+import { startChromium } from '../src/api/node/browser.js';
 import { table } from './table.js';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));

@@ -1,5 +1,5 @@
 /** Our side of bench/worstCase.ts, bundled as the package is: `program ROW ...` prints what each row takes, one after the other. */
-import { optimizeLate } from '../src/cli/jitFlags.js';
+import { optimizeLate } from '../src/api/node/jitFlags.js';
 import { answer } from '../src/pep/worstCase.js';
 import { isCertified, statedExample } from '../test/pep/examples/example.js';
 import { FAMILIES } from '../test/pep/examples/index.js';

@@ -1,6 +1,6 @@
+import { changeLines, smallestText } from '../src/api/format/optimizer.js';
 import type { OptimizerRecording, OptimizerVerdict } from '../src/diagnostics/optimizers/examine.js';
 import { OPTIMIZERS } from '../src/diagnostics/optimizers/optimizers.js';
-import { changeLines, smallestText } from '../src/diagnostics/optimizers/page.js';
 
 const LIBRARIES: Readonly<Record<string, string>> = { torch: 'PyTorch', optax: 'Optax', timm: 'timm' };
 
@@ -36,9 +36,15 @@ print(x)
 export function optimizersPage(recordings: readonly OptimizerRecording[], all: readonly OptimizerVerdict[]): string {
   const is = (wanted: (verdict: OptimizerVerdict) => boolean): OptimizerVerdict[] => all.filter(wanted);
   const same = is(({ verdict }) => verdict === 'same');
-  const others = is(({ verdict, changes, is, as }) => verdict === 'differs' && changes.length === 0 && is !== as);
+  const others = is(
+    ({ verdict, changes, identifiedAs: is, expectedOptimizer: as }) =>
+      verdict === 'differs' && changes.length === 0 && is !== as,
+  );
   const changed = is(({ changes }) => changes.length > 0);
-  const open = is(({ verdict, changes, is, as }) => verdict === 'differs' && changes.length === 0 && is === as);
+  const open = is(
+    ({ verdict, changes, identifiedAs: is, expectedOptimizer: as }) =>
+      verdict === 'differs' && changes.length === 0 && is === as,
+  );
   const ownSettings = same.filter(({ own }) => own.length > 0);
   const rows = [
     ['the steps of the paper', same.length],
@@ -61,17 +67,26 @@ export function optimizersPage(recordings: readonly OptimizerRecording[], all: r
     '## Another form of the method',
     table(
       ['optimizer', 'named after', 'makes the steps of', 'seen'],
-      others.map((one) => [code(one.optimizer), titleOf(one.as!), one.title!, seen(one, titleOf(one.as!))]),
+      others.map((one) => [
+        code(one.optimizer),
+        titleOf(one.expectedOptimizer!),
+        one.title!,
+        seen(one, titleOf(one.expectedOptimizer!)),
+      ]),
     ),
     '## Not explained',
     table(
       ['optimizer', 'held against', 'seen'],
-      open.map((one) => [code(one.optimizer), titleOf(one.as!), seen(one, titleOf(one.as!))]),
+      open.map((one) => [
+        code(one.optimizer),
+        titleOf(one.expectedOptimizer!),
+        seen(one, titleOf(one.expectedOptimizer!)),
+      ]),
     ),
     '## The steps of the paper',
     table(
       ['optimizer', 'is', 'besides'],
-      same.map((one) => [code(one.optimizer), one.title!, [...ownText(one), ...one.complaints].join('; ')]),
+      same.map((one) => [code(one.optimizer), one.title!, [...ownText(one), ...one.diagnostics].join('; ')]),
     ),
     REPEAT,
   ].join('\n\n')}\n`;
@@ -80,7 +95,7 @@ export function optimizersPage(recordings: readonly OptimizerRecording[], all: r
 const code = (text: string): string => `\`${text}\``;
 const titleOf = (id: string): string => OPTIMIZERS[id].title;
 /** What its smallest run shows, as a sentence. */
-const seen = ({ smallest }: OptimizerVerdict, title: string): string =>
+const seen = ({ counterexample: smallest }: OptimizerVerdict, title: string): string =>
   smallest ? `F${smallestText(smallest, title).slice(1)}.` : 'Runs of four steps are the same.';
 
 function versions(recordings: readonly OptimizerRecording[]): string {
@@ -89,14 +104,14 @@ function versions(recordings: readonly OptimizerRecording[]): string {
   return named.join(', ').replace(/, ([^,]*)$/, ' and $1');
 }
 
-const ownText = ({ own, settings, is }: OptimizerVerdict): string[] =>
+const ownText = ({ own, settings, identifiedAs: is }: OptimizerVerdict): string[] =>
   own.map((name) => `${name} = ${settings[name]}, usually ${OPTIMIZERS[is!].settings[name]}`);
 
 /** Optimizers of several libraries may differ in the same way. */
 function alike(all: readonly OptimizerVerdict[]): OptimizerVerdict[][] {
   const groups = new Map<string, OptimizerVerdict[]>();
   for (const one of all) {
-    const key = JSON.stringify([one.is, one.changes]);
+    const key = JSON.stringify([one.identifiedAs, one.changes]);
     groups.set(key, [...(groups.get(key) ?? []), one]);
   }
   return [...groups.values()];
@@ -113,7 +128,7 @@ function section(group: readonly OptimizerVerdict[]): string {
 }
 
 /** What numbers are that no paper has. */
-const added = ({ settings, is }: OptimizerVerdict): string[] =>
+const added = ({ settings, identifiedAs: is }: OptimizerVerdict): string[] =>
   Object.entries(settings)
     .filter(([name]) => !(name in OPTIMIZERS[is!].settings))
     .map(([name, value]) => `Here ${name} = ${value}.`);

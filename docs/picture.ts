@@ -4,9 +4,11 @@
  */
 import { writeFileSync } from 'node:fs';
 import { type Figure, scanFigure, seriesFigure, type ThemeName, themeOf } from '../src/api/format/plots/index.js';
-import { library, scan, series, worstCase } from '../src/api/handbook.js';
+import { library, worstCase } from '../src/api/handbook.js';
+import { openStudio } from '../src/api/node/image.js';
+import { scan } from '../src/api/scan.js';
 import type { Series } from '../src/api/series.js';
-import { openStudio } from '../src/cli/image.js';
+import { series } from '../src/api/series.js';
 import { subject } from '../src/simulation/experiment.js';
 import { drawTrial, settings } from '../src/simulation/generateTestCase.js';
 import { theorems } from '../theorems/index.generated.js';
@@ -22,7 +24,7 @@ function manyRuns(): Series {
   const about = subject(ID, theorems[ID], library);
   const all = settings(about)
     .flatMap((setting) => Array.from({ length: EACH }, (_, i) => drawTrial(about, setting, 7, i, [STEPS, STEPS])))
-    .map(({ instance }) => series(ID, { instance, params: { h: 1, T: STEPS } }))
+    .map(({ instance }) => series(ID, { instance, set: { h: 1, T: STEPS } }))
     .filter(({ constants }) => constants.D > 0);
   const [first] = all;
   const scaled = ({ constants: { L, D } }: Series, values: readonly number[]) =>

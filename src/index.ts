@@ -1,10 +1,13 @@
 /** `boundlab`: the functions that define theorems, one function for each use case, and the errors. */
+
+export { type CheckOptions, check } from './api/check.js';
 export * from './api/definers.js';
 export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './api/format/explain.js';
-export { check, library, replay, run, scan, series, type UserDefinitions, worstCase } from './api/handbook.js';
-export type { RunOptions, RunTable } from './api/run.js';
-export type { Scan, ScanAxis, ScanOptions } from './api/scan.js';
-export type { Series, SeriesOptions } from './api/series.js';
+export { library, type UserDefinitions, worstCase } from './api/handbook.js';
+export { type Replay, type ReplayOptions, replay } from './api/replay.js';
+export { type RunOptions, type RunTable, run } from './api/run.js';
+export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
+export { type Series, type SeriesOptions, series } from './api/series.js';
 export {
   type Answer,
   type AnswerOptions,
@@ -38,6 +41,4 @@ export type { Compressor, Network, Noise, Objective, Problem } from './problems/
 export type { Level } from './simulation/effort.js';
 export type { Library } from './simulation/registry.js';
 export type { Claim, Observation, ObserveContext, Quantifier, TestCase, Theorem } from './simulation/theorem.js';
-export type { CheckOptions } from './testing/check.js';
-export type { Replay, ReplayOptions } from './testing/replay.js';
 export type { Counterexample, Verdict } from './testing/verdict.js';

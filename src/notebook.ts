@@ -3,10 +3,10 @@
  */
 
 import type { Figure } from './api/format/plots/figure.js';
+import { BrowserError } from './api/node/browser.js';
+import { openStudio, type Studio } from './api/node/image.js';
+import { optimizeLate } from './api/node/jitFlags.js';
 import { escaped } from './api/report/escaped.js';
-import { openStudio, type Studio } from './cli/image.js';
-import { optimizeLate } from './cli/jitFlags.js';
-import { FileError } from './cli/usage.js';
 import { BoundlabError } from './common/errors.js';
 
 // The kernel is a process of its own.
@@ -114,7 +114,7 @@ async function studioOrAdvice(): Promise<Studio | string> {
     return await opened;
   } catch (error) {
     opened = undefined;
-    if (error instanceof FileError) return error.message;
+    if (error instanceof BrowserError) return error.message;
     throw error;
   }
 }

@@ -21,23 +21,23 @@ describe('the matchers', () => {
     await expect('gd/convex-last-iterate-exact').toBeTight(0.99);
     await expect('momentum/heavy-ball-counterexample').toBeViolated();
     await expect(tooSmall).toBeViolated();
-    await expect(loose).not.toBeExact({ isNew: false });
-    await expect(tooSmall).not.toHold({ isNew: false });
+    await expect(loose).not.toBeExact({ quick: true });
+    await expect(tooSmall).not.toHold({ quick: true });
   });
 
   it('pass a true claim that declares no mutant', async () => {
-    await expect(theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' })).toHold({ isNew: false });
+    await expect(theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' })).toHold({ quick: true });
   });
 
   it('fail with the paragraph of the command line, and a command that reproduces it', async () => {
-    const failure = expect(tooSmall).toHold({ file: './mine.ts', isNew: false });
+    const failure = expect(tooSmall).toHold({ file: './mine.ts', quick: true });
     await expect(failure).rejects.toThrow(
       /^expected mine to hold\n\nVIOLATED {2}mine\n {2}claim 0 {2}gap <= .*\n\n {2}Counterexample to claim 0 at k = .*\n {2}Reproduce: {2}boundlab check \.\/mine\.ts\n/s,
     );
   });
 
   it('say where a bound that is not tight was closest to it', async () => {
-    await expect(expect(loose).toBeTight(0.999, { isNew: false })).rejects.toThrow(
+    await expect(expect(loose).toBeTight(0.999, { quick: true })).rejects.toThrow(
       /largest measured\/bound 0\.\d+, on \S+$/,
     );
   });
@@ -50,8 +50,8 @@ describe('the matchers', () => {
 
   it('tell an optimizer from others, with the line that differs', async () => {
     const program = `"${process.execPath}" "${fileURLToPath(new URL('diagnostics/optimizers/plainAdam.mjs', import.meta.url))}"`;
-    await expect({ program }).toMatchOptimizer('adam', { settings: { lr: 0.002 } });
-    await expect({ program }).not.toMatchOptimizer('adamw', { settings: { decay: 0.01 } });
+    await expect({ program }).toMatchOptimizer('adam', { set: { lr: 0.002 } });
+    await expect({ program }).not.toMatchOptimizer('adamw', { set: { decay: 0.01 } });
     await expect(expect({ program }).toMatchOptimizer('lion')).rejects.toThrow(
       /^expected steps of lion\n\n.* is not Lion, but Adam/,
     );

@@ -1,3 +1,5 @@
+/** The handbook as a library, and the resolution of a theorem that is given by its id or as an object. */
+
 import { scenarios } from '../../scenarios/index.generated.js';
 import { works } from '../../theorems/bibliography.generated.js';
 import { book } from '../../theorems/book.js';
@@ -16,15 +18,8 @@ import { subject } from '../simulation/experiment.js';
 import type { ReadingOrder } from '../simulation/readingOrder.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
-import { type CheckOptions, check as checkIn } from '../testing/check.js';
-import { type Replay, type ReplayOptions, replay as replayIn, replayInputs } from '../testing/replay.js';
-import type { Counterexample, Verdict } from '../testing/verdict.js';
 import { leaves } from './builtinRegistry.js';
-import { engines } from './engines.js';
-import { OPTION_FIELDS } from './optionFields.js';
-import { type RunOptions, type RunTable, simulate, tableOf } from './run.js';
-import { type Scan, type ScanOptions, scanOf } from './scan.js';
-import { type Series, type SeriesOptions, seriesOf } from './series.js';
+import { OPTION_FIELDS, validateOptions } from './optionFields.js';
 
 /** All leaves of the handbook, as the engine wants them. */
 export const library: Library = { ...leaves, works, book };
@@ -40,54 +35,6 @@ export interface UserDefinitions {
   readonly assumptions?: Readonly<Record<string, Assumption>>;
 }
 
-/** Judges a theorem of the handbook by its id, or one's own, on all scenarios that fit it. */
-export function check(theorem: string | Theorem, options: CheckOptions & UserDefinitions = {}): Verdict {
-  const { id, leaf, joined, called } = subjectOf(theorem, options);
-  return checkIn(id, leaf, joined, {
-    called,
-    isNew: called !== undefined,
-    ...engines,
-    ...options,
-  });
-}
-
-/**
- * Recomputes one comparison, in float64 and with 60 digits.
- *
- * @param testCase - The `counterexample` of a verdict, or an instance with its parameters.
- * @example replay(myTheorem, check(myTheorem).counterexample!)
- */
-export function replay(
-  theorem: string | Theorem,
-  testCase: (ReplayOptions | Counterexample) & UserDefinitions,
-): Replay {
-  const { file, scenarios, assumptions } = testCase ?? {};
-  const isCounterexample = (testCase as Partial<Counterexample> | undefined)?.measured !== undefined;
-  const options = isCounterexample
-    ? { ...replayInputs(testCase as Counterexample), file, scenarios, assumptions }
-    : (testCase as ReplayOptions & UserDefinitions);
-  const { id, leaf, joined } = subjectOf(theorem, options);
-  return replayIn(id, leaf, joined, options);
-}
-
-/** Simulates a theorem at one point, row by row. */
-export function run(theorem: string | Theorem, options: RunOptions & UserDefinitions = {}): RunTable {
-  const { id, leaf, joined } = subjectOf(theorem, options);
-  return tableOf(simulate(id, leaf, joined, options));
-}
-
-/** Both sides of one claim along a run, for a plot: single runs, mean or worst of them, and the bound. */
-export function series(theorem: string | Theorem, options: SeriesOptions & UserDefinitions = {}): Series {
-  const { id, leaf, joined } = subjectOf(theorem, options);
-  return seriesOf(id, leaf, joined, options);
-}
-
-/** The largest measured/bound over a grid of two symbols, such as the step size and the condition number. */
-export function scan(theorem: string | Theorem, options: ScanOptions & UserDefinitions): Scan {
-  const { id, leaf, joined } = subjectOf(theorem, options);
-  return scanOf(id, leaf, joined, options);
-}
-
 /** The exact worst case of a claim over its whole class of functions, with a function that attains it unless `valueOnly`. */
 export function worstCase(
   theorem: string | Theorem,
@@ -96,6 +43,38 @@ export function worstCase(
   const { id, leaf, joined, called } = subjectOf(theorem, question);
   const { valueOnly, accuracy, lowDimension } = question;
   return worstCaseIn(subject(id, leaf, joined), question, { construct: !valueOnly, called, accuracy, lowDimension });
+}
+
+/** A theorem that the caller has already placed in a library, as the command line does with the user's files. */
+export interface LoadedTheorem {
+  readonly id: string;
+  readonly theorem: Theorem;
+  readonly library: Library;
+  /** The arguments that select the theorem in suggested commands. */
+  readonly called: string;
+  /** Whether the theorem comes from the user rather than from the built handbook. */
+  readonly isUserTheorem: boolean;
+}
+
+/** The first argument of a use case: a handbook id such as 'gd/pl-linear', or a theorem. */
+export type TheoremInput = string | Theorem | LoadedTheorem;
+
+/**
+ * Validates the options of a use case and resolves its theorem.
+ *
+ * @param optionNames - The options that the use case accepts, besides the fields of {@link UserDefinitions}.
+ * @throws {@link DefinitionError} if the id or an option is unknown, or an option has the wrong type.
+ */
+export function resolveTheorem(
+  input: TheoremInput,
+  options: UserDefinitions,
+  optionNames: readonly string[],
+): LoadedTheorem {
+  validateOptions(options, ['file', 'scenarios', 'assumptions', ...optionNames]);
+  if (typeof input === 'object' && input !== null && 'isUserTheorem' in input) return input;
+  const { file, scenarios, assumptions } = options;
+  const { id, leaf, joined, called } = subjectOf(input, { file, scenarios, assumptions });
+  return { id, theorem: leaf, library: joined, called: called ?? id, isUserTheorem: called !== undefined };
 }
 
 /** A theorem as the engine wants it, with the leaves it may use. */

@@ -1,4 +1,16 @@
-import { type Check, calls, code, either, flag, number, record, recordOf, text } from '../common/validateFields.js';
+import { DefinitionError } from '../common/errors.js';
+import {
+  type Check,
+  calls,
+  checkFields,
+  code,
+  either,
+  flag,
+  number,
+  record,
+  recordOf,
+  text,
+} from '../common/validateFields.js';
 import { LEVELS } from '../simulation/effort.js';
 
 const whole =
@@ -9,6 +21,7 @@ const oneOf =
   (...known: readonly unknown[]): Check =>
   (value) =>
     known.includes(value) ? undefined : known.join(' or ');
+const positive: Check = (value) => (Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number > 0');
 const numbers = recordOf(number, 'a number');
 const leaves = recordOf(code, 'one of those that boundlab makes');
 const anything: Check = () => undefined;
@@ -23,10 +36,11 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   // Where it is tried
   instance: anything,
   scenario: text,
-  params: record,
+  set: numbers,
+  steps: whole(0),
   horizon: whole(0),
   symbols: numbers,
-  outside: flag,
+  ignoreAssumptions: flag,
   at: either(numbers, calls, 'an index by each letter, or a function'),
   x: record,
   y: record,
@@ -34,15 +48,20 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   seed: whole(0),
   level: oneOf(...Object.keys(LEVELS)),
   runs: whole(1),
-  falseAlarm: number,
-  isNew: flag,
+  alpha: number,
+  quick: flag,
+  budget: positive,
+  evaluations: whole(1),
+  round: whole(0),
+  before: record,
   most: number,
   faint: whole(0),
   accuracy: number,
   // What of it
   claim: whole(0),
   run: whole(0),
-  counterexample: whole(0),
+  claimIndex: whole(0),
+  ablation: whole(0),
   proof: flag,
   valueOnly: flag,
   lowDimension: flag,
@@ -55,3 +74,32 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   extremes: calls,
   now: calls,
 };
+
+/** Options of version 0.1 and their replacements. */
+const RENAMED: Readonly<Record<string, string>> = {
+  horizon: 'steps',
+  params: 'set',
+  outside: 'ignoreAssumptions',
+  falseAlarm: 'alpha',
+  isNew: 'quick',
+  claim: 'claimIndex',
+  counterexample: 'ablation',
+};
+
+/**
+ * Checks that an object has only the given options, each with a value of the right type.
+ *
+ * @throws {@link DefinitionError} otherwise; an old name gets a hint with its replacement.
+ */
+export function validateOptions(options: object, names: readonly string[]): void {
+  const old = Object.keys(options ?? {}).find((name) => !names.includes(name) && names.includes(RENAMED[name]));
+  if (old !== undefined)
+    throw new DefinitionError({
+      where: 'options',
+      expected: `fields among ${names.join(', ')}`,
+      received: `"${old}"`,
+      advice: `Did you mean "${RENAMED[old]}"?`,
+    });
+  const fields = Object.fromEntries(names.map((name) => [name, OPTION_FIELDS[name]]));
+  checkFields(options, fields, 'options', 'an object of options');
+}

@@ -1,60 +1,119 @@
+/** The use case `run`: one simulation of a theorem, as a table of both sides of each claim. */
+
+import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
 import { type ComparedRow, rowIndices } from '../simulation/comparedRows.js';
 import { claimText } from '../simulation/describe.js';
 import { floatField, subject } from '../simulation/experiment.js';
-import type { Library } from '../simulation/registry.js';
+import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
+import type { Claim, ObservedRow } from '../simulation/theorem.js';
+import { claimNumber, completedTrial } from '../simulation/userTestCase.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type RecordColumn, recordsOf } from './records.js';
+import { type Series, seriesIn } from './seriesData.js';
 import {
-  type ByRow,
-  type RunSides,
-  Simulation,
-  type SimulationOptions,
-  sampledMean,
-} from '../simulation/simulation.js';
-import type { Claim, ObservedRow, Theorem } from '../simulation/theorem.js';
-import { completedTrial, type UserPoint } from '../simulation/userTestCase.js';
+  type SamplingOptions,
+  SIMULATION_OPTIONS,
+  type TestCaseOptions,
+  toSimulationOptions,
+} from './testCaseOptions.js';
 
-export interface RunOptions extends UserPoint, SimulationOptions {}
+export interface RunOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {}
 
 export interface RunRow {
   readonly at: Readonly<Record<string, number>>;
   /** Measured symbols; means over the runs. */
   readonly measured: Readonly<Record<string, number>>;
-  /** For each claim its sides, or null where it does not speak of the row. */
+  /** For each claim its sides, or null where the claim does not apply. */
   readonly claims: readonly (RunSides | null)[];
 }
 
 /** A theorem simulated at one point. */
 export interface RunTable {
-  readonly schema: 'boundlab/run@1';
+  readonly schema: 'boundlab/run@2';
   readonly id: string;
   readonly title: string;
   readonly scenario: string;
   readonly instance: unknown;
   readonly params: Readonly<Record<string, number>>;
-  /** Why nothing is claimed here, if nothing is. */
+  /** The condition of the theorem that this test case does not meet, if there is one. */
   readonly outside?: string;
   readonly seed: number;
   readonly runs: number;
   readonly constants: Readonly<Record<string, number>>;
   /** How each claim's left side was obtained. */
-  readonly claims: readonly { readonly text: string; readonly quantifier: string; readonly how: string }[];
+  readonly claims: readonly { readonly text: string; readonly quantifier: string; readonly testMethod: string }[];
   readonly rows: readonly RunRow[];
 }
 
-/** Simulates a theorem at one point: what is given of it, and draws for the rest. */
-export function simulate(id: string, theorem: Theorem, library: Library, options: RunOptions = {}): Simulation {
-  const about = subject(id, theorem, library);
-  return new Simulation(about, completedTrial(about, options, options.seed ?? 1), options);
+/**
+ * Runs the method on one test case and returns both sides of each claim at each iteration. Nothing is tested.
+ *
+ * @param options - Parts of the test case that are missing come from a tight example, or are drawn at random.
+ * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
+ * @example
+ * run('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
+ */
+export function run(theorem: TheoremInput, options: RunOptions = {}, control?: Control): RunTable {
+  return tableOf(simulate(theorem, options, control));
 }
 
-/** A simulation as a table. */
-export function tableOf(simulation: Simulation): RunTable {
+interface RunExports {
+  /** Whether to return plot data, and for which claim (default: all that apply to the run). */
+  readonly plot?: boolean;
+  readonly claimIndex?: number;
+  /** Whether to return every iteration of every run. */
+  readonly records?: boolean;
+}
+
+/**
+ * Like {@link run}, but also returns plot data or raw records of the same simulation.
+ *
+ * @throws {@link InstanceError} if a plot is requested and no claim applies to any iteration.
+ */
+export function runWithExports(
+  theorem: TheoremInput,
+  { plot, claimIndex, records, ...options }: RunOptions & RunExports,
+  control?: Control,
+): { table: RunTable; series?: Series[]; records?: RecordColumn[] } {
+  const simulation = simulate(theorem, options, control);
+  if (claimIndex !== undefined) claimNumber(simulation.about, claimIndex);
+  return {
+    table: tableOf(simulation),
+    series: plot ? plotData(simulation, claimIndex) : undefined,
+    records: records ? recordsOf(simulation) : undefined,
+  };
+}
+
+function simulate(theorem: TheoremInput, options: RunOptions, control?: Control): Simulation {
+  const loaded = resolveTheorem(theorem, options, SIMULATION_OPTIONS);
+  reporter(control)('simulating');
+  const about = subject(loaded.id, loaded.theorem, loaded.library);
+  const given = toSimulationOptions(options);
+  return new Simulation(about, completedTrial(about, given, given.seed ?? 1), given);
+}
+
+function plotData(simulation: Simulation, claimIndex: number | undefined): Series[] {
+  const indices = claimIndex === undefined ? [...simulation.about.theorem.claims.keys()] : [claimIndex];
+  const series = indices.map((index) => seriesIn(simulation, index)).filter(({ at }) => at.length > 0);
+  if (series.length === 0)
+    throw new InstanceError({
+      where: '--plot',
+      expected: 'a claim that applies to some iteration of this run',
+      received: 'none',
+      advice: 'Try another instance, or more --steps.',
+    });
+  return series;
+}
+
+function tableOf(simulation: Simulation): RunTable {
   const { about, trial, seed, runs, scenario, outside, constants } = simulation;
   const { id, theorem } = about;
   const observed = Array.from({ length: runs }, (_, number) => simulation.observed(number));
   const columns = theorem.claims.map((claim) => columnOf(simulation, claim));
   return {
-    schema: 'boundlab/run@1',
+    schema: 'boundlab/run@2',
     id,
     title: theorem.title,
     scenario,
@@ -67,7 +126,7 @@ export function tableOf(simulation: Simulation): RunTable {
     claims: theorem.claims.map((claim, i) => ({
       text: claimText(claim),
       quantifier: claim.quantifier.kind,
-      how: columns[i].how,
+      testMethod: columns[i].how,
     })),
     rows: observed[0].rows.map((row, index) => ({
       at: rowIndices(row, floatField),

@@ -1,11 +1,20 @@
+/** The use case `scan`: the largest measured/bound over a grid of two symbols. */
+
 import { InstanceError } from '../common/errors.js';
 import { type Check, checkDefinition, number, text } from '../common/validateFields.js';
 import { claimText } from '../simulation/describe.js';
 import { type Subject, subject, type Trial } from '../simulation/experiment.js';
-import type { Library } from '../simulation/registry.js';
 import { Simulation, type SimulationOptions } from '../simulation/simulation.js';
-import type { Theorem } from '../simulation/theorem.js';
-import { claimNumber, completedTrial, type UserPoint } from '../simulation/userTestCase.js';
+import { claimNumber, completedTrial } from '../simulation/userTestCase.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { validateOptions } from './optionFields.js';
+import {
+  type SamplingOptions,
+  SIMULATION_OPTIONS,
+  type TestCaseOptions,
+  toSimulationOptions,
+} from './testCaseOptions.js';
 
 /** A range of values of one symbol. */
 export interface ScanAxis {
@@ -13,19 +22,20 @@ export interface ScanAxis {
   readonly from: number;
   readonly to: number;
   readonly points: number;
-  /** 'linear' where missing. */
+  /** Default 'linear'. */
   readonly scale?: 'linear' | 'log';
 }
 
-export interface ScanOptions extends UserPoint, SimulationOptions {
+export interface ScanOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
   readonly x: ScanAxis;
   readonly y: ScanAxis;
-  readonly claim?: number;
+  /** The index of the claim. Default 0. */
+  readonly claimIndex?: number;
   /**
-   * Where the theorem is tried at one point of the grid: one place or several, of which the worst counts. Where missing, the
-   * symbols are parameters, set on the given instance or the tight one.
+   * Returns the test cases for one grid point, of which the worst counts. By default the two symbols are parameters,
+   * which are set on the given instance or on a tight example.
    */
-  readonly at?: (values: Readonly<Record<string, number>>) => UserPoint | readonly UserPoint[];
+  readonly at?: (values: Readonly<Record<string, number>>) => TestCaseOptions | readonly TestCaseOptions[];
 }
 
 /** The largest measured/bound over a grid of two symbols, inside and outside the region of the theorem. */
@@ -37,9 +47,9 @@ export interface Scan {
   readonly text: string;
   readonly x: ScanLine;
   readonly y: ScanLine;
-  /** ratio[j][i] at x.values[i] and y.values[j]; Infinity where a run overflows, NaN where the claim speaks of no row. */
+  /** ratio[j][i] at x.values[i] and y.values[j]; Infinity where a run overflows, NaN where the claim never applies. */
   readonly ratio: readonly (readonly number[])[];
-  /** Whether the theorem speaks of the point. */
+  /** Whether the point satisfies the theorem's conditions. */
   readonly inside: readonly (readonly boolean[])[];
 }
 
@@ -49,17 +59,39 @@ export interface ScanLine {
   readonly values: readonly number[];
 }
 
-/** Simulates a theorem at each point of a grid, and keeps the largest measured/bound after the start. */
-export function scanOf(id: string, theorem: Theorem, library: Library, options: ScanOptions): Scan {
+/**
+ * Simulates a theorem at each point of a grid, including points that do not meet its conditions.
+ *
+ * @returns The largest measured/bound for k >= 1 at each point.
+ * @throws {@link InstanceError} if an axis has an empty range, or fewer than 2 or more than 1000 points.
+ * @example
+ * scan('gd/convex-last-iterate-exact', {
+ *   x: { symbol: 'h', from: 0.1, to: 2, points: 20 },
+ *   y: { symbol: 'T', from: 1, to: 10, points: 10 },
+ * });
+ */
+export function scan(input: TheoremInput, options: ScanOptions, control?: Control): Scan {
+  const { id, theorem, library } = resolveTheorem(input, options, [
+    ...SIMULATION_OPTIONS,
+    'x',
+    'y',
+    'claimIndex',
+    'at',
+  ]);
   const about = subject(id, theorem, library);
-  const { x, y, claim: number = 0, seed = 1 } = options;
+  const { x, y, claimIndex: number = 0, seed = 1 } = options;
   const claim = claimNumber(about, number);
+  const report = reporter(control);
   const [xs, ys] = [lineOf(x), lineOf(y)];
   const points = ys.values.map((second) =>
     xs.values.map((first) => {
+      report(`simulating at ${x.symbol} = ${first}, ${y.symbol} = ${second}`);
       const values = { [x.symbol]: first, [y.symbol]: second };
-      const places = options.at ? [options.at(values)].flat() : [withParameters(options, values)];
-      const trials = places.map((place) => completedTrial(about, { ...place, outside: true }, seed));
+      const testCases = options.at ? [options.at(values)].flat() : [withParameters(options, values)];
+      const trials = testCases.map((testCase) => {
+        validateOptions(testCase, SIMULATION_OPTIONS);
+        return completedTrial(about, { ...toSimulationOptions(testCase), outside: true }, seed);
+      });
       return worstOf(about, trials, number, options);
     }),
   );
@@ -76,8 +108,11 @@ export function scanOf(id: string, theorem: Theorem, library: Library, options: 
   };
 }
 
-function withParameters({ instance, scenario, params, horizon }: UserPoint, values: Record<string, number>): UserPoint {
-  return { instance, scenario, params: { ...(params as object), ...values }, horizon };
+function withParameters(
+  { instance, scenario, set, steps }: TestCaseOptions,
+  values: Record<string, number>,
+): TestCaseOptions {
+  return { instance, scenario, set: { ...set, ...values }, steps };
 }
 
 function worstOf(

@@ -32,7 +32,7 @@ const entries = {
   'cli/compiler': 'src/cli/jitFlags.ts',
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
-  'cli/handbookFile': 'src/cli/handbookFile.ts',
+  'cli/buildIndex': 'src/api/catalog/buildIndex.ts',
   'cli/worker': 'src/cli/worker.ts',
   'mcp/sandbox': 'src/cli/mcp/sandbox.ts',
 };

@@ -2,13 +2,13 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { handbookFile } from '../../dist/cli/handbookFile.js';
+import { buildIndex } from '../../dist/cli/buildIndex.js';
 import { BoundlabError } from '../../dist/index.js';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
 try {
-  writeFileSync(join(root, 'dist', 'handbook.json'), JSON.stringify(handbookFile()));
+  writeFileSync(join(root, 'dist', 'handbook.json'), JSON.stringify(buildIndex()));
 } catch (error) {
   if (!(error instanceof BoundlabError)) throw error;
   console.error(error.message);

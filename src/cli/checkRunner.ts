@@ -1,4 +1,4 @@
-import type { EffortOptions } from '../simulation/effort.js';
+import type { CheckOptions } from '../api/check.js';
 import type { Library } from '../simulation/registry.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Report } from './junit.js';
@@ -8,8 +8,7 @@ import { stderr } from './streams.js';
 import { type Worked, workThrough } from './taskRunner.js';
 
 /** What the verdicts depend on, and what they don't. */
-export interface Judging extends EffortOptions {
-  readonly known?: boolean;
+export interface Judging extends Pick<CheckOptions, 'level' | 'quick' | 'runs' | 'alpha'> {
   readonly seed: number;
   readonly workers: number;
   readonly quiet?: boolean;

@@ -32,7 +32,7 @@ export const COMMANDS: readonly CommandText[] = [
     usage: 'show <theorem>',
     description: "Print a theorem's statement, assumptions and sources",
     examples: ['show gd/pl-linear', 'show ./my-bound.ts'],
-    options: ['assume', 'range', 'claim', 'json'],
+    options: ['assume', 'range', 'claim', 'listScenarios', 'json'],
     load: async () => (await import('./commands/show.js')).show,
   },
   {

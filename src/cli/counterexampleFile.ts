@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { replayCommand } from '../api/format/explain.js';
+import { isLevel, LEVEL_NAMES } from '../api/levels.js';
+import { type ReplayInputs, savedFields } from '../api/replay.js';
 import { BoundlabError } from '../common/errors.js';
 import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
-import { LEVELS } from '../simulation/effort.js';
-import { type ReplayInputs, replayInputs } from '../testing/replay.js';
 import type { Counterexample } from '../testing/verdict.js';
 import { writeWhole } from './files.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
@@ -67,7 +67,7 @@ export function saveCounterexample(
     inline: source?.inline,
     files: [...sources].map((file) => ({ relative: relative(folder, file), absolute: resolve(file) })),
     recorded: { statement, measured, bound },
-    ...replayInputs(counterexample),
+    ...savedFields(counterexample),
   };
   try {
     writeWhole(path, `${JSON.stringify(content, null, 2)}\n`);
@@ -112,8 +112,7 @@ const FIELDS: Readonly<Record<keyof CounterexampleFile, Check>> = {
   at: recordOf(number, 'a number'),
   run: integer(0),
   seed: integer(0),
-  level: (value) =>
-    typeof value === 'string' && Object.hasOwn(LEVELS, value) ? undefined : Object.keys(LEVELS).join(' or '),
+  level: (value) => (isLevel(value) ? undefined : LEVEL_NAMES.join(' or ')),
   runs: optional(integer(1)),
   outside: optional(flag),
 };

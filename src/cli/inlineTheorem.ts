@@ -1,7 +1,7 @@
+import { builtinMethodNames, inlineTheorem } from '../api/inlineTheorem.js';
+import { shellWord } from '../common/shell.js';
 import { didYouMean } from '../common/suggestions.js';
-import { completed, methodNames, type SaidTheorem } from '../language/check/inferAssumptions.js';
-import { theorem } from '../language/check/theorem.js';
-import { shellWord } from '../testing/counterexample.js';
+import type { SaidTheorem } from '../language/check/inferAssumptions.js';
 import { stderr } from './streams.js';
 import { isCodeFile, UsageError } from './usage.js';
 import { bundleText, type InlineTheorem, type UserFile } from './userFile.js';
@@ -42,10 +42,9 @@ export async function withSaid<T extends SaidOptions>(
       received: 'none',
     });
   const method = methodAmong(args);
-  const { text, file, supposed } = completed({ assumes: assume, method, parameters, claim }, others.set);
-  theorem(text);
-  const inline = { method, assumes: text.assumes, parameters: text.parameters, claim } as InlineTheorem;
-  const said = { ...(await bundleText(PATH, file)), called: lineOf(inline), inline, inferred: supposed };
+  const { spec, source, inferred } = inlineTheorem({ assumes: assume, method, parameters, claim }, others.set);
+  const inline = { method, assumes: spec.assumes, parameters: spec.parameters, claim } as InlineTheorem;
+  const said = { ...(await bundleText(PATH, source)), called: lineOf(inline), inline, inferred };
   if (!reportsInferred) printInferred(said);
   return { args: args.map((arg) => (arg === method ? PATH : arg)), options: { ...others, said } };
 }
@@ -59,14 +58,14 @@ export function printInferred({ inferred = [] }: Pick<UserFile, 'inferred'> = {}
 function methodAmong(args: readonly string[]): string {
   const others = args.filter((arg) => !isCodeFile(arg));
   const [method] = others;
-  if (others.length === 1 && (method.includes('=') || methodNames().includes(method))) return method;
+  if (others.length === 1 && (method.includes('=') || builtinMethodNames().includes(method))) return method;
   throw new UsageError({
     where: '--claim',
     expected: "one method that it is about, such as 'x+ = x - eta*∇f(x)' or nesterov",
     received: others.length === 0 ? 'none' : others.map((arg) => `"${arg}"`).join(' and '),
     advice:
       others.length === 1
-        ? didYouMean(method, methodNames()).trim()
+        ? didYouMean(method, builtinMethodNames()).trim()
         : 'Lines of one method have semicolons between them.',
   });
 }

@@ -1,9 +1,10 @@
-import { library as handbook } from '../api/handbook.js';
+import { matchingIds } from '../api/catalog/patterns.js';
+import { library as handbook, type LoadedTheorem } from '../api/handbook.js';
 import type { BoundlabError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
-import { fileOf, named, nameless } from './names.js';
+import { fileOf, nameless } from './names.js';
 import { FileError, UsageError } from './usage.js';
 import { bundleAlone, handbookId, load, stemOf, type UserFile, type UserLeaves } from './userFile.js';
 
@@ -107,6 +108,12 @@ export function theoremOf({ library, unreadable }: OpenedLibrary, id: string): T
   return library.theorems[id];
 }
 
+/** Returns a theorem in the form that the functions of src/api take. */
+export function loadedTheorem(opened: OpenedLibrary, id: string): LoadedTheorem {
+  const { library, calls } = opened;
+  return { id, theorem: theoremOf(opened, id), library, called: calledOf(opened, id), isUserTheorem: calls.has(id) };
+}
+
 /**
  * The ids that arguments select, each once: ids and globs in the order of the handbook, files as they stand; all where there are no arguments.
  *
@@ -118,7 +125,7 @@ export function select(opened: OpenedLibrary, args: readonly string[]): string[]
   const chosen = args.flatMap((argument) => {
     const file = fileOf(argument);
     if (file) return fromFile(opened, argument, file);
-    const ids = named(argument, known);
+    const ids = matchingIds(argument, known);
     if (ids.length === 0) throw nameless(argument, known);
     return ids;
   });

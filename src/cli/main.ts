@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { optimizeLate } from './jitFlags.js';
+import { optimizeLate } from '../api/node/jitFlags.js';
 import { complain, main } from './program.js';
 import { FileError, systemReason } from './usage.js';
 

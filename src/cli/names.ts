@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { isName } from '../api/catalog/patterns.js';
 import { didYouMean } from '../common/suggestions.js';
 import { findInHandbook } from './handbook.js';
 import { isCodeFile, UsageError } from './usage.js';
@@ -8,13 +9,6 @@ export function fileOf(argument: string): { path: string; one?: string } | undef
   const [path, one] = argument.split('#', 2);
   return isCodeFile(path) ? { path, one } : undefined;
 }
-
-/** The ids that an argument names: itself, or all that its pattern fits. */
-export const named = (argument: string, known: readonly string[]): string[] =>
-  known.filter((id) => matches(argument, id));
-
-/** Whether an argument is meant as a name, and not as words to look for: 'gd/*', './folder'. */
-export const isName = (argument: string): boolean => /^(?:[a-z*][a-z0-9*?-]*\/|\.{0,2}\/)[\w*?./-]*$/.test(argument);
 
 /** What to say of an argument that names no theorem: which it may have meant. */
 export function nameless(argument: string, known: readonly string[]): UsageError {
@@ -46,17 +40,4 @@ function misnamed(argument: string): string {
   if (argument.includes('*')) return 'a pattern that matches nothing';
   const isPath = /^\.{0,2}\/./.test(argument) && existsSync(argument);
   return isPath ? 'a file or folder of another kind' : 'no theorem of this id';
-}
-
-/** Whether a pattern with * and ? fits; in at most pattern times text steps, however many stars there are. */
-function matches(pattern: string, text: string): boolean {
-  let [i, star, from] = [0, -1, 0];
-  for (let at = 0; at < text.length; )
-    if (pattern[i] === '*') [star, from] = [i++, at];
-    else if (pattern[i] === '?' || pattern[i] === text[at]) {
-      i++;
-      at++;
-    } else if (star >= 0) [i, at] = [star + 1, ++from];
-    else return false;
-  return /^\**$/.test(pattern.slice(i));
 }

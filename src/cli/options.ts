@@ -2,8 +2,9 @@
 
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
+import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { shown } from '../common/errors.js';
-import { LEVELS, type Level } from '../simulation/effort.js';
+import type { Level } from '../simulation/effort.js';
 import { renameHint } from './renamed.js';
 import { UsageError } from './usage.js';
 
@@ -43,8 +44,8 @@ function fraction(flag: string): (text: string) => number {
 }
 
 function level(text: string): Level {
-  if (Object.hasOwn(LEVELS, text)) return text as Level;
-  throw rejected('--level', Object.keys(LEVELS).join(', '), shown(text), renameHint(`--level ${text}`));
+  if (isLevel(text)) return text;
+  throw rejected('--level', LEVEL_NAMES.join(', '), shown(text), renameHint(`--level ${text}`));
 }
 
 function shard(text: string): Shard {
@@ -96,9 +97,6 @@ function formula(text: string): string {
 const option = <T>(flags: string, description: string, parse: (text: string) => T): Option =>
   new Option(flags, description).argParser(parse);
 
-/** Options of `check` that do not apply to the long search of `--budget` and `--evaluations`. */
-const NOT_FOR_SEARCH = ['level', 'seeds', 'randomSeeds', 'runs', 'junit', 'quick', 'verbose'];
-
 /** All options. A flag has several entries if its default or its help text depends on the command. */
 export const OPTIONS = {
   json: () => new Option('--json', 'Print one line of JSON for each result'),
@@ -142,15 +140,15 @@ export const OPTIONS = {
   budget: () =>
     option(
       '--budget <seconds>',
-      'Run only the adversarial search, on one theorem, for this many seconds',
+      'Continue the adversarial search for this many seconds per theorem',
       positive('--budget'),
-    ).conflicts([...NOT_FOR_SEARCH, 'out', 'evaluations']),
+    ).conflicts(['seeds', 'randomSeeds', 'out', 'evaluations']),
   evaluations: () =>
     option(
       '--evaluations <n>',
-      'Like --budget, but evaluate n test cases, so that the result is reproducible',
+      'Run only the adversarial search, on n test cases of one theorem; --shard can split it',
       whole('--evaluations', 1),
-    ).conflicts(NOT_FOR_SEARCH),
+    ).conflicts(['level', 'seeds', 'randomSeeds', 'runs', 'junit', 'quick', 'verbose']),
   seeds: () =>
     option(
       '--seeds <n>',

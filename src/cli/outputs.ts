@@ -3,36 +3,36 @@
  * that types and schemas can not disagree: WorstCaseJson is `boundlab/schemas/worst-case.json`.
  */
 
+import type { Builtin } from '../api/builtins.js';
+import type { ListEntry } from '../api/catalog/listEntry.js';
+import type { ScenarioResult } from '../api/checkScenario.js';
+import type { OptimizerResult } from '../api/optimizer.js';
 import type { RunRow, RunTable } from '../api/run.js';
+import type { ScheduleResult } from '../api/schedule.js';
+import type { TheoremDescription } from '../api/show.js';
 import type { Answer } from '../inference/answer.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
 import type { VerificationResult } from '../pep/certificate/recheck.js';
 import type { ProofFile } from '../proofs/checker/read.js';
-import type { ScenarioAudit } from '../simulation/validateScenario.js';
 import type { Coverage } from '../testing/coverage.js';
 import type { Replay } from '../testing/replay.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { CheckError } from './checkReport.js';
-import type { LanguageWord } from './commands/builtins.js';
-import type { OptimizerOutput } from './commands/optimizer.js';
 import type { RateOutput } from './commands/rate.js';
-import type { ScheduleOutput } from './commands/schedule.js';
 import type { SearchOutput } from './commands/search.js';
-import type { Shown } from './commands/show.js';
 import type { WorstCaseOutput } from './commands/worstCase.js';
 import type { CounterexampleFile } from './counterexampleFile.js';
 import type { LeanAnswer } from './lean.js';
-import type { ListEntry } from './listEntry.js';
 import type { ProvingRecord } from './proving.js';
 import type { VerifiedProof } from './verifyProof.js';
 
 /** A line of `check --json` and `cluster merge --json`. */
-export type CheckJson = Verdict | CheckError | ScenarioAudit;
+export type CheckJson = Verdict | CheckError | ScenarioResult;
 /** A line of `list --json`. */
 export type ListJson = ListEntry;
 /** `show --json` */
-export type ShowJson = Shown;
-/** `check --budget --json` */
+export type ShowJson = TheoremDescription;
+/** `check --evaluations --json` */
 export type SearchJson = SearchOutput;
 /** `run --json` */
 export type RunJson = Omit<RunTable, 'rows'> & { readonly rows: readonly SpelledOut<RunRow>[] };
@@ -47,11 +47,11 @@ export type AskJson = Answer;
 /** `rate --json` */
 export type RateJson = RateOutput;
 /** A line of `schedule --json`. */
-export type ScheduleJson = ScheduleOutput;
+export type ScheduleJson = ScheduleResult;
 /** A line of `optimizer --json`. */
-export type OptimizerJson = OptimizerOutput;
+export type OptimizerJson = OptimizerResult;
 /** A line of `builtins --json`, or of `builtins --scenarios --json`. */
-export type BuiltinsJson = LanguageWord | Coverage;
+export type BuiltinsJson = Builtin | Coverage;
 /** `verify --json` */
 export type VerifyJson = VerificationResult | VerifiedProof;
 /** The file of `worst-case --certify`. */

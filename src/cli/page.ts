@@ -1,7 +1,7 @@
 import type { Figure, ThemeName } from '../api/format/plots/index.js';
+import { plotlyScript } from '../api/node/plotly.js';
 import { escaped } from '../api/report/escaped.js';
 import { jsonText } from '../web/html.js';
-import { plotlyScript } from './plotly.js';
 
 /** Figures in the colours of one theme. */
 export type Themed = (theme: ThemeName) => readonly Figure[];

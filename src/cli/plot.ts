@@ -1,8 +1,8 @@
 import { extname } from 'node:path';
 import { type Figure, seriesFigure, type ThemeName } from '../api/format/plots/index.js';
-import type { Series } from '../api/series.js';
+import { imageOf } from '../api/node/image.js';
+import type { Series } from '../api/seriesData.js';
 import { expectWritable, writeWhole } from './files.js';
-import { imageOf } from './image.js';
 import { figurePage } from './page.js';
 import { UsageError } from './usage.js';
 

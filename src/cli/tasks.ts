@@ -9,8 +9,8 @@ export interface WorkPlan {
   readonly seeds?: number;
   readonly level: string;
   readonly runs?: number;
-  readonly falseAlarm?: number;
-  readonly known?: boolean;
+  readonly alpha?: number;
+  readonly quick?: boolean;
   /** Everything that was to be done, before it was divided into shards. */
   readonly theorems: readonly string[];
   /** For each theorem the claims to be proved. */

@@ -1,8 +1,7 @@
-import { engines } from '../api/engines.js';
-import { type CheckOptions, check as checkIn } from '../testing/check.js';
-import { type Exploration, type ExploreOptions, explore } from '../testing/explore.js';
+import { type CheckOptions, check as checkTheorem } from '../api/check.js';
+import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { Verdict } from '../testing/verdict.js';
-import { calledOf, join, type OpenedLibrary, theoremOf } from './loadTheoremFiles.js';
+import { join, loadedTheorem, type OpenedLibrary, theoremOf } from './loadTheoremFiles.js';
 import type { CellsAsked, CoveringRecord, ProvingRecord } from './proving.js';
 import { faultOf, type WorkerFault } from './serializeError.js';
 import type { UserFile } from './userFile.js';
@@ -24,31 +23,16 @@ function openedOnce(files: readonly UserFile[]): Promise<OpenedLibrary> {
   return latest.opened;
 }
 
-/** @param task  `known` theorems of files are searched as briefly as those of the handbook */
-export function check({
-  id,
-  files,
-  options: { known = false, ...options },
-}: WorkerTask<CheckOptions & { readonly known?: boolean }>): Promise<TaskOutcome<Verdict>> {
-  return attempted(async () => {
-    const opened = await openedOnce(files);
-    const { library } = opened;
-    const called = calledOf(opened, id);
-    return checkIn(id, theoremOf(opened, id), library, {
-      ...options,
-      isNew: opened.calls.has(id) && !known,
-      called,
-      ...engines,
-      now: () => performance.now(),
-    });
-  });
+export function check({ id, files, options }: WorkerTask<CheckOptions>): Promise<TaskOutcome<Verdict>> {
+  const { seed, level, quick, runs, alpha, before } = options;
+  const now = (): number => performance.now();
+  return attempted(async () =>
+    checkTheorem(loadedTheorem(await openedOnce(files), id), { seed, level, quick, runs, alpha, before, now }),
+  );
 }
 
-export function search({ id, files, options }: WorkerTask<ExploreOptions>): Promise<TaskOutcome<Exploration>> {
-  return attempted(async () => {
-    const opened = await openedOnce(files);
-    return explore(id, theoremOf(opened, id), opened.library, { ...options, called: calledOf(opened, id) });
-  });
+export function search({ id, files, options }: WorkerTask<SearchOptions>): Promise<TaskOutcome<SearchRound>> {
+  return attempted(async () => searchRound(loadedTheorem(await openedOnce(files), id), options));
 }
 
 export interface ProveOptions {

@@ -19,7 +19,7 @@ export interface Statement {
   readonly expected: 'holds' | 'violated';
   readonly claims: readonly ClaimStatement[];
   /** What is said of the exact worst case itself. */
-  readonly extremes: readonly { readonly text: string; readonly summary?: string; readonly best?: string }[];
+  readonly worstCaseClaims: readonly { readonly text: string; readonly summary?: string; readonly best?: string }[];
   readonly assumptions: readonly {
     readonly text: string;
     readonly property: string;
@@ -37,7 +37,11 @@ export interface Statement {
   /** The smallest and the largest horizon that tests draw. */
   readonly horizon: readonly [number, number];
   /** Missing for an experiment of its own. */
-  readonly method?: { readonly title: string; readonly latex: string; readonly with: Readonly<Record<string, string>> };
+  readonly method?: {
+    readonly title: string;
+    readonly latex: string;
+    readonly methodParameters: Readonly<Record<string, string>>;
+  };
   readonly measures: readonly {
     readonly symbol: string;
     readonly title: string;
@@ -45,19 +49,19 @@ export interface Statement {
     readonly dimension: string;
   }[];
   /** What the theorem says of its own letters. */
-  readonly symbols: readonly { readonly symbol: string; readonly words: string }[];
+  readonly symbols: readonly { readonly symbol: string; readonly description: string }[];
   /** Those that satisfy what is assumed. */
   readonly scenarios: readonly { readonly axis: string; readonly names: readonly string[] }[];
-  readonly tight: readonly PlaceStatement[];
+  readonly tightCases: readonly PlaceStatement[];
   readonly mutants: readonly {
     readonly claim: number;
     readonly text: string;
-    readonly why: string;
+    readonly reason: string;
     readonly on: readonly PlaceStatement[];
   }[];
   readonly ablations: readonly {
-    readonly drops: string;
-    readonly why: string;
+    readonly removedAssumption: string;
+    readonly reason: string;
     readonly on: readonly PlaceStatement[];
   }[];
 }
@@ -96,7 +100,7 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     sources: sources.map((source) => citation(source, library.works)),
     expected: isErratum(theorem) ? 'violated' : 'holds',
     claims: theorem.claims.map((claim) => claimOf(claim, letters)),
-    extremes: theorem.extremes.map(({ text, summary, unproved, best }) => ({ text, summary, unproved, best })),
+    worstCaseClaims: theorem.extremes.map(({ text, summary, unproved, best }) => ({ text, summary, unproved, best })),
     assumptions: requirementsOf(library, theorem, place).map(({ requirement, assumption }, i) => {
       const { definition, text, latex } = statedAssumption(assumption, requirement);
       const isSaid = text === undefined || isCondition(requirement.property);
@@ -115,26 +119,30 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     testRanges: testRangeTexts(theorem),
     where: where.map(spoken),
     horizon,
-    method: told && { title: told.method.title, latex: told.method.latex, with: told.with },
+    method: told && { title: told.method.title, latex: told.method.latex, methodParameters: told.with },
     measures: measures.map(({ symbol, title, latex, dimension }) => ({ symbol, title, latex, dimension })),
     symbols: Object.entries(theorem.letters).flatMap(([symbol, { words }]) =>
-      words === symbol || symbol.startsWith('‹') ? [] : [{ symbol, words }],
+      words === symbol || symbol.startsWith('‹') ? [] : [{ symbol, description: words }],
     ),
     scenarios: candidates(library, theorem, place).map(({ axis, scenarios }) => ({
       axis,
       names: scenarios.map(([name]) => name),
     })),
-    tight: tight.map((case_) => caseOf(library, case_)),
+    tightCases: tight.map((case_) => caseOf(library, case_)),
     mutants: mutants.map((mutant) => {
       const [claim] = changed(theorem, mutant).claims;
       return {
         claim: mutant.claim ?? 0,
         text: mutantText(mutant, claim),
-        why: mutant.why,
+        reason: mutant.why,
         on: casesOf(library, mutant.on),
       };
     }),
-    ablations: ablations.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
+    ablations: ablations.map(({ drops, why, on }) => ({
+      removedAssumption: drops,
+      reason: why,
+      on: casesOf(library, on),
+    })),
   };
 }
 

@@ -34,12 +34,15 @@ export interface CheckOptions extends EffortOptions, SeedlessEngines {
   readonly before?: Verdict;
   /** Clock in milliseconds; only the reported seconds depend on it. */
   readonly now?: () => number;
+  /** Called with the name of each step before it starts. */
+  readonly onStage?: (stage: string) => void;
 }
 
 /** All stages of the ladder that fit the level, for one theorem. */
 export function check(id: string, theorem: Theorem, library: Library, options: CheckOptions = {}): Verdict {
   const about = subject(id, theorem, library);
   const started = options.now?.() ?? 0;
+  options.onStage?.('validation');
   const pool = validatedPool(about, options);
   checkDimensions(about);
   return pool instanceof NoTestCase ? untested(about, pool, options) : checkStages(about, pool, started, options);
@@ -114,7 +117,7 @@ function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOpt
 
 function checkStages(about: Subject, pool: readonly Entry[], started: number, options: CheckOptions): Verdict {
   const { id, theorem } = about;
-  const { seed = 1, level = 'default', runs, called = id, now = () => 0 } = options;
+  const { seed = 1, level = 'default', runs, called = id, now = () => 0, onStage } = options;
   const effort = effortOf(options);
   const stages: Partial<Record<Stage, StageOutcome>> = {};
   const why: Partial<Record<Stage, string>> = { ...theorem.skipReasons };
@@ -127,6 +130,7 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
   stages.units = 'holds';
   if (twin) why.units ??= twin;
 
+  onStage?.('random tests');
   const runner = new TestRunner(about, seed, effort);
   const findings = theorem.claims.map((claim) => {
     const finding = whereMet(runner, claim, testClaim(runner, claim, pool));
@@ -137,8 +141,10 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
   stages.randomTests = worstStage(untried ? [...simulated, 'inconclusive'] : simulated);
   if (untried) why.randomTests ??= untried;
 
+  onStage?.('worst case (PEP) and proofs');
   const { exact, extreme, proved } = judgeSeedless(runner, level, options, options.before);
   const isRefuted = (index: number): boolean => findings[index].verdict === 'violated' || exact.refuted.has(index);
+  onStage?.('adversarial search');
   const searched = searchStage(runner, pool, isRefuted, exact.outcome !== 'not-applicable');
   stages.search = searched.outcome;
   if (searched.why) why.search ??= searched.why;
@@ -147,6 +153,7 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
   const nearest = [...searched.highest.values()].map(({ entry }) => entry);
   const seen = [...nearest, ...pool];
   const worstCase = (runner: TestRunner): WorstCaseStage => worstCaseStage(runner, level, options.exact);
+  onStage?.('mutation tests');
   const mutants = [
     ...theorem.mutants.map((mutant) => testMutant(about, mutant, seen, runner, worstCase)),
     ...extreme.mutants,

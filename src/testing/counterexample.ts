@@ -1,3 +1,4 @@
+import { shellWord } from '../common/shell.js';
 import type { Subject } from '../simulation/experiment.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import type { Refuting } from './claimResult.js';
@@ -64,6 +65,4 @@ export function runLine(
   ].join(' ');
 }
 
-/** A text as one word of a shell. */
-export const shellWord = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 const quoted = (value: unknown): string => shellWord(JSON.stringify(value));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { scan } from '../../src/api/handbook.js';
+import { scan } from '../../src/api/scan.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 const onQuadratic = ({ h, kappa }: Readonly<Record<string, number>>) => ({
-  params: { h, T: 20 },
+  set: { h, T: 20 },
   instance: {
     objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [20 / kappa, 20], start: [0, 1] } },
   },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { run, series } from '../../src/api/handbook.js';
+import { run } from '../../src/api/run.js';
+import { series } from '../../src/api/series.js';
 import { spoken } from '../../src/simulation/describe.js';
 import type { Claim } from '../../src/simulation/theorem.js';
 import { theorems } from '../../theorems/index.generated.js';
@@ -18,7 +19,7 @@ const claims = Object.entries(theorems).flatMap(([id, { claims }]) =>
 
 describe('series', () => {
   it.each(claims)('has an entry for each row that $id, claim $index speaks of', ({ id, index, text }) => {
-    const { at, bound, measured, runs, claim, text: said, latex } = series(id, { claim: index, runs: 4 });
+    const { at, bound, measured, runs, claim, text: said, latex } = series(id, { claimIndex: index, runs: 4 });
     expect({ claim, said }).toEqual({ claim: index, said: text });
     expect(latex.left).not.toMatch(/,\\;| = /);
     expect(at.length).toBeGreaterThan(0);
@@ -43,7 +44,7 @@ describe('series', () => {
 
   it('gives an exact expectation no band, and a sampled mean one that contains it', () => {
     expect(series(EXACT).measured.lower).toBeUndefined();
-    const { at, measured } = series('vr/saga-strongly-convex', { runs: 50, horizon: 40 });
+    const { at, measured } = series('vr/saga-strongly-convex', { runs: 50, steps: 40 });
     expect(measured.how).toBe('mean of 50 runs');
     at.forEach((_, i) => {
       expect(measured.lower?.[i]).toBeLessThanOrEqual(measured.values[i]);
@@ -64,13 +65,13 @@ describe('series', () => {
       ablations.map(({ drops }, index) => ({ id, index, drops })),
     ),
   )('runs the counterexample of $id to $drops', ({ id, index }) => {
-    const { at, measured } = series(id, { counterexample: index, runs: 4 });
+    const { at, measured } = series(id, { ablation: index, runs: 4 });
     expect(at.length).toBeGreaterThan(0);
     expect(measured.values).toHaveLength(at.length);
   });
 
   it('goes on where nothing is claimed', () => {
-    const { outside, measured } = series(FIXED, { params: { h: 2.1 }, horizon: 30, outside: true });
+    const { outside, measured } = series(FIXED, { set: { h: 2.1 }, steps: 30, ignoreAssumptions: true });
     expect(outside).toBe('h = 2.1, not in (0, 1]');
     expect(measured.values).toHaveLength(31);
   });
@@ -81,10 +82,10 @@ describe('series', () => {
     );
     expect(later.length).toBeGreaterThan(0);
     for (const { id, counterexample, claim } of later)
-      expect(series(id, { counterexample, runs: 2 }).claim).toBe(claim);
+      expect(series(id, { ablation: counterexample, runs: 2 }).claim).toBe(claim);
   });
 
   it('names the claims there are', () => {
-    expect(() => series(FIXED, { claim: 7 })).toThrow(`expected 0 to 1, the claims of ${FIXED}, got 7`);
+    expect(() => series(FIXED, { claimIndex: 7 })).toThrow(`expected 0 to 1, the claims of ${FIXED}, got 7`);
   });
 });

@@ -17,7 +17,7 @@ describe('boundlab run --plot', () => {
   it('writes a page that asks nothing of the network', async () => {
     const folder = emptyFolder();
     const { status, stderr } = await boundlab(['run', GD, '--plot', 'a/plot.html'], folder);
-    expect({ status, stderr }).toEqual({ status: 0, stderr: 'a/plot.html is written.\n' });
+    expect({ status, stderr }).toEqual({ status: 0, stderr: 'Wrote a/plot.html.\n' });
     const page = readFileSync(join(folder, 'a', 'plot.html'), 'utf8');
     expect(page).toMatch(/^<!doctype html>/);
     expect(page).toContain(library.theorems[GD].title);

@@ -4,7 +4,12 @@ import { join } from 'node:path';
 import { gradientDescent, stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, huber, positive, quadratic, record } from 'boundlab/scenarios';
 import { Command } from 'commander';
-import { check, library, replay, run, scan, series, worstCase } from '../../src/api/handbook.js';
+import { check } from '../../src/api/check.js';
+import { library, worstCase } from '../../src/api/handbook.js';
+import { replay } from '../../src/api/replay.js';
+import { run } from '../../src/api/run.js';
+import { scan } from '../../src/api/scan.js';
+import { series } from '../../src/api/series.js';
 import { merge } from '../../src/cli/commands/merge.js';
 import { verifyCertificate } from '../../src/cli/commands/verify.js';
 import { select } from '../../src/cli/loadTheoremFiles.js';
@@ -67,7 +72,7 @@ const noisy = () => ({
   falseClaims: { 'E[distSquared] <= D^2/2': 'nobody' },
 });
 
-const point = () => ({ instance: parabola, params: { h: 0.5, T: 3 } });
+const point = () => ({ instance: parabola, set: { h: 0.5, T: 3 } });
 
 /** Writes files into a folder that goes when they have been read. */
 async function inFolder<T>(
@@ -115,7 +120,7 @@ const certificate = once(() => {
 });
 
 /** A theorem is read, then run: most of what is wrong in one shows there. */
-const read = (text: never): unknown => run(theorem(text), { horizon: 2 });
+const read = (text: never): unknown => run(theorem(text), { steps: 2 });
 
 export const entrances: readonly Entrance[] = [
   { name: 'a theorem', valid: smooth, enter: read },
@@ -136,7 +141,7 @@ export const entrances: readonly Entrance[] = [
         scenarios: { valley: scenario(given) },
         scenario: 'valley',
         instance: { L: 1, start: 1 },
-        horizon: 2,
+        steps: 2,
       }),
   },
   {
@@ -162,12 +167,12 @@ export const entrances: readonly Entrance[] = [
   },
   {
     name: 'options of run',
-    valid: () => ({ ...point(), horizon: 3, seed: 1, runs: 2 }),
+    valid: () => ({ ...point(), steps: 3, seed: 1, runs: 2 }),
     enter: (given: never) => run('gd/pl-linear', given),
   },
   {
     name: 'options of replay',
-    valid: () => ({ ...point(), at: { k: 2 }, claim: 0, run: 0, seed: 1 }),
+    valid: () => ({ ...point(), at: { k: 2 }, claimIndex: 0, run: 0, seed: 1 }),
     enter: (given: never) => replay('gd/pl-linear', given),
   },
   {
@@ -177,7 +182,7 @@ export const entrances: readonly Entrance[] = [
   },
   {
     name: 'options of series',
-    valid: () => ({ ...point(), claim: 0, horizon: 3, runs: 2, seed: 1 }),
+    valid: () => ({ ...point(), claimIndex: 0, steps: 3, runs: 2, seed: 1 }),
     enter: (given: never) => series('gd/pl-linear', given),
   },
   {
@@ -186,7 +191,7 @@ export const entrances: readonly Entrance[] = [
       ...point(),
       x: { symbol: 'h', from: 0.1, to: 0.9, points: 2 },
       y: { symbol: 'T', from: 1, to: 2, points: 2 },
-      claim: 0,
+      claimIndex: 0,
     }),
     enter: (given: never) => scan('gd/pl-linear', given),
   },

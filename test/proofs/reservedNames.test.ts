@@ -1,7 +1,8 @@
 /** Checks that the prover never takes a user-defined quantity or step for the built-in one with the same spelling. */
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { check, worstCase } from '../../src/api/handbook.js';
+import { check } from '../../src/api/check.js';
+import { worstCase } from '../../src/api/handbook.js';
 import { isReserved } from '../../src/language/check/reservedNames.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import { assumption } from '../../src/problems/assumption.js';
@@ -77,7 +78,7 @@ describe('a proximal step with a factor', () => {
   });
 
   it('violates the bound of the step without the factor', () => {
-    expect(check(falseBound, { isNew: false }).claims[0].verdict).toBe('violated');
+    expect(check(falseBound, { quick: true }).claims[0].verdict).toBe('violated');
   });
 
   it('has a worst case of at least the gap on L x^2/2', () => {

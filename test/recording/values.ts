@@ -1,5 +1,7 @@
 /** Evaluates both sides of a theorem's claims on fixed test cases, for the recording. */
-import { library, run } from '../../src/api/handbook.js';
+
+import { library } from '../../src/api/handbook.js';
+import { run } from '../../src/api/run.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { subject } from '../../src/simulation/experiment.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
@@ -40,7 +42,7 @@ export function recordValues(id: string, recorded: readonly TestCase[] | undefin
 
 function evaluate(id: string, { instance, params }: TestCase): RecordedCase {
   // The test cases that a theorem names itself may lie outside the ranges that tests draw from.
-  const table = run(id, { instance, params, runs: RUNS, seed: 1, outside: true });
+  const table = run(id, { instance, set: params, runs: RUNS, seed: 1, ignoreAssumptions: true });
   const claims = table.claims.map((_, claim): ClaimValues => {
     const applicable = table.rows.flatMap(({ claims }, row) => (claims[claim] ? [row] : []));
     const { length } = applicable;

@@ -1,4 +1,4 @@
-import { chromiumPath } from '../../src/cli/browser.js';
+import { chromiumPath } from '../../src/api/node/browser.js';
 
 /** Whether there is a Chromium, as the command line finds it; where there is none, what is skipped is printed. */
 export function hasChromium(skipped: string): boolean {

@@ -10,7 +10,7 @@ import { storyOf } from '../../src/api/report/notebook.js';
 import { prose } from '../../src/api/report/prose.js';
 import { reasonsIn } from '../../src/api/report/reasons.js';
 import { conditions } from '../../src/api/report/typeset.js';
-import { seriesOf } from '../../src/api/series.js';
+import { seriesOf } from '../../src/api/seriesData.js';
 import { packed as packedPart } from '../../src/cli/compress.js';
 import { check } from '../../src/testing/check.js';
 import type { Verdict } from '../../src/testing/verdict.js';

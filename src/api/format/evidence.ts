@@ -7,10 +7,8 @@ import type {
   SampledInterval,
   Verdict,
 } from '../../testing/verdict.js';
+import { isAttained, worstOverBound } from '../tightness.js';
 import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from './layout.js';
-
-/** A ratio within this distance of 1 means that the bound is attained. */
-const TOLERANCE = 1e-6;
 
 /** The claims of a theorem without its known false claims. */
 export const assertedClaims = ({ claims }: Verdict): ClaimVerdict[] =>
@@ -37,7 +35,7 @@ export function ratioText(claim: ClaimVerdict): string | undefined {
   if (claim.testMethod === 'sampled probability') return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
   const text = `largest ${claim.relation === '>=' ? 'bound/measured' : 'measured/bound'}: ${formatRatio(ratio)}`;
   if (claim.testMethod === 'sampled mean') return `${text} (sample mean)`;
-  return Math.abs(ratio - 1) <= TOLERANCE ? `${text} (the bound is attained)` : text;
+  return isAttained(ratio) ? `${text} (the bound is attained)` : text;
 }
 
 export function evidenceRows(verdict: Verdict): LabeledRow[] {
@@ -115,15 +113,9 @@ function worstCaseText(records: readonly ExactRecord[]): string {
   const ratios = records.map(({ boundOverWorst }) => worstOverBound(boundOverWorst));
   const isExact = records.every(({ relaxationReason }) => relaxationReason === undefined);
   const result =
-    isExact && ratios.every((ratio) => Math.abs(ratio - 1) <= TOLERANCE)
-      ? 'equals the bound'
-      : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
+    isExact && ratios.every(isAttained) ? 'equals the bound' : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
   return `${result} at k = ${horizons.join(', ')}${values}${isExact ? '' : ' (a relaxation)'}`;
 }
-
-/** Inverts bound/worst, which is not a finite number if the worst case is 0. */
-export const worstOverBound = (boundOverWorst: number): number =>
-  Number.isFinite(boundOverWorst) ? 1 / boundOverWorst : 0;
 
 function mutantLines({ mutants }: Verdict): string[] {
   if (mutants.length === 0) return [];

@@ -1,6 +1,7 @@
 /** Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command. */
+
+import { shellWord } from '../../common/shell.js';
 import { STAGES } from '../../simulation/theorem.js';
-import { shellWord } from '../../testing/counterexample.js';
 import type { ClaimVerdict, Counterexample, Verdict } from '../../testing/verdict.js';
 import { counterexampleLines } from './counterexample.js';
 import {

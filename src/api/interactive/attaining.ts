@@ -1,6 +1,6 @@
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
-import { seriesOf } from '../series.js';
+import { seriesOf } from '../seriesData.js';
 import { type Curve, pictureOf } from './picture.js';
 
 /** A function of one variable that is as bad as any after some steps, with the run on it. */

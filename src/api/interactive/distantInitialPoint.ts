@@ -2,7 +2,7 @@ import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/check/formula.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
 import { scenarioNamed } from '../../simulation/registry.js';
-import { seriesOf } from '../series.js';
+import { seriesOf } from '../seriesData.js';
 
 /** How much farther from the minimum a run begins than it ends. */
 const FAR = 10;

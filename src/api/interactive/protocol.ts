@@ -1,4 +1,4 @@
-import type { Series } from '../series.js';
+import type { Series } from '../seriesData.js';
 import type { Control, ControlValues } from './control.js';
 import type { Computed } from './controls.js';
 import type { Picture } from './picture.js';

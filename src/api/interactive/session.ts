@@ -2,7 +2,7 @@ import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { buildWorld, type Subject, subject } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { everythingDropped } from '../../simulation/userTestCase.js';
-import { type Series, seriesOf } from '../series.js';
+import { type Series, seriesOf } from '../seriesData.js';
 import { axisName } from './axisName.js';
 import type { Slider } from './control.js';
 import { computedOf, controlsOf, turned } from './controls.js';

@@ -1,6 +1,6 @@
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
-import { seriesOf } from '../series.js';
+import { seriesOf } from '../seriesData.js';
 import { type Slider, valueAt } from './control.js';
 import { turned } from './controls.js';
 

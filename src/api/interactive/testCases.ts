@@ -7,7 +7,7 @@ import { drawTrial, NeverFits, type Setting, settings } from '../../simulation/g
 import { candidates, type Library, requirementsOf, rules } from '../../simulation/registry.js';
 import type { Ablation } from '../../simulation/theorem.js';
 import { outsideTheorem } from '../../simulation/userTestCase.js';
-import { type Series, seriesOf } from '../series.js';
+import { type Series, seriesOf } from '../seriesData.js';
 import type { PlaceGroup } from './testCaseGroup.js';
 
 /** Somewhere a theorem can be tried. */

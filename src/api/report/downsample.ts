@@ -1,4 +1,4 @@
-import type { Series } from '../series.js';
+import type { Series } from '../seriesData.js';
 import { mapped, rounded } from './rounded.js';
 
 /**

@@ -3,7 +3,7 @@ import { claimLatex, meaningsOf } from '../../simulation/claimLatex.js';
 import { subject } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { pictureOf } from '../interactive/picture.js';
-import { type Series, seriesOf } from '../series.js';
+import { type Series, seriesOf } from '../seriesData.js';
 import type { Frame, Front } from './data.js';
 import { mathml } from './mathml.js';
 import { rounded, roundedPicture } from './rounded.js';

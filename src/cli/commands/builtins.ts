@@ -1,39 +1,20 @@
-import { Finder } from '../../api/catalog/finder.js';
-import { indexed } from '../../api/catalog/indexed.js';
-import { plainText } from '../../api/catalog/plainText.js';
-import { library } from '../../api/handbook.js';
+/** The `builtins` command: prints the built-in names with their descriptions. */
+
+import {
+  BUILTIN_KINDS,
+  type Builtin,
+  builtinKeywords,
+  builtins as findBuiltins,
+  scenarioCoverage,
+} from '../../api/builtins.js';
 import { didYouMean } from '../../common/suggestions.js';
-import { SHAPES } from '../../diagnostics/schedules/shapes.js';
-import { functions } from '../../language/check/functions.js';
-import { letterOf, letters } from '../../language/check/symbolTable.js';
-import * as math from '../../math.js';
-import * as measures from '../../measures.js';
-import * as methods from '../../methods.js';
-import type { Scenario } from '../../problems/scenario.js';
-import * as scenarioExports from '../../scenarios.js';
-import { matrixWords } from '../../simulation/dense/matrixFunctions.js';
-import type { Measure } from '../../simulation/measure.js';
-import type { Method } from '../../simulation/method.js';
-import { coverage } from '../../testing/coverage.js';
 import { findInHandbook } from '../handbook.js';
 import { stdout } from '../streams.js';
 import { bold, dim, wrapped } from '../table.js';
 import { UsageError } from '../usage.js';
 
-/** A word of the language. */
-export interface LanguageWord {
-  readonly kind: (typeof KINDS)[number];
-  /** As a theorem writes it. */
-  readonly word: string;
-  readonly means: string;
-  /** Unit over F (function value) and X (length), where it has one. */
-  readonly unit?: string;
-}
-
-const KINDS = ['assumptions', 'methods', 'measures', 'scenarios', 'schedules', 'symbols', 'functions'] as const;
-
-/** Where each kind of word stands in a theorem. */
-const USE: Readonly<Record<LanguageWord['kind'], string>> = {
+/** An example of how a theorem uses each kind of name. */
+const USE: Readonly<Record<Builtin['kind'], string>> = {
   assumptions: "assumes: ['convex', 'smooth(L)']",
   methods: "method: gradientDescent({ eta: 'h/L' }), imported from 'boundlab/methods'",
   measures: "claim: 'gap <= ...'; gap0 is its value at the start, gapPrev that one step before",
@@ -41,33 +22,31 @@ const USE: Readonly<Record<LanguageWord['kind'], string>> = {
   schedules:
     "method: gradientDescent({ eta: cosineDecay('c*D/G', { warmup: 0.1 }) }), imported from 'boundlab/methods'",
   functions: "claim: 'gap <= D*G/sqrt(k + 1)'",
-  symbols: 'letters that formulas know without a word; others need one in symbols',
+  symbols: 'predefined symbols; declare any other symbol in the field `symbols`',
 };
 
-/** The words that a theorem can be written in, with their meaning. */
 export async function builtins(
   query: string[],
   { json, scenarios }: { json?: boolean; scenarios?: boolean },
 ): Promise<number> {
   if (scenarios) return printCoverage(query, json);
   const asked = query.join(' ');
-  const ofKind = all().filter(({ kind }) => asked === '' || kind === asked);
-  const found = ofKind.length > 0 ? ofKind : speakingOf(asked);
+  const found = findBuiltins(asked);
   if (found.length === 0)
     throw new UsageError({
       where: `boundlab builtins ${asked}`,
-      expected: 'a word of the language',
-      received: 'one that is in no name or meaning',
+      expected: 'a built-in name or keyword',
+      received: 'no match',
       advice:
         findInHandbook(asked).length > 0
-          ? `Theorems speak of it: boundlab list "${asked}".`
-          : `${didYouMean(asked, vocabulary())}boundlab builtins lists all.`,
+          ? `Some theorems mention it: boundlab list "${asked}".`
+          : `${didYouMean(asked, builtinKeywords())}boundlab builtins lists all.`,
     });
-  if (json) stdout().write(`${found.map((word) => JSON.stringify(word)).join('\n')}\n`);
+  if (json) stdout().write(`${found.map((builtin) => JSON.stringify(builtin)).join('\n')}\n`);
   else
     stdout().write(
-      `${KINDS.flatMap((kind) => {
-        const rows = found.filter((word) => word.kind === kind);
+      `${BUILTIN_KINDS.flatMap((kind) => {
+        const rows = found.filter((builtin) => builtin.kind === kind);
         return rows.length > 0 ? [section(kind, rows)] : [];
       }).join('\n\n')}\n`,
     );
@@ -77,7 +56,7 @@ export async function builtins(
 /** Prints, for each assumption, the scenarios that satisfy it and no stronger assumption. */
 function printCoverage(query: readonly string[], json = false): number {
   if (query.length > 0) throw new UsageError({ where: '--scenarios', expected: 'no name', received: query.join(' ') });
-  for (const entry of coverage(library)) {
+  for (const entry of scenarioCoverage()) {
     const { property, alone, withoutConvexity } = entry;
     const warning = alone.length === 0 ? 'no scenario' : withoutConvexity.length === 0 ? 'convex scenarios only' : '';
     const text = `${bold(property)}${warning && `  ${warning}`}\n${dim(`    ${alone.join(', ')}`)}`;
@@ -86,63 +65,15 @@ function printCoverage(query: readonly string[], json = false): number {
   return 0;
 }
 
-/** Words whose name or meaning has all that is asked, the best first. */
-function speakingOf(asked: string): LanguageWord[] {
-  const words = new Map(all().map((word) => [`${word.kind} ${word.word}`, word]));
-  const finder = new Finder([...words].map(([id, { word, means }]) => indexed({ id, title: word, says: means })));
-  return finder.find(asked, { whole: true }).map((id) => words.get(id)!);
-}
-
-/** Single words of all names and meanings, in lower case. */
-function vocabulary(): string[] {
-  const text = all()
-    .map(({ word, means }) => `${word} ${means}`)
-    .join(' ');
-  return [...new Set(plainText(text).match(/[a-z]{4,}/g))];
-}
-
 const WIDTH = 116;
-/** Longer words stand on a line of their own. */
+/** A longer name gets a separate line. */
 const COLUMN = 30;
 
-function section(kind: LanguageWord['kind'], rows: readonly LanguageWord[]): string {
-  const width = Math.min(COLUMN, Math.max(...rows.map(({ word }) => word.length)));
-  const lines = rows.map(({ word, means, unit }) => {
-    const text = wrapped(`${means}${unit && unit !== '1' ? ` [${unit}]` : ''}`, WIDTH, ' '.repeat(width + 4));
-    return word.length > width ? `  ${word}\n${text}` : `  ${word.padEnd(width + 2)}${text.trimStart()}`;
+function section(kind: Builtin['kind'], rows: readonly Builtin[]): string {
+  const width = Math.min(COLUMN, Math.max(...rows.map(({ name }) => name.length)));
+  const lines = rows.map(({ name, description, unit }) => {
+    const text = wrapped(`${description}${unit && unit !== '1' ? ` [${unit}]` : ''}`, WIDTH, ' '.repeat(width + 4));
+    return name.length > width ? `  ${name}\n${text}` : `  ${name.padEnd(width + 2)}${text.trimStart()}`;
   });
   return `${bold(kind)}  ${USE[kind]}\n${lines.join('\n')}`;
-}
-
-function all(): LanguageWord[] {
-  const assumptions = Object.entries(library.assumptions).map(
-    ([property, { constants = [], definition }]): LanguageWord => ({
-      kind: 'assumptions',
-      word: constants.length > 0 ? `${property}(${constants.map(({ symbol }) => symbol).join(', ')})` : property,
-      means: definition,
-    }),
-  );
-  const leaves = Object.entries({ ...scenarioExports, ...math, ...measures, ...methods }).flatMap(
-    ([name, leaf]): LanguageWord[] => {
-      const { axis, satisfies, title } = leaf as unknown as Scenario;
-      const { symbol, dimension } = leaf as unknown as Measure;
-      const { parameters, init } = leaf as unknown as Method;
-      if (axis && satisfies) return [{ kind: 'scenarios', word: name, means: `${title}: ${satisfies.join(', ')}` }];
-      if (symbol && dimension) return [{ kind: 'measures', word: symbol, means: title, unit: dimension }];
-      if (!init || !parameters) return [];
-      const takes = Object.entries(parameters).map(([parameter, [, letter]]) => `${parameter} = ${letter}`);
-      return [{ kind: 'methods', word: name, means: takes.length > 0 ? `${title}: ${takes.join(', ')}` : title }];
-    },
-  );
-  const symbols = Object.entries(letters).map(([word, text]): LanguageWord => {
-    const { words: means, unit } = letterOf(text);
-    return { kind: 'symbols', word, means, unit };
-  });
-  const schedules = Object.values(SHAPES).map(
-    ({ word, says }): LanguageWord => ({ kind: 'schedules', word, means: says }),
-  );
-  const called = Object.entries({ ...functions, ...matrixWords }).map(
-    ([word, { means }]): LanguageWord => ({ kind: 'functions', word, means }),
-  );
-  return [...assumptions, ...leaves, ...schedules, ...symbols, ...called];
 }

@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
-import { isQuestion } from '../../inference/unknown.js';
+import { hasPlaceholders } from '../../api/check.js';
+import { checkScenario } from '../../api/checkScenario.js';
 import type { Level } from '../../simulation/effort.js';
 import { subject } from '../../simulation/experiment.js';
-import { auditScenario } from '../../simulation/validateScenario.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { auditReport } from '../auditReport.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
@@ -11,7 +11,7 @@ import { verdictsOf } from '../checkSummary.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { expectWritable } from '../files.js';
 import { printInferred, type Telling } from '../inlineTheorem.js';
-import { calledOf, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
+import { calledOf, loadedTheorem, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { Results, sourceOf } from '../results.js';
 import { judgeSeeds } from '../seeds.js';
@@ -19,7 +19,7 @@ import { stderr, stdout } from '../streams.js';
 import { ownPart, piecesOf, type WorkPlan } from '../tasks.js';
 import { EXIT } from '../usage.js';
 import { answerAll } from './ask.js';
-import { search } from './search.js';
+import { search, searchFurther } from './search.js';
 
 export interface CheckPlanOptions {
   readonly seed: number;
@@ -48,25 +48,24 @@ interface Options extends CheckPlanOptions, Telling {
 
 /** Judges the theorems that are asked for, all of them where none is, and audits the scenarios of files. */
 export async function check(args: string[], options: Options): Promise<number> {
-  if (options.budget !== undefined || options.evaluations !== undefined) return search(args, options);
+  if (options.evaluations !== undefined) return search(args, options);
   const started = performance.now();
   if (options.junit) expectWritable(options.junit);
   const { opened, conditions } = await planCheck(args, options);
   const pieces = ownPart(piecesOf(conditions), options.shard);
   const results = options.out ? Results.open<Verdict>(options.out, conditions, sourceOf(opened.files)) : undefined;
-  const runOptions = { ...options, falseAlarm: options.alpha, known: options.quick };
   if (conditions.seeds !== undefined) {
     const seeds = { first: conditions.seed, count: conditions.seeds, drawn: options.randomSeeds !== undefined };
     printInferred(options.said);
-    return judgeSeeds(pieces, seeds, opened, runOptions, results);
+    return judgeSeeds(pieces, seeds, opened, options, results);
   }
   const all = pieces.map(({ id }) => id);
-  const questions = all.filter((id) => opened.calls.has(id) && isQuestion(opened.library.theorems[id]));
+  const questions = all.filter((id) => opened.calls.has(id) && hasPlaceholders(loadedTheorem(opened, id)));
   const ids = all.filter((id) => !questions.includes(id));
 
-  const audits = opened.scenarios.map((name) => auditScenario(name, opened.library, { seed: options.seed }));
-  if (audits.length > 0) stdout().write(auditReport(audits, opened.library, options.json));
-  const judged = await judgeAll(ids, opened, runOptions, results);
+  const audits = opened.scenarios.map((name) => checkScenario(name, opened.library, { seed: options.seed }));
+  if (audits.length > 0) stdout().write(auditReport(audits, options.json));
+  const judged = await searchFurther(await judgeAll(ids, opened, options, results), opened, options);
   const reports = judged.reports.map((report) =>
     mapViolation(report, (counterexample, { id, claims }) =>
       saveCounterexample(
@@ -103,12 +102,12 @@ export async function check(args: string[], options: Options): Promise<number> {
 /** What is to be judged, and how. */
 export async function planCheck(
   args: string[],
-  { seed, seeds, randomSeeds: fresh, level, runs, alpha: falseAlarm, quick: known, said }: CheckPlanOptions & Telling,
+  { seed, seeds, randomSeeds, level, runs, alpha, quick, said }: CheckPlanOptions & Telling,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   const opened = await open(args, said);
   const theorems = select(opened, args);
-  const first = fresh === undefined ? seed : randomInt(1, 2 ** 31);
-  return { opened, conditions: { seed: first, seeds: fresh ?? seeds, level, runs, falseAlarm, known, theorems } };
+  const first = randomSeeds === undefined ? seed : randomInt(1, 2 ** 31);
+  return { opened, conditions: { seed: first, seeds: randomSeeds ?? seeds, level, runs, alpha, quick, theorems } };
 }
 
 function interruption(

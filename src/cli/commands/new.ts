@@ -6,7 +6,7 @@ import { UsageError } from '../usage.js';
 
 const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
 
-/** Writes a commented file that checks green as it is, and never over another. */
+/** Writes a commented template that passes `check`. It never overwrites a file. */
 export async function create([kind, name, given]: string[]): Promise<number> {
   if (!KINDS.includes(kind))
     throw new UsageError({
@@ -28,7 +28,7 @@ export async function create([kind, name, given]: string[]): Promise<number> {
   const camel = stem.replace(/-([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
   const text = template.replaceAll('my-bound', stem).replaceAll('my-assumption', stem);
   writeNew(path, text.replaceAll(/\bmy(Scenario|Method|Assumption)\b/g, camel));
-  stdout().write(`${path} is written. Next: boundlab check ${path}\n`);
+  stdout().write(`Wrote ${path}. Next: boundlab check ${path}\n`);
   return 0;
 }
 

@@ -3,11 +3,10 @@
 import { atText, sideRows, testCaseRows } from '../../api/format/counterexample.js';
 import { type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from '../../api/format/explain.js';
 import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../../api/format/layout.js';
+import { inlineTheorem } from '../../api/inlineTheorem.js';
+import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
 import { BoundlabError } from '../../common/errors.js';
-import { completed } from '../../language/check/inferAssumptions.js';
-import { theorem as defineTheorem } from '../../language/check/theorem.js';
 import type { Theorem } from '../../simulation/theorem.js';
-import { type Replay, replay as recompute, replayInputs } from '../../testing/replay.js';
 import { presentation } from '../checkReport.js';
 import { type CounterexampleFile, locateSource, readCounterexample } from '../counterexampleFile.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
@@ -31,8 +30,9 @@ function replaySaved(
   opened: OpenedLibrary,
 ): { theorem: Theorem; result: Replay } {
   try {
-    const theorem = saved.inline ? defineTheorem(completed(saved.inline).text) : selectOne(opened, saved.id).theorem;
-    return { theorem, result: recompute(saved.id, theorem, opened.library, replayInputs(saved)) };
+    const theorem = saved.inline ? inlineTheorem(saved.inline).theorem : selectOne(opened, saved.id).theorem;
+    const loaded = { id: saved.id, theorem, library: opened.library, called: saved.id, isUserTheorem: true };
+    return { theorem, result: recompute(loaded, replayOptions(saved)) };
   } catch (error) {
     if (!(error instanceof BoundlabError) || error instanceof FileError) throw error;
     const advice = 'If the theorem has changed since the file was saved, run `boundlab check` again.';

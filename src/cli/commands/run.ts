@@ -1,64 +1,48 @@
-import { type RunOptions, type RunRow, type RunTable, simulate, tableOf } from '../../api/run.js';
-import { type Series, seriesIn } from '../../api/series.js';
-import { InstanceError } from '../../common/errors.js';
-import { subject } from '../../simulation/experiment.js';
-import type { Simulation } from '../../simulation/simulation.js';
-import { claimNumber } from '../../simulation/userTestCase.js';
+/** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
+
+import { type RunOptions, type RunRow, type RunTable, runWithExports } from '../../api/run.js';
 import { expectWritable, writeWhole } from '../files.js';
 import type { Telling } from '../inlineTheorem.js';
-import { open, selectOne } from '../loadTheoremFiles.js';
+import { loadedTheorem, open, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
 import { columns, dim, shortNumber } from '../table.js';
 
 interface Options extends RunOptions, Telling {
-  readonly steps?: number;
-  readonly set?: RunOptions['params'];
-  readonly ignoreAssumptions?: boolean;
   readonly json?: boolean;
   readonly claimIndex?: number;
   readonly plot?: string;
   readonly parquet?: string;
 }
 
-/** Simulates a theorem at one point and prints both sides of each claim, row by row; also as a plot and as a data file. */
 export async function run([argument, ...files]: string[], options: Options): Promise<number> {
-  const { json, claimIndex: claim, plot, parquet, said, steps, set, ignoreAssumptions, ...others } = options;
-  const point = { ...others, horizon: steps, params: set, outside: ignoreAssumptions };
+  const { json, plot, parquet, instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex } = options;
   const plotting = plot === undefined ? undefined : await import('../plot.js');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
-  const opened = await open([argument, ...files], said);
-  const { id, theorem } = selectOne(opened, argument);
-  if (claim !== undefined) claimNumber(subject(id, theorem, opened.library), claim);
-  const simulation = simulate(id, theorem, opened.library, point);
-  const table = tableOf(simulation);
-  if (plot !== undefined && format !== undefined)
-    await plotting?.writePlot(plot, format, speakingSeries(simulation, claim));
-  if (parquet !== undefined) await writeParquet(parquet, simulation, table);
+  const opened = await open([argument, ...files], options.said);
+  const { table, series, records } = runWithExports(loadedTheorem(opened, selectOne(opened, argument).id), {
+    ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
+    plot: plot !== undefined,
+    records: parquet !== undefined,
+  });
+  if (plot && format && series) await plotting?.writePlot(plot, format, series);
+  if (parquet && records) writeWhole(parquet, (await import('../parquet.js')).parquetOf(records, metadata(table)));
   stdout().write(json ? `${JSON.stringify(table, spelledOut)}\n` : `${text(table)}\n`);
-  for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`${file} is written.\n`);
+  for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);
   return 0;
 }
 
-/** The claims that speak of some row of the simulated point: the one asked for, or all. */
-function speakingSeries(simulation: Simulation, claim: number | undefined): Series[] {
-  const claims = claim === undefined ? [...simulation.about.theorem.claims.keys()] : [claim];
-  const speaking = claims.map((number) => seriesIn(simulation, number)).filter(({ at }) => at.length > 0);
-  if (speaking.length === 0)
-    throw new InstanceError({
-      where: '--plot',
-      expected: 'a claim that speaks of some row of this run',
-      received: 'none',
-      advice: 'Try another instance, or a longer --steps.',
-    });
-  return speaking;
-}
-
-async function writeParquet(file: string, simulation: Simulation, table: RunTable): Promise<void> {
-  const [{ parquetOf }, { recordsOf }] = await Promise.all([import('../parquet.js'), import('../../api/records.js')]);
-  const { id, title, scenario, instance, params, constants, seed, claims } = table;
-  const facts = { id, title, scenario, instance, params, constants, seed, claims };
-  writeWhole(file, parquetOf(recordsOf(simulation), facts));
+function metadata({
+  id,
+  title,
+  scenario,
+  instance,
+  params,
+  constants,
+  seed,
+  claims,
+}: RunTable): Record<string, unknown> {
+  return { id, title, scenario, instance, params, constants, seed, claims };
 }
 
 /** JSON has no infinity and no NaN; a run that diverges does. */
@@ -78,14 +62,14 @@ function text(table: RunTable): string {
   const rows = spread(table.rows);
   return [
     `${id}: ${title}`,
-    ...(outside ? [`Nothing is claimed here: ${outside}.`] : []),
+    ...(outside ? [`The theorem's conditions are not met: ${outside}.`] : []),
     `on ${scenario}: ${JSON.stringify(instance)}`,
     `with ${numbers({ ...constants, ...params })}${runs > 1 ? `; ${runs} runs, seed ${table.seed}` : ''}`,
-    ...claims.map((claim, i) => `claim ${i}: ${claim.text}  (${claim.how})`),
+    ...claims.map((claim, i) => `claim ${i}: ${claim.text}  (${claim.testMethod})`),
     '',
     grid(rows, claims.length),
     ...(rows.length < table.rows.length
-      ? [dim(`${rows.length} of ${table.rows.length} rows; all of them with --json`)]
+      ? [dim(`Showing ${rows.length} of ${table.rows.length} rows. Use --json for all rows.`)]
       : []),
   ].join('\n');
 }

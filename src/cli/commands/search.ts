@@ -1,9 +1,13 @@
+/** The long adversarial search of `check --budget` and `check --evaluations`, on worker threads. */
+
 import { atText, counterexampleLines, testCaseRows } from '../../api/format/counterexample.js';
 import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
 import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
+import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
+import type { JudgedTheorems } from '../checkRunner.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { printInferred, type Telling } from '../inlineTheorem.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
@@ -23,7 +27,6 @@ export interface SearchPlanOptions {
 }
 
 interface Options extends SearchPlanOptions, Telling {
-  readonly budget?: number;
   readonly workers: number;
   readonly shard?: Shard;
   readonly out?: string;
@@ -38,7 +41,7 @@ export async function planSearch(
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   if (argument === undefined || !files.every(isCodeFile))
     throw new UsageError({
-      where: runs === undefined ? '--budget' : '--evaluations',
+      where: '--evaluations',
       expected: 'exactly one theorem',
       received: argument === undefined ? 'none' : 'several',
     });
@@ -47,19 +50,15 @@ export async function planSearch(
   return { opened, conditions: { work: 'search', seed, level: 'default', runs, theorems: [id] } };
 }
 
-/**
- * Searches in independent rounds on all workers: a given number of evaluations, or as many rounds as fit a budget of time;
- * a shard takes its part of them.
- * Rounds are numbered, and the best of equals is the first: the workers don't show in the result.
- */
+/** Runs `check --evaluations`. Rounds are numbered, so the result does not depend on the workers or the shards. */
 export async function search(args: string[], options: Options): Promise<number> {
-  const { budget, seed, workers, shard, out, json, quiet = false } = options;
+  const { seed, workers, shard, out, json, quiet = false } = options;
   const { opened, conditions } = await planSearch(args, options);
   printInferred(options.said);
   const { runs = 0, theorems } = conditions;
   const [id] = theorems;
   const own = ownPart(piecesOf(conditions), shard);
-  if (budget === undefined && own.length === 0)
+  if (own.length === 0)
     throw new UsageError({
       where: '--shard',
       expected: `at most ${Math.ceil(runs / ROUND)} parts, the rounds of ${runs} evaluations`,
@@ -70,21 +69,19 @@ export async function search(args: string[], options: Options): Promise<number> 
   const found: Exploration[] = [];
   const waiting = unfinished(own, results, (_, before) => found.push(before));
   let fault: WorkerFault | undefined;
-  const deadline = performance.now() + 1000 * (budget ?? Number.POSITIVE_INFINITY);
-  const isOver = (): boolean => fault !== undefined || performance.now() >= deadline;
   const { signal, failure } = await workThrough<Piece, Exploration>({
-    pieces: until(budget === undefined ? waiting : rounds(id, shard), isOver),
-    total: budget === undefined ? waiting.length : 0,
+    pieces: until(waiting, () => fault !== undefined),
+    total: waiting.length,
     workers,
     quiet,
     do(pool, { round = 0 }) {
-      const evaluations = budget === undefined ? Math.min(ROUND, runs - round * ROUND) : ROUND;
+      const evaluations = Math.min(ROUND, runs - round * ROUND);
       return pool.search({ id, files: opened.files, options: { seed, round, evaluations } });
     },
     take(_, outcome) {
       if ('fault' in outcome) fault = outcome.fault;
       else found.push(outcome.value);
-      return `largest ratio ${shortNumber(best(found)?.best?.ratio ?? null)}`;
+      return progressLine(found);
     },
     keep: (piece, exploration) => results?.keep(piece, exploration),
   });
@@ -101,6 +98,44 @@ export async function search(args: string[], options: Options): Promise<number> 
   return signal ? EXIT[signal] : status;
 }
 
+/** Spends `--budget` seconds of search, on all workers, on each theorem whose verdict could still change. */
+export async function searchFurther(
+  checked: JudgedTheorems,
+  { files }: OpenedLibrary,
+  { budget, seed, workers, quiet = false }: Options & { readonly budget?: number },
+): Promise<JudgedTheorems> {
+  if (budget === undefined) return checked;
+  const reports = [...checked.reports];
+  let { signal, failure } = checked;
+  for (const [i, report] of checked.reports.entries()) {
+    if (signal || failure || !('verdict' in report) || !canSearchFurther(report.verdict)) continue;
+    const { id } = report;
+    const found: Exploration[] = [];
+    let fault: WorkerFault | undefined;
+    const deadline = performance.now() + 1000 * budget;
+    const isOver = (): boolean =>
+      fault !== undefined || performance.now() >= deadline || bestRound(found)?.verdict === 'violated';
+    ({ signal, failure } = await workThrough<number, Exploration>({
+      pieces: until(roundNumbers(), isOver),
+      total: 0,
+      workers,
+      quiet,
+      do: (pool, round) => pool.search({ id, files, options: { seed, round } }),
+      take(_, outcome) {
+        if ('fault' in outcome) fault = outcome.fault;
+        else found.push(outcome.value);
+        return `${id}: ${progressLine(found)}`;
+      },
+      keep() {},
+    }));
+    reports[i] = fault ? { id, fault } : { id, verdict: addSearchRounds(report.verdict, found) };
+  }
+  return { reports, signal, failure };
+}
+
+const progressLine = (rounds: readonly Exploration[]): string =>
+  `largest ratio ${shortNumber(bestRound(rounds)?.best?.ratio ?? null)}`;
+
 function* until<P>(pieces: Iterable<P>, isOver: () => boolean): Generator<P> {
   for (const piece of pieces) {
     if (isOver()) return;
@@ -108,9 +143,8 @@ function* until<P>(pieces: Iterable<P>, isOver: () => boolean): Generator<P> {
   }
 }
 
-/** The rounds of a shard, without end. */
-function* rounds(id: string, { index, count }: Shard = { index: 1, count: 1 }): Generator<Piece> {
-  for (let round = index - 1; ; round += count) yield { id, round };
+function* roundNumbers(): Generator<number> {
+  for (let round = 0; ; round++) yield round;
 }
 
 interface About {
@@ -123,7 +157,7 @@ interface About {
 
 /** Prints the largest ratio that rounds found; returns the exit status. */
 export function searchReport(found: readonly Exploration[], { seed, json, opened, save }: About): number {
-  const largest = best(found);
+  const largest = bestRound(found);
   const evaluations = found.reduce((sum, { evaluations: spent }) => sum + spent, 0);
   const { id = '', statement = '', counterexample } = largest ?? {};
   const output: SearchOutput = {
@@ -142,13 +176,6 @@ export interface SearchOutput extends Partial<Exploration> {
   readonly evaluations: number;
   readonly rounds: number;
   readonly seed: number;
-}
-
-/** A violation before any ratio; then the largest ratio; of equals the first round. */
-function best(found: readonly Exploration[]): Exploration | undefined {
-  const score = ({ verdict, best: record }: Exploration): number =>
-    (verdict === 'violated' ? 1e300 : 0) + (record?.ratio ?? -1);
-  return [...found].sort((a, b) => score(b) - score(a) || a.round - b.round)[0];
 }
 
 function searchText(output: SearchOutput, name: string): string {

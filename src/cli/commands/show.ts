@@ -1,86 +1,85 @@
-import { type Glance, glance } from '../../pep/evidence.js';
-import { quantifierText } from '../../simulation/describe.js';
-import { subject } from '../../simulation/experiment.js';
-import { type Statement, statementOf } from '../../simulation/statement.js';
-import { runLine } from '../../testing/counterexample.js';
+/** The `show` command: prints a theorem's statement, assumptions and sources. */
+
+import { COLUMNS, plural } from '../../api/format/layout.js';
+import { show as describe, type TheoremDescription } from '../../api/show.js';
+import { worstOverBound } from '../../api/tightness.js';
 import type { Telling } from '../inlineTheorem.js';
-import { open, selectOne } from '../loadTheoremFiles.js';
+import { loadedTheorem, open, selectOne } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
 import { bold, columns, shortNumber, wrapped } from '../table.js';
 
-/** One theorem as a reader wants it. */
-export async function show([argument]: string[], { json, said }: Telling & { json?: boolean }): Promise<number> {
-  const opened = await open([argument], said);
-  const { id, theorem } = selectOne(opened, argument);
-  const statement = statementOf(id, theorem, opened.library);
-  const worst = glance(subject(id, theorem, opened.library));
-  const called = opened.calls.get(id) ?? id;
-  stdout().write(json ? `${JSON.stringify({ ...statement, ...worst })}\n` : `${page(statement, worst, called)}\n`);
+interface Options extends Telling {
+  readonly json?: boolean;
+  readonly verbose?: boolean;
+}
+
+export async function show([argument]: string[], options: Options): Promise<number> {
+  const opened = await open([argument], options.said);
+  const description = describe(loadedTheorem(opened, selectOne(opened, argument).id));
+  stdout().write(`${options.json ? JSON.stringify(description) : page(description, options.verbose)}\n`);
   return 0;
 }
 
-const WIDTH = 116;
 const SHOWN_CASES = 3;
 
-function page(s: Statement, worst: Glance, called: string): string {
+function page(s: TheoremDescription, verbose = false): string {
   return [
     `${bold(s.id)}\n${s.title}`,
     ...(s.summary ? [s.summary] : []),
-    ...(s.notes ? [wrapped(s.notes, WIDTH, '')] : []),
-    ...(s.expected === 'violated' ? ['An erratum: a claim that is published, or told, and false.'] : []),
-    section('claims', s.claims.map(claimLines)),
+    ...(s.notes ? [wrapped(s.notes, COLUMNS, '')] : []),
+    ...(s.expected === 'violated' ? ['This entry records a known false claim, which is marked [false].'] : []),
+    section('Claims', s.claims.map(claimLines)),
     section(
-      'about the exact worst case',
-      s.extremes.map(
-        (extreme) => `${extreme.text}${extreme.best ? `  at the best ${extreme.best}` : ''}${wordsOf(extreme)}`,
+      'Claims about the worst case',
+      s.worstCaseClaims.map(
+        (extreme) => `${extreme.text}${extreme.best ? `  at the best ${extreme.best}` : ''}${remarks(extreme)}`,
       ),
     ),
     section(
-      'assumes',
+      'Assumptions',
       s.assumptions.map(({ text, definition }) => long(`${text}: ${definition}`)),
     ),
-    section('given', s.given),
-    section('parameters', [...s.parameters, ...s.where.map((condition) => `where ${condition}`)]),
-    section('test ranges', s.testRanges),
+    section('Given', s.given),
+    section('Parameters', [...s.parameters, ...s.where.map((condition) => `where ${condition}`)]),
+    section('Test ranges', s.testRanges),
     section(
-      'method',
+      'Method',
       s.method
         ? [
             s.method.latex.startsWith('\\texttt') ? s.method.title : `${s.method.title}:  ${s.method.latex}`,
-            ...withLine(s.method.with),
+            ...withLine(s.method.methodParameters),
           ]
         : s.given.length > 0
           ? []
-          : ['an experiment of its own'],
+          : ['none; the theorem defines a custom experiment'],
     ),
     section(
-      'measures',
+      'Measures',
       s.measures.map(
         ({ symbol, title, dimension }) =>
-          `${symbol.startsWith('‹') ? title : `${symbol}: ${title}`} (dimension ${dimension})`,
+          `${symbol.startsWith('‹') ? title : `${symbol}: ${title}`} (unit ${dimension})`,
       ),
     ),
     section(
-      'symbols',
-      s.symbols.map(({ symbol, words }) => long(`${symbol}: ${words}`)),
+      'Symbols',
+      s.symbols.map(({ symbol, description }) => long(`${symbol}: ${description}`)),
+    ),
+    section('Tested on', scenarioLines(s, verbose)),
+    section('Worst case (PEP)', worstLines(s)),
+    section('Examples that attain the bound', tightLines(s)),
+    section(
+      'Mutants (false variants that the tests must refute)',
+      s.mutants.map(({ claim, text, reason }) => `${many(s) ? `claim ${claim}: ` : ''}${text}  (${reason})`),
     ),
     section(
-      'tried on',
-      s.scenarios.map(({ axis, names }) => long(`${axis}: ${names.join(', ')}`)),
-    ),
-    section('exact worst cases', worstLines(s, worst)),
-    section('tight on', tightLines(s, called)),
-    section(
-      'mutants, to be rejected',
-      s.mutants.map(({ claim, text, why }) => `${many(s) ? `claim ${claim}: ` : ''}${text}  (${why})`),
+      'Ablations (the claim fails without each of these)',
+      s.ablations.map(({ removedAssumption, reason }) => `${removedAssumption}  (${reason})`),
     ),
     section(
-      'fails without',
-      s.ablations.map(({ drops, why }) => `${drops}  (${why})`),
-    ),
-    section(
-      'source',
-      s.sources.map(({ text, work }) => long([text, work?.arxiv && `arXiv:${work.arxiv}`].filter(Boolean).join(', '))),
+      'Sources',
+      s.sources.map(({ text, reference }) =>
+        long([text, reference?.arxiv && `arXiv:${reference.arxiv}`].filter(Boolean).join(', ')),
+      ),
     ),
     section(
       'LaTeX',
@@ -91,11 +90,9 @@ function page(s: Statement, worst: Glance, called: string): string {
     .join('\n\n');
 }
 
-/** A theorem with a few of its exact worst cases. */
-export type Shown = Statement & Glance;
-
-/** Worst case, bound and how loose it is, at a few horizons. */
-function worstLines(s: Statement, { worstCases, whyNoWorstCases }: Glance): string[] {
+/** Compares the worst case with the bound after a few iterations. */
+function worstLines(s: TheoremDescription): string[] {
+  const { worstCases, whyNoWorstCases } = s;
   if (worstCases.length === 0) return [long(whyNoWorstCases ?? '')];
   const named = Object.entries(worstCases[0].symbols).filter(([symbol]) => symbol !== 'T');
   const [first] = worstCases;
@@ -106,9 +103,9 @@ function worstLines(s: Statement, { worstCases, whyNoWorstCases }: Glance): stri
     ...(many(s) ? [String(claim)] : []),
     String(horizon),
     `${relaxationReason === undefined ? '' : 'at most '}${shortNumber(value, 6)}`,
-    ...[bound, boundOverWorst].map((x) => shortNumber(x, 6)),
+    ...[bound, worstOverBound(boundOverWorst)].map((x) => shortNumber(x, 6)),
   ]);
-  const header = [...(many(s) ? ['claim'] : []), 'steps', 'worst', 'bound', 'bound/worst'];
+  const header = [...(many(s) ? ['claim'] : []), 'steps', 'worst', 'bound', 'worst/bound'];
   return [
     `at ${at.map(([symbol, value]) => `${symbol} = ${shortNumber(value)}`).join(', ')}`,
     ...columns(
@@ -119,20 +116,20 @@ function worstLines(s: Statement, { worstCases, whyNoWorstCases }: Glance): stri
   ];
 }
 
-function many({ claims }: Statement): boolean {
+function many({ claims }: TheoremDescription): boolean {
   return claims.length > 1;
 }
 
-function claimLines(claim: Statement['claims'][number], index: number): string {
-  const { text, when, expected, assumes, quantifier } = claim;
+function claimLines(claim: TheoremDescription['claims'][number], index: number): string {
+  const { text, when, expected, assumes, quantifierText } = claim;
   const condition = when ? `, when ${when}` : '';
   const needs = assumes.length > 0 ? `, if ${assumes.join(', ')}` : '';
   const erratum = expected === 'violated' ? '  [false]' : '';
-  return `${index}: ${text}  ${quantifierText(quantifier)}${condition}${needs}${erratum}${wordsOf(claim)}`;
+  return `${index}: ${text}  ${quantifierText}${condition}${needs}${erratum}${remarks(claim)}`;
 }
 
-function wordsOf({ summary, unproved }: { readonly summary?: string; readonly unproved?: string }): string {
-  return [...(summary ? [summary] : []), ...(unproved ? [`not proved, supported by numbers: ${unproved}`] : [])]
+function remarks({ summary, unproved }: { readonly summary?: string; readonly unproved?: string }): string {
+  return [...(summary ? [summary] : []), ...(unproved ? [`not proved; numerical evidence only: ${unproved}`] : [])]
     .map((line) => `\n   ${line}`)
     .join('');
 }
@@ -141,14 +138,22 @@ function withLine(formulas: Readonly<Record<string, string>>): string[] {
   return Object.entries(formulas).map(([name, formula]) => `${name} = ${formula}`);
 }
 
-function tightLines({ tight }: Statement, called: string): string[] {
-  const lines = tight.slice(0, SHOWN_CASES).map((place) => runLine(called, place));
-  return tight.length > SHOWN_CASES ? [...lines, `and ${tight.length - SHOWN_CASES} more, with --json`] : lines;
+function tightLines({ tightCases: tight }: TheoremDescription): string[] {
+  const lines = tight.slice(0, SHOWN_CASES).map(({ command }) => command);
+  return tight.length > SHOWN_CASES
+    ? [...lines, `and ${tight.length - SHOWN_CASES} more; use --json to list them`]
+    : lines;
 }
 
-/** A line too long for the page goes on below, further in. */
+function scenarioLines({ scenarios }: TheoremDescription, verbose: boolean): string[] {
+  if (verbose) return scenarios.map(({ axis, names }) => long(`${axis}: ${names.join(', ')}`));
+  const counts = scenarios.map(({ axis, names }) => plural(names.length, `${axis} scenario`));
+  return counts.length > 0 ? [`${counts.join(', ')} (use --verbose to list them)`] : [];
+}
+
+/** Wraps a line with a hanging indent. */
 function long(text: string): string {
-  return wrapped(text, WIDTH - 4, '').replaceAll('\n', '\n  ');
+  return wrapped(text, COLUMNS - 4, '').replaceAll('\n', '\n  ');
 }
 
 function section(title: string, lines: readonly string[]): string {

@@ -34,35 +34,35 @@ export interface OptimizerRecording extends OptimizerQuestion {
   readonly complaints: readonly string[];
 }
 
-/** What an optimizer turned out to be. */
+/** The result of testing an optimizer. */
 export interface OptimizerVerdict {
-  readonly schema: 'boundlab/optimizer@1';
+  readonly schema: 'boundlab/optimizer@2';
   readonly optimizer: string;
-  /** Whether it makes the steps of the optimizer that it should be, or of any where none was named. */
+  /** Whether its updates match the expected optimizer, or any known optimizer if none was named. */
   readonly verdict: 'same' | 'differs' | 'unknown';
-  /** Which optimizer it should be. */
-  readonly as?: string;
-  /** Which it is, or is nearest to, by its name and in words. */
-  readonly is?: string;
+  readonly expectedOptimizer?: string;
+  /** The name of the closest known optimizer; `title` and `source` describe it. */
+  readonly identifiedAs?: string;
   readonly title?: string;
   readonly source?: string;
-  /** What it was told, and what it seems to have chosen itself. */
+  /** The hyperparameters, both given and inferred. */
   readonly settings: Readonly<Record<string, number>>;
-  /** Settings that are not those of the paper, which the program chose itself. */
+  /** The names of the inferred hyperparameters that differ from the paper's defaults. */
   readonly own: readonly string[];
-  /** Its lines, as far as they are known. */
-  readonly lines: readonly string[];
-  /** What it does instead of what its paper says; nothing for `differs` if no change of the text explains it. */
+  /** The lines of the update rule, if it was identified. */
+  readonly updateRule: readonly string[];
+  /** The lines that differ from the paper. Empty for `differs` if no small edit explains the updates. */
   readonly changes: readonly LineChange[];
-  readonly smallest?: SmallestRun;
-  /** The rate of each step, where it changes or should. */
+  /** A minimal input on which the updates differ. */
+  readonly counterexample?: SmallestRun;
+  /** The learning rate of each step, if it changes or is expected to. */
   readonly rates?: readonly number[];
-  /** What no optimizer should do. */
-  readonly complaints: readonly string[];
-  /** Steps that were compared. */
+  /** Defects that no optimizer should have, such as irreproducible updates. */
+  readonly diagnostics: readonly string[];
+  /** The number of steps that were compared. */
   readonly steps: number;
-  /** Whether they agree to seven digits only. */
-  readonly isSingle: boolean;
+  /** Whether the updates agree only to single precision. */
+  readonly isFloat32: boolean;
 }
 
 /** Steps of each run that a recording keeps. */
@@ -128,18 +128,18 @@ function verdictOf(
   const should = named && { ...named, rates: schedule && (() => schedule) };
   const { title, source, settings: usual } = id === undefined ? { settings: {} } : namedOptimizer(id);
   return {
-    schema: 'boundlab/optimizer@1',
+    schema: 'boundlab/optimizer@2',
     optimizer,
     verdict: isSame ? 'same' : id !== undefined || seen.length === 0 ? 'differs' : 'unknown',
-    ...{ as, is: id, title, source },
+    ...{ expectedOptimizer: as, identifiedAs: id, title, source },
     settings: (text ?? paper)?.settings ?? given,
     own: Object.keys(usual).filter((name) => !(name in given) && paper!.settings[name] !== usual[name as never]),
-    lines: (text?.lines ?? []).map(lineText),
+    updateRule: (text?.lines ?? []).map(lineText),
     changes,
     rates,
-    smallest: isSame || !should ? undefined : smallestRun(should, seen),
-    complaints,
+    counterexample: isSame || !should ? undefined : smallestRun(should, seen),
+    diagnostics: complaints,
     steps: seen.reduce((sum, { weights }) => sum + weights.length, 0),
-    isSingle: tolerance !== ROUNDING,
+    isFloat32: tolerance !== ROUNDING,
   };
 }

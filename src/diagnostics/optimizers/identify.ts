@@ -148,6 +148,7 @@ function oneChangeAway(ids: readonly string[], seen: readonly ObservedRun[], giv
     const paper = textOf(id, given);
     return changedTo(id, paper, recovering(paper, seen).next().value, seen, given) ?? [];
   });
-  const length = ({ paper, changed }: Identity): number => (changed ? changesOf(paper!, changed)[0].here.length : 0);
+  const length = ({ paper, changed }: Identity): number =>
+    changed ? changesOf(paper!, changed)[0].implementation.length : 0;
   return found.toSorted((a, b) => length(a) - length(b))[0];
 }

@@ -70,9 +70,10 @@ export function changeOfRates(rates: readonly number[], should: readonly number[
   if (inStep <= NEAR && !(pace && 10 * Math.max(pace.off, ROUNDING) < inStep)) return [];
   const [paper, called] = typeof should === 'number' ? ['lr', 'lr'] : ['lr = schedule(k)', 'schedule(k)'];
   const here = (formula: string): string => paper.replace(called, formula);
-  if (pace?.off <= NEAR) return [{ paper, here: here(`schedule(${pace.text})`), cause: pace.cause }];
+  if (pace?.off <= NEAR) return [{ paper, implementation: here(`schedule(${pace.text})`), cause: pace.cause }];
   const factor = Math.max(...rates) / Math.max(...schedule.slice(0, rates.length));
-  if (off((k) => k, factor) <= NEAR) return [{ paper, here: here(`${Number(factor.toPrecision(4))}*${called}`) }];
+  if (off((k) => k, factor) <= NEAR)
+    return [{ paper, implementation: here(`${Number(factor.toPrecision(4))}*${called}`) }];
   const cause = typeof should === 'number' ? 'its rate changes: --schedule says how it should' : 'its rates are others';
-  return [{ paper, here: here('lr_k'), cause }];
+  return [{ paper, implementation: here('lr_k'), cause }];
 }

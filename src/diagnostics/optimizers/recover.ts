@@ -70,7 +70,7 @@ class Search {
     const exact = this.making.filter((text) => makesSteps(text, this.seen, ROUNDING));
     const length = (text: OptimizerText): number =>
       changesOf(this.paper, text).reduce(
-        (sum, { paper, here }) => sum + Math.max(here.length - paper.length, 0) + 1,
+        (sum, { paper, implementation }) => sum + Math.max(implementation.length - paper.length, 0) + 1,
         0,
       );
     return (exact.length > 0 ? exact : this.making).toSorted((a, b) => idle(a) - idle(b) || length(a) - length(b))[0];

@@ -6,7 +6,7 @@ export interface SmallestRun {
   readonly start: number;
   readonly gradients: readonly number[];
   /** Nothing where the weight is no number any more. */
-  readonly seen?: number;
+  readonly actual?: number;
   readonly expected?: number;
   /** How many times as long as the other's the last step is, where that says something. */
   readonly ratio?: number;
@@ -32,7 +32,7 @@ export function smallestRun(text: OptimizerText, seen: readonly ObservedRun[]): 
   const [own, its] = [weights[at.k][0], expected[at.k][0]];
   const ratio = (own - before) / (its - before);
   const gradients = run.gradients.slice(0, at.k + 1).flat();
-  return { start, gradients, seen: finite(own), expected: finite(its), ratio: ratio > 0 ? finite(ratio) : undefined };
+  return { start, gradients, actual: finite(own), expected: finite(its), ratio: ratio > 0 ? finite(ratio) : undefined };
 }
 
 const finite = (x: number): number | undefined => (Number.isFinite(x) ? x : undefined);

@@ -1,15 +1,16 @@
 /** Tests the text that explains a verdict, for each kind of claim and of result. */
 import { describe, expect, it } from 'vitest';
+import { check } from '../../../src/api/check.js';
 import { sideRows, sidesText } from '../../../src/api/format/counterexample.js';
 import { explainVerdict, verdictStatus } from '../../../src/api/format/explain.js';
 import { formatNumber, formatRatio } from '../../../src/api/format/layout.js';
-import { check, replay } from '../../../src/api/handbook.js';
+import { replay } from '../../../src/api/replay.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import { experiment } from '../../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../../src/library/methods/index.generated.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 
-const explain = (subject: Theorem | string): string => explainVerdict(check(subject, { isNew: false }));
+const explain = (subject: Theorem | string): string => explainVerdict(check(subject, { quick: true }));
 
 const DESCENT = {
   title: 'mine',
@@ -26,7 +27,7 @@ const coin = experiment({
 
 describe('the headline', () => {
   it('is HOLDS for a true claim without mutants', () => {
-    const verdict = check(theorem({ ...DESCENT, claim: TIGHT }), { isNew: false });
+    const verdict = check(theorem({ ...DESCENT, claim: TIGHT }), { quick: true });
     expect([verdict.verdict, verdictStatus(verdict)]).toEqual(['holds', 'as expected']);
     expect(explainVerdict(verdict)).toMatch(/^HOLDS {2}mine {2}\(no counterexample found; not proved\)\n/);
   });
@@ -84,7 +85,7 @@ describe('a counterexample', () => {
 });
 
 it('reports the failure frequency of an event with >= as a fraction of the allowed one', () => {
-  const { claims } = check(theorem({ experiment: coin, claim: 'P[heads >= c/2] >= 0.2' }), { isNew: false });
+  const { claims } = check(theorem({ experiment: coin, claim: 'P[heads >= c/2] >= 0.2' }), { quick: true });
   expect(claims[0].verdict).toBe('holds');
   expect(claims[0].tightness).toBeLessThan(1);
 });

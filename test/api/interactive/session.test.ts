@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../src/api/handbook.js';
 import type { ControlValues } from '../../../src/api/interactive/control.js';
 import { groupOf } from '../../../src/api/interactive/testCaseGroup.js';
+import { run } from '../../../src/api/run.js';
 import { answer, session } from './opened.js';
 
 const exact = 'gd/convex-last-iterate-exact';
@@ -76,7 +76,7 @@ describe('Session', () => {
     const { series } = answer('sgd/pl-constant-step', { turns: { 'noise.sigma2': 4 } });
     const { instance, params } = series;
     expect(instance).toMatchObject({ noise: { instance: { sigma2: 4 } } });
-    const { rows } = run('sgd/pl-constant-step', { instance, params, seed: 1, runs: 20 });
+    const { rows } = run('sgd/pl-constant-step', { instance, set: params, seed: 1, runs: 20 });
     expect(rows.map(({ claims }) => claims[0]!.left)).toEqual(series.measured.values);
     expect(rows.map(({ claims }) => claims[0]!.right)).toEqual(series.bound);
   });

@@ -57,7 +57,7 @@ describe('boundlab list', () => {
   it('shows the three nearest theorems where nothing is found, and no word about ids', async () => {
     const { status, stdout, stderr } = await boundlab(['list', 'xyzzy']);
     expect(status).toBe(0);
-    expect(stderr).toBe('No theorem speaks of "xyzzy". The nearest are:\n');
+    expect(stderr).toBe('No theorem matches "xyzzy". The closest are:\n');
     expect(stdout.match(/^\S+\/\S+ {2}/gm)?.length).toBe(3);
     expect((await boundlab(['list', 'xyzzy', '--json'])).stdout).toBe('');
   });
@@ -73,8 +73,8 @@ describe('boundlab list', () => {
 describe('boundlab builtins', () => {
   it('has schedules, and what formulas may call', async () => {
     const ended = await boundlab(['builtins', '--json']);
-    const words = jsonLines<{ kind: string; word: string }>(ended);
-    const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ word }) => word);
+    const words = jsonLines<{ kind: string; name: string }>(ended);
+    const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ name }) => name);
     expect(ofKind('schedules').sort()).toEqual(Object.keys(schedules).sort());
     expect(ofKind('functions')).toEqual(expect.arrayContaining(['sqrt', 'log', 'max']));
   });
@@ -82,6 +82,6 @@ describe('boundlab builtins', () => {
   it('sends those who ask for a subject to the theorems', async () => {
     const { status, stderr } = await boundlab(['builtins', 'double descent']);
     expect(status).toBe(2);
-    expect(stderr).toContain('Theorems speak of it: boundlab list "double descent".');
+    expect(stderr).toContain('Some theorems mention it: boundlab list "double descent".');
   });
 });

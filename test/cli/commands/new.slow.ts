@@ -12,7 +12,7 @@ describe('boundlab new', () => {
     const folder = emptyFolder();
     expect(await boundlab(['new', 'theorem', 'mine/my-bound'], folder)).toMatchObject({
       status: 0,
-      stdout: './mine/my-bound.ts is written. Next: boundlab check ./mine/my-bound.ts\n',
+      stdout: 'Wrote ./mine/my-bound.ts. Next: boundlab check ./mine/my-bound.ts\n',
     });
     const { status, stdout } = await boundlab(['check', './mine/my-bound.ts'], folder);
     expect(status).toBe(0);

@@ -2,7 +2,7 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { OptimizerOutput } from '../../../src/cli/commands/optimizer.js';
+import type { OptimizerResult } from '../../../src/api/optimizer.js';
 import { recordings } from '../../diagnostics/optimizers/recordings.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
@@ -44,8 +44,8 @@ describe('boundlab optimizer', () => {
 
   it('answers in JSON', async () => {
     const asked = ['optimizer', 'optax.lion(lr)', '--json', '--python', python(emptyFolder())];
-    const [lion] = jsonLines<OptimizerOutput>(await boundlab(asked));
-    expect(lion).toMatchObject({ schema: 'boundlab/optimizer@1', verdict: 'same', is: 'lion' });
+    const [lion] = jsonLines<OptimizerResult>(await boundlab(asked));
+    expect(lion).toMatchObject({ schema: 'boundlab/optimizer@2', verdict: 'same', identifiedAs: 'lion' });
   });
 
   it('judges what it recorded as it judged the optimizer', async () => {
@@ -65,7 +65,7 @@ describe('boundlab optimizer', () => {
     const theoremsOn = async (optimizer: string): Promise<readonly string[]> => {
       const folder = emptyFolder();
       writeText(folder, 'one.jsonl', JSON.stringify(recordings.find((one) => one.optimizer === optimizer)));
-      return jsonLines<OptimizerOutput>(
+      return jsonLines<OptimizerResult>(
         await boundlab(['optimizer', '--from-recording', 'one.jsonl', '--json'], folder),
       )[0].theorems;
     };

@@ -44,7 +44,7 @@ describe('boundlab run', () => {
   it('gives the exact expectation beside the mean of the runs', async () => {
     const { runs, claims, rows } = await table('sgd/strongly-convex-additive-noise', '--runs', '50', '--steps', '3');
     expect(runs).toBe(50);
-    expect(claims[0].how).toBe('exact expectation by moments');
+    expect(claims[0].testMethod).toBe('exact expectation by moments');
     expect(rows.at(-1)?.claims[0]?.ratio).toBeCloseTo(1, 12);
     expect(rows.at(-1)?.measured.distSquared).not.toBe(rows.at(-1)?.claims[0]?.left);
   });

@@ -28,10 +28,10 @@ describe('boundlab schedule, with the log of a run', () => {
   });
 
   it.each([
-    ['train.log --warmup 0.1', /expected only --steps and --column with the log of a run, got --warmup/],
+    ['train.log --warmup 0.1', /expected only --steps, --column with a training log, got --warmup/],
     ['train.log --column loss-of-mine', /expected a column of numbers by that name, got "loss-of-mine"/],
-    ['cosine --column lr', /--column: expected the log of a run, got the schedule cosine/],
-    ['--column lr', /--column: expected the name of a schedule before it/],
+    ['cosine --column lr', /only --steps, --warmup, --final-lr-fraction with this schedule, got --column/],
+    ['--column lr', /only --steps without the name of a schedule, got --column/],
     ['one.json', /one\.json: expected learning rates at two steps or more, got one, which is no schedule/],
   ])('refuses %s', async (line, sentence) => {
     const folder = emptyFolder();

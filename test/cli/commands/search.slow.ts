@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Exploration } from '../../../src/testing/explore.js';
+import type { Verdict } from '../../../src/testing/verdict.js';
 import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
 
 describe('boundlab check --budget and --evaluations', () => {
@@ -38,8 +39,16 @@ describe('boundlab check --budget and --evaluations', () => {
     expect(await boundlab(['replay', 'close.counterexample.json'], folder)).toMatchObject({ status: 1 });
   });
 
+  it('adds the search of --budget to the verdict of all other stages', async () => {
+    const verdict = async (...args: string[]): Promise<Verdict> =>
+      jsonLines<Verdict>(await boundlab(['check', 'gd/pl-linear', '--json', '--quiet', ...args]))[0];
+    const [plain, longer] = [await verdict(), await verdict('--budget', '0.2')];
+    expect(longer).toMatchObject({ verdict: 'holds', stages: plain.stages });
+    expect(longer.search!.trials).toBeGreaterThan(plain.search!.trials);
+  });
+
   it('says why a theorem has nothing to climb', async () => {
-    expect(await boundlab(['check', 'sgd/noisy-quadratic-exact', '--budget', '1', '--quiet'])).toMatchObject({
+    expect(await boundlab(['check', 'sgd/noisy-quadratic-exact', '--evaluations', '500', '--quiet'])).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('expected a claim whose ratio can be climbed, got equalities'),
     });

@@ -9,7 +9,6 @@ describe('boundlab show', () => {
     expect(stdout).toContain('smooth(L): The gradient is L-Lipschitz');
     expect(stdout).toContain('h in (0, 1]');
     expect(stdout).toContain('x_{k+1} = x_k - \\eta \\nabla f(x_k)');
-    expect(stdout).toContain('convex/huber');
     expect(stdout).toContain('constant just below the exact one');
     expect(stdout).toContain('arXiv:1206.3209');
     expect(stdout).toContain('\\le \\frac{');
@@ -18,7 +17,7 @@ describe('boundlab show', () => {
   it('sets exact worst cases beside the bound at a few horizons, or says why there are none', async () => {
     const { stdout } = await boundlab(['show', 'composite/fista-simplified']);
     // L D^2 / 4 after one step is the exact worst case of a proximal gradient step of length 1/L.
-    expect(stdout).toMatch(/claim {2}steps +worst +bound +bound\/worst\n +0 +1 +0\.25 +0\.25 +1\n/);
+    expect(stdout).toMatch(/claim {2}steps +worst +bound +worst\/bound\n +0 +1 +0\.25 +0\.25 +1\n/);
     const { worstCases } = JSON.parse((await boundlab(['show', 'gd/convex-last-iterate-exact', '--json'])).stdout);
     const shown = worstCases.map(({ claim, horizon }: { claim: number; horizon: number }) => [claim, horizon]);
     expect(shown).toEqual([0, 1].flatMap((claim) => [1, 2, 5].map((horizon) => [claim, horizon])));
@@ -28,16 +27,16 @@ describe('boundlab show', () => {
 
   it('says what of a claim is not proved, for readers and as data', async () => {
     const id = 'composite/fista-simplified';
-    expect((await boundlab(['show', id])).stdout).toMatch(/not proved, supported by numbers: the exact constant/);
+    expect((await boundlab(['show', id])).stdout).toMatch(/not proved; numerical evidence only: the exact constant/);
     const { claims } = JSON.parse((await boundlab(['show', id, '--json'])).stdout);
     expect(claims[0].unproved).toMatch(/the exact constant/);
   });
 
   it('gives tight cases as commands that can be run', async () => {
     const { stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact', '--json']);
-    const { tight, claims } = JSON.parse(stdout);
+    const { tightCases, claims } = JSON.parse(stdout);
     expect(claims[0]).toMatchObject({ left: 'gap', is: '<=', right: 'L*D^2 / (4*k*h + 2)' });
-    const [{ instance, params }] = tight;
+    const [{ instance, params }] = tightCases;
     const given = [
       '--instance',
       JSON.stringify(instance),
@@ -47,6 +46,14 @@ describe('boundlab show', () => {
     ];
     const table = JSON.parse((await boundlab(['run', 'gd/convex-last-iterate-exact', ...given])).stdout);
     expect(table.rows.at(-1).claims[0].ratio).toBeCloseTo(1, 12);
+  });
+
+  it('counts the scenarios, and lists them with --verbose', async () => {
+    const { scenarios } = JSON.parse((await boundlab(['show', 'gd/pl-linear', '--json'])).stdout);
+    const [{ names }] = scenarios;
+    expect((await boundlab(['show', 'gd/pl-linear'])).stdout).toContain(`${names.length} objective scenarios`);
+    const { stdout } = await boundlab(['show', 'gd/pl-linear', '--verbose']);
+    for (const name of names) expect(stdout).toContain(name);
   });
 
   it('shows a theorem of a file', async () => {

@@ -78,7 +78,7 @@ describe('a training step', () => {
     const { id, paper, changed } = identify(seen, { lr: 0.03 }, 'heavy-ball');
     expect(id).toBe('heavy-ball');
     expect(changed!.settings).toEqual({ ...usual.settings, ...settings });
-    expect(changesOf(paper!, changed!)).toEqual([{ paper: 'g(x)', here: says, cause: expect.any(String) }]);
+    expect(changesOf(paper!, changed!)).toEqual([{ paper: 'g(x)', implementation: says, cause: expect.any(String) }]);
   });
 
   const schedule = Array.from({ length: 400 }, (_, k) => 0.01 * Math.min(k / 20, (400 - k) / 380));
@@ -100,7 +100,7 @@ describe('a training step', () => {
       complaints: [],
     });
     expect(verdict).toMatchObject({ verdict: here ? 'differs' : 'same', settings: { beta2: 0.95, decay: 0.1 } });
-    expect(verdict.changes.map((change) => change.here)).toEqual(here ? [here] : []);
+    expect(verdict.changes.map((change) => change.implementation)).toEqual(here ? [here] : []);
   });
 
   it('is not taken for one with a schedule where a line of its optimizer explains it', () => {

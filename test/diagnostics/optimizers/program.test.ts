@@ -18,25 +18,35 @@ async function asked(also: string, seconds = 30) {
 describe('a program in any language', () => {
   it('is recognized, with settings that nobody told', async () => {
     const verdict = await asked('');
-    expect(verdict).toMatchObject({ verdict: 'same', is: 'adam', settings: { lr: 0.002, beta1: 0.9 }, own: ['lr'] });
+    expect(verdict).toMatchObject({
+      verdict: 'same',
+      identifiedAs: 'adam',
+      settings: { lr: 0.002, beta1: 0.9 },
+      own: ['lr'],
+    });
   });
 
   it('may print what it likes beside its weights', async () => {
-    expect(await asked('prints')).toMatchObject({ verdict: 'same', is: 'adam' });
+    expect(await asked('prints')).toMatchObject({ verdict: 'same', identifiedAs: 'adam' });
   });
 
   it('may keep its weights in single precision', async () => {
-    expect(await asked('single')).toMatchObject({ verdict: 'same', is: 'adam', isSingle: true, own: ['lr'] });
+    expect(await asked('single')).toMatchObject({
+      verdict: 'same',
+      identifiedAs: 'adam',
+      isFloat32: true,
+      own: ['lr'],
+    });
   });
 
   it('that prints six digits is told to print all', async () => {
-    expect((await asked('short')).complaints).toEqual([expect.stringContaining('it answers with 6 digits')]);
+    expect((await asked('short')).diagnostics).toEqual([expect.stringContaining('it answers with 6 digits')]);
   });
 
   it('that is not the same twice is held against nothing', async () => {
     const verdict = await asked('drifts');
-    expect(verdict).toMatchObject({ verdict: 'differs', complaints: [expect.stringContaining('second time')] });
-    expect(verdict.is).toBeUndefined();
+    expect(verdict).toMatchObject({ verdict: 'differs', diagnostics: [expect.stringContaining('second time')] });
+    expect(verdict.identifiedAs).toBeUndefined();
   });
 
   it.each([

@@ -3,7 +3,7 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { OptimizerOutput } from '../../../src/cli/commands/optimizer.js';
+import type { OptimizerResult } from '../../../src/api/optimizer.js';
 import { askOptimizer } from '../../../src/diagnostics/optimizers/ask.js';
 import { examineRecording, type OptimizerVerdict } from '../../../src/diagnostics/optimizers/examine.js';
 import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from '../../cli/boundlab.js';
@@ -13,13 +13,13 @@ import { checked, HOLDS, NOISY, TIGHT } from './theorems.js';
 const HERE = fileURLToPath(new URL('.', import.meta.url));
 const page = (path: string): string => readFileSync(join(HERE, '../..', path), 'utf8');
 
-async function asked(args: readonly string[], folder = HERE): Promise<OptimizerOutput> {
+async function asked(args: readonly string[], folder = HERE): Promise<OptimizerResult> {
   const ended = await boundlab(['optimizer', ...args, '--json'], folder);
   expect(ended.stderr).toBe('');
-  return jsonLines<OptimizerOutput>(ended)[0];
+  return jsonLines<OptimizerResult>(ended)[0];
 }
 
-const changed = ({ changes }: OptimizerVerdict): string[] => changes.map(({ here }) => here);
+const changed = ({ changes }: OptimizerVerdict): string[] => changes.map(({ implementation }) => implementation);
 
 describe('a real optimizer', () => {
   it.each([
@@ -38,12 +38,12 @@ describe('a real optimizer', () => {
   ])('%s answers as it was recorded', async (optimizer) => {
     const old = recordings.find((one) => one.optimizer === optimizer)!;
     const { verdict, recording } = await askOptimizer(optimizer, { as: old.as, settings: old.settings, seconds: 120 });
-    const said = ({ verdict, is, settings, changes, complaints }: OptimizerVerdict) => ({
+    const said = ({ verdict, identifiedAs, settings, changes, diagnostics }: OptimizerVerdict) => ({
       verdict,
-      is,
+      identifiedAs,
       settings,
       changes,
-      complaints,
+      diagnostics,
     });
     expect(said(verdict)).toEqual(said(examineRecording(old)));
     // Another processor may fuse products and sums.
@@ -56,7 +56,11 @@ describe('a real optimizer', () => {
     ['Lion(params, lr, (beta1, beta2), foreach=False)', 'lion', /^beta2 = 0\.9$/],
   ])('%s with a planted fault is told its line', async (name, as, line) => {
     const verdict = await asked([`planted.${name}`, '--as', as]);
-    expect(verdict).toMatchObject({ verdict: 'differs', is: as, changes: [{ here: expect.stringMatching(line) }] });
+    expect(verdict).toMatchObject({
+      verdict: 'differs',
+      identifiedAs: as,
+      changes: [{ implementation: expect.stringMatching(line) }],
+    });
   });
 
   it('identifies the AdamW of the README', async () => {
@@ -91,7 +95,7 @@ describe('a real training step', () => {
     ],
   ])('%s is held against its schedule', async (loop, schedule, changes) => {
     const verdict = await asked([`loops.${loop}`, '--schedule', `loops.${schedule}(optimizer, T)`]);
-    expect([verdict.is, ...changed(verdict)]).toEqual(['adamw', ...changes]);
+    expect([verdict.identifiedAs, ...changed(verdict)]).toEqual(['adamw', ...changes]);
   });
 
   it.each([
@@ -103,12 +107,12 @@ describe('a real training step', () => {
     ['accumulated(params, lr, 8, limit=2.0)', 'heavy-ball', ['batches*g(x)*min(1, limit/(|batches*g(x)| + 0.000001))']],
   ])('%s is told what it does', async (loop, is, changes) => {
     const verdict = await asked([`loops.${loop}`]);
-    expect([verdict.is, ...changed(verdict)]).toEqual([is, ...changes]);
+    expect([verdict.identifiedAs, ...changed(verdict)]).toEqual([is, ...changes]);
   });
 
   it('with weights in half precision is told so', async () => {
-    const { complaints } = await asked(['loops.narrow(params, lr, weights=torch.bfloat16)']);
-    expect(complaints).toEqual([expect.stringContaining('kept in bfloat16')]);
+    const { diagnostics } = await asked(['loops.narrow(params, lr, weights=torch.bfloat16)']);
+    expect(diagnostics).toEqual([expect.stringContaining('kept in bfloat16')]);
   });
 
   it('is what the guide says', async () => {

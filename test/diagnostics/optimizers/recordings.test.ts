@@ -10,22 +10,30 @@ function judged(optimizer: string): OptimizerVerdict {
 
 describe('a recorded optimizer', () => {
   it('may have settings of its own', () => {
-    expect(judged('torch.optim.AdamW(params, lr=lr)')).toMatchObject({ verdict: 'same', is: 'adamw', own: [] });
-    expect(judged('optax.adamw(lr)')).toMatchObject({ is: 'adamw', own: ['decay'], settings: { decay: 0.0001 } });
+    expect(judged('torch.optim.AdamW(params, lr=lr)')).toMatchObject({
+      verdict: 'same',
+      identifiedAs: 'adamw',
+      own: [],
+    });
+    expect(judged('optax.adamw(lr)')).toMatchObject({
+      identifiedAs: 'adamw',
+      own: ['decay'],
+      settings: { decay: 0.0001 },
+    });
   });
 
   it('may have the paper’s lines with a change', () => {
-    const { verdict, changes, smallest } = judged('optax.rmsprop(lr)');
+    const { verdict, changes, counterexample } = judged('optax.rmsprop(lr)');
     expect({ verdict, changes }).toEqual({
       verdict: 'differs',
-      changes: [{ paper: 'x+ = x - lr*g(x)/(sqrt(v+) + eps)', here: 'x+ = x - lr*g(x)/sqrt(v+ + eps)' }],
+      changes: [{ paper: 'x+ = x - lr*g(x)/(sqrt(v+) + eps)', implementation: 'x+ = x - lr*g(x)/sqrt(v+ + eps)' }],
     });
-    expect(smallest).toMatchObject({ start: 0, gradients: [1] });
+    expect(counterexample).toMatchObject({ start: 0, gradients: [1] });
   });
 
   it('may have the same change at two places', () => {
     const { changes } = judged('optax.adan(lr, eps_root=0.)');
-    expect(changes.map(({ here }) => here)).toEqual([
+    expect(changes.map(({ implementation }) => implementation)).toEqual([
       expect.stringContaining('(g(x) + (1 - beta2)*d)^2'),
       expect.stringContaining('+ (1 - beta2)*v+/(1 - beta2^(k + 1))'),
     ]);
@@ -34,7 +42,7 @@ describe('a recorded optimizer', () => {
   it('may make the steps of another optimizer', () => {
     expect(judged('optax.amsgrad(lr)')).toMatchObject({
       verdict: 'differs',
-      is: 'amsgrad-corrected-first',
+      identifiedAs: 'amsgrad-corrected-first',
       changes: [],
     });
   });

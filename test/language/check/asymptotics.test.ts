@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isotropicQuadratic } from '../../../scenarios/index.generated.js';
-import { check, run } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
+import { run } from '../../../src/api/run.js';
 import { on } from '../../../src/language/check/testCase.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import { expectClose } from '../../support/expectClose.js';
@@ -27,7 +28,7 @@ describe('a claim about where runs lead', () => {
   it('may speak of the rate, which is a root of the momentum where the error turns', () => {
     const { rows } = run(theorem({ ...isotropic, claim: 'rate = sqrt(beta)' }), {
       instance: { objective: { scenario: 'distributed/isotropic-quadratic', instance: { curvature: 2, start: [1] } } },
-      params: { beta: 0.25, q: 1 },
+      set: { beta: 0.25, q: 1 },
     });
     expectClose(rows[0].claims[0]!.left, 0.5, { scale: 1 });
   });
@@ -40,14 +41,14 @@ describe('a claim about where runs lead', () => {
       claim: 'Var[x] = eta/(B*h*(2 - q))',
       mutants: { 'eta/(h*(2 - q))': 'no gain from larger batches' },
     });
-    expect(check(floor, { isNew: false })).toMatchObject({ verdict: 'holds', stages: { mutation: 'holds' } });
+    expect(check(floor, { quick: true })).toMatchObject({ verdict: 'holds', stages: { mutation: 'holds' } });
   });
 });
 
 describe('a rate', () => {
   const bowl = { objective: { scenario: 'distributed/isotropic-quadratic', instance: { curvature: 2, start: [1] } } };
   const rowOf = (text: object, params = {}) =>
-    run(theorem({ assumes: ['isotropic(h)'], claim: 'rate <= 1', ...text }), { instance: bowl, params }).rows[0];
+    run(theorem({ assumes: ['isotropic(h)'], claim: 'rate <= 1', ...text }), { instance: bowl, set: params }).rows[0];
 
   it('is told from 1 as far as doubles can', () =>
     expectClose(rowOf({ method: 'x+ = x - 1e-12*∇f(x)/h' }).claims[0]!.left, 1 - 1e-12, { scale: 1 }));
@@ -58,7 +59,7 @@ describe('a rate', () => {
       parameters: { beta: '[0, 0.9]', eta: '(1 + sqrt(beta))^2/h' },
       claim: 'rate = sqrt(beta)',
     });
-    expect(check(best, { isNew: false }).claims[0].verdict).not.toBe('violated');
+    expect(check(best, { quick: true }).claims[0].verdict).not.toBe('violated');
   });
 
   it.each([

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { check, run } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
+import { run } from '../../../src/api/run.js';
 import { OwnFunction } from '../../../src/language/check/customFunction.js';
 import { on } from '../../../src/language/check/testCase.js';
 import { theorem } from '../../../src/language/check/theorem.js';
@@ -20,7 +21,7 @@ describe('a theorem about a function of its own', () => {
       attainedAt: on({ h: 1, x0: 1, eta: 0.5, T: 3 }),
       mutants: { '(1 - eta*h)^(2*k)*|x0 - x*|': 'twice the rate' },
     });
-    const { verdict, mutants, scenarios, stages } = check(bound, { runs: 1, isNew: false });
+    const { verdict, mutants, scenarios, stages } = check(bound, { runs: 1, quick: true });
     expect(verdict).toBe('holds');
     expect(mutants).toHaveLength(2);
     expect(scenarios.map(({ name }) => name)).toEqual(['f(x) = h*x^2/2']);
@@ -36,7 +37,7 @@ describe('a theorem about a function of its own', () => {
           parameters: { x0: '[0.1, 2]', eta: '0.5', T: '2' },
           claim,
         }),
-        { isNew: false },
+        { quick: true },
       ).claims[0].verdict;
     expect(bound('x^(-3) >= x0^(-3)*8^k')).toBe('holds');
     expect(bound('x^(-3) >= x0^(-3)*8^k*(1 + 1e-12)')).toBe('violated');
@@ -45,7 +46,7 @@ describe('a theorem about a function of its own', () => {
   it('is run and replayed at a place', () => {
     const { rows } = run(theorem(parabola), {
       instance: { objective: { scenario: 'f(x) = h*x^2/2', instance: { h: 2, x0: 1 } } },
-      params: { eta: 0.25, T: 2 },
+      set: { eta: 0.25, T: 2 },
     });
     expect(rows.map(({ claims: [one] }) => one)).toMatchObject([{ left: 1 }, { left: 0.5 }, { left: 0.25 }]);
   });
@@ -59,7 +60,7 @@ describe('a theorem about a function of its own', () => {
       scale: '1',
       mutants: { '|x - (x0 - eta*a)| = 0': 'one step for all' },
     });
-    const { verdict, mutants } = check(plane, { isNew: false });
+    const { verdict, mutants } = check(plane, { quick: true });
     expect([verdict, ...mutants.map((one) => one.status)]).toEqual(['holds', 'killed']);
   });
 
@@ -72,7 +73,7 @@ describe('a theorem about a function of its own', () => {
         parameters: { a: '[1, 2]^d', x0: '[3, 4]^d', T: '3' },
         claim,
       });
-      expect(check(bowl, { runs: 1, isNew: false }).claims[0].verdict).toBe('holds');
+      expect(check(bowl, { runs: 1, quick: true }).claims[0].verdict).toBe('holds');
     },
   );
 
@@ -95,7 +96,7 @@ describe('a theorem about a function of its own', () => {
     });
     const { rows } = run(valley, {
       instance: { objective: { scenario: 'f(x) = (x_1*x_2)^2/2', instance: { x0: [2, 1] } } },
-      params: { T: 2 },
+      set: { T: 2 },
     });
     const lefts = rows.map(({ claims }) => claims.map((one) => one?.left));
     // With steps of 1/5, (2, 1) leads to (1.6, 0.2).
@@ -112,7 +113,7 @@ describe('a theorem about a function of its own', () => {
       scale: '1',
       mutants: { '(1 - x)^2': 'two thirds of it' },
     });
-    expect(check(root, { runs: 1, isNew: false }).verdict).toBe('holds');
+    expect(check(root, { runs: 1, quick: true }).verdict).toBe('holds');
   });
 
   it('refuses a least value that is none', () => {
@@ -147,7 +148,7 @@ describe('a sum over the steps on an own function', () => {
     theorem({ where: { 'f(x)': 'x^2/2' }, method: 'x+ = x - ∇f(x)/2', parameters: { x0: '[1, 2]', T: '4' }, claim });
 
   it('knows the point before', () => {
-    expect(check(saying('sum_{j<=k} |x_j - x_{j-1}| = |x - x0| when k <= 4'), { isNew: false }).claims[0].verdict).toBe(
+    expect(check(saying('sum_{j<=k} |x_j - x_{j-1}| = |x - x0| when k <= 4'), { quick: true }).claims[0].verdict).toBe(
       'holds',
     );
   });

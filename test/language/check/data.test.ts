@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { check, run } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
+import { run } from '../../../src/api/run.js';
 import { on } from '../../../src/language/check/testCase.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 
@@ -47,7 +48,7 @@ describe('a theorem about data', () => {
           vectors: { claim: '|mean_i p_i*z_i|_inf = largest + sum_{i=1}^n i' },
         },
       }),
-      { instance, params: { c: 2 } },
+      { instance, set: { c: 2 } },
     );
     expect(rows[0].claims).toMatchObject([
       { left: 2 * (3 - 8), right: (1 + 4) / 2 },

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../src/api/handbook.js';
 import { writtenClaim } from '../../../src/api/report/written.js';
+import { run } from '../../../src/api/run.js';
 import { on } from '../../../src/language/check/testCase.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';

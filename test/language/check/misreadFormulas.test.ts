@@ -3,7 +3,9 @@
 import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check, run, worstCase } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
+import { worstCase } from '../../../src/api/handbook.js';
+import { run } from '../../../src/api/run.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import { assumption } from '../../../src/problems/assumption.js';
@@ -117,7 +119,7 @@ describe('logarithms and arguments', () => {
 
   it('refutes a bound that is false because of the base', () => {
     const spec = { assumes: CONVEX, method: 'x+ = x - ∇f(x)/L', parameters: { b: '16' } };
-    const { claims } = check(define({ ...spec, claim: 'gap <= log_b(2)*L*D^2' }), { isNew: false });
+    const { claims } = check(define({ ...spec, claim: 'gap <= log_b(2)*L*D^2' }), { quick: true });
     expect(claims[0].verdict).toBe('violated');
   });
 

@@ -2,7 +2,9 @@
 import { on, theorem } from 'boundlab';
 import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check, run, worstCase } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
+import { worstCase } from '../../../src/api/handbook.js';
+import { run } from '../../../src/api/run.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { completed } from '../../../src/language/check/inferAssumptions.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
@@ -282,7 +284,7 @@ describe('an iterate that is not called x', () => {
 
   it('moves, so that a step that is too long violates a claim', () => {
     const diverging = build({ assumes: CONVEX, method: 'w+ = w - 100*∇f(w)/L' });
-    expect(check(diverging, { isNew: false }).claims[0].verdict).toBe('violated');
+    expect(check(diverging, { quick: true }).claims[0].verdict).toBe('violated');
   });
 });
 
@@ -305,13 +307,13 @@ describe('a theorem in one line', () => {
   ])('finds problems for %s by assuming %s', (method, assumption) => {
     const { text, supposed } = completed({ assumes: ['convex'], method, claim: 'gap <= D^2/(2*eta*k) when k >= 1' });
     expect(supposed).toContain(assumption);
-    expect(check(theorem(text), { isNew: false }).claims[0].verdict).toBe('holds');
+    expect(check(theorem(text), { quick: true }).claims[0].verdict).toBe('holds');
   });
 
   it('says what to assume for an online method', () => {
     const online = { method: 'x+ = proj(x - eta*∇l(x))', claim: 'regret <= diam^2/(2*eta) + eta*G^2*k/2' };
     const verdict = (assumes: string[]): string =>
-      check(theorem(completed({ ...online, assumes, parameters: { eta: 'diam/G' } }).text), { isNew: false }).claims[0]
+      check(theorem(completed({ ...online, assumes, parameters: { eta: 'diam/G' } }).text), { quick: true }).claims[0]
         .verdict;
     expect(errorOf(() => verdict(['convex', 'bounded-set(diam)']))).toContain('lipschitz-losses(G)');
     expect(verdict(['bounded-set(diam)', 'lipschitz-losses(G)'])).toBe('holds');
@@ -323,6 +325,6 @@ describe('a theorem in one line', () => {
       method: 'x+ = x - eta*g(x)',
       claim: 'E[gap] <= L*D^2',
     });
-    expect(check(theorem(text), { isNew: false }).claims[0].verdict).toBe('violated');
+    expect(check(theorem(text), { quick: true }).claims[0].verdict).toBe('violated');
   });
 });

@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/handbook.js';
+import { check } from '../../../src/api/check.js';
 
 describe('a number that the lines of a method set', () => {
   it('has the unit that the theorem tells of it', () => {
@@ -18,7 +18,7 @@ describe('a number that the lines of a method set', () => {
 describe('a quantity', () => {
   const verdictOf = (method: string | string[], claim: string) => {
     const text = { method, assumes: ['convex', 'smooth(L)', 'minimizer'], parameters: { T: '2' }, claim } as const;
-    return check(theorem(text), { runs: 1, isNew: false }).claims[0].verdict;
+    return check(theorem(text), { runs: 1, quick: true }).claims[0].verdict;
   };
 
   it('may have a part that has a short name', () => {

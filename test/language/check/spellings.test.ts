@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../src/api/handbook.js';
+import { run } from '../../../src/api/run.js';
 import { latexOfTree } from '../../../src/language/print/latex.js';
 import { meaningOf } from '../../../src/language/print/meanings.js';
 import { expectClose } from '../../support/expectClose.js';
@@ -121,7 +121,7 @@ describe('a claim about a function of its own', () => {
       claim: `${left} <= 100`,
     });
     const objective = { scenario: theorem.problem!.title, instance: { x0: [3, 4] } };
-    const { rows } = run(theorem, { instance: { objective }, params: { T: 2 } });
+    const { rows } = run(theorem, { instance: { objective }, set: { T: 2 } });
     expectClose(rows[2].claims[0]!.left, value, { scale: value });
   });
 

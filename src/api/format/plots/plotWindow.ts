@@ -1,4 +1,4 @@
-import type { Series } from '../../series.js';
+import type { Series } from '../../seriesData.js';
 import { across, least, most, padded, quantile } from './scales.js';
 
 /** log-log shows powers of k as lines, log-linear geometric decay; linear is for values that may be negative. */

@@ -1,4 +1,4 @@
-import type { Series } from '../../series.js';
+import type { Series } from '../../seriesData.js';
 import type { Coordinate, ErrorBars, Figure, FigureAxis, Marker, ScatterTrace } from './figure.js';
 import { letter, notation } from './notation.js';
 import { drawn, type PlotWindow, type Scales, scalesOf, viewOf, type WorstPoint } from './plotWindow.js';

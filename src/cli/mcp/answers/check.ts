@@ -1,5 +1,5 @@
+import { check as judge } from '../../../api/check.js';
 import { sidesText } from '../../../api/format/counterexample.js';
-import { check as judge } from '../../../api/handbook.js';
 import { STAGES, type Stage } from '../../../simulation/theorem.js';
 import type { Verdict } from '../../../testing/verdict.js';
 import type { Questions } from '../protocol.js';

@@ -1,9 +1,9 @@
+import type { ListEntry } from '../../../api/catalog/listEntry.js';
 import { library } from '../../../api/handbook.js';
 import { requirement } from '../../../problems/assumption.js';
 import { closureOfNames } from '../../../problems/facts.js';
 import { knownAssumption, rules } from '../../../simulation/registry.js';
 import { handbook, handbookFinder } from '../../handbook.js';
-import type { ListEntry } from '../../listEntry.js';
 import type { Questions } from '../protocol.js';
 
 /** Every problem of the handbook has these, or a theorem says what it does without. */

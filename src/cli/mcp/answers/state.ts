@@ -1,4 +1,5 @@
-import { check, library, subjectOf } from '../../../api/handbook.js';
+import { check } from '../../../api/check.js';
+import { library, subjectOf } from '../../../api/handbook.js';
 import { glance } from '../../../pep/evidence.js';
 import { quantifierText } from '../../../simulation/describe.js';
 import { subject } from '../../../simulation/experiment.js';

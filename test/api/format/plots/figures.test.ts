@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { check } from '../../../../src/api/check.js';
 import {
   type Figure,
   rateFigure,
@@ -10,9 +11,9 @@ import {
   verdictFigure,
   worstCaseFigure,
 } from '../../../../src/api/format/plots/index.js';
-import { check, series } from '../../../../src/api/handbook.js';
 import type { Scan } from '../../../../src/api/scan.js';
-import type { Series } from '../../../../src/api/series.js';
+import { series } from '../../../../src/api/series.js';
+import type { Series } from '../../../../src/api/seriesData.js';
 
 const number = fc.oneof(
   fc.double({ min: 1e-12, max: 1e12, noNaN: true }),
@@ -114,7 +115,7 @@ describe('seriesFigure', () => {
   });
 
   it('marks where a counterexample breaks the bound', () => {
-    const figure = seriesFigure(series('gd/convex-last-iterate-exact', { counterexample: 0 }));
+    const figure = seriesFigure(series('gd/convex-last-iterate-exact', { ablation: 0 }));
     // A gap of 1 - exp(-18) at a start 6 away, h = 1: the bound falls below it at the first k with L D^2/(4k + 2) < gap.
     expect(named(figure, 'breaks the bound').name).toBe('breaks the bound at <i>k</i> = 9');
   });

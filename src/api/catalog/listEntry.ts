@@ -1,34 +1,38 @@
-import { nameOfMethod } from '../api/catalog/findables.js';
-import { analysable } from '../pep/evidence.js';
-import { claimText, isErratum } from '../simulation/describe.js';
-import { subject } from '../simulation/experiment.js';
-import type { Library } from '../simulation/registry.js';
-import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
-import { targets } from '../testing/search.js';
+/** Summarizes a theorem for `list`. */
+
+import { analysable } from '../../pep/evidence.js';
+import { claimStatement, claimText, isErratum } from '../../simulation/describe.js';
+import { subject } from '../../simulation/experiment.js';
+import type { Library } from '../../simulation/registry.js';
+import { STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
+import { targets } from '../../testing/search.js';
+import { nameOfMethod } from './findables.js';
 
 /** A theorem in the list. */
 export interface ListEntry {
   readonly id: string;
   readonly title: string;
-  /** One sentence for readers in a hurry. */
+  /** One sentence with the hypothesis and the result. */
   readonly summary?: string;
   /** The method by its name, if it has one. */
   readonly method?: string;
-  /** Formulas for letters of the method. */
-  readonly with: Readonly<Record<string, string>>;
+  /** Formulas for the parameters of the method. */
+  readonly methodParameters: Readonly<Record<string, string>>;
   readonly claims: readonly ListedClaim[];
   readonly assumptions: readonly string[];
   readonly quantifiers: readonly string[];
   readonly expected: 'holds' | 'violated';
-  /** Those that are meant to apply. */
+  /** The stages of `check` that apply. */
   readonly stages: readonly Stage[];
 }
 
 interface ListedClaim {
   readonly text: string;
+  /** The claim in its author's notation, with `E[...]` and its condition. */
+  readonly statement: string;
   /** A published claim that is false is there to be violated. */
   readonly expected: 'holds' | 'violated';
-  /** Whether the theorem brings a proof for every k. */
+  /** Whether the theorem contains a proof for every k. */
   readonly proved: boolean;
 }
 
@@ -36,9 +40,10 @@ export function listEntry(id: string, library: Library): ListEntry {
   const theorem = library.theorems[id];
   const { title, summary, assumptions, claims } = theorem;
   return {
-    ...{ id, title, summary, method: nameOfMethod(theorem), with: theorem.with },
+    ...{ id, title, summary, method: nameOfMethod(theorem), methodParameters: theorem.with },
     claims: claims.map((claim) => ({
       text: claimText(claim),
+      statement: claimStatement(claim),
       expected: claim.expected,
       proved: claim.proof !== undefined,
     })),

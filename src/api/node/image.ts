@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import type { Figure } from '../api/format/plots/index.js';
+import type { Figure } from '../format/plots/index.js';
 import { startChromium } from './browser.js';
 import { plotlyScript } from './plotly.js';
 

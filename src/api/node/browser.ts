@@ -1,7 +1,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { FileError } from './usage.js';
+import { BoundlabError } from '../../common/errors.js';
+
+/** No Chromium is installed, or it does not start. */
+export class BrowserError extends BoundlabError {}
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
 /** Its suggestions are pages of their own, which take a second to start and which nobody sees. */
@@ -10,13 +13,13 @@ const WITHOUT_ADDRESS_BAR = '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAi
 /**
  * Starts an installed Chromium without a window.
  *
- * @throws FileError where there is none, or it does not start
+ * @throws BrowserError where there is none, or it does not start
  */
 export async function startChromium(purpose: string): Promise<Browser> {
   const { chromium } = await driver(purpose);
   const executablePath = chromiumPath();
   if (executablePath === undefined)
-    throw new FileError({
+    throw new BrowserError({
       where: purpose,
       expected: 'an installed Chromium or Chrome',
       received: `none of ${NAMES.join(', ')} on the path`,
@@ -25,7 +28,7 @@ export async function startChromium(purpose: string): Promise<Browser> {
   try {
     return await chromium.launch({ executablePath, args: [WITHOUT_ADDRESS_BAR] });
   } catch (error) {
-    throw new FileError({
+    throw new BrowserError({
       where: executablePath,
       expected: 'a Chromium that starts',
       received: (error as Error).message.split('\n')[0],
@@ -38,7 +41,7 @@ async function driver(purpose: string): Promise<typeof import('playwright-core')
   try {
     return await import('playwright-core');
   } catch {
-    throw new FileError({
+    throw new BrowserError({
       where: purpose,
       expected: 'the package playwright-core',
       received: 'none',

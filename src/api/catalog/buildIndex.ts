@@ -1,9 +1,11 @@
-import { surveys } from '../../theorems/surveys.js';
-import { findables } from '../api/catalog/findables.js';
-import { indexed } from '../api/catalog/indexed.js';
-import { library } from '../api/handbook.js';
-import { citation } from '../simulation/reference.js';
-import type { HandbookFile } from './handbook.js';
+/** Builds the index of the handbook at build time. */
+
+import { surveys } from '../../../theorems/surveys.js';
+import { citation } from '../../simulation/reference.js';
+import { library } from '../handbook.js';
+import type { HandbookIndex } from '../list.js';
+import { findables } from './findables.js';
+import { indexed } from './indexed.js';
 import { listEntry } from './listEntry.js';
 
 /**
@@ -11,7 +13,7 @@ import { listEntry } from './listEntry.js';
  *
  * @throws DefinitionError if a theorem of the handbook is invalid.
  */
-export function handbookFile(): HandbookFile {
+export function buildIndex(): HandbookIndex {
   const ids = Object.keys(library.theorems);
   const findable = findables(library);
   return {

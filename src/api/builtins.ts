@@ -1,0 +1,97 @@
+/** The use case `builtins`: the built-in names that a theorem can use. */
+
+import * as scenarioExports from '../../scenarios/index.generated.js';
+import { SHAPES } from '../diagnostics/schedules/shapes.js';
+import { functions } from '../language/check/functions.js';
+import { letterOf, letters } from '../language/check/symbolTable.js';
+import * as measures from '../library/measures/index.generated.js';
+import * as methods from '../library/methods/index.generated.js';
+import type { Scenario } from '../problems/scenario.js';
+import { matrixWords } from '../simulation/dense/matrixFunctions.js';
+import type { Measure } from '../simulation/measure.js';
+import type { Method } from '../simulation/method.js';
+import { type Coverage, coverage } from '../testing/coverage.js';
+import { Finder } from './catalog/finder.js';
+import { indexed } from './catalog/indexed.js';
+import { plainText } from './catalog/plainText.js';
+import { library } from './handbook.js';
+
+export const BUILTIN_KINDS = [
+  'assumptions',
+  'methods',
+  'measures',
+  'scenarios',
+  'schedules',
+  'symbols',
+  'functions',
+] as const;
+
+export interface Builtin {
+  readonly kind: (typeof BUILTIN_KINDS)[number];
+  /** The name as it is written in a theorem. */
+  readonly name: string;
+  readonly description: string;
+  /** The unit in terms of F (function value) and X (distance), if there is one. */
+  readonly unit?: string;
+}
+
+/**
+ * Lists the built-in assumptions, methods, measures, scenarios, schedules, symbols and functions.
+ *
+ * @param query - A kind such as 'methods', or keywords that must all occur in the name or description. Default: all.
+ * @returns The matches, best first.
+ * @example
+ * builtins('learning rate').map(({ name }) => name);
+ */
+export function builtins(query = ''): Builtin[] {
+  const all = allBuiltins();
+  const ofKind = all.filter(({ kind }) => query === '' || kind === query);
+  if (ofKind.length > 0) return ofKind;
+  const byKey = new Map(all.map((builtin) => [`${builtin.kind} ${builtin.name}`, builtin]));
+  const terms = [...byKey].map(([id, { name, description }]) => indexed({ id, title: name, says: description }));
+  return new Finder(terms).find(query, { whole: true }).map((key) => byKey.get(key)!);
+}
+
+/** Returns the keywords that occur in names and descriptions, for spelling suggestions. */
+export function builtinKeywords(): string[] {
+  const text = allBuiltins()
+    .map(({ name, description }) => `${name} ${description}`)
+    .join(' ');
+  return [...new Set(plainText(text).match(/[a-z]{4,}/g))];
+}
+
+/** Lists, for each assumption, the scenarios that satisfy it and no stronger assumption. */
+export const scenarioCoverage = (): Coverage[] => coverage(library);
+
+function allBuiltins(): Builtin[] {
+  const assumptions = Object.entries(library.assumptions).map(
+    ([property, { constants = [], definition }]): Builtin => ({
+      kind: 'assumptions',
+      name: constants.length > 0 ? `${property}(${constants.map(({ symbol }) => symbol).join(', ')})` : property,
+      description: definition,
+    }),
+  );
+  const exported = Object.entries({ ...scenarioExports, ...measures, ...methods }).flatMap(
+    ([name, value]): Builtin[] => {
+      const { axis, satisfies, title } = value as unknown as Scenario;
+      const { symbol, dimension } = value as unknown as Measure;
+      const { parameters, init } = value as unknown as Method;
+      if (axis && satisfies) return [{ kind: 'scenarios', name, description: `${title}: ${satisfies.join(', ')}` }];
+      if (symbol && dimension) return [{ kind: 'measures', name: symbol, description: title, unit: dimension }];
+      if (!init || !parameters) return [];
+      const takes = Object.entries(parameters).map(([parameter, [, symbol]]) => `${parameter} = ${symbol}`);
+      return [{ kind: 'methods', name, description: takes.length > 0 ? `${title}: ${takes.join(', ')}` : title }];
+    },
+  );
+  const symbols = Object.entries(letters).map(([name, text]): Builtin => {
+    const { words: description, unit } = letterOf(text);
+    return { kind: 'symbols', name, description, unit };
+  });
+  const schedules = Object.values(SHAPES).map(
+    ({ word, says }): Builtin => ({ kind: 'schedules', name: word, description: says }),
+  );
+  const callable = Object.entries({ ...functions, ...matrixWords }).map(
+    ([name, { means }]): Builtin => ({ kind: 'functions', name, description: means }),
+  );
+  return [...assumptions, ...exported, ...schedules, ...symbols, ...callable];
+}

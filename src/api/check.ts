@@ -1,0 +1,69 @@
+/** The use case `check`: searches for counterexamples to a theorem, and checks its proofs. */
+
+import { isQuestion } from '../inference/unknown.js';
+import type { Level } from '../simulation/effort.js';
+import { check as runStages } from '../testing/check.js';
+import type { Verdict } from '../testing/verdict.js';
+import { type Control, reporter } from './control.js';
+import { engines } from './engines.js';
+import { type LoadedTheorem, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { addSearchRounds, canSearchFurther, type SearchRound, searchRound } from './search.js';
+
+export interface CheckOptions extends UserDefinitions {
+  /** The random seed. Default 1. */
+  readonly seed?: number;
+  /** The effort: 'default', 'full' (adds certificates) or 'deep'. */
+  readonly level?: Level;
+  /** Skips the long counterexample search that theorems outside the handbook get. Default false. */
+  readonly quick?: boolean;
+  /** Seconds of further adversarial search, if the other stages find no counterexample. Default: none. */
+  readonly budget?: number;
+  /** The largest number of sampled runs. The default depends on `level`. */
+  readonly runs?: number;
+  /** The family-wise false-positive probability of the statistical tests. Default 1e-6. */
+  readonly alpha?: number;
+  /** The verdict for another seed at the same level. Its worst cases and proofs are reused. */
+  readonly before?: Verdict;
+  /** A clock in milliseconds for the field `seconds`, which is 0 without one. */
+  readonly now?: () => number;
+}
+
+/**
+ * Tests a theorem with every stage that applies. A violated claim is a result, not an error.
+ *
+ * @param theorem - A handbook id, or a theorem.
+ * @returns The verdict. `holds` means that no counterexample was found; only `stages.proof` reports a proof.
+ * @throws {@link BoundlabError} if the theorem or an option is invalid.
+ * @example
+ * check('gd/pl-linear', { seed: 2 }).verdict; // 'holds'
+ */
+export function check(theorem: TheoremInput, options: CheckOptions = {}, control?: Control): Verdict {
+  const loaded = resolveTheorem(theorem, options, [
+    'seed',
+    'level',
+    'quick',
+    'budget',
+    'runs',
+    'alpha',
+    'before',
+    'now',
+  ]);
+  const { seed, level, quick, budget, runs, alpha, before, now } = options;
+  const verdict = runStages(loaded.id, loaded.theorem, loaded.library, {
+    ...{ seed, level, runs, before, now, ...engines },
+    falseAlarm: alpha,
+    isNew: loaded.isUserTheorem && !quick,
+    called: loaded.called,
+    onStage: reporter(control),
+  });
+  if (budget === undefined || !canSearchFurther(verdict)) return verdict;
+  const deadline = Date.now() + 1000 * budget;
+  const rounds: SearchRound[] = [];
+  do rounds.push(searchRound(loaded, { seed, round: rounds.length }, control));
+  while (Date.now() < deadline && rounds.at(-1)?.verdict !== 'violated');
+  return addSearchRounds(verdict, rounds);
+}
+
+/** Returns whether a user's theorem contains a `?`. Such a theorem claims nothing yet, and `ask` answers it. */
+export const hasPlaceholders = ({ theorem, isUserTheorem }: LoadedTheorem): boolean =>
+  isUserTheorem && isQuestion(theorem);

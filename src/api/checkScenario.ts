@@ -1,0 +1,26 @@
+/** Tests whether a user's scenario has the properties that it declares. */
+
+import { candidates, type Library } from '../simulation/registry.js';
+import { auditScenario, type ScenarioAudit } from '../simulation/validateScenario.js';
+
+export interface ScenarioResult extends ScenarioAudit {
+  /** The ids of the theorems that are tested on the scenario. */
+  readonly theorems: readonly string[];
+}
+
+/**
+ * Checks each declared property of a scenario on random instances.
+ *
+ * @param name - The name of the scenario in `library`.
+ */
+export function checkScenario(name: string, library: Library, { seed }: { readonly seed: number }): ScenarioResult {
+  const audit = auditScenario(name, library, { seed });
+  const theorems = Object.entries(library.theorems)
+    .filter(([id, theorem]) =>
+      candidates(library, theorem, `theorem ${id}`).some(({ scenarios }) =>
+        scenarios.some(([other]) => other === name),
+      ),
+    )
+    .map(([id]) => id);
+  return { ...audit, theorems };
+}

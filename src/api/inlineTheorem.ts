@@ -1,0 +1,28 @@
+/** Builds a theorem from an update rule and a claim, as given on the command line. */
+
+import { completed, methodNames, type SaidTheorem } from '../language/check/inferAssumptions.js';
+import { theorem as defineTheorem } from '../language/check/theorem.js';
+import type { Theorem } from '../simulation/theorem.js';
+
+interface CompletedTheorem {
+  readonly theorem: Theorem;
+  /** The definition, including the inferred assumptions and parameter ranges. */
+  readonly spec: ReturnType<typeof completed>['text'];
+  /** The same definition as the text of a .ts file. */
+  readonly source: string;
+  readonly inferred: readonly string[];
+}
+
+/**
+ * Infers the assumptions and ranges that a one-line theorem leaves out, and defines the theorem.
+ *
+ * @param set - Values that the caller fixes, or '?' for a value to optimize.
+ * @throws {@link DefinitionError} if the update rule or the claim is invalid.
+ */
+export function inlineTheorem(parts: SaidTheorem, set?: Readonly<Record<string, number | '?'>>): CompletedTheorem {
+  const { text, file, supposed } = completed(parts, set);
+  return { theorem: defineTheorem(text), spec: text, source: file, inferred: supposed };
+}
+
+/** Returns the names of the built-in methods, which can stand in for an update rule. */
+export const builtinMethodNames = (): readonly string[] => methodNames();

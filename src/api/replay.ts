@@ -1,0 +1,70 @@
+/** The use case `replay`: recomputes one comparison in float64 and with 60 digits. */
+
+import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../testing/replay.js';
+import type { Counterexample } from '../testing/verdict.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import {
+  type SamplingOptions,
+  SIMULATION_OPTIONS,
+  type TestCaseOptions,
+  toSimulationOptions,
+} from './testCaseOptions.js';
+
+export type { Replay, ReplayInputs };
+
+export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
+  /** The indices to compare at, such as `{ k: 3 }`. Default: where measured/bound is largest. */
+  readonly at?: Readonly<Record<string, number>>;
+  /** The index of the claim. Default 0. */
+  readonly claimIndex?: number;
+  /** The number of the run of a random method. Default 0. */
+  readonly run?: number;
+  /** The family-wise false-positive probability, for a claim that is tested by sampling. Default 1e-6. */
+  readonly alpha?: number;
+}
+
+/**
+ * Recomputes a counterexample, or any complete test case, with the theorem as it is now.
+ *
+ * @param testCase - The `counterexample` of a verdict, or an instance with values for all parameters.
+ * @throws {@link InstanceError} if the test case is incomplete or does not satisfy the theorem's conditions.
+ * @example
+ * replay(myTheorem, check(myTheorem).counterexample!).verdict; // 'violated'
+ */
+export function replay(
+  theorem: TheoremInput,
+  testCase: ReplayOptions | (Counterexample & UserDefinitions),
+  control?: Control,
+): Replay {
+  const options = isCounterexample(testCase)
+    ? {
+        ...replayOptions(testCase),
+        file: testCase.file,
+        scenarios: testCase.scenarios,
+        assumptions: testCase.assumptions,
+      }
+    : testCase;
+  const loaded = resolveTheorem(theorem, options, [...SIMULATION_OPTIONS, 'at', 'claimIndex', 'run', 'alpha']);
+  const { at, claimIndex: claim, run, alpha: falseAlarm } = options;
+  reporter(control)('recomputing the test case');
+  return recompute(loaded.id, loaded.theorem, loaded.library, {
+    ...toSimulationOptions(options),
+    at,
+    claim,
+    run,
+    falseAlarm,
+  });
+}
+
+const isCounterexample = (testCase: ReplayOptions | Counterexample): testCase is Counterexample =>
+  (testCase as Partial<Counterexample> | undefined)?.measured !== undefined;
+
+/** Returns the fields of a counterexample that must be saved to replay it. */
+export const savedFields = (counterexample: Counterexample): ReplayInputs => replayInputs(counterexample);
+
+/** Converts the saved fields of a counterexample to the options of {@link replay}. */
+export function replayOptions(saved: ReplayInputs): ReplayOptions {
+  const { claim, params, outside, ...others } = replayInputs(saved);
+  return { ...others, claimIndex: claim, set: params, ignoreAssumptions: outside };
+}

@@ -1,0 +1,144 @@
+/** The use case `schedule`: compares the worst case of a learning-rate schedule with that of linear decay. */
+
+import { InstanceError } from '../common/errors.js';
+import { didYouMean } from '../common/suggestions.js';
+import { mistuningCost, type ScheduleCost, type SchedulePart, scheduleCost } from '../diagnostics/schedules/cost.js';
+import { type LoggedSchedule, parseScheduleLog } from '../diagnostics/schedules/log.js';
+import { learningRates, SHAPES } from '../diagnostics/schedules/shapes.js';
+import { type Control, reporter } from './control.js';
+
+/** The name of a built-in schedule, the text of a training log, or one learning rate per iteration. */
+export type ScheduleInput =
+  | string
+  | { readonly name: string; readonly log: string }
+  | { readonly name: string; readonly rates: ArrayLike<number> };
+
+export interface ScheduleOptions {
+  /** The number of iterations. Default: the length of a log, otherwise 1000. */
+  readonly steps?: number;
+  /** For a log: the name of the learning rates, or a part of it. */
+  readonly column?: string;
+  /** The fraction of the run with linear warmup. Default 0. */
+  readonly warmup?: number;
+  /** For 'wsd': the fraction of the run with linear decay. Default 0.2. */
+  readonly cooldown?: number;
+  /** The final learning rate as a fraction of the peak. Default 0. */
+  readonly finalLrFraction?: number;
+  /** For 'polynomial': the exponent. Default 2. */
+  readonly power?: number;
+}
+
+export interface ScheduleResult extends ScheduleCost {
+  readonly schema: 'boundlab/schedule@1';
+  readonly name: string;
+  /** For a built-in schedule: its shape in words. */
+  readonly description?: string;
+  /** Up to three of the `parts` whose rescaling improves `factor` by more than 0.1%, best first. */
+  readonly improvements: readonly SchedulePart[];
+  /** The largest factor by which the worst case grows if the peak is doubled or halved. */
+  readonly mistuningFactor: number;
+  /** The id of the theorem that gives the worst case. */
+  readonly theorem: string;
+  /** For a log: the name of the learning rates. */
+  readonly column?: string;
+  /** For a log: what was read, and what was assumed. */
+  readonly notes?: readonly string[];
+}
+
+export const SCHEDULE_NAMES: readonly string[] = Object.keys(SHAPES);
+export const DEFAULT_STEPS = 1000;
+
+/**
+ * Computes the worst case of a schedule relative to linear decay, each at its best peak learning rate. The result is
+ * exact for the last iterate of the subgradient method on convex Lipschitz functions.
+ *
+ * @throws {@link BoundlabError} if the name is unknown, a log has no learning rates, or an option does not apply.
+ * @example
+ * schedule('cosine', { warmup: 0.1 }).factor;
+ */
+export function schedule(input: ScheduleInput, options: ScheduleOptions = {}, control?: Control): ScheduleResult {
+  return scheduleWithRates(input, options, control).result;
+}
+
+/** Like {@link schedule}, but also returns the learning rates, for a plot. */
+export function scheduleWithRates(
+  input: ScheduleInput,
+  options: ScheduleOptions = {},
+  control?: Control,
+): { result: ScheduleResult; rates: Float64Array } {
+  const name = typeof input === 'string' ? input : input.name;
+  reporter(control)(`evaluating ${name}`);
+  const { rates, column, notes } = readRates(input, options);
+  const { steps, factor, bestPeak, parts } = scheduleCost(rates);
+  const improvements = parts.filter((part) => part.factor < factor * (1 - 1e-3)).sort((a, b) => a.factor - b.factor);
+  const result: ScheduleResult = {
+    schema: 'boundlab/schedule@1',
+    name,
+    description: typeof input === 'string' ? SHAPES[input].says : undefined,
+    ...{ steps, factor, bestPeak, parts, column, notes },
+    improvements: improvements.slice(0, 3),
+    mistuningFactor: mistuningCost(2),
+    theorem: 'schedule/any-schedule-last-iterate-exact',
+  };
+  return { result, rates };
+}
+
+/** Evaluates all built-in schedules and returns them best first. It accepts only the option `steps`. */
+export function compareSchedules(options: ScheduleOptions = {}, control?: Control): ScheduleResult[] {
+  expectOnly(options, [], 'boundlab schedule', 'without the name of a schedule');
+  return SCHEDULE_NAMES.map((name) => schedule(name, options, control)).sort((a, b) => a.factor - b.factor);
+}
+
+function readRates(input: ScheduleInput, options: ScheduleOptions): Partial<LoggedSchedule> & { rates: Float64Array } {
+  if (typeof input === 'string') return { rates: builtinRates(input, options) };
+  const where = `boundlab schedule ${input.name}`;
+  if ('log' in input) {
+    expectOnly(options, ['column'], where, 'with a training log');
+    return parseScheduleLog(input.log, input.name, options);
+  }
+  expectOnly(options, [], where, 'with a scheduler or a list of learning rates');
+  return { rates: Float64Array.from(input.rates) };
+}
+
+function builtinRates(name: string, options: ScheduleOptions): Float64Array {
+  const where = `boundlab schedule ${name}`;
+  if (!SCHEDULE_NAMES.includes(name))
+    throw new InstanceError({
+      where,
+      expected: `one of ${SCHEDULE_NAMES.join(', ')}`,
+      received: `"${name}"`,
+      advice: didYouMean(name, SCHEDULE_NAMES).trim(),
+    });
+  const accepted = SHAPES[name].takes.map((option) => (option === 'floor' ? 'finalLrFraction' : option));
+  expectOnly(options, accepted, where, 'with this schedule');
+  const { steps = DEFAULT_STEPS, warmup, cooldown, finalLrFraction: floor, power } = options;
+  if (name === 'wsd' && (warmup ?? 0) + (cooldown ?? 0.2) > 1)
+    throw new InstanceError({
+      where,
+      expected: 'warmup + cooldown <= 1',
+      received: `${warmup ?? 0} + ${cooldown ?? 0.2}`,
+    });
+  return learningRates(name, steps, { warmup, cooldown, floor, power });
+}
+
+const FLAGS = {
+  column: '--column',
+  warmup: '--warmup',
+  cooldown: '--cooldown',
+  finalLrFraction: '--final-lr-fraction',
+  power: '--power',
+} as const;
+type OptionalSetting = keyof typeof FLAGS;
+
+function expectOnly(
+  options: ScheduleOptions,
+  accepted: readonly OptionalSetting[],
+  where: string,
+  context: string,
+): void {
+  const names = Object.keys(FLAGS) as OptionalSetting[];
+  const other = names.find((name) => options[name] !== undefined && !accepted.includes(name));
+  if (other === undefined) return;
+  const flags = ['--steps', ...accepted.map((name) => FLAGS[name])];
+  throw new InstanceError({ where, expected: `only ${flags.join(', ')} ${context}`, received: FLAGS[other] });
+}

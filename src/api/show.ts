@@ -1,0 +1,40 @@
+/** The use case `show`: the statement of a theorem, with a few of its worst cases. */
+
+import { type Glance, glance } from '../pep/evidence.js';
+import { quantifierText } from '../simulation/describe.js';
+import { subject } from '../simulation/experiment.js';
+import type { Citation } from '../simulation/reference.js';
+import { type Statement, statementOf } from '../simulation/statement.js';
+import { runLine } from '../testing/counterexample.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+
+export interface TheoremDescription extends Omit<Statement, 'claims' | 'sources' | 'tightCases'>, Glance {
+  readonly schema: 'boundlab/show@2';
+  /** `quantifierText` is a phrase such as 'in expectation'. */
+  readonly claims: readonly (Statement['claims'][number] & { readonly quantifierText: string })[];
+  readonly sources: readonly (Omit<Citation, 'work'> & { readonly reference?: Citation['work'] })[];
+  /** Test cases that attain the bound, each with the command that runs it. */
+  readonly tightCases: readonly (Statement['tightCases'][number] & { readonly command: string })[];
+}
+
+/**
+ * Describes a theorem: its claims, assumptions, method and sources, and its worst cases after a few iterations.
+ *
+ * @throws {@link DefinitionError} if the id is not in the handbook.
+ * @example
+ * show('gd/pl-linear').assumptions.map(({ text }) => text);
+ */
+export function show(input: TheoremInput, options: UserDefinitions = {}, control?: Control): TheoremDescription {
+  const { id, theorem, library, called } = resolveTheorem(input, options, []);
+  const statement = statementOf(id, theorem, library);
+  reporter(control)('worst case (PEP)');
+  return {
+    schema: 'boundlab/show@2',
+    ...statement,
+    claims: statement.claims.map((claim) => ({ ...claim, quantifierText: quantifierText(claim.quantifier) })),
+    sources: statement.sources.map(({ work, ...citation }) => ({ ...citation, reference: work })),
+    tightCases: statement.tightCases.map((testCase) => ({ ...testCase, command: runLine(called, testCase) })),
+    ...glance(subject(id, theorem, library)),
+  };
+}

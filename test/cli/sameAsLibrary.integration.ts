@@ -1,0 +1,24 @@
+/** Checks that each command prints exactly what its function in src/api returns. */
+
+import { expect, it } from 'vitest';
+import { builtins } from '../../src/api/builtins.js';
+import { check } from '../../src/api/check.js';
+import { run } from '../../src/api/run.js';
+import { schedule } from '../../src/api/schedule.js';
+import { show } from '../../src/api/show.js';
+import { boundlab, jsonLines } from './boundlab.js';
+
+const ID = 'gd/pl-linear';
+
+it.each<[string, () => unknown[]]>([
+  [`check ${ID} --seed 2 --no-timings --quiet`, () => [check(ID, { seed: 2 })]],
+  [`run ${ID} --steps 3 --set h=0.5`, () => [run(ID, { steps: 3, set: { h: 0.5 } })]],
+  [`show ${ID}`, () => [show(ID)]],
+  [
+    'schedule cosine --steps 50 --final-lr-fraction 0.1',
+    () => [schedule('cosine', { steps: 50, finalLrFraction: 0.1 })],
+  ],
+  ['builtins convex', () => builtins('convex')],
+])('prints the result of the library for %s', async (line, call) => {
+  expect(jsonLines(await boundlab([...line.split(' '), '--json']))).toEqual(JSON.parse(JSON.stringify(call())));
+});
