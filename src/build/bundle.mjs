@@ -29,7 +29,7 @@ const entries = {
   notebook: 'src/notebook.ts',
   'outside/thread': 'src/diagnostics/optimizers/thread.ts',
   'cli/main': 'src/cli/main.ts',
-  'cli/compiler': 'src/cli/jitFlags.ts',
+  'cli/compiler': 'src/api/node/jitFlags.ts',
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
   'cli/buildIndex': 'src/api/catalog/buildIndex.ts',
