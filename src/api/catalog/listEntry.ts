@@ -4,7 +4,7 @@ import { analysable } from '../../pep/evidence.js';
 import { claimStatement, claimText, isErratum } from '../../simulation/describe.js';
 import { subject } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
-import { STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
+import { type Claim, STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
 import { targets } from '../../testing/search.js';
 import { nameOfMethod } from './findables.js';
 
@@ -28,7 +28,7 @@ export interface ListEntry {
 
 interface ListedClaim {
   readonly text: string;
-  /** The claim in its author's notation, with `E[...]` and its condition. */
+  /** The claim with its condition, and with `E[...]` or another quantifier. */
   readonly statement: string;
   /** A published claim that is false is there to be violated. */
   readonly expected: 'holds' | 'violated';
@@ -43,7 +43,7 @@ export function listEntry(id: string, library: Library): ListEntry {
     ...{ id, title, summary, method: nameOfMethod(theorem), methodParameters: theorem.with },
     claims: claims.map((claim) => ({
       text: claimText(claim),
-      statement: claimStatement(claim),
+      statement: selfContainedStatement(claim, theorem),
       expected: claim.expected,
       proved: claim.proof !== undefined,
     })),
@@ -52,6 +52,19 @@ export function listEntry(id: string, library: Library): ListEntry {
     expected: isErratum(theorem) ? 'violated' : 'holds',
     stages: stagesOf(id, theorem, library),
   };
+}
+
+/** Uses the author's notation unless it contains abbreviations, which a list does not define. */
+function selfContainedStatement(claim: Claim, { letters, measures }: Theorem): string {
+  const names = (text: string): string[] => text.match(/\p{L}[\p{L}\d_]*/gu) ?? [];
+  const expanded = { ...claim, original: undefined };
+  const known = names(claimStatement(expanded));
+  const original = claimStatement(claim);
+  if (!names(original).some((name) => Object.hasOwn(letters, name) && !known.includes(name))) return original;
+  const isRandom = measures.some(({ symbol }) => claim.right.includes(symbol));
+  if (claim.quantifier.kind !== 'in-expectation' || isRandom || !measures.some(({ symbol }) => symbol === claim.left))
+    return claimStatement(expanded);
+  return claimStatement({ ...expanded, left: `E[${claim.left}]`, quantifier: { kind: 'every-run' } });
 }
 
 /** The stages that are meant to apply; a check says whether they did. */
