@@ -15,7 +15,7 @@ function text({ scenario, title, properties, instances, theorems: ids }: Scenari
   );
   const where =
     ids.length > 0
-      ? `${ids.length} theorem${ids.length === 1 ? ' is' : 's are'} tried on it: ${ids.join(', ')}`
-      : 'No theorem is tried on it: none assumes only what it satisfies.';
+      ? `${ids.length} theorem${ids.length === 1 ? ' is' : 's are'} tested on it: ${ids.join(', ')}`
+      : 'No theorem is tested on it, because it does not satisfy all assumptions of any theorem.';
   return [`scenario ${scenario}: ${title} (${instances} instances)`, ...lines, wrapped(where, 116, '  ')].join('\n');
 }

@@ -92,13 +92,13 @@ export class Findings {
       `boundlab check ${this.calls.get(id) ?? id} --seed ${seed}`,
     ]);
     const counts = KINDS.map((kind) => `${found.filter((one) => one.kind === kind).length} ${kind}`);
-    const seeds = `${count}${drawn ? ' fresh' : ''} seed${count === 1 ? '' : 's'} from ${first} on`;
+    const seeds = `${count}${drawn ? ' random' : ''} seed${count === 1 ? '' : 's'} starting at ${first}`;
     const once =
       count > 1
-        ? '\nNo seed enters exact worst cases and proofs: they are taken from the first verdict, once it is there.'
+        ? '\nWorst cases and proofs do not depend on the seed, so the first result for each theorem is reused.'
         : '';
     return [
-      ...(rows.length > 0 ? [columns(['found', 'what', 'repeated by'], rows, ['left', 'left', 'left'])] : []),
+      ...(rows.length > 0 ? [columns(['result', 'detail', 'reproduce with'], rows, ['left', 'left', 'left'])] : []),
       bold(`${seeds}, ${this.judged} verdicts: ${counts.join(', ')}`) + once,
     ].join('\n\n');
   }

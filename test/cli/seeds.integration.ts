@@ -30,7 +30,7 @@ describe('boundlab check --random-seeds', () => {
       '2',
       '--quiet',
     ]);
-    expect(stdout).toMatch(/^2 fresh seeds from \d+ on, 2 verdicts: 0 not as expected, 0 inconclusive/);
+    expect(stdout).toMatch(/^2 random seeds starting at \d+, 2 verdicts: 0 not as expected, 0 inconclusive/);
     expect(status).toBe(0);
   }, 240_000);
 
@@ -43,7 +43,7 @@ describe('boundlab check --random-seeds', () => {
       '--quiet',
     ]);
     expect(stdout).toMatch(
-      /2 verdicts: 0 not as expected.*\nNo seed enters exact worst cases and proofs: they are taken from the first verdict, once it is there\.\n$/,
+      /2 verdicts: 0 not as expected.*\nWorst cases and proofs do not depend on the seed: they are taken from the first verdict, once it is there\.\n$/,
     );
     expect(status).toBe(0);
   }, 240_000);

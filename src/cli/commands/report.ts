@@ -182,7 +182,7 @@ function judgedBefore(folder: string, { library }: OpenedLibrary, quiet: boolean
   const ids = theorems.filter((id) => library.theorems[id] !== undefined);
   const strange = theorems.filter((id) => !ids.includes(id));
   if (strange.length > 0 && !quiet)
-    stderr().write(`Left out, since this handbook does not have them: ${strange.join(', ')}.\n`);
+    stderr().write(`Skipped theorems that are not in this handbook: ${strange.join(', ')}.\n`);
   const reports = [...results()].flatMap(([{ id }, verdict]): Report[] =>
     verdict && ids.includes(id) ? [{ id, verdict }] : [],
   );

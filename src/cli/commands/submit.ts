@@ -174,8 +174,8 @@ class Submission {
     const reason = waiting.map((task) => task.reason).find((word) => word !== 'None');
     const done = this.pieces.length - this.missing.length;
     const line =
-      `${done} of ${this.pieces.length} results are there. Parts that run: ${parts.length - waiting.length}, ` +
-      `that wait: ${waiting.length}${reason ? ` (${reason})` : ''}.\n`;
+      `${done} of ${this.pieces.length} results are finished. Shards running: ${parts.length - waiting.length}, ` +
+      `waiting: ${waiting.length}${reason ? ` (${reason})` : ''}.\n`;
     if (line !== this.told) stderr().write(line);
     this.told = line;
   }
@@ -198,8 +198,9 @@ class Submission {
     }
     writeWhole(this.record, JSON.stringify([array, last]));
     stderr().write(
-      `${this.missing.length} of ${this.pieces.length} results are to be made, by ${waiting.length} of ${parts} parts: job ${array}, ` +
-        `then job ${last} writes ${results}/report.txt and results.jsonl. The same line tells how far it is, and submits again what failed.\n`,
+      `${this.missing.length} of ${this.pieces.length} results remain; submitted ${waiting.length} of ${parts} shards as job ${array}.\n` +
+        `Job ${last} will then write ${results}/report.txt and results.jsonl.\n` +
+        'Repeat this command to see the progress and to resubmit failed shards.\n',
     );
     return [array, last];
   }

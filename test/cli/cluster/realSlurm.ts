@@ -50,7 +50,7 @@ describe('boundlab cluster submit, on a real Slurm', () => {
       );
       expect(ended).toMatchObject({
         status: 0,
-        stdout: expect.stringMatching(/100 seeds from 1 on, 100 verdicts: 0 /),
+        stdout: expect.stringMatching(/100 seeds starting at 1, 100 verdicts: 0 /),
       });
       console.log(lastLines(ended.stdout));
     }
@@ -72,7 +72,7 @@ describe('boundlab cluster submit, on a real Slurm', () => {
     const again = await boundlab(`${line} --wait`);
     console.log(lastLines(again.stdout));
     expect(first).toMatchObject({ status: 2, stderr: expect.stringMatching(/Missing: .*Finish their shards first/) });
-    expect(again.stderr).toMatch(/^\d+ of \d+ results are to be made, by [123] of 20 parts: /);
+    expect(again.stderr).toMatch(/^\d+ of \d+ results remain; submitted [123] of 20 shards as job /);
     expect(again).toMatchObject({ status: 0, stdout: expect.stringMatching(/\d passed/) });
   });
 

@@ -61,12 +61,12 @@ describe('boundlab cluster submit', () => {
     const first = shell(folder, line);
     expect(first).toMatchObject({
       status: 0,
-      stderr: expect.stringMatching(/^3 of 3 results are to be made, by 3 of 3 parts: job 7/),
+      stderr: expect.stringMatching(/^3 of 3 results remain; submitted 3 of 3 shards as job 7/),
     });
     expect(kept()).toBe(whole.stdout);
     rmSync(join(folder, 'boundlab-check', 'quantization--stochastic-rounding.json'));
     const again = shell(folder, `${line} --wait`);
-    expect(again.stderr).toMatch(/^1 of 3 results are to be made, by 1 of 3 parts/);
+    expect(again.stderr).toMatch(/^1 of 3 results remain; submitted 1 of 3 shards/);
     expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 passed (seed 1, ') });
     expect(kept()).toBe(whole.stdout);
   }, 300_000);
@@ -79,7 +79,7 @@ describe('boundlab cluster submit', () => {
         folder,
         `boundlab cluster submit prove ./own.ts --subdivide 4 --shards ${shards} --out parts-${shards}`,
       );
-      expect(ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/^4 of 4 results are to be made/) });
+      expect(ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/^4 of 4 results remain/) });
       return readFileSync(join(folder, `parts-${shards}`, 'results.jsonl'), 'utf8');
     });
     expect(JSON.parse(kept[0])).toMatchObject({ status: 'proved in part', region: expect.arrayContaining(['L > 0']) });

@@ -50,7 +50,7 @@ describe('boundlab list', () => {
   it('prints the claim below the title, and marks a published one that is false', async () => {
     const { stdout } = await boundlab(['list', 'gd/pl-linear', 'momentum/heavy-ball-counterexample']);
     expect(stdout).toContain(
-      'gd/pl-linear  Gradient descent under PL\n    gap <= (1 - mu*eta*(2 - L*eta))^k * Delta\n',
+      'gd/pl-linear  Gradient descent under PL\n    gap <= (1 - mu*eta*(2 - L*eta))^k * Delta when h != 1 or mu < L\n',
     );
     expect(stdout).toContain('The heavy ball beyond quadratics\n    false: dist <= ');
   });

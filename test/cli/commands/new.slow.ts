@@ -25,7 +25,7 @@ describe('boundlab new', () => {
     const { status, stdout } = await boundlab(['check', 'own/valley.ts'], folder);
     expect(status).toBe(0);
     expect(stdout).toMatch(/^scenario steep-valley: .*\n {2}✓ strongly-convex\n {2}✓ smooth\n/);
-    expect(stdout).toMatch(/\d+ theorems are tried on it: .*gd\/pl-linear/s);
+    expect(stdout).toMatch(/\d+ theorems are tested on it: .*gd\/pl-linear/s);
   });
 
   it.each(['method', 'assumption'])('writes a %s with a theorem that checks green as it is', async (kind) => {

@@ -172,7 +172,7 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ id: 'gd/none' }, /got no theorem of this id/],
     [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
     [{ inline: { method: 1 } }, /in the field "inline"/],
-    [{ level: 'constructor' }, /expected quick or full or deep in the field "level"/],
+    [{ level: 'constructor' }, /expected default or full or deep in the field "level"/],
     [{ run: -1 }, /expected an integer >= 0 in the field "run"/],
     [{ instance: undefined }, /in the field "instance", got no such field/],
     [{ instance: [] }, /in the field "instance", got another value/],

@@ -6,7 +6,7 @@ describe('boundlab show', () => {
     const { status, stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact']);
     expect(status).toBe(0);
     expect(stdout).toContain('0: gap <= L*D^2 / (4*k*h + 2)  in every run');
-    expect(stdout).toContain('smooth(L): The gradient is L-Lipschitz');
+    expect(stdout).toContain('smooth(L): Smoothness: the gradient is L-Lipschitz');
     expect(stdout).toContain('h in (0, 1]');
     expect(stdout).toContain('x_{k+1} = x_k - \\eta \\nabla f(x_k)');
     expect(stdout).toContain('constant just below the exact one');
