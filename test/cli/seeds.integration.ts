@@ -43,7 +43,7 @@ describe('boundlab check --random-seeds', () => {
       '--quiet',
     ]);
     expect(stdout).toMatch(
-      /2 verdicts: 0 not as expected.*\nWorst cases and proofs do not depend on the seed: they are taken from the first verdict, once it is there\.\n$/,
+      /2 verdicts: 0 not as expected.*\nWorst cases and proofs do not depend on the seed, so the first result for each theorem is reused\.\n$/,
     );
     expect(status).toBe(0);
   }, 240_000);
