@@ -85,7 +85,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
 
 interface About {
   readonly json?: boolean;
-  readonly timeless?: boolean;
+  readonly timings?: boolean;
   /** Those that are known; claims of others go by their number. */
   readonly theorems: Readonly<Record<string, Theorem>>;
 }
@@ -104,7 +104,7 @@ function whatIsKnown(one: ProvingRecord): string {
 /** Prints which claims are proved; returns the exit status. Parts of a region are put together. */
 export function proveReport(
   results: readonly (ProvingRecord | CoveringRecord)[],
-  { json, timeless, theorems }: About,
+  { json, timings, theorems }: About,
 ): number {
   const parts = new Map<string, CoveringRecord[]>();
   const whole: ProvingRecord[] = [];
@@ -114,7 +114,7 @@ export function proveReport(
     else parts.set(key, [...(parts.get(key) ?? []), one]);
   }
   const joined = [...parts.values()].map((own) => joinedOf(theorems[own[0].id], own));
-  const found = [...whole, ...joined].map((one) => (timeless ? { ...one, seconds: 0 } : one));
+  const found = [...whole, ...joined].map((one) => (timings === false ? { ...one, seconds: 0 } : one));
   const proved = found.filter(({ status }) => status === 'proved').length;
   if (json) for (const one of found) stdout().write(`${JSON.stringify(one)}\n`);
   else {

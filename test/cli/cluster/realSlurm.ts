@@ -83,6 +83,6 @@ describe('boundlab cluster submit, on a real Slurm', () => {
     const search = await boundlab(
       'cluster submit check gd/pl-linear --evaluations 2000 --shards 4 --out search --wait',
     );
-    expect(search).toMatchObject({ status: 0, stdout: expect.stringMatching(/2000 evaluations, largest/) });
+    expect(search).toMatchObject({ status: 0, stdout: expect.stringMatching(/2,000 evaluations \(seed 1\)/) });
   });
 });

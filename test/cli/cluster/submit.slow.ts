@@ -95,7 +95,9 @@ describe('boundlab cluster submit', () => {
     expect(items[0].spec).toMatchObject({ completionMode: 'Indexed', completions: 1 });
     for (const command of [parts, last])
       expect(shell(folder, shellLine(command), { JOB_COMPLETION_INDEX: '0' })).toMatchObject({ status: 0 });
-    expect(readFileSync(join(folder, 'boundlab-check', 'report.txt'), 'utf8')).toMatch(/100 evaluations, largest/);
+    expect(readFileSync(join(folder, 'boundlab-check', 'report.txt'), 'utf8')).toMatch(
+      /measured\/bound .*100 evaluations \(seed 1\)/s,
+    );
     expect(shell(folder, line).stderr).toMatch(/^--kubernetes: expected --image, .*, got no --image\.\n$/);
   }, 120_000);
 
