@@ -225,7 +225,7 @@ export const entrances: readonly Entrance[] = [
       runs: '3',
       level: 'default',
       shard: '1/2',
-      at: 'k=3',
+      steps: '3',
       set: 'h=0.5',
       instance: '{"L":1}',
       budget: '2',
