@@ -41,14 +41,7 @@ const layerOrder = (later, from, allowed = []) =>
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
 
 /** Front-end files that still call an engine directly. Move their logic to src/api, and do not add to this list. */
-const NOT_YET_THROUGH_API = [
-  'index.ts',
-  'cli/commands/(ask|check|prove|rate|verify|worstCase).ts',
-  'cli/(lean|proveAll|proving|verifyProof).ts',
-  'cli/mcp/.*',
-  'web/app/schedule/(rates.ts|SchedulePage.tsx)',
-  'web/app/theorem/Folds.tsx',
-];
+const NOT_YET_THROUGH_API = ['index.ts', 'web/app/schedule/(rates.ts|SchedulePage.tsx)', 'web/app/theorem/Folds.tsx'];
 
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';

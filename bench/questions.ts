@@ -41,7 +41,7 @@ const asking = (work: (ask: Asking) => string): Promise<string> =>
     });
   });
 
-const isFound = ({ found }: AskedTheorem): boolean => found !== undefined;
+const isFound = ({ result }: AskedTheorem): boolean => result !== undefined;
 const isWhole = (one: AskedTheorem): boolean => isFound(one) && !one.where;
 const isPart = (one: AskedTheorem): boolean => isFound(one) && !isWhole(one) && !one.simpler;
 const fails = ({ fresh = {} }: AskedTheorem): boolean => Object.values(fresh).some((one) => Math.abs(one - 1) > FRESH);
@@ -71,7 +71,7 @@ const answers = (all: readonly AskedTheorem[]): string =>
     ['question', 'found', 'worth', 'CPU s'],
     all.map((one) => [
       one.id,
-      `${one.found ?? (one.above ? `below ${one.above.formula}` : '-')}${one.where ? ' (on a part)' : ''}`,
+      `${one.result ?? (one.above ? `below ${one.above.formula}` : '-')}${one.where ? ' (on a part)' : ''}`,
       fails(one) ? 'FAILS' : one.status,
       one.seconds?.toFixed(1) ?? '-',
     ]),
@@ -124,9 +124,9 @@ export const questionsBench = (): Promise<string> =>
 export const foundProofsBench = (): Promise<string> =>
   asking((ask) => {
     const all = ask('unproved', 'unproved', Number(BOUNDLAB_PROVE) || PROOF_SECONDS);
-    const rows = all.map(({ id, found = '-', region, unproved = '-' }) => [
+    const rows = all.map(({ id, result = '-', region, unproved = '-' }) => [
       id,
-      found,
+      result,
       region?.join(', ') ?? `no: ${unproved}`,
     ]);
     return `${table(['question', 'found', 'proved'], rows)}\n\nProved: ${share(all, ({ status }) => status === 'proved')}`;

@@ -6,6 +6,7 @@ import { answering } from '../src/inference/answering.js';
 import { keptOr } from '../src/inference/cache.js';
 import { atFreshPlace, certified, proved } from '../src/inference/confirm.js';
 import { openQuestions } from '../src/inference/open.js';
+import { comparePublished } from '../src/inference/published.js';
 import { type Question, questionOf } from '../src/inference/query.js';
 import { completed } from '../src/language/check/inferAssumptions.js';
 import { theorem } from '../src/language/check/theorem.js';
@@ -67,7 +68,7 @@ function asked(id: string, question: Question, index: number): AskedTheorem {
   const isTight = slack.every((one) => Math.abs(one - 1) < TIGHT);
   const about = { isTight, worstCases: slack.length, seconds: kept.seconds };
   if (!next.done) return { id, ...about, status: 'too slow' };
-  const found = next.value;
+  const found = comparePublished(question, next.value);
   const fresh = FRESH_STEPS.flatMap((k, i) => {
     const place = FRESH_STEPS.length * index + i;
     const { ratio } = keptOr(kept, [found.bound, found.where, k, place], () => ({

@@ -40,11 +40,11 @@ const linked = (id: string): string => `[${id}](../theorems/${id}.ts)`;
 function entry({
   id,
   published,
-  found,
-  letters = {},
+  result,
+  symbols = {},
   where,
-  asked,
-  relaxed,
+  sampledRanges,
+  relaxationReason,
   checked,
   region,
   unproved,
@@ -56,10 +56,10 @@ function entry({
       : `no: at k = ${checked.k} no function is worse, checked exactly, but no run was made that attains it`;
   return [
     `### ${linked(id)}\n`,
-    `- In the file: \`${published!.bound}\`, up to ${shortNumber(published!.slack, 3)} times as much where it was asked: ${rangeText(asked!)}`,
-    `- Found: \`${found}\`${where ? ` **for ${rangeText(where)} only**` : ''}`,
-    ...Object.entries(letters).map(([name, says]) => `  - ${name}: ${says}`),
-    ...(relaxed && !checked?.attained ? [`  - The truth may be smaller still: ${relaxed}`] : []),
+    `- In the file: \`${published!.bound}\`, up to ${shortNumber(published!.slack, 3)} times as much where it was asked: ${rangeText(sampledRanges!)}`,
+    `- Found: \`${result}\`${where ? ` **for ${rangeText(where)} only**` : ''}`,
+    ...Object.entries(symbols).map(([name, says]) => `  - ${name}: ${says}`),
+    ...(relaxationReason && !checked?.attained ? [`  - The truth may be smaller still: ${relaxationReason}`] : []),
     `- Certified: ${certified}`,
     `- Proved: ${region ? `for ${region.join(', ')}` : `no: ${unproved}`}`,
     `- ${LOOKED_UP[id] ?? 'Not looked up, and so not called new.'}`,
@@ -70,7 +70,7 @@ function entry({
 export function sharperPage(all: readonly AskedTheorem[]): string {
   const loose = all.filter(({ published }) => published && published.slack > BETTER);
   // What is exact for a single worker, or a single local step, is no news about the method.
-  const found = loose.filter(({ found, simpler }) => found !== undefined && !simpler);
+  const found = loose.filter(({ result, simpler }) => result !== undefined && !simpler);
   const numbers = loose
     .filter((one) => !found.includes(one))
     .map(({ id, published }) => [linked(id), shortNumber(published!.slack, 3)]);

@@ -49,7 +49,7 @@ const STARTS = [...[0, 0.03, 0.1, 0.3, 1].map((steep) => [1, steep]), [0, 1]];
 const measured = manyRuns();
 const worst = [1, 2, 3, 5, 8, 12, 20].map((horizon) => ({
   k: horizon,
-  value: worstCase(ID, { horizon, symbols: { L: 1, D: 1, h: 1 } }).value,
+  value: worstCase(ID, { steps: horizon, set: { L: 1, D: 1, h: 1 } }).value,
 }));
 const beyond = scan(ID, {
   x: { symbol: 'h', from: 0.05, to: 2.25, points: 45 },

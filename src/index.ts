@@ -1,27 +1,18 @@
 /** `boundlab`: the functions that define theorems, one function for each use case, and the errors. */
 
+export { type AskOptions, type AskResult, ask } from './api/ask.js';
+export { type BestRateOptions, type BestRateResult, bestRate } from './api/bestRate.js';
 export { type CheckOptions, check } from './api/check.js';
 export * from './api/definers.js';
 export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './api/format/explain.js';
-export { library, type UserDefinitions, worstCase } from './api/handbook.js';
+export { library, type UserDefinitions } from './api/handbook.js';
+export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
 export { type RunOptions, type RunTable, run } from './api/run.js';
 export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
 export { type Series, type SeriesOptions, series } from './api/series.js';
-export {
-  type Answer,
-  type AnswerOptions,
-  ask,
-  type Certificate,
-  type Certified,
-  certify,
-  MalformedCertificate,
-  type Minimized,
-  minimize,
-  toSdpa,
-  type VerificationResult,
-  verify,
-} from './api/worstCase.js';
+export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
+export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
 export { BoundlabError, DefinitionError, InstanceError, ScenarioError, UnsupportedError } from './common/errors.js';
 export { mistuningCost, type ScheduleCost, type SchedulePart, scheduleCost } from './diagnostics/schedules/cost.js';
 export {
@@ -35,8 +26,7 @@ export { freeSymbols } from './language/check/formula.js';
 export { unitsOf } from './language/check/units.js';
 export { toLatex } from './language/print/latex.js';
 export type { Field, Scalar, Space, Vector } from './numerics/spaces/space.js';
-export type { WorstCaseQuery } from './pep/query/query.js';
-export type { WorstCase } from './pep/worstCase.js';
+export type { Certificate } from './pep/certificate/certificate.js';
 export type { Compressor, Network, Noise, Objective, Problem } from './problems/problem.js';
 export type { Level } from './simulation/effort.js';
 export type { Library } from './simulation/registry.js';

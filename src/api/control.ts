@@ -3,6 +3,8 @@
 export interface Progress {
   /** The current step in a few words, such as 'random tests' or 'solving the PEP at k = 5'. */
   readonly message: string;
+  /** While an SDP is being solved: its size, and the number of finished solver iterations. */
+  readonly solver?: { readonly order: number; readonly constraints: number; readonly iteration: number };
 }
 
 export interface Control {
@@ -12,9 +14,9 @@ export interface Control {
 }
 
 /** Returns a function that reports a step to the caller, and throws the signal's reason if the caller has cancelled. */
-export function reporter({ onProgress, signal }: Control = {}): (message: string) => void {
-  return (message) => {
+export function reporter({ onProgress, signal }: Control = {}): (message: string, solver?: Progress['solver']) => void {
+  return (message, solver) => {
     signal?.throwIfAborted();
-    onProgress?.({ message });
+    onProgress?.({ message, ...(solver && { solver }) });
   };
 }

@@ -7,19 +7,15 @@ import { theorems } from '../../theorems/index.generated.js';
 import { surveys } from '../../theorems/surveys.js';
 import { DefinitionError } from '../common/errors.js';
 import { didYouMean, under } from '../common/suggestions.js';
-import { checkFields } from '../common/validateFields.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import { idOf } from '../library/loadTheorem.js';
-import type { WorstCaseQuery } from '../pep/query/query.js';
-import { type WorstCase, type WorstCaseOptions, worstCase as worstCaseIn } from '../pep/worstCase.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
-import { subject } from '../simulation/experiment.js';
 import type { ReadingOrder } from '../simulation/readingOrder.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { leaves } from './builtinRegistry.js';
-import { OPTION_FIELDS, validateOptions } from './optionFields.js';
+import { validateOptions } from './optionFields.js';
 
 /** All leaves of the handbook, as the engine wants them. */
 export const library: Library = { ...leaves, works, book };
@@ -33,16 +29,6 @@ export interface UserDefinitions {
   readonly file?: string;
   readonly scenarios?: Readonly<Record<string, Scenario>>;
   readonly assumptions?: Readonly<Record<string, Assumption>>;
-}
-
-/** The exact worst case of a claim over its whole class of functions, with a function that attains it unless `valueOnly`. */
-export function worstCase(
-  theorem: string | Theorem,
-  question: WorstCaseQuery & WorstCaseOptions & UserDefinitions & { readonly valueOnly?: boolean },
-): WorstCase {
-  const { id, leaf, joined, called } = subjectOf(theorem, question);
-  const { valueOnly, accuracy, lowDimension } = question;
-  return worstCaseIn(subject(id, leaf, joined), question, { construct: !valueOnly, called, accuracy, lowDimension });
 }
 
 /** A theorem that the caller has already placed in a library, as the command line does with the user's files. */
@@ -78,11 +64,10 @@ export function resolveTheorem(
 }
 
 /** A theorem as the engine wants it, with the leaves it may use. */
-export function subjectOf(
+function subjectOf(
   theorem: string | Theorem,
   own: UserDefinitions,
 ): { id: string; leaf: Theorem; joined: Library; called?: string } {
-  checkFields(own, OPTION_FIELDS, 'options', 'an object of options');
   // The prover knows the built-in assumptions by their names.
   const redefined = Object.entries(own.assumptions ?? {}).find(
     ([name, one]) => (under(assumptions, name) ?? one) !== one,

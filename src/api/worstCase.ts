@@ -1,109 +1,189 @@
-/** Exact worst cases and their certificates. Theorems are given as such, or by their ids in the handbook. */
-
-import { extensionOf } from '../common/lazy.js';
-import type { Answer } from '../inference/answer.js';
-import { type AnswerOptions, answersTo } from '../inference/answers.js';
+/** The use case `worst-case`: solves the performance estimation problem (PEP) of a claim. */
+import { UnsupportedError } from '../common/errors.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
-import { type Certified, certify as certifyIn } from '../pep/certificate/certify.js';
-import { recheck, type VerificationResult } from '../pep/certificate/recheck.js';
-import { pose } from '../pep/formulate.js';
-import { toSdpa as writeSdpa } from '../pep/gram/sdpa.js';
-import { type Minimized, minimize as minimizeIn } from '../pep/minimize.js';
-import type { WorstCaseQuery } from '../pep/query/query.js';
-import { answer } from '../pep/worstCase.js';
-import { subject } from '../simulation/experiment.js';
-import type { Theorem } from '../simulation/theorem.js';
-import { library, subjectOf, type UserDefinitions } from './handbook.js';
+import { type Certified, certify } from '../pep/certificate/certify.js';
+import { confirmedVerdict } from '../pep/evidence.js';
+import { knownSides } from '../pep/exactness.js';
+import type { Posed } from '../pep/formulate.js';
+import { toSdpa } from '../pep/gram/sdpa.js';
+import { type Minimized, minimize } from '../pep/minimize.js';
+import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
+import { claimStatement } from '../simulation/describe.js';
+import { type Subject, subject } from '../simulation/experiment.js';
+import type { Claim } from '../simulation/theorem.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
-export { InstanceError, UnsupportedError } from '../common/errors.js';
-export type { Answer } from '../inference/answer.js';
-export type { AnswerOptions } from '../inference/answers.js';
-export type { BoundComparison } from '../pep/certificate/bound.js';
-export { type Certificate, MalformedCertificate } from '../pep/certificate/certificate.js';
-export type { Certified } from '../pep/certificate/certify.js';
-export type { VerificationResult } from '../pep/certificate/recheck.js';
-export type { Minimized } from '../pep/minimize.js';
-export type { WorstCaseQuery } from '../pep/query/query.js';
-export type { Draw, Symbols } from '../pep/query/symbols.js';
-export type { WorstCase, WorstCaseOptions } from '../pep/worstCase.js';
-export type { OracleQuery, WorstPoints } from '../pep/worstCaseFunction/coordinates.js';
-export type { WorstFunction } from '../pep/worstCaseFunction/worstFunction.js';
-export { type UserDefinitions, worstCase } from './handbook.js';
+export interface WorstCaseOptions extends UserDefinitions {
+  /** The number of iterations. Default: the first of 10, 5, 2 and 1 for which the PEP can be formulated. */
+  readonly steps?: number;
+  /** Values of constants and parameters, such as `{ L: 1, h: 0.5 }`. The others get default values. */
+  readonly set?: Readonly<Record<string, number>>;
+  /** The index of the claim, from 0. Default: the first claim that applies. */
+  readonly claimIndex?: number;
+  /** The relative gap between the solver's lower and upper estimate, from 1e-10 to 1e-4. Default 1e-8. */
+  readonly tolerance?: number;
+  /** Skips the construction of a worst-case function. The verdict then cannot be `violated`. */
+  readonly valueOnly?: boolean;
+  /** Also searches for a worst case in few dimensions. */
+  readonly lowDimension?: boolean;
+  /** Also verifies a bound on the worst case in rational arithmetic, and returns `files.certificate`. */
+  readonly certify?: boolean;
+  /** Also returns the SDP in SDPA's sparse format, as `files.sdpa`. */
+  readonly export?: boolean;
+  /** The name of a parameter: solves the PEP at the constant value of it that has the best worst case. */
+  readonly minimize?: string;
+}
+
+export type CertificateSummary =
+  | Omit<Extract<Certified, { status: 'verified' }>, 'certificate'>
+  | Extract<Certified, { status: 'not verified' }>;
+
+export interface ComparedWorstCase extends WorstCase {
+  /** The claim as its author wrote it. */
+  readonly statement: string;
+  /** The claim at this horizon and these values only. `violated` needs a run that violates the bound. */
+  readonly verdict: 'holds' | 'violated' | 'inconclusive';
+  /** `violated` for a known false claim. */
+  readonly expected: Claim['expected'];
+  /** Whether the verdict is the expected one. A requested certificate that is missing makes it `inconclusive`. */
+  readonly outcome: 'passed' | 'failed' | 'inconclusive';
+}
+
+export interface WorstCaseResult extends ComparedWorstCase {
+  readonly certificate?: CertificateSummary;
+  /** What the optimal value of the exported SDP means. */
+  readonly export?: { readonly optimum: string };
+  readonly minimized?: Omit<Minimized, 'worst'>;
+  /** The contents of the files that were requested. */
+  readonly files?: { readonly certificate?: Certificate; readonly sdpa?: string };
+}
+
+const OPTION_NAMES = [
+  'steps',
+  'set',
+  'claimIndex',
+  'tolerance',
+  'valueOnly',
+  'lowDimension',
+  'certify',
+  'export',
+  'minimize',
+];
+
+/** A randomized method may have too many outcomes for the larger horizons. */
+const DEFAULT_STEPS = [10, 5, 2, 1];
 
 /**
- * An upper bound of a worst case that is verified in exact rational arithmetic, or why there is none.
+ * Computes the worst case of a claim over its whole function class, after a fixed number of iterations.
  *
- * @throws Refusal        where the worst case can't be expressed, with the reason
- * @throws InstanceError  for a horizon or symbols that are out of range
+ * @param theorem - The id of a handbook theorem, or a theorem.
+ * @param options - The number of iterations, the parameter values, and the additional results to compute.
+ * @param control - Receives each solver iteration, and can cancel.
+ * @returns The numerical worst case with its lower and upper estimate, a function that attains it, and the verdict.
+ * @throws {@link UnsupportedError} if no PEP can be formulated for the claim.
+ * @throws {@link InstanceError} if `steps` or a value in `set` is out of range.
+ * @example
+ * worstCase('gd/convex-last-iterate-exact', { steps: 3 }).value; // 1/14
+ * @see Drori and Teboulle (2014); Taylor, Hendrickx and Glineur (2017).
  */
-export function certify(theorem: string | Theorem, question: WorstCaseQuery & UserDefinitions): Certified {
-  const about = aboutOf(theorem, question);
-  return certifyIn(about, answer(about, question));
+export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {}, control?: Control): WorstCaseResult {
+  const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
+  const about = subject(loaded.id, loaded.theorem, loaded.library);
+  const watch = solverWatch(control);
+  const { minimized, ...solved } = firstSupported(
+    options.steps === undefined ? DEFAULT_STEPS : [options.steps],
+    (steps) => solve(about, { ...options, steps }, watch, loaded.called),
+  );
+  const { posed } = solved;
+  const { summary, certificate } = options.certify
+    ? splitCertificate(certify(about, solved))
+    : ({} as CertificateParts);
+  const verified = summary?.status === 'verified' ? summary : undefined;
+  const worst = { ...solved.worst, ...(verified && knownSides(solved.worst, posed.left(verified.decimal))) };
+  const verdict = verified?.claim.proved && worst.exactness !== 'contradiction' ? 'holds' : confirmedVerdict(worst);
+  const claim = about.theorem.claims[worst.claim];
+  const sdpa = options.export
+    ? toSdpa(posed.sdp, `${about.id}, claim ${worst.claim}, ${worst.horizon} steps`)
+    : undefined;
+  const result = {
+    ...worst,
+    statement: claimStatement(claim),
+    verdict,
+    expected: claim.expected,
+    certificate: summary,
+  };
+  return {
+    ...result,
+    outcome: decideOutcome(result),
+    ...(sdpa && { export: { optimum: describeOptimum(posed) } }),
+    ...(minimized && { minimized }),
+    ...((certificate || sdpa) && { files: { certificate, sdpa } }),
+  };
 }
 
-/**
- * Checks a certificate again, in exact arithmetic and with none of the solver's code; for a theorem of one's own, `theorem`
- * is needed to see that the certificate is about it.
- *
- * @param certificate            as `certify` made it, or the text of a file
- * @throws MalformedCertificate  naming the field that can't be read
- */
-export function verify(
-  certificate: Certificate | string,
-  theorem?: Theorem,
-  own: UserDefinitions = {},
-): VerificationResult {
-  const text = typeof certificate === 'string' ? certificate : JSON.stringify(certificate);
-  return recheck(text, libraryWith(theorem, own));
+function solve(
+  about: Subject,
+  options: WorstCaseOptions & { readonly steps: number },
+  watch: SolvingWatch,
+  called?: string,
+): SolvedWorstCase & Pick<WorstCaseResult, 'minimized'> {
+  const { steps: horizon, set: symbols, claimIndex: claim, tolerance: accuracy, valueOnly, lowDimension } = options;
+  const settings = { construct: !valueOnly, called, now: Date.now, watch, accuracy, lowDimension };
+  const query = { horizon, symbols, claim };
+  if (options.minimize === undefined) return answer(about, query, settings);
+  const { worst, ...minimized } = minimize(about, query, options.minimize, undefined, watch);
+  const best = { horizon, claim: worst.claim, symbols: { ...symbols, [minimized.parameter]: minimized.best } };
+  return { ...answer(about, best, settings), minimized };
 }
 
-/**
- * The best constant value of a parameter for the exact worst case at a horizon.
- *
- * @param parameter       its name, or that of one that is computed from it
- * @throws Refusal        where the worst case can't be expressed, with the reason
- * @throws InstanceError  for a name that is no parameter to be chosen, with those that are
- */
-export function minimize(
-  theorem: string | Theorem,
-  question: WorstCaseQuery & UserDefinitions,
-  parameter: string,
-): Minimized {
-  return minimizeIn(aboutOf(theorem, question), question, parameter);
+/** Returns the result for the first supported horizon, or throws the reason of the first one. */
+function firstSupported<T>(horizons: readonly number[], attempt: (horizon: number) => T): T {
+  let reason: UnsupportedError | undefined;
+  for (const horizon of horizons)
+    try {
+      return attempt(horizon);
+    } catch (error) {
+      if (!(error instanceof UnsupportedError)) throw error;
+      reason ??= error;
+    }
+  throw reason;
 }
 
-/**
- * Answers each ? of a theorem with the sharp formula, from exact worst cases; of a theorem without, whether its bound can be better.
- * `ask(theorem)[0].found` is 'gap <= L*D^2/(4*k + 2)'.
- *
- * @throws Refusal  where worst cases can't be expressed, with the reason
- */
-export function ask(theorem: string | Theorem, options: AnswerOptions & UserDefinitions = {}): Answer[] {
-  return answersTo(aboutOf(theorem, options), options);
+function solverWatch(control?: Control): SolvingWatch {
+  const report = reporter(control);
+  let solver = { order: 0, constraints: 0, iteration: 0 };
+  const send = (): void =>
+    report(`Solving an SDP with ${solver.constraints} constraints: iteration ${solver.iteration}`, solver);
+  return {
+    posed({ order, constraints }) {
+      solver = { order, constraints: constraints.length, iteration: 0 };
+      send();
+    },
+    iterated() {
+      solver = { ...solver, iteration: solver.iteration + 1 };
+      send();
+    },
+  };
 }
 
-/**
- * The semidefinite program of a worst case in SDPA's sparse format, `.dat-s`, for other solvers. Its optimum is the worst
- * case, or its square where the claim is about a root, or minus it where the claim is a lower bound.
- *
- * @throws Refusal        where the worst case can't be expressed, with the reason
- * @throws InstanceError  for a horizon or symbols that are out of range
- */
-export function toSdpa(theorem: string | Theorem, question: WorstCaseQuery & UserDefinitions): string {
-  const about = aboutOf(theorem, question);
-  const posed = pose(about, question);
-  return writeSdpa(posed.sdp, `${about.id}, claim ${posed.claim}, ${question.horizon} steps`);
+interface CertificateParts {
+  readonly summary?: CertificateSummary;
+  readonly certificate?: Certificate;
 }
 
-function aboutOf(theorem: string | Theorem, own: UserDefinitions): ReturnType<typeof subject> {
-  const { id, leaf, joined } = subjectOf(theorem, own);
-  return subject(id, leaf, joined);
+function splitCertificate(result: Certified): CertificateParts {
+  if (result.status !== 'verified') return { summary: result };
+  const { certificate, ...summary } = result;
+  return { summary, certificate };
 }
 
-function libraryWith(theorem: Theorem | undefined, own: UserDefinitions): ReturnType<typeof subjectOf>['joined'] {
-  if (!theorem) return library;
-  const { id, leaf, joined } = subjectOf(theorem, own);
-  const theorems = extensionOf(joined.theorems);
-  theorems[id] = leaf;
-  return { ...joined, theorems };
+function decideOutcome(result: Omit<WorstCaseResult, 'outcome'>): WorstCaseResult['outcome'] {
+  const { exactness, verdict, expected, certificate } = result;
+  if (exactness === 'contradiction' || (verdict === 'violated' && expected !== 'violated')) return 'failed';
+  return verdict === 'inconclusive' || certificate?.status === 'not verified' ? 'inconclusive' : 'passed';
+}
+
+function describeOptimum({ least, squared }: Posed): string {
+  return squared ? 'the square of the worst case' : least ? 'minus the worst case' : 'the worst case';
 }

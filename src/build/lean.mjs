@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { theorems } from '../../theorems/index.generated.ts';
-import { leanBehind } from '../cli/lean.ts';
+import { leanBehind } from '../api/node/lean.ts';
 import { isCurrent, leanRows, leanSubjects, rowName, withLeanRows, writtenForLean } from '../proofs/lean/table.ts';
 import { verify } from '../proofs/verify.ts';
 

@@ -73,7 +73,7 @@ import { seriesFigure } from 'boundlab/plots';
 import { show } from 'boundlab/notebook';
 
 const verdict: Verdict = check(halving);
-const worst: number = worstCase('gd/pl-linear', { horizon: 1 }).value;
+const worst: number = worstCase('gd/pl-linear', { steps: 1 }).value;
 export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, seriesFigure, show];
 `,
   );

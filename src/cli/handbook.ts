@@ -23,7 +23,7 @@ export function handbook(): HandbookIndex {
 let finder: Finder | undefined;
 
 /** Finds theorems of the handbook. */
-export function handbookFinder(): Finder {
+function handbookFinder(): Finder {
   finder ??= new Finder(handbook().terms);
   return finder;
 }

@@ -224,6 +224,16 @@ export const OPTIONS = {
   lean: () => new Option('--lean <file>', 'Export the proof to Lean 4'),
   proofFile: () =>
     new Option('--out <file>', 'Write a proof file for `boundlab verify`; for several theorems, give a folder'),
+  bestRate: () =>
+    new Option('--best-rate', 'Compute the best linear rate of a Lyapunov function at the values of --set').conflicts([
+      'claimIndex',
+      'write',
+      'latex',
+      'out',
+      'lean',
+      'subdivide',
+      'shard',
+    ]),
   subdivide: () =>
     option(
       '--subdivide <n>',

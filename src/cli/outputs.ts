@@ -3,6 +3,8 @@
  * that types and schemas can not disagree: WorstCaseJson is `boundlab/schemas/worst-case.json`.
  */
 
+import type { AskResult } from '../api/ask.js';
+import type { BestRateResult } from '../api/bestRate.js';
 import type { Builtin } from '../api/builtins.js';
 import type { ListEntry } from '../api/catalog/listEntry.js';
 import type { ScenarioResult } from '../api/checkScenario.js';
@@ -10,21 +12,17 @@ import type { OptimizerResult } from '../api/optimizer.js';
 import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
-import type { Answer } from '../inference/answer.js';
+import type { VerificationResult } from '../api/verify.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
-import type { VerificationResult } from '../pep/certificate/recheck.js';
 import type { ProofFile } from '../proofs/checker/read.js';
 import type { Coverage } from '../testing/coverage.js';
 import type { Replay } from '../testing/replay.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { CheckError } from './checkReport.js';
-import type { RateOutput } from './commands/rate.js';
+import type { ProveOutput } from './commands/prove.js';
 import type { SearchOutput } from './commands/search.js';
 import type { WorstCaseOutput } from './commands/worstCase.js';
 import type { CounterexampleFile } from './counterexampleFile.js';
-import type { LeanAnswer } from './lean.js';
-import type { ProvingRecord } from './proving.js';
-import type { VerifiedProof } from './verifyProof.js';
 
 /** A line of `check --json` and `cluster merge --json`. */
 export type CheckJson = Verdict | CheckError | ScenarioResult;
@@ -41,11 +39,11 @@ export type ReplayJson = Replay;
 /** `worst-case --json` */
 export type WorstCaseJson = WorstCaseOutput;
 /** A line of `prove --json`; with `--lean` what Lean says. */
-export type ProveJson = ProvingRecord & { readonly lean?: LeanAnswer };
+export type ProveJson = ProveOutput;
 /** A line of `ask --json`. */
-export type AskJson = Answer;
-/** `rate --json` */
-export type RateJson = RateOutput;
+export type AskJson = AskResult;
+/** `prove --best-rate --json` */
+export type RateJson = BestRateResult;
 /** A line of `schedule --json`. */
 export type ScheduleJson = ScheduleResult;
 /** A line of `optimizer --json`. */
@@ -53,7 +51,7 @@ export type OptimizerJson = OptimizerResult;
 /** A line of `builtins --json`, or of `builtins --scenarios --json`. */
 export type BuiltinsJson = Builtin | Coverage;
 /** `verify --json` */
-export type VerifyJson = VerificationResult | VerifiedProof;
+export type VerifyJson = VerificationResult;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */

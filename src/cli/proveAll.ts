@@ -1,9 +1,8 @@
-import { claimText } from '../simulation/describe.js';
+import { joinSubregions, type ProveResult, type SubregionResult } from '../api/prove.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { Telling } from './inlineTheorem.js';
 import { type OpenedLibrary, open, select } from './loadTheoremFiles.js';
 import type { Shard } from './options.js';
-import { type CoveringRecord, joinedOf, type ProvingRecord } from './proving.js';
 import { Results, sourceOf, unfinished } from './results.js';
 import { faultText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
@@ -49,9 +48,9 @@ export async function proveAll(args: string[], options: Options): Promise<number
   const { workers, shard, out, json, quiet = false } = options;
   const { opened, conditions } = await planProve(args, options);
   const results = out
-    ? Results.open<ProvingRecord | CoveringRecord>(out, conditions, sourceOf(opened.files))
+    ? Results.open<ProveResult | SubregionResult>(out, conditions, sourceOf(opened.files))
     : undefined;
-  const found = new Map<string, ProvingRecord | CoveringRecord>();
+  const found = new Map<string, ProveResult | SubregionResult>();
   const nameOf = ({ id, claim, cell }: Piece): string =>
     `${id}, claim ${claim}${cell === undefined ? '' : `, part ${cell + 1}`}`;
   const own = ownPart(piecesOf(conditions), shard);
@@ -63,7 +62,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     workers,
     quiet,
     do: (pool, { id, claim = 0, cell }) => {
-      const part = options.subdivide && cell !== undefined ? { cells: options.subdivide, cell } : undefined;
+      const part = options.subdivide && cell !== undefined ? { subdivide: options.subdivide, part: cell } : undefined;
       return pool.prove({ id, files: opened.files, options: { claim, part } });
     },
     take(piece, outcome) {
@@ -90,41 +89,37 @@ interface About {
   readonly theorems: Readonly<Record<string, Theorem>>;
 }
 
-const whatCame = (one: ProvingRecord | CoveringRecord): string => {
+const whatCame = (one: ProveResult | SubregionResult): string => {
   if ('status' in one) return one.status;
-  return 'why' in one ? one.why : `${one.proofs.length} cells proved, ${one.left.length} left`;
+  return 'why' in one ? one.why : `${one.proofs.length} boxes proved, ${one.left.length} not proved`;
 };
 
-function whatIsKnown(one: ProvingRecord): string {
+function whatIsKnown(one: ProveResult): string {
   if (one.status === 'not found') return `not proved: ${one.why}`;
-  const shown = `proved for ${one.region.join(', ')}`;
-  return one.status === 'proved' ? shown : `${shown}, on ${one.proof.length} cells; not for the rest of its region`;
+  const shown = `proved for ${one.region!.join(', ')}`;
+  return one.status === 'proved' ? shown : `${shown} (${one.boxes} boxes); not proved elsewhere`;
 }
 
 /** Prints which claims are proved; returns the exit status. Parts of a region are put together. */
 export function proveReport(
-  results: readonly (ProvingRecord | CoveringRecord)[],
+  results: readonly (ProveResult | SubregionResult)[],
   { json, timings, theorems }: About,
 ): number {
-  const parts = new Map<string, CoveringRecord[]>();
-  const whole: ProvingRecord[] = [];
+  const parts = new Map<string, SubregionResult[]>();
+  const whole: ProveResult[] = [];
   for (const one of results) {
     const key = `${one.id} ${one.claim}`;
     if ('status' in one) whole.push(one);
     else parts.set(key, [...(parts.get(key) ?? []), one]);
   }
-  const joined = [...parts.values()].map((own) => joinedOf(theorems[own[0].id], own));
+  const joined = [...parts.values()].map((own) => joinSubregions(theorems[own[0].id], own));
   const found = [...whole, ...joined].map((one) => (timings === false ? { ...one, seconds: 0 } : one));
   const proved = found.filter(({ status }) => status === 'proved').length;
   if (json) for (const one of found) stdout().write(`${JSON.stringify(one)}\n`);
   else {
-    const rows = found.map((one) => {
-      const claim = theorems[one.id]?.claims[one.claim];
-      const what = claim ? claimText(claim) : `claim ${one.claim}`;
-      return [one.id, what, whatIsKnown(one)];
-    });
+    const rows = found.map((one) => [one.id, one.statement ?? `claim ${one.claim}`, whatIsKnown(one)]);
     if (rows.length > 0)
-      stdout().write(`${columns(['theorem', 'claim', 'for every k'], rows, ['left', 'left', 'left'])}\n\n`);
+      stdout().write(`${columns(['theorem', 'claim', 'result'], rows, ['left', 'left', 'left'])}\n\n`);
     stdout().write(`${bold(`${found.length} claims: ${proved} proved`)}\n`);
   }
   return proved === found.length ? EXIT.asExpected : EXIT.inconclusive;

@@ -1,61 +1,54 @@
-import type { SolvingWatch } from '../pep/worstCase.js';
+/** Reports on standard error how long a large SDP will take, and then how far the solver is. */
+import type { Progress } from '../api/control.js';
 import { stderr } from './streams.js';
 
-/** How many iterations a program takes. */
+/** The usual range of the number of solver iterations. */
 const USUAL = [20, 200] as const;
-/** Iterations that tell how long others take. */
+/** The number of iterations from which the time is estimated. */
 const FIRST = 3;
-/** Seconds that nothing is said of what takes no longer. */
+/** Nothing is printed for an SDP that takes fewer seconds than this. */
 const PATIENCE = 3;
-/** Seconds between two lines that say how far it is; on a terminal one line is kept up to date. */
+/** Seconds between two messages. On a terminal, one line is updated. */
 const EVERY = { line: 10, terminal: 1 };
 
-export interface ToldSolving {
-  readonly watch: SolvingWatch;
-  /** Clears what a terminal shows. */
+export interface SolverProgress {
+  onProgress(progress: Progress): void;
+  /** Clears the line on a terminal. */
   stop(): void;
 }
 
-/**
- * Says on stderr what a long worst case costs, before it takes long, and then how far it is.
- *
- * @param now  clock in milliseconds
- */
-export function tellSolving(quiet = false, now: () => number = () => performance.now()): ToldSolving {
+/** @param now - A clock in milliseconds. */
+export function solverProgress(quiet = false, now: () => number = () => performance.now()): SolverProgress {
   const out = stderr();
-  let program = '';
-  let began = now();
-  let iterations = 0;
-  let told: number | undefined;
-  const say = (text: string): void => {
+  let started = now();
+  let lastPrinted: number | undefined;
+  const print = (text: string): void => {
     out.write(out.isTTY ? `\r\u001b[K${text.slice(0, (out.columns ?? 80) - 1)}` : `${text}\n`);
-    told = now();
-  };
-  const watch: SolvingWatch = {
-    posed({ order, constraints }) {
-      program = `${order} unknown vectors, ${constraints.length} conditions`;
-      [began, iterations] = [now(), 0];
-    },
-    iterated() {
-      if (quiet) return;
-      iterations++;
-      const seconds = (now() - began) / 1000;
-      const each = seconds / iterations;
-      if (told === undefined) {
-        // The first ones are slow: the compiler has not seen them yet.
-        const isLong = iterations >= FIRST && USUAL[0] * each > PATIENCE;
-        if (!isLong && seconds < PATIENCE) return;
-        const [least, most] = USUAL.map((count) => Number((count * each).toPrecision(1)));
-        say(`${program}: about ${least} to ${most} s, which Ctrl-C ends`);
-      } else if (now() - told > 1000 * (out.isTTY ? EVERY.terminal : EVERY.line))
-        say(`${program}: iteration ${iterations} after ${seconds.toFixed(0)} s`);
-    },
+    lastPrinted = now();
   };
   return {
-    watch,
+    onProgress({ solver }) {
+      if (quiet || !solver) return;
+      const { order, constraints, iteration } = solver;
+      if (iteration === 0) {
+        started = now();
+        return;
+      }
+      const label = `Solving an SDP of order ${order} with ${constraints} constraints`;
+      const seconds = (now() - started) / 1000;
+      const each = seconds / iteration;
+      if (lastPrinted === undefined) {
+        // The first iterations are slow, because the JIT compiler has not optimized them yet.
+        const isLong = iteration >= FIRST && USUAL[0] * each > PATIENCE;
+        if (!isLong && seconds < PATIENCE) return;
+        const [least, most] = USUAL.map((count) => Number((count * each).toPrecision(1)));
+        print(`${label}: about ${least} to ${most} s`);
+      } else if (now() - lastPrinted > 1000 * (out.isTTY ? EVERY.terminal : EVERY.line))
+        print(`${label}: iteration ${iteration} after ${seconds.toFixed(0)} s`);
+    },
     stop() {
-      if (told !== undefined && out.isTTY) out.write('\r\u001b[K');
-      told = undefined;
+      if (lastPrinted !== undefined && out.isTTY) out.write('\r\u001b[K');
+      lastPrinted = undefined;
     },
   };
 }

@@ -1,8 +1,8 @@
 import { type CheckOptions, check as checkTheorem } from '../api/check.js';
+import type { ProveResult, SubregionResult } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { Verdict } from '../testing/verdict.js';
-import { join, loadedTheorem, type OpenedLibrary, theoremOf } from './loadTheoremFiles.js';
-import type { CellsAsked, CoveringRecord, ProvingRecord } from './proving.js';
+import { join, loadedTheorem, type OpenedLibrary } from './loadTheoremFiles.js';
 import { faultOf, type WorkerFault } from './serializeError.js';
 import type { UserFile } from './userFile.js';
 
@@ -37,20 +37,20 @@ export function search({ id, files, options }: WorkerTask<SearchOptions>): Promi
 
 export interface ProveOptions {
   readonly claim: number;
-  /** Of the claim's region, where it is covered by cells. */
-  readonly part?: CellsAsked;
+  /** One part of the subdivided parameter region. */
+  readonly part?: { readonly subdivide: number; readonly part: number };
 }
 
 export function prove({
   id,
   files,
   options,
-}: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProvingRecord | CoveringRecord>> {
+}: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProveResult | SubregionResult>> {
   return attempted(async () => {
-    const [opened, { coveringOf, provingOf }] = await Promise.all([openedOnce(files), import('./proving.js')]);
-    const theorem = theoremOf(opened, id);
-    const { claim, part } = options;
-    return part ? coveringOf(id, theorem, claim, part) : provingOf(id, theorem, claim);
+    const [opened, api] = await Promise.all([openedOnce(files), import('../api/prove.js')]);
+    const loaded = loadedTheorem(opened, id);
+    const { claim: claimIndex, part } = options;
+    return part ? api.proveSubregion(loaded, { claimIndex, ...part }) : api.prove(loaded, { claimIndex });
   });
 }
 

@@ -4,7 +4,7 @@ import { textOf } from '../language/print/printer.js';
 import { letter, made } from '../language/syntax/astBuilders.js';
 import { replaced, type Tree } from '../language/syntax/tree.js';
 import type { Symbols } from '../pep/query/symbols.js';
-import type { Proof } from '../simulation/theorem.js';
+import type { Claim, Proof } from '../simulation/theorem.js';
 import type { BestSchedule } from './bestSchedule.js';
 import type { ComputedLetter } from './meanings.js';
 import { type Question, unitOfUnknown } from './query.js';
@@ -16,7 +16,7 @@ import { filled } from './unknown.js';
 import type { AskedValue } from './values.js';
 
 /** The schema of an answer as JSON; fields may be added, never renamed or dropped. */
-export const ANSWER_SCHEMA = 'boundlab/answer@1';
+export const ANSWER_SCHEMA = 'boundlab/answer@2';
 
 /**
  * What is known of a formula:
@@ -38,13 +38,34 @@ export interface AnswerCheck {
   readonly attained?: { readonly dimension: number; readonly replay?: string };
 }
 
+/** How the bound that a theorem states compares with the worst cases at the sample points. */
+export interface PublishedBound {
+  readonly bound: Formula;
+  /** The largest bound/worst. */
+  readonly slack: number;
+  /** `holds` refers to the sample points only. `violated` needs a run that violates the bound. */
+  readonly verdict: 'holds' | 'violated' | 'inconclusive';
+  /** `violated` for a known false claim. */
+  readonly expected: Claim['expected'];
+  /** Whether the bound equals the value of the PEP at every sample point. */
+  readonly tight: boolean;
+  readonly counterexample?: {
+    readonly k: number;
+    readonly at: Symbols;
+    readonly measured: number;
+    readonly bound: number;
+    /** The command that repeats the run. */
+    readonly replay?: string;
+  };
+}
+
 export interface Answer {
   readonly schema: typeof ANSWER_SCHEMA;
   readonly id: string;
   readonly claim: number;
   readonly status: AnswerStatus;
   /** The claim with the found formula in it. */
-  readonly found?: string;
+  readonly result?: string;
   /** Its right side, and what ? stands for in it. */
   readonly bound?: Formula;
   readonly formula?: Formula;
@@ -53,7 +74,7 @@ export interface Answer {
   /** Where ? is a constant for every k: what would be enough at each, which is the formula that fits. */
   readonly eachStep?: Formula;
   /** What letters mean in it that the theorem does not have. */
-  readonly letters?: Readonly<Record<string, string>>;
+  readonly symbols?: Readonly<Record<string, string>>;
   /** Of those among them that are sums over the steps j < k: their terms. */
   readonly sums?: Readonly<Record<string, Formula>>;
   /** Letters with the part of their range that it speaks of, if that is not all: { h: [1, 1], k: [1, 20] }. */
@@ -64,12 +85,12 @@ export interface Answer {
   readonly points?: number;
   readonly tests?: number;
   /** The least and the largest value of each letter that was asked at; of one that is no pure number in units of the others. */
-  readonly asked: Readonly<Record<string, readonly [number, number]>>;
-  /** The bound that the theorem has, and how many times the worst case it is at most. */
-  readonly published?: { readonly bound: Formula; readonly slack: number };
+  readonly sampledRanges: Readonly<Record<string, readonly [number, number]>>;
+  /** The comparison with the theorem's bound, if the claim has no `?`. */
+  readonly published?: PublishedBound;
   readonly values: readonly AskedValue[];
   /** Why the values only bound the worst case from above, if they do: then the formula does too. */
-  readonly relaxed?: string;
+  readonly relaxationReason?: string;
   /** One place where it was looked at from both sides. */
   readonly checked?: AnswerCheck;
   /** Why it holds for every k, and where; or why no proof was found. */
@@ -92,16 +113,16 @@ export function usualPlace(places: AskedPlaces): Symbols {
 
 /** What an answer says in any case. */
 export function told(
-  { about, claim, published }: Question,
+  { about, claim }: Question,
   { letters, fixed }: AskedPlaces,
   values: readonly AskedValue[],
-): Pick<Answer, 'schema' | 'id' | 'claim' | 'asked' | 'published' | 'values' | 'relaxed'> {
+): Pick<Answer, 'schema' | 'id' | 'claim' | 'sampledRanges' | 'values' | 'relaxationReason'> {
   const samples = samplesOf(letters, values);
   return {
     schema: ANSWER_SCHEMA,
     id: about.id,
     claim,
-    asked: Object.fromEntries(
+    sampledRanges: Object.fromEntries(
       values.length === 0
         ? []
         : [
@@ -109,12 +130,8 @@ export function told(
             ...Object.entries(fixed).map(([name, value]) => [name, [value, value]]),
           ],
     ),
-    ...(published !== undefined &&
-      values.length > 0 && {
-        published: { bound: published, slack: Math.max(...values.map(({ slack }) => slack!)) },
-      }),
     values,
-    relaxed: values.find(({ relaxed }) => relaxed)?.relaxed,
+    relaxationReason: values.find(({ relaxationReason }) => relaxationReason)?.relaxationReason,
   };
 }
 
@@ -124,15 +141,15 @@ const rangeOf = (values: readonly number[]): [number, number] => [Math.min(...va
 export function written(
   formula: Tree,
   { about, claim, right, parameter }: Question,
-): Pick<Answer, 'formula' | 'formulas' | 'bound' | 'found'> {
+): Pick<Answer, 'formula' | 'formulas' | 'bound' | 'result'> {
   if (parameter !== undefined) {
     const best = textOf(forAllSteps(formula));
-    return { formula: best, formulas: { [parameter]: best }, found: `${parameter} = ${best}` };
+    return { formula: best, formulas: { [parameter]: best }, result: `${parameter} = ${best}` };
   }
   const { left, is, quantifier } = about.theorem.claims[claim];
   const bound = right === '?' ? textOf(formula) : textOf(tidied(treeOf(filled(right, formula))));
   const said = quantifier.kind === 'in-expectation' ? `E[${left}]` : left;
-  return { formula: textOf(formula), bound, found: `${said} ${is} ${bound}` };
+  return { formula: textOf(formula), bound, result: `${said} ${is} ${bound}` };
 }
 
 /** A formula where L = D = 1 with each letter over its unit: a pure number for all values of these. */

@@ -39,13 +39,13 @@ export function* answering(
   const values = parameter === undefined ? new AskedValues(question, kept, worstValue) : bestValues(question, kept);
   const survey = yield* surveyed(values, whole);
   if (!survey)
-    return { ...told(question, whole, []), status: 'none', why: values.failure ?? 'there are too few worst cases' };
+    return { ...told(question, whole, []), status: 'none', why: values.failure ?? 'too few PEPs could be solved' };
   const found = yield* new FormulaSearch(question, values).within(whole, survey);
   if (found) return yield* fitting(question, values, found);
   return {
     ...told(question, whole, [...survey.rows, ...survey.tests]),
     status: 'none',
-    why: 'no simple formula',
+    why: 'no simple formula matches the computed values',
     ...(yield* numbersAt(question, whole, values)),
   };
 }
@@ -94,7 +94,9 @@ function* fitting(
     points: rows.length + tests.length,
     tests: left,
     where:
-      isSomeSteps || isOutrun(question, { found, meanings }, tests, places) ? { ...where, k: asked.asked.k } : where,
+      isSomeSteps || isOutrun(question, { found, meanings }, tests, places)
+        ? { ...where, k: asked.sampledRanges.k }
+        : where,
     ...(places.single.length > 0 && { simpler: places.single }),
   };
 }
@@ -112,7 +114,7 @@ function lettersOf(
   meanings: readonly ComputedLetter[],
   tree: Tree,
   places: AskedPlaces,
-): Pick<Answer, 'letters' | 'sums'> {
+): Pick<Answer, 'symbols' | 'sums'> {
   const spoken = meanings.filter(({ name }) => parts(tree).some((part) => part.name === name));
   const inJ = (term: Tree): Tree => replaced(term, ({ name }) => (name === 'k' ? letter('j') : undefined));
   const sums = spoken.flatMap(({ name, term }) =>
@@ -122,5 +124,5 @@ function lettersOf(
     ...spoken.flatMap(({ name, says }) => (says === undefined ? [] : [[name, says] as const])),
     ...sums.map(([name, term]) => [name, `the sum of ${term} over j from 0 to k - 1`] as const),
   ]);
-  return { letters, ...(sums.length > 0 && { sums: Object.fromEntries(sums) }) };
+  return { symbols: letters, ...(sums.length > 0 && { sums: Object.fromEntries(sums) }) };
 }

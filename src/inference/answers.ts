@@ -1,28 +1,50 @@
+/** The loop behind every front end of `ask`: solve PEPs, fit a formula, certify it, and search for a proof. */
+import { spoken } from '../simulation/describe.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { Answer } from './answer.js';
 import { type AnsweringOptions, answering } from './answering.js';
 import { certified, proved } from './confirm.js';
 import { openQuestions } from './open.js';
+import { comparePublished } from './published.js';
+import type { Question } from './query.js';
+import type { AskedValue } from './values.js';
 
-export interface AnswerOptions extends Omit<AnsweringOptions, 'kept'> {
-  /** Index of the only claim that is asked about. */
+export interface AnswerOptions extends AnsweringOptions {
+  /** Restricts the queries to the claim with this index. */
   readonly claim?: number;
-  /** Whether a proof is looked for, which takes longest. */
+  /** Whether to search for a proof, which takes longest. Default true. */
   readonly proof?: boolean;
-  readonly report?: (line: string) => void;
+  /** The name of the theorem in suggested commands. */
+  readonly called?: string;
+  readonly report?: (message: string) => void;
 }
 
-/** Answers all that a theorem leaves open, or whether its bound can be better where it leaves nothing open. */
-export function answersTo(about: Subject, options: AnswerOptions = {}): Answer[] {
-  const { claim, symbols, steps, proof = true, report = () => {} } = options;
-  const answers: Answer[] = [];
-  const questions = openQuestions(about, claim);
-  for (let next = questions.next(); !next.done; next = questions.next(answers.at(-1)!)) {
-    const work = answering(next.value, { symbols, steps });
-    let step = work.next();
-    for (let count = 1; !step.done; count++, step = work.next()) report(`${count} worst cases`);
-    const checked = certified(next.value, step.value);
-    answers.push(proof ? proved(next.value, checked, report) : checked);
-  }
-  return answers;
+export interface AnsweredQuestion {
+  readonly question: Question;
+  readonly answer: Answer;
+}
+
+/** Answers each `?` of a theorem, parameters first. Without a `?`, it compares the stated bound with the worst case. */
+export function answerQuestions(about: Subject, options: AnswerOptions = {}): AnsweredQuestion[] {
+  const answered: AnsweredQuestion[] = [];
+  const questions = openQuestions(about, options.claim);
+  for (let next = questions.next(); !next.done; next = questions.next(answered.at(-1)!.answer))
+    answered.push({ question: next.value, answer: answerQuestion(next.value, options) });
+  return answered;
+}
+
+function answerQuestion(question: Question, options: AnswerOptions): Answer {
+  const { proof = true, called, report = () => {} } = options;
+  const work = answering(question, options);
+  let step = work.next();
+  for (; !step.done; step = work.next()) report(describeValue(question, step.value));
+  if (step.value.result !== undefined) report(`Fitted formula: ${spoken(step.value.result)}`);
+  const checked = certified(question, comparePublished(question, step.value, called), called);
+  return proof ? proved(question, checked, (message) => report(`Proof search: ${message}`)) : checked;
+}
+
+function describeValue({ parameter }: Question, { k, at, value }: AskedValue): string {
+  const round = (x: number): number => Number(x.toPrecision(6));
+  const point = Object.entries({ k, ...at }).map(([name, x]) => `${name} = ${round(x)}`);
+  return `${parameter === undefined ? 'Solved the PEP' : `Optimized ${parameter}`} at ${point.join(', ')}: ${round(value)}`;
 }

@@ -12,7 +12,7 @@ export interface BestSchedule {
   readonly steps: readonly number[];
   readonly value: number;
   /** Where several are asked for: all of them, a constant as one value. What has no effect is 0. */
-  readonly letters?: Readonly<Record<string, readonly number[]>>;
+  readonly symbols?: Readonly<Record<string, readonly number[]>>;
 }
 
 /** The values of each letter that is chosen, and the worst case then; infinite where none was found. */

@@ -33,10 +33,10 @@ export function certified(question: Question, found: Answer, called?: string): A
   const about = stated(question, withNumbers(question, found, at, k));
   const solved = answer(about, { horizon: k, claim: question.claim, symbols: at }, { construct: true, called });
   const certificate = certify(about, solved);
-  const { worstFunction, says, boundOverWorst } = solved.worst;
+  const { worstFunction, exactness, boundOverWorst } = solved.worst;
   const bounded = certificate.status === 'verified' && certificate.claim.proved;
   const isSharp = Math.abs(boundOverWorst - 1) <= SHARP;
-  const attained = isSharp && says === 'exact' && worstFunction ? worstFunction : undefined;
+  const attained = isSharp && exactness === 'exact' && worstFunction ? worstFunction : undefined;
   const checked: AnswerCheck = {
     k,
     at,
@@ -102,7 +102,7 @@ const SIZES = [0.37, 2.9, 0.61, 1.7, 4.3];
 /** Looks for a proof of a formula that fits, for every k; the one that the theorem's file has for its own bound is tried first. */
 export function proved(question: Question, found: Answer, report?: (line: string) => void): Answer {
   if (found.bound === undefined) return found;
-  const [ours] = Object.keys(found.letters ?? {});
+  const [ours] = Object.keys(found.symbols ?? {});
   if (ours !== undefined) return withoutProof(found, ours);
   const { theorem } = stated(question, found.bound, found.where);
   const claim = theorem.claims[question.claim];
@@ -158,10 +158,10 @@ function stated({ about, claim }: Question, bound: Formula, where: Answer['where
 
 /** A bound with the numbers of one place for letters that the theorem does not have. */
 function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Formula {
-  const { bound, letters = {}, sums = {} } = found;
+  const { bound, symbols = {}, sums = {} } = found;
   // A start is given where it was asked, also if only these letters speak of it, or nothing does.
   const silent = STARTS.filter((name) => name in at && !freeSymbols(bound!).includes(name));
-  if (Object.keys(letters).length + silent.length === 0) return bound!;
+  if (Object.keys(symbols).length + silent.length === 0) return bound!;
   const places = placesOf(question, found);
   const inK = (term: Formula): Tree => replaced(treeOf(term), ({ name }) => (name === 'j' ? letter('k') : undefined));
   const known = [
@@ -170,7 +170,7 @@ function withNumbers(question: Question, found: Answer, at: Symbols, k: number):
   ];
   return textOf(
     replaced(treeOf([bound, ...silent.map((name) => `0*${name}`)].join(' + ')), (part) => {
-      const meaning = part.is === 'name' ? known.find(({ name }) => name in letters && name === part.name) : undefined;
+      const meaning = part.is === 'name' ? known.find(({ name }) => name in symbols && name === part.name) : undefined;
       return meaning && number(meaning.at(at, k));
     }),
   );

@@ -79,11 +79,11 @@ export function* scheduled(
   return {
     ...answer,
     status: 'fits',
-    found: formulas.map((one) => one.join(' = ')).join(', '),
+    result: formulas.map((one) => one.join(' = ')).join(', '),
     formula: formulas[0][1],
     formulas: Object.fromEntries(formulas),
     where: validWhere({ found: found[0].found, meanings: [] }, [], places),
-    letters: hasLength ? { T: 'how many steps there are' } : {},
+    symbols: hasLength ? { T: 'how many steps there are' } : {},
     points: all.reduce((count, { values }) => count + values[0].length, 0),
     tests: Math.min(...found.map(({ tests }) => tests)),
   };
@@ -94,7 +94,7 @@ const worstOf = ({ T, at, value }: PlacedChoice): AskedValue => ({ k: T, at, val
 const shown = (chosen: readonly OpenParameter[], { T, values, value }: PlacedChoice): BestSchedule => ({
   steps: Array.from({ length: T }, (_, k) => values[0][k] ?? values[0][0]),
   value,
-  ...(chosen.length > 1 && { letters: Object.fromEntries(chosen.map(({ name }, i) => [name, values[i]])) }),
+  ...(chosen.length > 1 && { symbols: Object.fromEntries(chosen.map(({ name }, i) => [name, values[i]])) }),
 });
 
 /** Whether constants are the same for each number of steps from two on. */

@@ -12,9 +12,14 @@ export interface AskedValue {
   readonly value: number;
   /** How many times the worst case the published bound is, where one is asked about. */
   readonly slack?: number;
+  /** Set if the solver's value is on the wrong side of the published bound. That alone refutes nothing. */
+  readonly exceedsBound?: true;
   /** Why the value only bounds the worst case from above; missing where it is exact. */
-  readonly relaxed?: string;
+  readonly relaxationReason?: string;
 }
+
+/** Relative difference below which a worst case and a bound count as equal. */
+export const EQUAL = 1e-5;
 
 /** Most conditions on pairs of points: larger programs take longer than a formula is worth waiting for. */
 const MOST = 250;
@@ -103,6 +108,14 @@ export function worstValue(
   const isRatio = posed.measuredRight === 'ratio';
   if (isRatio && right === '?') return 'the right side is measured, and ? is no factor of it';
   const value = isRatio ? worst.value : unknownIn(right, worst.value, { ...worst.symbols, k });
-  const { relaxed, boundOverWorst: slack } = worst;
-  return { k, at: symbols, value, ...(published !== undefined && { slack }), ...(relaxed && { relaxed }) };
+  const { relaxationReason, boundOverWorst: slack } = worst;
+  const excess = worst.least ? worst.bound - worst.value : worst.value - worst.bound;
+  const exceedsBound = excess > EQUAL * Math.abs(worst.bound) || undefined;
+  return {
+    k,
+    at: symbols,
+    value,
+    ...(published !== undefined && { slack, exceedsBound }),
+    ...(relaxationReason && { relaxationReason }),
+  };
 }

@@ -145,13 +145,13 @@ function judged(about: Subject, claim: number, level: Level): ExactFinding | { w
   const worst = answers.map((found) => found.worst);
   const [loosest] = worst.filter(isLoose).sort((a, b) => a.boundOverWorst - b.boundOverWorst);
   if (loosest && !(loosest.boundOverWorst > 0))
-    return { why: `no upper limit of the worst case is found: ${loosest.relaxed}` };
+    return { why: `no upper limit of the worst case is found: ${loosest.relaxationReason}` };
   if (loosest) {
     const upTo = `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} times the bound`;
     return {
       verdict: 'inconclusive',
       worst: worst.map(recordOf),
-      reason: `a relaxation allows ${upTo}; ${loosest.relaxed}`,
+      reason: `a relaxation allows ${upTo}; ${loosest.relaxationReason}`,
     };
   }
   // One witness refutes the claim; each is many runs.
@@ -225,7 +225,7 @@ function outside(about: Subject, claim: number): string | undefined {
 }
 
 function contradiction(all: readonly WorstCase[]): string | undefined {
-  const found = all.find(({ says }) => says === 'contradiction');
+  const found = all.find(({ exactness }) => exactness === 'contradiction');
   return (
     found &&
     `after ${steps(found.horizon)} a run measures ${found.worstFunction?.simulated}, and the worst case is computed to be ${found.limit}`
@@ -233,9 +233,9 @@ function contradiction(all: readonly WorstCase[]): string | undefined {
 }
 
 /** Only an upper limit is known, and it is above the bound. */
-function isLoose({ relaxed, least, lower, upper, bound }: WorstCase): boolean {
+function isLoose({ relaxationReason, least, lower, upper, bound }: WorstCase): boolean {
   const above = least ? bound - lower : upper - bound;
-  return relaxed !== undefined && above > ACCURACY * Math.abs(bound);
+  return relaxationReason !== undefined && above > ACCURACY * Math.abs(bound);
 }
 
 function take<T>(from: Iterable<T>, count: number): T[] {
@@ -277,8 +277,7 @@ function witnessed(about: Subject, found: SolvedWorstCase): { verdict: ExactFind
   if (verdict !== 'violated' || solution.status !== 'solved') return { verdict: worse(verdict) };
   try {
     const { simulated, trial } = worstFunction(about, posed, solution);
-    const sign = posed.least ? -1 : 1;
-    if (sign * (simulated - worst.bound) > ACCURACY * Math.abs(worst.bound)) return { verdict, witness: trial };
+    if (violates(worst, simulated)) return { verdict, witness: trial };
   } catch (error) {
     if (!(error instanceof UnsupportedError)) throw error;
   }
@@ -306,15 +305,44 @@ function certificates(about: Subject, answers: readonly SolvedWorstCase[], level
   return { tried: answers.length, records, reason };
 }
 
-/** By the bracket alone: it lies below the bound, above it, or across. */
-export function verdictOf({ status, lower, upper, bound, relaxed }: WorstCase): ExactFinding['verdict'] {
+/** Compares the solver's estimates with the bound of the claim. For a claim `>=`, the worst case is the smallest value. */
+export function verdictOf({
+  status,
+  least,
+  lower,
+  upper,
+  bound,
+  relaxationReason,
+}: WorstCase): ExactFinding['verdict'] {
   const slack = ACCURACY * Math.abs(bound);
-  if (upper <= bound + slack) return 'holds';
-  if (lower > bound + slack || (status === 'unbounded' && !relaxed)) return 'violated';
-  return 'inconclusive';
+  if (least ? lower >= bound - slack : upper <= bound + slack) return 'holds';
+  const isBeyond = least ? upper < bound - slack : lower > bound + slack;
+  return isBeyond || (status === 'unbounded' && !relaxationReason) ? 'violated' : 'inconclusive';
 }
 
-function recordOf({ claim, horizon, symbols, value, bound, boundOverWorst, says, relaxed }: WorstCase): ExactRecord {
+/** Decides a claim at one horizon. The solver alone refutes nothing: a run on the worst-case function must violate the bound. */
+export function confirmedVerdict(worst: WorstCase): ExactFinding['verdict'] {
+  if (worst.exactness === 'contradiction') return 'inconclusive';
+  const verdict = verdictOf(worst);
+  const isConfirmed =
+    worst.status === 'solved' && worst.worstFunction && violates(worst, worst.worstFunction.simulated);
+  return isConfirmed ? verdict : worse(verdict);
+}
+
+function violates({ least, bound }: WorstCase, measured: number): boolean {
+  return (least ? bound - measured : measured - bound) > ACCURACY * Math.abs(bound);
+}
+
+function recordOf({
+  claim,
+  horizon,
+  symbols,
+  value,
+  bound,
+  boundOverWorst,
+  exactness,
+  relaxationReason,
+}: WorstCase): ExactRecord {
   return {
     claim,
     horizon,
@@ -322,13 +350,13 @@ function recordOf({ claim, horizon, symbols, value, bound, boundOverWorst, says,
     value,
     bound,
     boundOverWorst,
-    exactness: says,
-    ...(relaxed === undefined ? {} : { relaxationReason: relaxed }),
+    exactness,
+    ...(relaxationReason === undefined ? {} : { relaxationReason }),
   };
 }
 
 function reasonOf(worst: WorstCase, verdict: 'violated' | 'inconclusive'): string {
-  const { horizon, symbols, value, bound, lower, upper, status, relaxed, reason, classes } = worst;
+  const { horizon, symbols, value, bound, lower, upper, status, relaxationReason, reason, classes } = worst;
   const at = Object.entries(symbols)
     .filter(([symbol]) => symbol !== 'T')
     .map(([symbol, x]) => `${symbol} = ${Number(x.toPrecision(6))}`);
@@ -340,6 +368,6 @@ function reasonOf(worst: WorstCase, verdict: 'violated' | 'inconclusive'): strin
     return `${place}, the worst case over ${classes.join(' + ')} seems unbounded, but no counterexample was constructed`;
   if (verdict === 'violated')
     return `${place}, the worst case over ${classes.join(' + ')} is ${shortened(value)}, the bound ${shortened(bound)}`;
-  const doubt = reason ?? relaxed ?? `no counterexample was constructed (lower estimate ${shortened(lower)})`;
+  const doubt = reason ?? relaxationReason ?? `no counterexample was constructed (lower estimate ${shortened(lower)})`;
   return `${place}, the worst case is estimated to be at most ${shortened(upper)}, the bound ${shortened(bound)}; ${doubt}`;
 }

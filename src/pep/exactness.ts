@@ -10,7 +10,7 @@ export type Exactness = 'exact' | 'at most' | 'at least' | 'contradiction' | 'un
 
 /** Both sides of a worst case; for a claim >= the least value is meant, and they change places. */
 export interface KnownSides {
-  readonly says: Exactness;
+  readonly exactness: Exactness;
   /** What bounds it: multipliers that were verified in exact arithmetic, or the closed bracket of the solver, an estimate. */
   readonly boundedBy?: 'certificate' | 'bracket';
   /** That bound, in units of the claim's left side. */
@@ -33,11 +33,11 @@ const ATTAINED = 1e-6;
 export function knownSides({ status, least, lower, upper, worstFunction }: Found, proved?: number): KnownSides {
   const limit = proved ?? (least ? lower : upper);
   const seen = worstFunction?.simulated;
-  if (!Number.isFinite(limit)) return { says: seen === undefined ? 'unknown' : 'at least' };
+  if (!Number.isFinite(limit)) return { exactness: seen === undefined ? 'unknown' : 'at least' };
   const sides = { boundedBy: proved === undefined ? 'bracket' : 'certificate', limit } as const;
   // An open bracket may hide how far it is from the truth.
-  if (seen === undefined || (proved === undefined && status !== 'solved')) return { says: 'at most', ...sides };
+  if (seen === undefined || (proved === undefined && status !== 'solved')) return { exactness: 'at most', ...sides };
   const above = (least ? -1 : 1) * (seen - limit);
   const slack = ATTAINED * Math.max(Math.abs(limit), Math.abs(seen));
-  return { says: above > slack ? 'contradiction' : above < -slack ? 'at most' : 'exact', ...sides };
+  return { exactness: above > slack ? 'contradiction' : above < -slack ? 'at most' : 'exact', ...sides };
 }

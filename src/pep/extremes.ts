@@ -20,8 +20,8 @@ export const extremePoints: ExtremeEngine = (about, extreme, level) => {
   const horizons = HORIZONS[level].map((steps) => Math.min(Math.max(steps, horizon[0]), horizon[1]));
   return [...new Set(horizons)].map((steps) => {
     const found = solved(about, extreme, steps);
-    if (found.worst.relaxed)
-      throw new UnsupportedError(`the worst case is only known from above: ${found.worst.relaxed}`);
+    if (found.worst.relaxationReason)
+      throw new UnsupportedError(`the worst case is only known from above: ${found.worst.relaxationReason}`);
     if (found.worst.status !== 'solved')
       throw new UnsupportedError(`the worst case after ${steps} steps was not found`);
     const scope = { ...found.worst.symbols, T: steps, k: steps };

@@ -11,7 +11,7 @@ import { type WorstPoints, worstPoints } from './worstCaseFunction/coordinates.j
 import { type WorstFunction, type WorstFunctionOptions, worstFunction } from './worstCaseFunction/worstFunction.js';
 
 /** The schema of a worst case as JSON; fields may be added, never renamed or dropped. */
-export const WORST_CASE_SCHEMA = 'boundlab/worst-case@1';
+export const WORST_CASE_SCHEMA = 'boundlab/worst-case@2';
 
 /** The exact worst case of one claim at one horizon, over all functions of a class. */
 export interface WorstCase extends KnownSides {
@@ -40,7 +40,7 @@ export interface WorstCase extends KnownSides {
   readonly seconds: { readonly build: number; readonly solve: number };
   readonly classes: readonly string[];
   /** Why the value only bounds the worst case from above. */
-  readonly relaxed?: string;
+  readonly relaxationReason?: string;
   /** Why the solver did not finish. */
   readonly reason?: string;
   readonly worstFunction?: WorstFunction;
@@ -121,7 +121,7 @@ export function answer(subject: Subject, question: WorstCaseQuery, options: Solv
     iterations: solution.iterations,
     seconds: { build: (built - started) / 1000, solve: (finished - built) / 1000 },
     classes: posed.classes,
-    relaxed: posed.relaxed,
+    relaxationReason: posed.relaxed,
     reason: solution.reason,
     ...(construct ? constructed(subject, posed, shown, { called, rough: construct === 'rough' }) : {}),
     ...(lowDimension ? { lowDimension: pointsOf(posed, shown) } : {}),

@@ -1,62 +1,127 @@
+/** Tests the use cases `worstCase`, `ask`, `prove`, `bestRate` and `verify` as the built package exports them. */
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import type * as Entry from '../../src/index.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
 import { fromSdpa } from '../../src/pep/gram/sdpa.js';
-import { theorems } from '../../theorems/index.generated.js';
 
-/** As one who installed the package imports it. */
-const { ask, certify, InstanceError, minimize, UnsupportedError, toSdpa, verify, worstCase }: typeof Entry =
+const { ask, bestRate, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry =
   await import(createRequire(import.meta.url).resolve('boundlab'));
 
 const ID = 'gd/convex-last-iterate-exact';
 /** L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization, 2014. */
-const HORIZON = 3;
+const steps = 3;
 const EXACT = 1 / 14;
-/** What the issue asks of values and of certificates, relative. */
+/** The relative accuracy of values and certificates. */
 const ACCURACY = 1e-6;
 const close = (value: number): boolean => Math.abs(value / EXACT - 1) <= ACCURACY;
 
-describe('boundlab', () => {
-  it('computes a worst case, with the function that attains it', () => {
-    const { status, value, worstFunction } = worstCase(ID, { horizon: HORIZON });
+const descent = (claim: string) =>
+  theorem({ title: 'Mine', assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim });
+
+describe('worstCase', () => {
+  it('computes the worst case and a function that attains it', () => {
+    const { status, value, worstFunction } = worstCase(ID, { steps });
     expect(status).toBe('solved');
     expect([value, worstFunction?.simulated ?? 0].map(close)).toEqual([true, true]);
   });
 
-  it('finds the formula that it has for every horizon', () => {
-    const [answer] = ask(ID, { proof: false });
-    expect(answer).toMatchObject({ found: 'gap <= L*D^2/(4*k*h + 2)', status: 'certified' });
+  it('refutes a bound only with a run that violates it', () => {
+    const tooSmall = descent('gap <= L*D^2/100');
+    expect(worstCase(tooSmall, { steps })).toMatchObject({ verdict: 'violated', outcome: 'failed' });
+    expect(worstCase(tooSmall, { steps, valueOnly: true })).toMatchObject({ verdict: 'inconclusive' });
   });
 
-  it('certifies it, and verifies what was certified', () => {
-    const proved = certify(ID, { horizon: HORIZON });
-    if (proved.status !== 'verified') throw new Error(proved.why);
-    expect(close(proved.decimal)).toBe(true);
-    expect(verify(proved.certificate)).toMatchObject({ status: 'verified', program: 'of the theorem' });
-    expect(verify({ ...proved.certificate, upper: '1/15' })).toMatchObject({ status: 'not verified' });
+  it.each([
+    ['gap >= Delta/2', 'violated'],
+    ['gap >= -Delta/2', 'holds'],
+  ])('compares the lower bound %s with the smallest value', (claim, verdict) => {
+    expect(worstCase(descent(claim), { steps: 1 }).verdict).toBe(verdict);
   });
 
-  it("verifies a certificate about a theorem of one's own only as far as it knows the theorem", () => {
-    const mine = { ...theorems[ID], title: 'Mine' };
-    const proved = certify(mine, { horizon: 1 });
-    if (proved.status !== 'verified') throw new Error(proved.why);
-    expect(verify(proved.certificate).program).toBeUndefined();
-    expect(verify(proved.certificate, mine).program).toBe('of the theorem');
+  it('exports the SDP for other solvers', () => {
+    expect(close(solveSdp(fromSdpa(worstCase(ID, { steps, export: true }).files!.sdpa!)).value)).toBe(true);
   });
 
-  it('writes the program for other solvers', () => {
-    expect(close(solveSdp(fromSdpa(toSdpa(ID, { horizon: HORIZON }))).value)).toBe(true);
-  });
-
-  it('finds the best constant step', () => {
+  it('finds the best constant step size', () => {
     // Both branches of the worst case of one step, 1/(4 h + 2) and (1 - h)^2 / 2, are equal at h = 3/2.
-    const { best } = minimize('gd/convex-exact-all-steps', { horizon: 1 }, 'h');
-    expect(Math.abs(best / 1.5 - 1)).toBeLessThan(ACCURACY);
+    const { minimized, value } = worstCase('gd/convex-exact-all-steps', { steps: 1, minimize: 'h' });
+    expect(Math.abs(minimized!.best / 1.5 - 1)).toBeLessThan(ACCURACY);
+    expect(value).toBeCloseTo(1 / 8, 6);
   });
 
-  it('refuses as the command line does', () => {
-    expect(() => worstCase(ID, { horizon: 0 })).toThrow(InstanceError);
-    expect(() => worstCase('adaptive/adagrad-diagonal-regret', { horizon: 2 })).toThrow(UnsupportedError);
+  it('rejects invalid options and theorems without a PEP', () => {
+    expect(() => worstCase(ID, { steps: 0 })).toThrow(InstanceError);
+    expect(() => worstCase(ID, { horizon: 2 } as never)).toThrow(/Did you mean "steps"/);
+    expect(() => worstCase('adaptive/adagrad-diagonal-regret', { steps: 2 })).toThrow(UnsupportedError);
   });
+});
+
+describe('ask', () => {
+  it('finds the formula for every horizon', () => {
+    const [answer] = ask(ID, { proof: false });
+    expect(answer).toMatchObject({ result: 'gap <= L*D^2/(4*k*h + 2)', status: 'certified' });
+  });
+
+  it('does not refute a bound that only a relaxation exceeds', () => {
+    const relaxed = theorem({
+      assumes: ['smooth(L)', 'pl(mu)'],
+      method: 'x+ = x - ∇f(x)/L',
+      claim: 'gap <= (1 - mu/L)^k*Delta/100',
+    });
+    const [{ relaxationReason, published, outcome }] = ask(relaxed, { proof: false, set: { mu: 0.1 } });
+    expect(relaxationReason).toBeDefined();
+    expect([published?.verdict, outcome]).toEqual(['inconclusive', 'inconclusive']);
+  });
+});
+
+describe('prove', () => {
+  it('exports a proof to LaTeX and Lean', () => {
+    const { status, files } = prove(ID, { latex: true, lean: true });
+    expect(status).toBe('proved');
+    expect(files).toEqual({
+      latex: expect.stringContaining('\\begin{proof}'),
+      lean: expect.stringContaining('#print axioms'),
+    });
+  });
+
+  it('keeps the expectation in the statement', () => {
+    expect(prove('sgd/strongly-convex-additive-noise').statement).toMatch(/^E\[/);
+  });
+
+  it('computes the best linear rate', () => {
+    // (1 - eta*mu)^2
+    expect(bestRate('gd/strongly-convex-distance', { set: { L: 4, mu: 1, eta: 0.25 } }).rate).toBeCloseTo(0.5625, 6);
+  });
+});
+
+describe('verify', () => {
+  it('accepts a certificate, and rejects it with a smaller bound', () => {
+    const { certificate, files } = worstCase(ID, { steps, certify: true });
+    if (certificate?.status !== 'verified') throw new Error(certificate?.why);
+    expect(close(certificate.decimal)).toBe(true);
+    expect(verify(files!.certificate!)).toMatchObject({ status: 'verified', matchesTheorem: true });
+    expect(verify({ ...files!.certificate!, upper: '1/15' })).toMatchObject({ status: 'not verified' });
+  });
+
+  it("compares a file with a user's theorem only if that theorem is given", () => {
+    const mine = descent('gap <= L*D^2/(4*k + 2)');
+    const { certificate } = worstCase(mine, { steps: 1, certify: true }).files!;
+    for (const file of [certificate!, prove(mine, { proofFile: true }).files!.proof!]) {
+      expect(verify(file)).toMatchObject({ status: 'verified', matchesTheorem: false });
+      expect(verify(file, { theorem: mine })).toMatchObject({ status: 'verified', matchesTheorem: true });
+    }
+  });
+});
+
+it.each([worstCase, ask, prove])('%o reports progress and stops when it is cancelled', (useCase) => {
+  const controller = new AbortController();
+  const messages: string[] = [];
+  const onProgress = ({ message }: { message: string }): void => {
+    messages.push(message);
+    controller.abort(new Error('cancelled'));
+  };
+  const control = { onProgress, signal: controller.signal };
+  expect(() => useCase(descent('gap <= L*D^2/(4*k + 2)'), {}, control)).toThrow('cancelled');
+  expect(messages).toHaveLength(1);
 });

@@ -9,7 +9,7 @@ describe('a theorem said on the command line', () => {
     const { status, stdout, stderr } = await boundlab(['worst-case', STEP, ...said, '--steps', '2']);
     expect(status).toBe(0);
     expect(stderr).toBe('Inferred assumptions: smooth(L), minimizer, eta: (0, 1/L]\n');
-    expect(stdout).toMatch(/^worst case {4}0\.1\d*/m);
+    expect(stdout).toMatch(/^ {2}Worst case +0\.1 /m);
     const [, command] = /boundlab (run .*)/.exec(stdout)!;
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
     expect(await boundlab(args)).toMatchObject({
@@ -34,7 +34,7 @@ describe('a theorem said on the command line', () => {
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],
     [
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
-      'expected a theorem that has exact worst cases, got one without: nothing bounds the worst case',
+      'expected a theorem with a PEP formulation, got one without: nothing bounds the worst case',
     ],
     [['prove', STEP, '--claim', 'gap <= D', '--range', 'eta'], '--range: expected NAME=RANGE'],
   ])('%j is refused: %s', async (args, says) => {

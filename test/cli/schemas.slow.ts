@@ -29,7 +29,7 @@ const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['verify', 'verify proof.json'],
   ['ask', `ask ${GD}`],
   ['ask', 'ask composite/fista'],
-  ['rate', 'rate gd/strongly-convex-distance --set L=4 mu=1 eta=0.25'],
+  ['rate', 'prove gd/strongly-convex-distance --best-rate --set L=4 mu=1 eta=0.25'],
   ['schedule', 'schedule --steps 100'],
   ['schedule', 'schedule run.csv'],
   ['optimizer', 'optimizer --from-recording recordings.jsonl'],

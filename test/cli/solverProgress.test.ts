@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { tellSolving } from '../../src/cli/solverProgress.js';
+import { solverProgress } from '../../src/cli/solverProgress.js';
 import { type OutputStream, writingTo } from '../../src/cli/streams.js';
-import type { Sdp } from '../../src/numerics/sdp/sdp.js';
 
-const PROGRAM = { order: 51, constraints: Array.from({ length: 833 }) } as unknown as Sdp;
+const progress = (iteration: number) => ({ message: '', solver: { order: 51, constraints: 833, iteration } });
 
 /** What is said on stderr during iterations that take so long, in seconds. */
 function said(iterations: number, each: number, { quiet = false, isTTY = false } = {}): string[] {
@@ -11,11 +10,11 @@ function said(iterations: number, each: number, { quiet = false, isTTY = false }
   const stderr: OutputStream = { isTTY, write: (text) => lines.push(text) };
   let now = 0;
   writingTo({ stdout: stderr, stderr }, () => {
-    const { watch, stop } = tellSolving(quiet, () => now);
-    watch.posed(PROGRAM);
+    const { onProgress, stop } = solverProgress(quiet, () => now);
+    onProgress(progress(0));
     for (let i = 0; i < iterations; i++) {
       now += 1000 * each;
-      watch.iterated();
+      onProgress(progress(i + 1));
     }
     stop();
   });
@@ -25,9 +24,9 @@ function said(iterations: number, each: number, { quiet = false, isTTY = false }
 describe('a worst case that takes long', () => {
   it('says after a few iterations what it will cost, and then how far it is', () => {
     expect(said(60, 0.5)).toEqual([
-      '51 unknown vectors, 833 conditions: about 10 to 100 s, which Ctrl-C ends\n',
-      '51 unknown vectors, 833 conditions: iteration 24 after 12 s\n',
-      '51 unknown vectors, 833 conditions: iteration 45 after 23 s\n',
+      'Solving an SDP of order 51 with 833 constraints: about 10 to 100 s\n',
+      'Solving an SDP of order 51 with 833 constraints: iteration 24 after 12 s\n',
+      'Solving an SDP of order 51 with 833 constraints: iteration 45 after 23 s\n',
     ]);
   });
 

@@ -15,10 +15,13 @@ describe('docs/from-pepit.md', () => {
     writeText(folder, name, text);
     const { stdout } = await boundlab([...command.split(' '), '--quiet'], folder);
     // Digits beyond those shown may be others.
-    for (const line of printed.trim().split('\n')) {
+    for (const line of printed.trimEnd().split('\n')) {
       const [, words, value] = /^(.*?)([\d.]+)$/.exec(line)!;
       const found = stdout.split('\n').find((one) => one.startsWith(words));
-      expect(Math.abs(Number(found?.slice(words.length)) / Number(value) - 1), `${line}: ${found}`).toBeLessThan(1e-5);
+      expect(
+        Math.abs(Number.parseFloat(found?.slice(words.length) ?? '') / Number(value) - 1),
+        `${line}: ${found}`,
+      ).toBeLessThan(1e-5);
     }
   });
 });

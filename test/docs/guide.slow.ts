@@ -31,6 +31,6 @@ describe('docs/guide.md', () => {
     const path = writeText(folder, name, text);
     const { stdout } = await boundlab(['ask', path, '--quiet', '--no-proof'], folder);
     const [, answers] = new RegExp(`^\`\`\`text ${name}\\n([\\s\\S]*?)^\`\`\`$`, 'm').exec(guide)!;
-    expect(stdout.split('\n')).toEqual(expect.arrayContaining(answers.trim().split('\n')));
+    expect(stdout.split(/\n */)).toEqual(expect.arrayContaining(answers.trim().split('\n')));
   });
 });

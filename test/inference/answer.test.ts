@@ -40,7 +40,7 @@ describe('answering', () => {
   it.each(Object.entries(QUESTIONS))('finds %s, which holds where it was not asked', (found, stated) => {
     const question = questionOf(subject('mine', stated, library), 0);
     const answer = answerTo(question);
-    expect(answer).toMatchObject({ found, status: 'fits' });
+    expect(answer).toMatchObject({ result: found, status: 'fits' });
     for (const i of [0, 1, 2]) {
       const ratio = atFreshPlace(question, answer, 4 + 3 * i, i)!;
       // A constant that is enough for every k is more than each needs.
@@ -58,8 +58,8 @@ describe('answering', () => {
   it('ends a formula that falls like r^k with the steps that were asked, where nothing is strongly convex', () => {
     // After 23 steps 1/(1.85*k + 1) is the larger.
     const stated = theorem({ ...smooth, parameters: { eta: '1.85/L' }, claim: 'gradNorm <= ?' });
-    const { found, where } = answerTo(questionOf(subject('mine', stated, library), 0));
-    expect(found).toContain('(17/20)^k');
+    const { result, where } = answerTo(questionOf(subject('mine', stated, library), 0));
+    expect(result).toContain('(17/20)^k');
     expect(where?.k[1]).toBeLessThan(23);
   });
 
@@ -73,12 +73,12 @@ describe('answering', () => {
   });
 
   it('knows how far a method with proximal steps gets on a slope', () => {
-    expect(askedOf('composite/fista')).toMatchObject({ found: 'gap <= L*D^2/(4*s)' });
+    expect(askedOf('composite/fista')).toMatchObject({ result: 'gap <= L*D^2/(4*s)' });
   });
 
   it('reads the last gap under a schedule off what its steps bridge', () => {
-    const { bound, letters, where } = askedOf('schedule/cosine-against-linear');
-    expect({ bound, letters: Object.keys(letters!), where }).toEqual({
+    const { bound, symbols, where } = askedOf('schedule/cosine-against-linear');
+    expect({ bound, letters: Object.keys(symbols!), where }).toEqual({
       bound: '(m/2 + 1/(2*m) - s)*G*D',
       letters: ['s', 'm'],
     });
@@ -92,8 +92,8 @@ describe('answering', () => {
   });
 
   it('says nothing of a count that a formula holds for all values of', () => {
-    const { where, asked } = askedOf('admm/lyapunov-residual');
-    expect([where, asked.n]).toEqual([undefined, [2, 4]]);
+    const { where, sampledRanges } = askedOf('admm/lyapunov-residual');
+    expect([where, sampledRanges.n]).toEqual([undefined, [2, 4]]);
   });
 
   it.each([

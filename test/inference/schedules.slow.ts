@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answersTo } from '../../src/inference/answers.js';
+import { type AnswerOptions, answerQuestions } from '../../src/inference/answers.js';
 import { theorem } from '../../src/language/check/theorem.js';
-import { subject } from '../../src/simulation/experiment.js';
+import { type Subject, subject } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 
 const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>
@@ -10,6 +10,9 @@ const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>
     theorem({ assumes: ['convex', assumed as 'smooth(L)', 'minimizer'], method, claim: 'f(x) - f* <= ?' }),
     library,
   );
+
+const answersTo = (about: Subject, options: AnswerOptions) =>
+  answerQuestions(about, options).map(({ answer }) => answer);
 
 describe('a schedule that is asked for', () => {
   it('is linear decay to zero for Lipschitz functions, with its bound', () => {
@@ -40,7 +43,7 @@ describe('a schedule that is asked for', () => {
 describe('two constants that are asked for', () => {
   it('are together better than the best step alone, and 0 where one has no effect', () => {
     const [{ schedules = [] }] = answersTo(asked('smooth(L)', 'x+ = x - ?*∇f(x) + ?*(x - x-)'), { steps: 2 });
-    expect(schedules[0].letters).toEqual({ eta: [expect.closeTo(1.5, 5)], beta: [0] });
+    expect(schedules[0].symbols).toEqual({ eta: [expect.closeTo(1.5, 5)], beta: [0] });
     // Two steps of 1.60583 are the best without momentum.
     expect(schedules[1].value).toBeLessThan(0.99 / (8 * 1.60583 + 2));
   });

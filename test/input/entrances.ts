@@ -5,13 +5,14 @@ import { gradientDescent, stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, huber, positive, quadratic, record } from 'boundlab/scenarios';
 import { Command } from 'commander';
 import { check } from '../../src/api/check.js';
-import { library, worstCase } from '../../src/api/handbook.js';
+import { library } from '../../src/api/handbook.js';
 import { replay } from '../../src/api/replay.js';
 import { run } from '../../src/api/run.js';
 import { scan } from '../../src/api/scan.js';
 import { series } from '../../src/api/series.js';
+import { worstCase } from '../../src/api/worstCase.js';
 import { merge } from '../../src/cli/commands/merge.js';
-import { verifyCertificate } from '../../src/cli/commands/verify.js';
+import { verify } from '../../src/cli/commands/verify.js';
 import { select } from '../../src/cli/loadTheoremFiles.js';
 import { OPTIONS, type OptionName, withOptions } from '../../src/cli/options.js';
 import { Results } from '../../src/cli/results.js';
@@ -177,7 +178,7 @@ export const entrances: readonly Entrance[] = [
   },
   {
     name: 'options of worstCase',
-    valid: () => ({ horizon: 2, symbols: { L: 1, D: 1, h: 0.5 }, claim: 0 }),
+    valid: () => ({ steps: 2, set: { L: 1, D: 1, h: 0.5 }, claimIndex: 0 }),
     enter: (given: never) => worstCase('gd/convex-last-iterate-exact', given),
   },
   {
@@ -204,8 +205,7 @@ export const entrances: readonly Entrance[] = [
   {
     name: 'a certificate',
     valid: certificate,
-    enter: (given: never) =>
-      inFolder({ 'proof.json': given }, (folder) => verifyCertificate([join(folder, 'proof.json')], {})),
+    enter: (given: never) => inFolder({ 'proof.json': given }, (folder) => verify([join(folder, 'proof.json')], {})),
   },
   {
     name: 'the log of a run',

@@ -106,7 +106,7 @@ describe('a worst case that is 0 but for rounding', () => {
       parameters: { beta: '[0, 0.95]', h: '(0, 1]', eta: 'h/L', T: '1..20' },
       claim: '|x - y| <= 0.001*D',
     });
-    const { says } = worstCase(subject('x', twoForms, library), { horizon: 20 }, { construct: 'rough' });
-    expect(says).toBe('at most');
+    const { exactness } = worstCase(subject('x', twoForms, library), { horizon: 20 }, { construct: 'rough' });
+    expect(exactness).toBe('at most');
   });
 });

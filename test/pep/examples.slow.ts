@@ -11,7 +11,7 @@ describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
     const { steps: horizon, at: symbols, found, decimals, tooStrong, dimension } = example;
     const about = statedExample(title, example);
     const solved = answer(about, { horizon, symbols }, { lowDimension: dimension !== undefined });
-    const { value, bound, relaxed, lowDimension } = solved.worst;
+    const { value, bound, relaxationReason, lowDimension } = solved.worst;
     const [expected, accuracy] = found === undefined ? [bound, ACCURACY.formula] : [found, ACCURACY.found];
     const rounding = decimals === undefined ? 0 : 0.5 * 10 ** -decimals;
     expect(Math.abs(value - expected), `${value} against ${expected}`).toBeLessThanOrEqual(
@@ -22,7 +22,7 @@ describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
       expect(worstCase(stronger, { horizon, symbols }).value).toBeGreaterThan(bound + accuracy);
     }
     if (dimension !== undefined) expect(lowDimension).toMatchObject({ dimension });
-    expect(relaxed !== undefined).toBe(example.isUpperBound === true);
+    expect(relaxationReason !== undefined).toBe(example.isUpperBound === true);
     expect(isCertified(about, solved)).toBe(!example.isUncertified);
   });
 });

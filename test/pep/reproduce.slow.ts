@@ -19,7 +19,7 @@ describe.each([...OPERATOR_CASES, ...QUADRATIC_CASES, ...SET_CASES])(
       const expected = exact?.(horizon) ?? worst.bound;
       expect(Math.abs(worst.value / expected - 1), `${worst.value} against ${expected}`).toBeLessThan(ACCURACY);
       expect(worst.upper).toBeGreaterThan(expected * (1 - ACCURACY));
-      if (!worst.relaxed) expect(worst.lower).toBeLessThan(expected * (1 + ACCURACY));
+      if (!worst.relaxationReason) expect(worst.lower).toBeLessThan(expected * (1 + ACCURACY));
     });
   },
 );

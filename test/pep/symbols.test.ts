@@ -48,9 +48,9 @@ describe('functions with letters of their own', () => {
   it('are what is assumed of them, by name or written out', () => {
     const writtenOut = { ...mirror, assumes: ['convex', 'r(y) >= r(x) + <∇r(x), y - x>', 'minimizer'] };
     for (const text of [mirror, writtenOut]) {
-      const { value, relaxed, whyNoFunction } = worst(text, 2);
+      const { value, relaxationReason, whyNoFunction } = worst(text, 2);
       expect(close(value, 1 / 2)).toBe(true);
-      expect(relaxed).toBeUndefined();
+      expect(relaxationReason).toBeUndefined();
       expect(whyNoFunction).toMatch(/beside f and h/);
     }
   });

@@ -184,16 +184,19 @@ describe('a worst case', () => {
   const worst = worstCase(about, { horizon: 2 }, { construct: true });
 
   it('is exact where a run attains what bounds it, at most or at least where one side is known', () => {
-    expect(worst).toMatchObject({ says: 'exact', boundedBy: 'bracket' });
-    expect(worstCase(about, { horizon: 2 })).toMatchObject({ says: 'at most' });
+    expect(worst).toMatchObject({ exactness: 'exact', boundedBy: 'bracket' });
+    expect(worstCase(about, { horizon: 2 })).toMatchObject({ exactness: 'at most' });
     expect(knownSides({ ...worst, upper: Number.POSITIVE_INFINITY, status: 'inconclusive' })).toEqual({
-      says: 'at least',
+      exactness: 'at least',
     });
-    expect(knownSides(worst, worst.value)).toMatchObject({ says: 'exact', boundedBy: 'certificate' });
+    expect(knownSides(worst, worst.value)).toMatchObject({ exactness: 'exact', boundedBy: 'certificate' });
   });
 
   it('is a contradiction where a run exceeds a proved bound', () => {
-    expect(knownSides(worst, 0.99 * worst.value)).toMatchObject({ says: 'contradiction', boundedBy: 'certificate' });
+    expect(knownSides(worst, 0.99 * worst.value)).toMatchObject({
+      exactness: 'contradiction',
+      boundedBy: 'certificate',
+    });
   });
 
   it('that is only bounded, and from above the bound, excludes nothing and is no silence', () => {

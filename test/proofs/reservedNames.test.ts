@@ -2,7 +2,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { worstCase } from '../../src/api/handbook.js';
+import { worstCase } from '../../src/api/worstCase.js';
 import { isReserved } from '../../src/language/check/reservedNames.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import { assumption } from '../../src/problems/assumption.js';
@@ -82,6 +82,6 @@ describe('a proximal step with a factor', () => {
   });
 
   it('has a worst case of at least the gap on L x^2/2', () => {
-    expect(worstCase(falseBound, { horizon: 1, valueOnly: true }).value).toBeGreaterThan(1 / (2 * 1.1 ** 2) - 1e-6);
+    expect(worstCase(falseBound, { steps: 1, valueOnly: true }).value).toBeGreaterThan(1 / (2 * 1.1 ** 2) - 1e-6);
   });
 });

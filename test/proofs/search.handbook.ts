@@ -45,7 +45,7 @@ describe('the search for a proof', { timeout: 120_000 }, () => {
     });
     expect(prove(leaf, leaf.claims[0])).toMatchObject({
       status: 'not found',
-      why: 'potentials of this kind show 1.250 times the bound, and no less',
+      why: 'the best Lyapunov function found gives only 1.250 times the bound',
     });
   });
 });

@@ -1,8 +1,7 @@
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Answer } from '../../inference/answer.js';
-import { answering } from '../../inference/answering.js';
+import { answerQuestions } from '../../inference/answers.js';
 import { proved } from '../../inference/confirm.js';
-import { openQuestions } from '../../inference/open.js';
 import { type Question, withRight } from '../../inference/query.js';
 import { rangeText } from '../../inference/valid.js';
 import { type AskedValue, worstValue } from '../../inference/values.js';
@@ -17,8 +16,6 @@ import { askedText } from './parseQuery.js';
 import { symbolText } from './symbols.js';
 
 const ID = 'asked';
-/** What counts as equal: worst cases are known to six digits. */
-const EQUAL = 1e-5;
 /** Steps on the function that attains an answer; up to them no worst case is missing in its figure. */
 const SHOWN = 6;
 
@@ -40,13 +37,14 @@ export class AskedQuestions {
       const { about, ...said } = this.read(text);
       const statement = this.stated(about, said);
       if (stage === 'read') return { ...base, statement };
-      const { question, answer } = answerOf(about);
+      // The proof is a separate request, so that the page can show the formula first.
+      const { question, answer } = answerQuestions(about, { proof: false }).at(-1)!;
       this.last = { text, question, answer };
       const isOpen = question.published === undefined;
-      const { found, bound, claim } = answer;
+      const { result, bound, claim } = answer;
       // That of the last question has the step size in it, if that was asked for too.
       const sharp = bound === undefined ? question.about : withRight(question.about, claim, bound);
-      const solved = found === undefined ? undefined : this.stated(sharp, said);
+      const solved = result === undefined ? undefined : this.stated(sharp, said);
       const attaining = bound === undefined ? undefined : attainingCurve(sharp, SHOWN);
       const math = solved?.terms.join('').replaceAll(' display="block"', '');
       return {
@@ -81,22 +79,6 @@ export class AskedQuestions {
   }
 }
 
-/** The answer to the last question that a theorem leaves open. */
-function answerOf(about: Subject): { readonly question: Question; readonly answer: Answer } {
-  const questions = openQuestions(about);
-  let asked = questions.next();
-  for (;;) {
-    if (asked.done) throw new UnsupportedError('nothing was asked');
-    const question = asked.value;
-    const work = answering(question);
-    let next = work.next();
-    while (!next.done) next = work.next();
-    const answer = next.value;
-    asked = questions.next(answer);
-    if (asked.done) return { question, answer };
-  }
-}
-
 /** 'gap <= L*D^2/(4*k + 2)' as it would be typed. */
 const shownClaim = (found: string): string =>
   found
@@ -111,7 +93,8 @@ function curveOf(question: Question, values: readonly AskedValue[]): AskedValue[
   // Values of a parameter are no worst cases.
   if (values.length === 0 || question.parameter !== undefined) return [];
   const places = values.map(({ at }) => values.filter((one) => placeText(one.at) === placeText(at)));
-  const rank = (own: readonly AskedValue[]): number => own.length + (own.some(fails) ? values.length : 0);
+  const rank = (own: readonly AskedValue[]): number =>
+    own.length + (own.some((one) => one.exceedsBound) ? values.length : 0);
   const own = new Map(places.reduce((a, b) => (rank(b) > rank(a) ? b : a)).map((one) => [one.k, one]));
   const [{ at }] = own.values();
   for (let k = 1; k <= SHOWN; k++) {
@@ -137,14 +120,10 @@ const placeText = (at: AskedValue['at']): string =>
     .sort()
     .join(', ');
 
-const fails = ({ slack = 1 }: AskedValue): boolean => slack < 1 - EQUAL;
-
 function foundOf(question: Question, answer: Answer): AskFound {
-  const { published } = question;
-  const claim = answer.found && shownClaim(answer.found);
-  const { points = 0, tests = 0, why, where } = answer;
+  const claim = answer.result && shownClaim(answer.result);
+  const { points = 0, tests = 0, why, where, published, status } = answer;
   const curve = curveOf(question, answer.values);
-  const values = [...answer.values, ...curve];
   const worst = curve.map(({ k, value, slack }) => ({
     k,
     value,
@@ -153,19 +132,17 @@ function foundOf(question: Question, answer: Answer): AskFound {
   const best = question.parameter === undefined ? undefined : answer.numbers;
   const [first] = best ?? curve;
   const place = first ? placeText(first.at) : '';
-  const base = { claim, points, tests, why, worst, best, place, ...(where && { only: rangeText(where) }) };
+  const base = { claim, status, points, tests, why, worst, best, place, ...(where && { only: rangeText(where) }) };
   if (published === undefined) return { ...base, says: claim ? 'bound' : 'numbers' };
-  const slacks = values.map(({ slack = 1 }) => slack);
-  const failing = values.filter(fails).map(({ k }) => k);
-  if (failing.length > 0) return { ...base, says: 'false', failsAt: Math.min(...failing) };
-  const slack = Math.max(...slacks);
-  return { ...base, says: slack > 1 + EQUAL ? 'loose' : 'sharp', slack };
+  if (published.counterexample) return { ...base, says: 'false', failsAt: published.counterexample.k };
+  if (published.verdict !== 'holds') return { ...base, says: 'inconclusive' };
+  return { ...base, says: published.tight ? 'sharp' : 'loose', slack: published.slack };
 }
 
 /** What an error says to a person who typed a question. */
 function sentenceFrom(error: Error): string {
   if (!(error instanceof BoundlabError))
-    return `No exact worst case is known that could answer this: ${error.message}.`;
+    return `Cannot formulate a performance estimation problem for this: ${error.message}.`;
   const { expected, received, advice } = error;
   return advice || `Expected ${expected}, got ${received}.`;
 }

@@ -1,3 +1,4 @@
+import type { AnswerStatus } from '../../inference/answer.js';
 import type { AttainingCurve } from './attaining.js';
 
 /** A question of mathematics as it was typed. */
@@ -44,7 +45,9 @@ export interface AskAnswer {
 /** What exact worst cases say. */
 export interface AskFound {
   /** Of a question with a ?: the sharp bound. Of a bound: whether it is true, and whether it is sharp. */
-  readonly says: 'bound' | 'sharp' | 'loose' | 'false' | 'numbers';
+  readonly says: 'bound' | 'sharp' | 'loose' | 'false' | 'inconclusive' | 'numbers';
+  /** The evidence for the formula before the proof search. */
+  readonly status: AnswerStatus;
   /** The claim with the formula that fits: 'f(x) - f* <= L*D^2/(4*k + 2)'. */
   readonly claim?: string;
   /** MathML of the same. */

@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import { hasPlaceholders } from '../../api/check.js';
 import { checkScenario } from '../../api/checkScenario.js';
 import type { Level } from '../../simulation/effort.js';
-import { subject } from '../../simulation/experiment.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { auditReport } from '../auditReport.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
@@ -11,14 +10,15 @@ import { verdictsOf } from '../checkSummary.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { expectWritable } from '../files.js';
 import { printInferred, type Telling } from '../inlineTheorem.js';
-import { calledOf, loadedTheorem, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
+import { loadedTheorem, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { Results, sourceOf } from '../results.js';
 import { judgeSeeds } from '../seeds.js';
+import { selectTheorem } from '../singleTheorem.js';
 import { stderr, stdout } from '../streams.js';
 import { ownPart, piecesOf, type WorkPlan } from '../tasks.js';
 import { EXIT } from '../usage.js';
-import { answerAll } from './ask.js';
+import { printAnswers } from './ask.js';
 import { search, searchFurther } from './search.js';
 
 export interface CheckPlanOptions {
@@ -89,7 +89,7 @@ export async function check(args: string[], options: Options): Promise<number> {
   }
   // Nothing is claimed where something is left open.
   for (const id of questions)
-    answerAll(subject(id, opened.library.theorems[id], opened.library), calledOf(opened, id), {
+    printAnswers(selectTheorem(opened, id), {
       json: options.json,
       quiet: options.quiet,
       proof: false,

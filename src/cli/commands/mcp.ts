@@ -12,7 +12,7 @@ interface Options {
 export async function mcp(_: string[], { timeout: seconds, memory }: Options): Promise<number> {
   const server = mcpServer(BOUNDLAB_VERSION, { seconds, megabytes: memory });
   if (process.stdin.isTTY)
-    process.stderr.write('boundlab mcp serves an assistant, which starts it: see the guide. Ctrl-C ends it.\n');
+    process.stderr.write('This MCP server is meant to be started by an AI assistant. Press Ctrl-C to stop it.\n');
   const closed = new Promise<void>((resolve) => process.stdin.once('close', resolve).once('end', resolve));
   await server.connect(new StdioServerTransport());
   await closed;

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
+import type { ProveResult, SubregionResult } from '../../api/prove.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample, Verdict } from '../../testing/verdict.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
 import { counterexamplePath, withFile } from '../counterexampleFile.js';
 import { type OpenedLibrary, open } from '../loadTheoremFiles.js';
 import { proveReport } from '../proveAll.js';
-import type { CoveringRecord, ProvingRecord } from '../proving.js';
 import { type Joined, joined, type KeptResult } from '../results.js';
 import { Findings } from '../seeds.js';
 import { stderr, stdout } from '../streams.js';
@@ -65,7 +65,7 @@ function reported(
     );
   if (work === 'prove')
     return proveReport(
-      [...there<ProvingRecord | CoveringRecord>()].map(([, one]) => one),
+      [...there<ProveResult | SubregionResult>()].map(([, one]) => one),
       { ...options, theorems: opened.library.theorems },
     );
   if (seeds === undefined) {

@@ -57,7 +57,7 @@ export async function ask(question: ToolQuestion, asking: Asking): Promise<Answe
     const answered = await lastLine(child, asking.report);
     if (answered && !limits.broken) return answered;
     const why = limits.broken ?? `the process ended, most likely for lack of memory (${asking.megabytes} MB)`;
-    return { error: `${question.tool}: expected an answer, got none: ${why}.` };
+    return { error: `${question.tool}: error: no result, because ${why}.` };
   } finally {
     limits.end();
   }
@@ -99,8 +99,8 @@ class Watch {
     signal.addEventListener('abort', cancel, { once: true });
     if (signal.aborted) cancel();
     this.timer = setInterval(() => {
-      if (performance.now() - started > 1000 * seconds) this.stop(`it takes longer than ${seconds} s`);
-      if (residentMegabytes(child.pid) > megabytes) this.stop(`it takes more than ${megabytes} MB of memory`);
+      if (performance.now() - started > 1000 * seconds) this.stop(`it took longer than ${seconds} s`);
+      if (residentMegabytes(child.pid) > megabytes) this.stop(`it used more than ${megabytes} MB of memory`);
     }, EVERY_MS);
   }
 

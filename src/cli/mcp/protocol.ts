@@ -1,4 +1,4 @@
-import type { ShapeOptions } from '../../diagnostics/schedules/shapes.js';
+import type { ScheduleOptions } from '../../api/schedule.js';
 
 /** A theorem of the handbook by its id, or the source code of a theorem file. */
 export interface NamedTheorem {
@@ -14,26 +14,25 @@ export interface Questions {
   readonly worst_case: NamedTheorem & {
     readonly steps: number;
     readonly set?: Readonly<Record<string, number>>;
-    readonly claim?: number;
+    readonly claimIndex?: number;
   };
-  readonly ask: NamedTheorem & { readonly claim?: number };
-  readonly prove: NamedTheorem & { readonly claim?: number };
-  readonly schedule: ShapeOptions & {
+  readonly ask: NamedTheorem & { readonly claimIndex?: number };
+  readonly prove: NamedTheorem & { readonly claimIndex?: number };
+  readonly schedule: ScheduleOptions & {
     readonly name?: string;
     readonly rates?: readonly number[];
     readonly steps: number;
   };
 }
 
+export type ToolAnswer = Readonly<Record<string, unknown>>;
+
 export type Tool = keyof Questions;
 
 export type ToolQuestion = { readonly [T in Tool]: { readonly tool: T; readonly asked: Questions[T] } }[Tool];
 
 /** Lines that the process writes: how far it is, and at last an answer or the sentence of an error. */
-export type ProcessLine =
-  | { readonly progress: string }
-  | { readonly answer: Readonly<Record<string, unknown>> }
-  | { readonly error: string };
+export type ProcessLine = { readonly progress: string } | { readonly answer: ToolAnswer } | { readonly error: string };
 
 /** What a text is called in suggested commands and in errors. */
 export const TEXT = './theorem.ts';

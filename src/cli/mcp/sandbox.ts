@@ -24,7 +24,7 @@ function say(line: ProcessLine): void {
 const question: ToolQuestion = JSON.parse(readFileSync(STDIN, 'utf8'));
 confine();
 try {
-  say({ answer: await answerTo(question, (progress) => say({ progress })) });
+  say({ answer: await answerTo(question, { onProgress: ({ message }) => say({ progress: message }) }) });
 } catch (error) {
   if (error instanceof BoundlabError || error instanceof UnsupportedError) say({ error: error.message });
   else say({ error: faultOf(error).message });

@@ -10,8 +10,9 @@ import { TOOLS } from './tools.js';
 type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
 
 const INSTRUCTIONS =
-  'boundlab knows what is true in the theory of optimization for deep learning, and judges claims that it does not know. ' +
-  'Before you state a bound, find it or check it; before you call it tight, ask for its worst case.';
+  'boundlab tests, solves and proves convergence theorems of optimization, and has a handbook of known results. ' +
+  'Before you state a bound, look it up with `find` or test it with `check`. Before you call it tight, use `worst_case`. ' +
+  'Call a claim proved only if a tool reports that it is: "holds" means that no counterexample was found.';
 
 /** A server of the tools, each call of which is answered by a process of its own. */
 export function mcpServer(version: string, limits: Limits): McpServer {
@@ -60,7 +61,7 @@ function beat(
   const progressToken = _meta?.progressToken;
   if (progressToken === undefined) return { report: () => {}, stop: () => {} };
   const started = performance.now();
-  let message = 'at work';
+  let message = 'Working';
   const send = (): void => {
     const progress = (performance.now() - started) / 1000;
     const params = { progressToken, progress, total: Math.max(seconds, progress), message };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { SHAPES } from '../../diagnostics/schedules/shapes.js';
+import { SCHEDULE_NAMES } from '../../api/schedule.js';
 import type { Tool } from './protocol.js';
 
 /** A theorem that checks, with every kind of line that most theorems need. A test checks it as it stands here. */
@@ -14,95 +14,104 @@ export default theorem({
   mutants: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
 });`;
 
-const LANGUAGE = `A theorem is a text like this one:
+const LANGUAGE = `Write a theorem as TypeScript source, like this:
 
 ${EXAMPLE}
 
-- claim: LEFT <= RIGHT (also >=, =), at every step k. LEFT: gap = f(x_k)-f*, dist = |x_k-x*|, distSquared, gradNorm, gradSquared, \
-bestGap, leastGradSquared (least so far), avgGap (of the average iterate), meanGradSquared; with noise 'E[gap] <= ...' or 'P[gap <= ...] >= 1 - delta'; 'gap0' at the start, 'gapPrev' one step before.
-- RIGHT may use k, T (steps planned), D = |x_0-x*|, Delta = f(x_0)-f*, the letters of assumes and parameters, sqrt, log, exp, min, max, *, /, ^.
-- assumes: convex, strongly-convex(mu), smooth(L), lipschitz(G), pl(mu), minimizer, bounded-below, quadratic; for noise unbiased, bounded-variance(sigma2); or written out: '|∇f(x)| <= G'.
-- parameters: a range '(0, 1/L]', a set '{0.1, 0.5}' or a formula '1/L'. The step size is eta.
-- method: lines as papers write them, ['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)'], or their LaTeX; x- is the x before, g(x) a stochastic gradient, \
-prox(eta*h, x) a proximal step. Or one of the library, imported by its name: stochasticGradientDescent, nesterov, heavyBall, projectedSubgradient, proximalPoint and more; \
-gradientDescent({ eta: '1/(L*sqrt(k + 1))' }) for a step size of one's own.
-- parameters has a range or a formula for every letter that the lines leave open.
-- mutants: optional false variants of the bound, which must be refuted; they show that the test is able to fail.
-An unknown word is answered with the right one.`;
+- claim: LEFT <= RIGHT (or >=, =), for every iteration k. LEFT is a formula such as f(x) - f*, or one of: gap = f(x_k)-f*, dist = |x_k-x*|, distSquared, gradNorm, gradSquared, \
+bestGap, leastGradSquared (minimum so far), avgGap (gap of the average iterate), meanGradSquared. With noise, write 'E[gap] <= ...' or 'P[gap <= ...] >= 1 - delta'. 'gap0' is the initial value and 'gapPrev' the previous one.
+- RIGHT may use k, T (the horizon), D = |x_0-x*|, Delta = f(x_0)-f*, the constants in assumes, the parameters, sqrt, log, exp, min, max, *, / and ^.
+- assumes: convex, strongly-convex(mu), smooth(L), lipschitz(G), pl(mu), minimizer, bounded-below, quadratic; for noise, unbiased and bounded-variance(sigma2); or an inequality such as '|∇f(x)| <= G'.
+- method: the update rule, as in ['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)'], or in LaTeX. x- is the previous iterate, g(x) a stochastic gradient, \
+and prox(eta*h, x) a proximal step. Or import a method from 'boundlab/methods': stochasticGradientDescent, nesterov, heavyBall, projectedSubgradient, proximalPoint and others; \
+gradientDescent({ eta: '1/(L*sqrt(k + 1))' }) sets the step size.
+- parameters: a range '(0, 1/L]', a set '{0.1, 0.5}' or a formula '1/L' for every free symbol of the update rule. The step size is eta.
+- mutants (optional): deliberately false variants of the bound. They must be refuted, which shows that the test is able to fail.
+An unknown name gets an error with a suggestion.`;
 
 const THEOREM = z
   .string()
   .min(1)
   .max(50_000)
-  .describe('The id of a theorem, such as gd/pl-linear, or the text of one, as `check` describes it');
-const CLAIM = z.number().int().min(0).optional().describe('Which claim, counted from 0, where there are several');
-const PART = z.number().min(0).max(1).optional();
+  .describe('The id of a theorem, such as gd/pl-linear, or its source code as described under `check`');
+const CLAIM = z.number().int().min(0).optional().describe('The index of the claim, from 0, if the theorem has several');
+const FRACTION = z.number().min(0).max(1).optional();
 
-/** What an assistant is told of each tool, and what each takes. */
+/** The description and the input schema of each tool. */
 export const TOOLS = {
   find: {
     title: 'Find theorems',
     description:
-      'Finds theorems on optimization for deep learning in the handbook: by words, by what holds in a setting, or by both. Gives ids, claims and assumptions.',
+      'Searches the handbook of convergence theorems by keywords, by assumptions, or by both. Returns the ids, claims and assumptions of the matches.',
     input: {
-      words: z.string().max(200).optional().describe('Such as "heavy ball", "learning rate decay", "SGD last iterate"'),
+      words: z
+        .string()
+        .max(200)
+        .optional()
+        .describe('Keywords, such as "heavy ball", "learning rate decay", "SGD last iterate"'),
       setting: z
         .array(z.string().max(60))
         .max(20)
         .optional()
-        .describe('What holds, such as ["convex", "smooth"]: finds the theorems that apply there'),
+        .describe('Assumptions, such as ["convex", "smooth"]: finds the theorems that apply under them'),
       limit: z.number().int().min(1).max(50).default(8),
     },
   },
   state: {
-    title: 'State a theorem, with its evidence',
+    title: 'State a theorem with its evidence',
     description:
-      'One theorem of the handbook: claims (also in LaTeX), assumptions with definitions, sources, and a verdict made now, with exact worst cases beside the bound. Cite from this, not from memory.',
-    input: { id: z.string().max(200).describe('An id that `find` gives, such as gd/pl-linear') },
+      'Returns one theorem of the handbook: its claims (also in LaTeX), its assumptions with their definitions, its sources, the result of checking it now, and a few worst-case values next to the bound. Cite from this rather than from memory.',
+    input: { id: z.string().max(200).describe('An id returned by `find`, such as gd/pl-linear') },
   },
   check: {
     title: 'Check a theorem',
-    description: `Judges a theorem: tries it on many certified problems, searches for a counterexample, and compares it with the exact worst case. A false bound comes back with the smallest instance that breaks it. To test a bound that someone states in words, write it as a text.\n\n${LANGUAGE}`,
+    description: `Searches for a counterexample to a theorem with random tests, an adversarial search and performance estimation (PEP). The verdict "violated" comes with a counterexample. The verdict "holds" means only that none was found, unless the explanation starts with PROVED.\n\n${LANGUAGE}`,
     input: { theorem: THEOREM, seed: z.number().int().min(0).default(1) },
   },
   worst_case: {
-    title: 'Exact worst case',
+    title: 'Compute the worst case (PEP)',
     description:
-      'The exact worst case of a claim after some steps, over all functions of its class, with a function that attains it: tells whether a bound is tight, or by what factor it is loose. Seconds up to 10 steps, more beyond.',
+      'Solves the performance estimation problem (PEP) of a claim: its worst case over the whole function class after a fixed number of iterations, with a function that attains it. Shows whether a bound is tight, or by what factor it is loose. The result is numerical, and the verdict applies to that horizon and those parameter values only. Takes seconds for up to 10 iterations, and longer for more.',
     input: {
       theorem: THEOREM,
       steps: z.number().int().min(0).max(100).default(5),
       set: z
         .record(z.string(), z.number())
         .optional()
-        .describe('Constants and parameters, such as {"L": 1, "eta": 0.5}'),
-      claim: CLAIM,
+        .describe('Values of constants and parameters, such as {"L": 1, "eta": 0.5}'),
+      claimIndex: CLAIM,
     },
   },
   ask: {
-    title: 'Find the sharp bound or the best step',
+    title: 'Infer a tight bound or the best step size',
     description:
-      "Finds a formula that is not known: write `?` for the bound, as in claim: 'gap <= ?', for its constant, 'gap <= ?*L*D^2/k', or for the step size, method: 'x+ = x - ?*∇f(x)'; ?_k is one for each step, a schedule. Answers with the sharp formula, the exact worst cases it equals, and a proof for every k where there is one. Of a theorem without `?` it tells whether its bound can be better. Takes seconds to a minute.",
-    input: { theorem: THEOREM, claim: CLAIM },
+      "Infers a formula from PEP values. Write `?` for the bound (claim: 'gap <= ?'), for its constant ('gap <= ?*L*D^2/k') or for the step size (method: 'x+ = x - ?*∇f(x)'); `?_k` requests a step-size schedule. Returns the formula and its evidence; only the status 'proved' holds for every k. For a theorem without `?`, it compares the stated bound with the inferred one. Takes seconds to a minute.",
+    input: { theorem: THEOREM, claimIndex: CLAIM },
   },
   prove: {
     title: 'Prove a theorem',
     description:
-      'A proof for every number of steps and any dimension: a potential that never grows, checked in exact arithmetic, with the argument in LaTeX. Gives the one that is known, or looks for one, which can take a minute.',
-    input: { theorem: THEOREM, claim: CLAIM },
+      'Proves a claim for every iteration count and every dimension with a Lyapunov (potential) function, checked in exact arithmetic, and returns the argument in LaTeX. Checks the proof in the theorem if there is one, and otherwise searches for one, which can take a minute. A failed search does not mean that the claim is false.',
+    input: { theorem: THEOREM, claimIndex: CLAIM },
   },
   schedule: {
-    title: 'Judge a learning-rate schedule',
+    title: 'Evaluate a learning-rate schedule',
     description:
-      'What a learning-rate schedule costs against the best one, exactly, for the last iterate of SGD on convex functions: of a named schedule, of the rates of a run, or of all named ones to compare.',
+      'Compares the worst-case bound of a learning-rate schedule with that of linear decay, for the last iterate of (stochastic) subgradient descent on convex Lipschitz functions. Give a named schedule, a list of learning rates, or neither to compare all named schedules.',
     input: {
-      name: z.enum(Object.keys(SHAPES) as [string, ...string[]]).optional(),
-      rates: z.array(z.number()).max(20_000).optional().describe('Learning rates in the order of the run'),
-      steps: z.number().int().min(1).max(100_000).default(1000).describe('Length of a named schedule'),
-      warmup: PART.describe('Part of the run with rising rates'),
-      cooldown: PART.describe('Part of the run that wsd decays over'),
-      floor: PART.describe('Part of the peak that a decay ends at'),
-      power: z.number().positive().optional().describe('Of polynomial decay'),
+      name: z.enum(SCHEDULE_NAMES as [string, ...string[]]).optional(),
+      rates: z.array(z.number()).max(20_000).optional().describe('The learning rate of each iteration'),
+      steps: z
+        .number()
+        .int()
+        .min(1)
+        .max(100_000)
+        .default(1000)
+        .describe('The number of iterations of a named schedule'),
+      warmup: FRACTION.describe('The fraction of the run with linear warmup'),
+      cooldown: FRACTION.describe('The fraction of the run over which wsd decays'),
+      finalLrFraction: FRACTION.describe('The final learning rate as a fraction of the peak'),
+      power: z.number().positive().optional().describe('The exponent of polynomial decay'),
     },
   },
 } as const satisfies Record<Tool, { title: string; description: string; input: z.ZodRawShape }>;

@@ -15,7 +15,7 @@ export interface VerificationResult {
   /** Why not. */
   readonly why?: string;
   /** What the certificate states, in words. */
-  readonly says: string;
+  readonly statement: string;
   /** The id of the theorem it is about. */
   readonly id: string;
   readonly upper: string;
@@ -39,11 +39,11 @@ export function recheck(text: string, library: Library): VerificationResult {
   if (!known && /\s/.test(certificate.id))
     throw new MalformedCertificate('id has spaces, and is no theorem known here');
   const { id, claim, horizon, symbols, says: stated, upper, tolerance } = certificate;
-  const about = { says: stated, id, upper, tolerance };
+  const about = { statement: stated, id, upper, tolerance };
   const no = (why: string): VerificationResult => ({ status: 'not verified', why, ...about });
   const verification = verify(program, proof);
   if (!verification.verified) return no(verification.why);
-  if (stated !== says(certificate, proof)) return no('its words are not those that its numbers lead to');
+  if (stated !== says(certificate, proof)) return no('its statement does not match its numbers');
   if (!known) return { status: 'verified', ...about };
 
   const theorem = subject(id, library.theorems[id], library);
@@ -51,15 +51,15 @@ export function recheck(text: string, library: Library): VerificationResult {
     const { T: _, kappa: __, ...given } = symbols;
     const posed = pose(theorem, { horizon, claim, symbols: given });
     const differs = difference(program, exactProgram(posed.sdp), proof.tolerance);
-    if (differs) return no(`its program is another than that of ${id}: ${differs}`);
+    if (differs) return no(`its SDP differs from the SDP of ${id}: ${differs}`);
     const statement = statementOf(theorem, posed);
     const alike = (['terms', 'subgradient', 'start', 'left', 'bounds', 'classes'] as const).every(
       (field) => JSON.stringify(statement[field]) === JSON.stringify(certificate[field]),
     );
-    if (!alike || says(statement, proof) !== stated) return no(`its words are not about ${id}`);
+    if (!alike || says(statement, proof) !== stated) return no(`its statement is not about ${id}`);
     return { status: 'verified', ...about, program: 'of the theorem', claim: comparison(theorem, posed, proof.upper) };
   } catch (error) {
     if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
-    return no(`the program of ${id} can't be posed to compare it: ${error.message}`);
+    return no(`the SDP of ${id} cannot be formulated for comparison: ${error.message}`);
   }
 }

@@ -51,7 +51,7 @@ export function coverPart(
     if (proof) proofs.push(proof);
     else if (tried < MOST_TRIED && widest(cell) > LEAST && search.hasRoom(cell)) waiting.push(...halved(cell));
     else left.push(cell);
-    if (tried % 10 === 9) report(`${proofs.length} cells are proved, ${waiting.length} are waiting`);
+    if (tried % 10 === 9) report(`${proofs.length} boxes proved, ${waiting.length} remaining`);
   }
   return { proofs, left: left.map(rangesOf), solves: search.solves };
 }

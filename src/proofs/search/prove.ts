@@ -63,7 +63,7 @@ export function prove(theorem: Theorem, claim: Claim, options: ProofSearchOption
   const proof: Proof[] = [];
   let solves = 0;
   for (const piece of pieces) {
-    options.report?.(`where argument ${piece.largest} of max(...) is the larger one`);
+    options.report?.(`considering the case in which argument ${piece.largest} of max(...) is larger`);
     const outcome = provedOn(theorem, claim, piece, options);
     solves += outcome.solves;
     if (outcome.status === 'not found') return { ...outcome, solves };
@@ -125,8 +125,7 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
       searchProgram(theorem, claim, fixedAt(point), { degree, ...scope, only, given: givenAt(point), largest });
     const whole = solve(posed(points[0], () => true));
     if (!shows(whole)) continue;
-    const kind = scope.looksAhead ? 'that looks ahead ' : scope.remembers ? 'that remembers ' : '';
-    report(`a potential ${kind}of degree ${degree} in k shows the claim at one point`);
+    report(`found a Lyapunov function of degree ${degree} in k at one sample point`);
     /** Reads formulas off coefficients at all points, and checks them. */
     const proofOf = (
       samples: readonly SearchSolution[],
@@ -140,7 +139,7 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
       const part = { ...proof, ...(region && { region }), ...(largest && { largest }) };
       const checked = region ? verifyPiece(theorem, claim, part) : verify(theorem, claim, part);
       if (checked.status === 'proved') return { status: 'proved', proof: part, region: checked.region, solves };
-      report(`formulas were found, but the exact check refuses them: ${checked.why}`);
+      report(`the exact check rejected the fitted coefficients: ${checked.why}`);
       return undefined;
     };
     const probes = [points[0]];
@@ -151,13 +150,13 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
       );
       if (!thin) break;
       const { needed } = thin;
-      report(`${needed.size} coefficients are needed`);
+      report(`reduced to ${needed.size} nonzero coefficients`);
       const only = (unknown: Unknown): boolean => needed.has(nameOf(unknown));
       const searches = points.map((point) => posed(point, only));
       const samples = bases.length === 0 ? [simplified(searches[0], thin.found, solve)] : searches.map(solve);
       const other = samples.findIndex((sample) => !shows(sample));
       if (other >= 0) {
-        report('elsewhere in the region others are needed');
+        report('other sample points need more coefficients');
         probes.push(points[other]);
         continue;
       }
@@ -167,11 +166,11 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
         proofOf(shown, needed, points) ?? (ofRate.length > 0 && proofOf(shown, needed, points, [...bases, ...ofRate]));
       if (proof) return proof;
       if (wide.length === 1) break;
-      report('no formula is read off these values: simple ones are looked for that the claim leaves room for');
+      report('no formula fits the coefficients; trying simpler coefficients');
       const all = wide.map((point) => posed(point, only));
       const edge = all.findIndex((search) => !shows(solve(search)));
       if (edge >= 0) {
-        report('near the ends of the region others are needed');
+        report('sample points near the boundary need more coefficients');
         probes.push(wide[edge]);
         continue;
       }
@@ -186,7 +185,7 @@ function provedOn(theorem: Theorem, claim: Claim, piece: SearchedPiece, options:
     }
   }
   if (last === 0 && !region && !largest) {
-    report('no formula is found: the region is covered by cells');
+    report('no formula fits the coefficients; subdividing the parameter region');
     const found = covered(theorem, claim, report);
     if (found) return { ...found, solves: solves + found.solves };
   }
@@ -235,12 +234,12 @@ function whyNone(places: readonly ProbedPoint[]): string {
     return values.length > 0 ? ` (at ${values.join(', ')}, with L = 1)` : '';
   };
   const none = places.find(({ constant }) => constant === undefined || constant > LARGEST);
-  if (none) return `no potential of this kind shows any multiple of the bound${at(none)}`;
+  if (none) return `the search found no Lyapunov function for any multiple of the bound${at(none)}`;
   const worst = places.reduce((a, b) => (b.constant! > a.constant! ? b : a));
   if (worst.constant! > 1 + 1e-5)
-    return `potentials of this kind show ${worst.constant!.toPrecision(worst.constant! < 1.001 ? 7 : 4)} times the bound, and no less${at(worst)}`;
-  const where = places.length > 1 ? `each of ${places.length} places of the region` : 'the numbers that were tried';
-  return `in floating point a potential shows the claim at ${where}, but no formula for it was found`;
+    return `the best Lyapunov function found gives only ${worst.constant!.toPrecision(worst.constant! < 1.001 ? 7 : 4)} times the bound${at(worst)}`;
+  const where = places.length > 1 ? `each of ${places.length} sample points` : 'the sample point';
+  return `a Lyapunov function exists numerically at ${where}, but no formula for its coefficients was found`;
 }
 
 /** Takes the simplest fraction for every value that is free in an interval. */

@@ -74,10 +74,10 @@ export function bestRate(theorem: Theorem, numbers: Readonly<Record<string, numb
   const missing = missingIn(theorem, numbers);
   if (missing.length > 0)
     throw new InstanceError({
-      where: 'rate',
+      where: '--best-rate',
       expected: `a number for ${missing.join(' and ')}`,
       received: 'none',
-      advice: `Say --set ${missing.map((name) => `${name}=0.5`).join(' ')}.`,
+      advice: `Add --set ${missing.map((name) => `${name}=0.5`).join(' ')}.`,
     });
   const potentialAt = (rate: number): BestRate['potential'] | undefined => {
     solves++;
@@ -108,7 +108,7 @@ export function bestRate(theorem: Theorem, numbers: Readonly<Record<string, numb
     high = 1 - less;
     best = potentialAt(high);
   }
-  if (!best) throw new UnsupportedError('no quadratic potential of it shrinks at these numbers');
+  if (!best) throw new UnsupportedError('no quadratic Lyapunov function contracts at these parameter values');
   while (high - low > ACCURACY) {
     const middle = (low + high) / 2;
     const potential = potentialAt(middle);

@@ -19,12 +19,14 @@ describe('boundlab ask', () => {
     writeText(folder, 'mine.ts', asked('gap <= ?'));
     const { status, stdout, stderr } = await boundlab(['ask', './mine.ts', '--write'], folder);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^gap <= L\*D\^2\/\(4\*k\*h \+ 2\)\n/);
-    expect(stdout).toContain('that is no proof');
-    expect(stdout).toMatch(/\ncertified .*\nproved +for every k >= 0, L > 0, 0 < h <= 1, in any dimension\n/);
-    expect(stderr.trim().split('\n').length).toBeGreaterThan(15);
+    expect(stdout).toMatch(/^FOUND AND PROVED {2}mine\.ts\n {2}gap <= L\*D\^2\/\(4\*k\*h \+ 2\)\n/);
+    expect(stdout).toMatch(/Numerical fit +matches \d+ PEP values \(\d+ fitted, \d+ held out\)/);
+    expect(stdout).toMatch(
+      /Certificate +bound verified .*Proof +checked in exact arithmetic for every k >= 0, L > 0, 0 < h <= 1,/s,
+    );
+    expect(stderr.match(/^Solved the PEP at k = /gm)!.length).toBeGreaterThan(15);
     expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain("claim: 'gap <= L*D^2/(4*k*h + 2)',\n  proof: {");
-    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('the proof in the file, checked exactly');
+    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('taken from the theorem file; checked');
   });
 
   it('writes a proof of the larger of two rates, with a part for each', async () => {
@@ -36,18 +38,22 @@ describe('boundlab ask', () => {
     );
     expect((await boundlab(['ask', './mine.ts', '--write', '--quiet'], folder)).status).toBe(0);
     expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain("region: { eta: '(0, 2/(L + mu)]' }");
-    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('the proof in the file, checked exactly');
+    expect((await boundlab(['prove', './mine.ts'], folder)).stdout).toContain('taken from the theorem file; checked');
   });
 
   it('compares with the published bound of a theorem that leaves nothing open', async () => {
     const [answer] = jsonLines<object>(await boundlab(['ask', 'momentum/nesterov-convex', '--json']));
-    expect(answer).toMatchObject({ schema: 'boundlab/answer@1', status: 'certified', found: 'gap <= L*D^2/(4*s + 2)' });
+    expect(answer).toMatchObject({
+      schema: 'boundlab/answer@2',
+      status: 'certified',
+      result: 'gap <= L*D^2/(4*s + 2)',
+    });
   });
 
   it('finds the best constant step, and what is true of it', async () => {
     const asked = ['ask', 'gd/strongly-convex-distance', '--no-proof', '--quiet', '--set'];
     expect((await boundlab([...asked, 'eta=?'])).stdout).toMatch(
-      /^eta = 2\/\(mu \+ L\)\n(.*\n)*dist <= \(\(L - mu\)\/\(mu \+ L\)\)\^k\*D\n/,
+      /^FOUND .*\n {2}eta = 2\/\(mu \+ L\)\n(.*\n)* {2}dist <= \(\(L - mu\)\/\(mu \+ L\)\)\^k\*D\n/,
     );
     const { status, stderr } = await boundlab([...asked, 'et=?']);
     expect(status).toBe(2);
@@ -70,7 +76,7 @@ describe('boundlab ask', () => {
     const folder = emptyFolder();
     writeText(folder, 'mine.ts', asked('gap <= ?'));
     const { status, stdout } = await boundlab(['ask', './mine.ts', '--set', 'h=1', '--write', '--no-proof'], folder);
-    expect(stdout).toMatch(/^gap <= L\*D\^2\/\(4\*k \+ 2\) +for h = 1\n/);
+    expect(stdout).toMatch(/^FOUND .*\n {2}gap <= L\*D\^2\/\(4\*k \+ 2\) +for h = 1\n/);
     expect(status).toBe(2);
     expect(readFileSync(join(folder, 'mine.ts'), 'utf8')).toContain('gap <= ?');
   });
@@ -80,7 +86,7 @@ describe('boundlab ask', () => {
     writeText(folder, 'mine.ts', asked('gap <= ?', "{ eta: '?' }"));
     const { status, stdout } = await boundlab(['ask', './mine.ts', '--quiet'], folder);
     expect(status).toBe(3);
-    expect(stdout).toMatch(/^no formula.*\n(.*\n)*numbers +1\.5 \(k = 1\), 1\.60583 \(k = 2\)/);
+    expect(stdout).toMatch(/^NO FORMULA FOUND .*\n(.*\n)* {2}Values +1\.5 \(k = 1\), 1\.60583 \(k = 2\)/);
   });
 
   it('is what a check of a question does, which claims nothing', async () => {
@@ -88,6 +94,6 @@ describe('boundlab ask', () => {
     writeText(folder, 'mine.ts', asked('dist <= ?'));
     const { status, stdout } = await boundlab(['check', './mine.ts', '--quiet'], folder);
     expect(status).toBe(3);
-    expect(stdout).toMatch(/^dist <= D\n/);
+    expect(stdout).toMatch(/^FOUND .*not proved\)\n {2}dist <= D\n/);
   });
 });

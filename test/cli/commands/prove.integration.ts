@@ -11,7 +11,7 @@ describe('boundlab prove --out', () => {
     expect((await boundlab(['prove', GD, '--out', 'proof.json'], folder)).status).toBe(0);
     const checked = await boundlab(['verify', 'proof.json'], folder);
     expect(checked).toMatchObject({ status: 0, stderr: '' });
-    expect(checked.stdout).toMatch(/^proved: gap <= .*\n.*for every k >= 0, .*\n.*\n.*are those of gd\/convex-last/);
+    expect(checked.stdout).toMatch(/^VERIFIED .*\n {2}gap <= .*for every k >= 0, .*the proof matches gd\/convex-last/s);
 
     const text = readFileSync(join(folder, 'proof.json'), 'utf8');
     const verify = (name: string, other: string) => {
@@ -19,10 +19,13 @@ describe('boundlab prove --out', () => {
       return boundlab(['verify', writeText(folder, name, other)], folder);
     };
     const sharper = await verify('sharper.json', text.replace('L/(4*k*h + 2)', 'L/(4*k*h + 3)'));
-    expect(sharper).toMatchObject({ status: 1, stdout: expect.stringMatching(/^not proved: in end /) });
+    expect(sharper).toMatchObject({ status: 1, stdout: expect.stringMatching(/^NOT VERIFIED .*Reason +in end /s) });
     // True, but not what the theorem says.
     const narrower = await verify('narrower.json', text.replace('"h":"(0, 1]"', '"h":"(0, 1)"'));
-    expect(narrower).toMatchObject({ status: 1, stdout: expect.stringMatching(/but not claim 0 of gd\/convex-last/) });
+    expect(narrower).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/differs from claim 0 of\s+gd\/convex-last/),
+    });
     const lookalike = `import { measure, theorem } from 'boundlab';
       const gap = measure({ title: 'gap', symbol: 'gap', is: '2*(f(x) - f*) - <∇f(x), x - x*>/2' });
       export default theorem({ assumes: ['convex'], method: 'x+ = x', measures: [gap], claim: 'gap <= Delta' });`;
@@ -37,11 +40,25 @@ describe('boundlab prove --out', () => {
     const unknown = await verify('unknown.json', text.replace(GD, 'gd/of-someone-else'));
     expect(unknown).toMatchObject({
       status: 3,
-      stdout: expect.stringMatching(
-        /^proved, of the method that the file describes:\n.*x to x \+ .*no such theorem is known/s,
-      ),
+      stdout: expect.stringMatching(/^INCONCLUSIVE .*x\s+to\s+x\s+\+\s.*is not in the handbook/s),
     });
     const half = await verify('half.json', text.slice(0, text.length / 2));
     expect(half).toMatchObject({ status: 2, stderr: expect.stringMatching(/half\.json: expected a proof .*no JSON/) });
+  });
+});
+
+describe('boundlab prove --best-rate', () => {
+  const args = ['prove', 'gd/strongly-convex-distance', '--set', 'L=4', 'mu=1', 'eta=0.25'];
+
+  it('prints the rate as a numerical result', async () => {
+    expect(await boundlab([...args, '--best-rate'])).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/^RATE 0\.5625 .*not proved/),
+    });
+  });
+
+  it('rejects flags that would have no effect', async () => {
+    expect(await boundlab(args)).toMatchObject({ status: 2, stderr: expect.stringContaining('--best-rate') });
+    expect((await boundlab([...args, '--best-rate', '--latex'])).status).toBe(2);
   });
 });

@@ -22,22 +22,26 @@ describe('boundlab worst-case', () => {
   it('prints the worst case, its bracket, the bound and a function that attains it', async () => {
     const { status, stdout } = await boundlab(['worst-case', GD, '--steps', '3']);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^gd\/convex-last-iterate-exact, claim 0, after 3 steps, over smooth convex functions/);
-    expect(stdout).toMatch(/\nworst case +0\.0714285714/);
-    expect(stdout).toMatch(/\nworst function of dimension 1\b.*: the method, run on it, measures 0\.07142857/);
+    expect(stdout).toMatch(
+      /^HOLDS {2}gd\/convex-last-iterate-exact {2}\(at k = 3 .*numerical\)\n.*smooth convex functions/s,
+    );
+    expect(stdout).toMatch(
+      /Worst case +0\.0714286 \(numerical, estimated error .*\n +Claimed bound +0\.0714286 \(tight\)/,
+    );
+    expect(stdout).toMatch(/Attained by +a function in dimension 1, on which the method reaches 0\.0714286/);
   });
 
   it('prints the points of a worst case in few dimensions', async () => {
     const { stdout } = await boundlab(['worst-case', GD, '--steps', '1', '--low-dimension']);
-    expect(stdout).toContain('\npoints of dimension 1; x* is 0, and the start is 1\n');
+    expect(stdout).toContain('Worst case in dimension 1, with x* = 0 and x_0 = 1\n');
     // Huber's function with the slope 1/3.
-    expect(stdout).toMatch(/\n {2}f +1 +0\.333\d* +0\.277\d*\n {2}f +0\.666\d* +0\.333\d* +0\.166\d*\n/);
+    expect(stdout).toMatch(/\n {4}f +1 +0\.333\d* +0\.277\d*\n {4}f +0\.666\d* +0\.333\d* +0\.166\d*\n/);
   });
 
   it('gives the value alone, as accurately as it is asked', async () => {
     const args = ['worst-case', GD, '--steps', '2', '--value-only', '--tolerance'];
     const [worst] = jsonLines<{ lower: number; upper: number }>(await boundlab([...args, '1e-4', '--json']));
-    expect(worst).toMatchObject({ status: 'solved', says: 'at most' });
+    expect(worst).toMatchObject({ status: 'solved', exactness: 'at most' });
     expect(worst).not.toHaveProperty('worstFunction');
     expect(worst.lower).toBeLessThan(0.1);
     expect(worst.upper).toBeGreaterThan(0.1);
@@ -52,7 +56,7 @@ describe('boundlab worst-case', () => {
     const folder = emptyFolder();
     const [worst] = jsonLines<Json>(await boundlab(['worst-case', GD, '--steps', '2', '--json', '--certify'], folder));
     expect(worst).toMatchObject({
-      schema: 'boundlab/worst-case@1',
+      schema: 'boundlab/worst-case@2',
       id: GD,
       horizon: 2,
       symbols: { L: 1, D: 1, h: 1, eta: 1 },
@@ -67,12 +71,12 @@ describe('boundlab worst-case', () => {
     const folder = emptyFolder();
     const made = await boundlab(['worst-case', GD, '--steps', '4', '--certify', 'c.json'], folder);
     expect(made.status).toBe(0);
-    expect(made.stdout).toMatch(/proved +at most \d+\/\d+ = 0\.0555555/);
-    expect(made.stdout).toMatch(/the claim is proved here: the worst case is at most the bound times 1 \+ /);
+    expect(made.stdout).toMatch(/Certificate +worst case <= 0\.0555556 \(rounded\), verified in exact arithmetic/);
+    expect(made.stdout).toMatch(/certifies the claim up to a relative error of /);
     const checked = await boundlab(['verify', 'c.json'], folder);
     expect(checked).toMatchObject({ status: 0, stderr: '' });
-    expect(checked.stdout).toMatch(/^verified: .* after 4 steps .*gap <= \d+\/\d+ \(about 0\.0555555/);
-    expect(checked.stdout).toMatch(/the program is that of gd\/convex-last-iterate-exact/);
+    expect(checked.stdout).toMatch(/^VERIFIED .* after 4 steps .*gap <= \d+\/\d+\s+\(about\s+0\.0555555/s);
+    expect(checked.stdout).toMatch(/the certificate matches gd\/convex-last-iterate-exact/);
   });
 
   it('takes the length of a Polyak step without being told which claim is meant', async () => {
@@ -83,7 +87,7 @@ describe('boundlab worst-case', () => {
   it('exports the program for other solvers', async () => {
     const folder = emptyFolder();
     const { stdout } = await boundlab(['worst-case', GD, '--steps', '2', '--export', 'out/p.dat-s'], folder);
-    expect(stdout).toMatch(/program written to out\/p\.dat-s; the optimum of other solvers is the worst case/);
+    expect(stdout).toMatch(/Wrote the SDP to out\/p\.dat-s; its optimal value is the worst case/);
     expect(solveSdp(fromSdpa(readFileSync(join(folder, 'out/p.dat-s'), 'utf8'))).value).toBeCloseTo(0.1, 7);
   });
 
@@ -112,7 +116,7 @@ describe('boundlab worst-case', () => {
     [
       'an assumption without interpolation condition',
       ['gd/armijo-backtracking'],
-      /not analysable exactly because .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
+      /PEP formulation, got one without: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
     ],
   ])('refuses %s in one sentence', async (_, args, message) => {
     const { status, stdout, stderr } = await boundlab(['worst-case', ...args]);
@@ -130,7 +134,7 @@ describe('boundlab worst-case', () => {
     ]);
     const { status, stderr } = await boundlab(['worst-case', file, '--steps', '2'], folder);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/not analysable exactly because it needs a branch on an inner product or function value/);
+    expect(stderr).toMatch(/PEP formulation, got one without: it needs a branch on an inner product or function value/);
   });
 });
 
@@ -154,18 +158,18 @@ describe('boundlab verify', () => {
         { multipliers: [multipliers[0], '1/2', ...multipliers.slice(2)] },
         /leave a part of the function value|not positive semidefinite/,
       ],
-      [{ says: says.replace('smooth convex', 'convex') }, /words are not those that its numbers lead to/],
+      [{ says: says.replace('smooth convex', 'convex') }, /its statement does not match its numbers/],
       [
         { program: { ...program, constraints: [{ ...constraints[0], constant: '-1/2' }, ...constraints.slice(1)] } },
-        /its program is another than that of gd\/convex-last-iterate-exact: the constraint "start" differs/,
+        /its SDP differs from the SDP of gd\/convex-last-iterate-exact: the constraint "start" differs/,
       ],
     ];
     for (const [change, message] of changes) {
       const path = writeText(folder, 'tampered.json', JSON.stringify({ ...file, ...change }));
       const { status, stdout, stderr } = await boundlab(['verify', path], folder);
       expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
-      expect(stdout).toMatch(/^not verified: /);
-      expect(stdout).toMatch(message);
+      expect(stdout).toMatch(/^NOT VERIFIED /);
+      expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(message);
     }
   });
 
@@ -176,7 +180,7 @@ describe('boundlab verify', () => {
     const path = writeText(folder, 'other.json', JSON.stringify({ ...file, id, says }));
     const { status, stdout } = await boundlab(['verify', path], folder);
     expect(status).toBe(3);
-    expect(stdout).toMatch(/is no theorem known here: that the program is the worst case it speaks of was not checked/);
+    expect(stdout).toMatch(/^INCONCLUSIVE .*was not compared with its theorem/s);
   });
 
   it('cannot read what is no certificate', async () => {
@@ -185,7 +189,7 @@ describe('boundlab verify', () => {
     for (const text of texts) {
       const { status, stderr } = await boundlab(['verify', writeText(folder, 'c.json', text)], folder);
       expect(status).toBe(2);
-      expect(stderr).toMatch(/^\.\/c\.json: expected a certificate .*, got something else: /);
+      expect(stderr).toMatch(/^\.\/c\.json: expected a certificate .*, got a malformed file: /);
     }
     expect((await boundlab(['verify', 'none.json'], folder)).stderr).toMatch(/got no such file or folder/);
     expect(existsSync(join(folder, 'none.json'))).toBe(false);
@@ -197,6 +201,6 @@ describe('boundlab verify', () => {
     await boundlab(['worst-case', file, '--steps', '2', '--certify', 'c.json'], folder);
     const { status, stdout } = await boundlab(['verify', 'c.json', file], folder);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/the program is that of mine/);
+    expect(stdout).toMatch(/the certificate matches mine/);
   });
 });

@@ -78,7 +78,7 @@ describe('boundlab mcp', () => {
   it('finds a bound that nobody states, with a proof', PATIENCE, async () => {
     const { structuredContent } = await call(client, 'ask', { theorem: claiming('gradNorm <= ?') });
     const [answer] = structuredContent!.answers as readonly object[];
-    expect(answer).toMatchObject({ status: 'proved', found: 'gradNorm <= L*D/(k*L*eta + 1)' });
+    expect(answer).toMatchObject({ status: 'proved', result: 'gradNorm <= L*D/(k*L*eta + 1)' });
   });
 
   it('describes a theorem by an example that checks as it stands', PATIENCE, async () => {
@@ -87,9 +87,9 @@ describe('boundlab mcp', () => {
     const { structuredContent } = await call(client, 'check', { theorem: EXAMPLE }, { onprogress });
     expect(structuredContent).toMatchObject({
       verdict: 'holds',
-      evidence: expect.arrayContaining(['mutation', 'worstCase']),
+      stages: { mutation: 'holds', worstCase: 'holds' },
     });
-    expect(structuredContent).not.toHaveProperty('open');
+    expect(structuredContent!.explanation).toMatch(/^HOLDS .*no counterexample found; not proved/);
     expect(reports).toEqual([...reports].sort((a, b) => a - b));
   });
 
@@ -120,8 +120,8 @@ describe('boundlab mcp', () => {
       call(client, 'schedule', { name: 'linear' }),
     ]);
     const [state, worst, proof, schedule] = answers.map(({ structuredContent }) => structuredContent!);
-    expect(state).toMatchObject({ id: theorem, judged: { verdict: 'holds' } });
-    expect(worst).toMatchObject({ known: expect.stringContaining('exactly'), boundOverWorst: 1 });
+    expect(state).toMatchObject({ id: theorem, check: { verdict: 'holds' } });
+    expect(worst).toMatchObject({ exactness: 'exact', boundOverWorst: expect.closeTo(1, 6) });
     expect(proof).toMatchObject({ status: 'proved', latex: expect.stringContaining('\\') });
     expect(schedule.factor).toBeCloseTo(1, 9);
     for (const answer of answers) expect(textOf(answer).length).toBeLessThan(8000);
@@ -212,12 +212,12 @@ const copies = []; for (;;) copies.push(E.a27.toUpperCase());`;
 
 describe('the limits of an answer', () => {
   it.each([
-    ['time', ['--timeout', '3'], 'for (;;);', 'it takes longer than 3 s'],
+    ['time', ['--timeout', '3'], 'for (;;);', 'it took longer than 3 s'],
     [
       'memory',
       ['--timeout', '300', '--memory', '400'],
       'const all: unknown[] = []; for (;;) all.push(new Float64Array(1e6).fill(1));',
-      'it takes more than 400 MB of memory',
+      'it used more than 400 MB of memory',
     ],
     ['memory, by constants that double', ['--memory', '400'], DOUBLING, 'memory'],
     ['length', [], "throw new Error('long'.repeat(1e6));", 'expected a module that loads'],

@@ -19,7 +19,7 @@ describe('a theorem on a program', () => {
   });
 
   it('has no proof', async () => {
-    expect((await asked(['prove'], descent(), TIGHT)).stdout).toContain('not proved: a program can only be run');
+    expect((await asked(['prove'], descent(), TIGHT)).stdout).toMatch(/^NOT PROVED .*a program can only be run/s);
   });
 
   it.each([

@@ -20,7 +20,7 @@ function bySemidefiniteProgram(rates: readonly number[]): number {
     method: gradientDescent({ eta: `(${stepSize})*D/G` }),
     claim: 'gap <= D*G when k == T',
   });
-  return worstCase(about, { horizon: rates.length, symbols: { G: 1, D: 1 } }).value;
+  return worstCase(about, { steps: rates.length, set: { G: 1, D: 1 } }).value;
 }
 
 describe('scheduleCost', () => {

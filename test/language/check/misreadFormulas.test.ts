@@ -4,8 +4,8 @@ import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { worstCase } from '../../../src/api/handbook.js';
 import { run } from '../../../src/api/run.js';
+import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { theorem } from '../../../src/language/check/theorem.js';
 import { assumption } from '../../../src/problems/assumption.js';
@@ -125,7 +125,7 @@ describe('logarithms and arguments', () => {
 
   it('uses the base in a worst case', () => {
     const spec = { assumes: CONVEX, method: 'x+ = x - log_b(2)*∇f(x)/L', parameters: { b: '4' } };
-    const { value } = worstCase(define({ ...spec, claim: 'gap <= L*D^2' }), { horizon: 3, valueOnly: true });
+    const { value } = worstCase(define({ ...spec, claim: 'gap <= L*D^2' }), { steps: 3, valueOnly: true });
     // L D^2/(4 k h + 2) with h = 1/2 (Drori and Teboulle 2014)
     expect(value).toBeCloseTo(1 / 8, 5);
   });

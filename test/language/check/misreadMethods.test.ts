@@ -3,8 +3,8 @@ import { on, theorem } from 'boundlab';
 import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { worstCase } from '../../../src/api/handbook.js';
 import { run } from '../../../src/api/run.js';
+import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { completed } from '../../../src/language/check/inferAssumptions.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
@@ -266,7 +266,7 @@ describe('an iterate that is not called x', () => {
     ],
   ])('has the worst case of gradient descent: %s, %s', (method, claim) => {
     const textbook = build({ assumes: CONVEX, method, claim });
-    expect(worstCase(textbook, { horizon: 3, valueOnly: true }).value).toBeCloseTo(1 / 14, 6);
+    expect(worstCase(textbook, { steps: 3, valueOnly: true }).value).toBeCloseTo(1 / 14, 6);
     expect(sidesAt(3, { method, claim }).right).toBeCloseTo(2, 12);
   });
 

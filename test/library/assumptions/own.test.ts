@@ -61,14 +61,14 @@ describe('an assumption of one condition', () => {
   });
 
   it('never calls exact what no function is known for, and only bounds from above without a source', () => {
-    expect(asked(['gentle(M)', 'minimizer'], 'a proof').says).toBe('at most');
-    expect(asked(['gentle(M)', 'minimizer'])).toMatchObject({ says: 'at most', lower: Number.NEGATIVE_INFINITY });
+    expect(asked(['gentle(M)', 'minimizer'], 'a proof').exactness).toBe('at most');
+    expect(asked(['gentle(M)', 'minimizer'])).toMatchObject({ exactness: 'at most', lower: Number.NEGATIVE_INFINITY });
   });
 
   it('may stand in the theorem itself, beside those of the library', () => {
     const said = 'f(x) >= f(y) + <∇f(y), x - y> + |∇f(x) - ∇f(y)|^2/(2*M)';
     const worst = asked([said, 'minimizer']);
-    expect(worst).toMatchObject({ says: 'at most', classes: [`functions with ${said}`] });
+    expect(worst).toMatchObject({ exactness: 'at most', classes: [`functions with ${said}`] });
     expect(worst.value).toBeCloseTo(1 / 14, 7);
     expect(asked(['convex', 'smooth(M)', '|∇f(x)| <= M*|x - x*|', 'minimizer']).value).toBeCloseTo(1 / 14, 7);
   });

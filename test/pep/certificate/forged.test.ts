@@ -17,8 +17,8 @@ const original = JSON.stringify(certificate);
 /** What a file proves; nothing where it is refused. */
 function provedBy(text: string): string | undefined {
   try {
-    const { status, says } = recheck(text, library);
-    return status === 'verified' ? says : undefined;
+    const { status, statement } = recheck(text, library);
+    return status === 'verified' ? statement : undefined;
   } catch (error) {
     if (error instanceof MalformedCertificate) return undefined;
     throw error;

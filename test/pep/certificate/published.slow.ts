@@ -20,7 +20,7 @@ describe.each(CASES)('$name', ({ about, claim, horizons, symbols, exact }) => {
     expect(solution.upper - solution.lower).toBeLessThanOrEqual(GAP * Math.abs(solution.value));
     expect(Math.abs(worst.value / expected - 1)).toBeLessThan(ACCURACY);
     expect(worst.upper).toBeGreaterThan(expected * (1 - CLOSE));
-    if (!worst.relaxed) expect(worst.lower).toBeLessThan(expected * (1 + CLOSE));
+    if (!worst.relaxationReason) expect(worst.lower).toBeLessThan(expected * (1 + CLOSE));
     // The interior point is dual feasible up to residuals, with a bound near the value.
     const { constraints, objective } = posed.sdp;
     const bound = centralMultipliers(posed.sdp)!.reduce(

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { leanBehind, whyNoLean } from '../../../src/cli/lean.js';
+import { leanBehind, whyNoLean } from '../../../src/api/node/lean.js';
 import { AXIOMS, leanFile } from '../../../src/proofs/lean/file.js';
 import { library } from '../../support/library.js';
 

@@ -1,58 +1,39 @@
-import { check as judge } from '../../../api/check.js';
+/** The MCP tool `check`. */
+
+import { check as checkTheorem } from '../../../api/check.js';
+import type { Control } from '../../../api/control.js';
 import { sidesText } from '../../../api/format/counterexample.js';
-import { STAGES, type Stage } from '../../../simulation/theorem.js';
+import { explainVerdict } from '../../../api/format/explain.js';
 import type { Verdict } from '../../../testing/verdict.js';
-import type { Questions } from '../protocol.js';
+import type { Questions, ToolAnswer } from '../protocol.js';
 import { named, short } from './named.js';
 
-/** A theorem judged, with what refutes it or how far the evidence goes. */
-export async function check({ seed, ...asked }: Questions['check']): Promise<Readonly<Record<string, unknown>>> {
-  const { theorem, own } = await named(asked);
-  const verdict = judge(theorem, { ...own, seed });
-  return { id: verdict.id, ...evidence(verdict) };
+export async function check({ seed, ...request }: Questions['check'], control: Control): Promise<ToolAnswer> {
+  const { theorem, own } = await named(request);
+  return summarizeVerdict(checkTheorem(theorem, { ...own, seed }, control));
 }
 
-/** A verdict in short: the outcome, what it is worth, each claim, and the instance that refutes. */
-export function evidence(verdict: Verdict): Readonly<Record<string, unknown>> {
-  const { claims, stages, stageReasons, counterexample } = verdict;
-  const open = STAGES.filter((stage) => stages[stage] === 'violated' || stages[stage] === 'inconclusive');
+/** Returns the report that `boundlab check` prints, and the main fields of `check --json`. */
+export function summarizeVerdict(verdict: Verdict): ToolAnswer {
+  const { id, claims, stages, counterexample } = verdict;
   return {
+    explanation: explainVerdict(verdict),
+    id,
     verdict: verdict.verdict,
-    means: meaning(verdict),
-    claims: claims.map(({ statement, verdict: outcome, expected, tightness, reason, vacuous }) => ({
-      claim: statement,
-      verdict: outcome,
-      ...(expected === 'violated' ? { expected: 'violated: a claim that is published, or told, and false' } : {}),
-      largestRatio: short(tightness),
+    claims: claims.map(({ statement, verdict: result, expected, tightness, reason, vacuous }) => ({
+      statement,
+      verdict: result,
+      expected,
+      tightness: short(tightness),
       reason,
-      ...(vacuous ? { vacuous: `never below ${vacuous}, known before the first step` } : {}),
+      vacuous,
     })),
-    ...(counterexample ? { counterexample: refuting(counterexample) } : {}),
-    evidence: STAGES.filter((stage) => stages[stage] === 'holds'),
-    ...(open.length > 0 && verdict.verdict !== 'violated'
-      ? { open: Object.fromEntries(open.map((stage) => [stage, stageReasons[stage] ?? stages[stage]])) }
-      : {}),
+    stages,
+    counterexample: counterexample && summarizeCounterexample(counterexample),
   };
 }
 
-function refuting(found: NonNullable<Verdict['counterexample']>): object {
+function summarizeCounterexample(found: NonNullable<Verdict['counterexample']>): object {
   const { claim, scenario, instance, params, at, digits, replay } = found;
   return { claim, ...sidesText(found), at, scenario, params, instance, digits, replay };
-}
-
-const PLACES: readonly (readonly [Stage, string])[] = [
-  ['search', 'an adversarial search'],
-  ['worstCase', 'exact worst cases at a few horizons'],
-];
-
-/** What a verdict is worth, so that nobody has to guess. */
-function meaning({ verdict, expected, stages, scenarios, claims }: Verdict): string {
-  if (verdict === 'violated')
-    return `False${expected === 'violated' ? ', as is known' : ''}: the counterexample satisfies every assumption and breaks the claim.`;
-  if (verdict === 'inconclusive')
-    return `Not decided: ${claims.find((claim) => claim.verdict === 'inconclusive')?.reason ?? 'see the claims'}.`;
-  if (stages.proof === 'holds') return 'True: proved for every k and every value of the parameters.';
-  const comparisons = scenarios.reduce((sum, scenario) => sum + scenario.comparisons, 0);
-  const others = PLACES.flatMap(([stage, what]) => (stages[stage] === 'holds' ? [what] : []));
-  return `Not refuted by ${[`${comparisons} comparisons on ${scenarios.length} families of problems`, ...others].join(', ')}. That is evidence, no proof: \`prove\` looks for one.`;
 }

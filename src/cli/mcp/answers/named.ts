@@ -1,15 +1,11 @@
-import type { UserDefinitions } from '../../../api/handbook.js';
-import { InstanceError } from '../../../common/errors.js';
-import type { Theorem } from '../../../simulation/theorem.js';
+import type { TheoremInput, UserDefinitions } from '../../../api/handbook.js';
+import { InstanceError, UnsupportedError } from '../../../common/errors.js';
 import { classifyExports, evaluateModule } from '../../userFile.js';
-import { type NamedTheorem, TEXT } from '../protocol.js';
+import { type NamedTheorem, TEXT, type ToolAnswer } from '../protocol.js';
 import { compileUntrusted } from '../untrustedModule.js';
 
 /** The theorem that is asked about, with what its text brings. */
-export async function named({
-  id,
-  source,
-}: NamedTheorem): Promise<{ theorem: string | Theorem; own: UserDefinitions }> {
+export async function named({ id, source }: NamedTheorem): Promise<{ theorem: TheoremInput; own: UserDefinitions }> {
   if (source === undefined) return { theorem: id!, own: {} };
   const exports = await evaluateModule(TEXT, compileUntrusted(TEXT, source));
   const { theorems, scenarios, assumptions } = classifyExports(TEXT, exports);
@@ -24,6 +20,15 @@ export async function named({
   return {
     theorem,
     own: { file: TEXT, scenarios: Object.fromEntries(scenarios), assumptions: Object.fromEntries(assumptions) },
+  };
+}
+
+/** Turns the reason why a theorem has no PEP into an answer, and rethrows any other error. */
+export function withoutPep(error: unknown): ToolAnswer {
+  if (!(error instanceof UnsupportedError)) throw error;
+  return {
+    outcome: 'inconclusive',
+    explanation: `Cannot formulate a PEP: ${error.message.replace(/\.$/, '')}. The tool \`check\` tests the claim numerically.`,
   };
 }
 

@@ -1,31 +1,37 @@
+/** The MCP tool `schedule`. */
 import { compareSchedules, schedule as evaluate, type ScheduleResult } from '../../../api/schedule.js';
-import type { Questions } from '../protocol.js';
+import type { Questions, ToolAnswer } from '../protocol.js';
 import { short } from './named.js';
 
-const THEOREM = 'schedule/any-schedule-last-iterate-exact';
+const MODEL = {
+  explanation:
+    '`factor` is the worst-case bound of the schedule divided by that of linear decay, for the last iterate on convex Lipschitz functions.',
+  theorem: 'schedule/any-schedule-last-iterate-exact',
+};
 
-/** What a learning-rate schedule costs against the best one; all named ones where none is asked about. */
-export function schedule({ name, rates, floor, ...shape }: Questions['schedule']): Readonly<Record<string, unknown>> {
-  const about = { timesTheBest: 'exact worst case over that of the best schedule, linear decay', theorem: THEOREM };
-  if (rates) return { ...about, ...shown(evaluate({ name: 'these rates', rates })) };
-  if (name !== undefined) return { ...about, ...shown(evaluate(name, { ...shape, finalLrFraction: floor })) };
-  const all = compareSchedules({ steps: shape.steps });
-  return {
-    ...about,
-    schedules: all.map((one) => ({ schedule: one.name, factor: short(one.factor), is: one.description })),
-  };
+/** Evaluates one schedule, or compares all named schedules if none is given. */
+export function schedule({ name, rates, ...options }: Questions['schedule']): ToolAnswer {
+  if (rates) return summarize(evaluate({ name: 'the given learning rates', rates }));
+  if (name !== undefined) return summarize(evaluate(name, options));
+  const schedules = compareSchedules({ steps: options.steps }).map((one) => ({
+    schedule: one.name,
+    factor: short(one.factor),
+    description: one.description,
+  }));
+  return { ...MODEL, schedules };
 }
 
-function shown({ name, steps, factor, bestPeak, improvements }: ScheduleResult): object {
+function summarize({ name, steps, factor, bestPeak, improvements }: ScheduleResult): ToolAnswer {
   return {
+    ...MODEL,
     schedule: name,
     steps,
     factor: short(factor),
-    bestPeakOverThatOfLinearDecay: short(bestPeak),
-    wouldHelpMost: improvements.map((part) => ({
-      steps: [part.from + 1, part.to],
-      multiplyRatesBy: short(part.scale),
-      factorThen: short(part.factor),
+    bestPeakRelativeToLinearDecay: short(bestPeak),
+    improvements: improvements.map((improvement) => ({
+      steps: [improvement.from + 1, improvement.to],
+      multiplyRatesBy: short(improvement.scale),
+      resultingFactor: short(improvement.factor),
     })),
   };
 }

@@ -1,44 +1,38 @@
+/** The MCP tool `state`. */
 import { check } from '../../../api/check.js';
-import { library, subjectOf } from '../../../api/handbook.js';
-import { glance } from '../../../pep/evidence.js';
-import { quantifierText } from '../../../simulation/describe.js';
-import { subject } from '../../../simulation/experiment.js';
-import { statementOf } from '../../../simulation/statement.js';
-import type { Questions } from '../protocol.js';
-import { evidence } from './check.js';
+import { show } from '../../../api/show.js';
+import type { Questions, ToolAnswer } from '../protocol.js';
+import { summarizeVerdict } from './check.js';
 import { short } from './named.js';
 
-const MOST_SOURCES = 3;
+const MAX_SOURCES = 3;
 
-/** A theorem of the handbook as a paper would state it, judged now. */
-export function state({ id }: Questions['state']): Readonly<Record<string, unknown>> {
-  const { leaf } = subjectOf(id, {});
-  const statement = statementOf(id, leaf, library);
-  const { worstCases, whyNoWorstCases } = glance(subject(id, leaf, library));
+/** Returns the statement of a handbook theorem, and the result of checking it. */
+export function state({ id }: Questions['state']): ToolAnswer {
+  const { title, summary, claims, assumptions, method, parameters, where, sources, worstCases, whyNoWorstCases } =
+    show(id);
   return {
     id,
-    title: statement.title,
-    summary: statement.summary,
-    claims: statement.claims.map(({ text, when, quantifier, latex, assumes }) => ({
+    title,
+    summary,
+    claims: claims.map(({ text, when, quantifierText, latex, assumes }) => ({
       claim: text,
-      holds: quantifierText(quantifier),
+      quantifier: quantifierText,
       when,
-      ...(assumes.length > 0 ? { if: assumes } : {}),
+      ...(assumes.length > 0 && { assumes }),
       latex,
     })),
-    assumes: Object.fromEntries(statement.assumptions.map(({ text, definition }) => [text, definition])),
-    method: statement.method ? `${statement.method.title}: ${statement.method.latex}` : 'an experiment of its own',
-    parameters: [...statement.parameters, ...statement.where.map((condition) => `where ${condition}`)],
-    sources: statement.sources.slice(0, MOST_SOURCES).map(({ text }) => text),
-    judged: evidence(check(id)),
-    worstCases:
-      worstCases.length > 0
-        ? worstCases.map(({ claim, horizon, value, bound, relaxationReason }) => ({
-            ...(statement.claims.length > 1 ? { claim } : {}),
-            steps: horizon,
-            [relaxationReason ? 'worstAtMost' : 'worst']: short(value),
-            bound: short(bound),
-          }))
-        : `none: ${whyNoWorstCases}`,
+    assumptions: Object.fromEntries(assumptions.map(({ text, definition }) => [text, definition])),
+    method: method ? `${method.title}: ${method.latex}` : 'none; the theorem defines an experiment',
+    parameters: [...parameters, ...where.map((condition) => `where ${condition}`)],
+    sources: sources.slice(0, MAX_SOURCES).map(({ text }) => text),
+    check: summarizeVerdict(check(id)),
+    worstCases: worstCases.map(({ claim, horizon, value, bound, relaxationReason }) => ({
+      claim,
+      steps: horizon,
+      [relaxationReason ? 'upperBound' : 'value']: short(value),
+      bound: short(bound),
+    })),
+    whyNoWorstCases,
   };
 }

@@ -1,53 +1,23 @@
-import { worstCase as solve } from '../../../api/handbook.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { verdictOf } from '../../../pep/evidence.js';
-import type { WorstCase } from '../../../pep/worstCase.js';
-import type { Questions } from '../protocol.js';
-import { named, short } from './named.js';
+/** The MCP tool `worst_case`. */
+import type { Control } from '../../../api/control.js';
+import { explainWorstCase } from '../../../api/format/worstCase.js';
+import { worstCase as solve } from '../../../api/worstCase.js';
+import type { Questions, ToolAnswer } from '../protocol.js';
+import { named, withoutPep } from './named.js';
 
-/** The exact worst case after some steps, beside the bound. */
-export async function worstCase(asked: Questions['worst_case']): Promise<Readonly<Record<string, unknown>>> {
-  const { steps, set, claim } = asked;
-  const { theorem, own } = await named(asked);
+/** Returns the result of `worst-case --json` without the solver's statistics and the instance data. */
+export async function worstCase(request: Questions['worst_case'], { onProgress }: Control): Promise<ToolAnswer> {
+  const { steps, set, claimIndex } = request;
+  const { theorem, own } = await named(request);
   try {
-    return shown(solve(theorem, { ...own, horizon: steps, symbols: set, claim }));
+    const result = solve(theorem, { ...own, steps, set, claimIndex }, { onProgress });
+    const { residuals: _, iterations: __, seconds: ___, worstFunction, ...fields } = result;
+    return {
+      explanation: explainWorstCase(result),
+      ...fields,
+      worstFunction: worstFunction && { ...worstFunction, trial: undefined, start: undefined },
+    };
   } catch (error) {
-    if (!(error instanceof UnsupportedError)) throw error;
-    return { known: 'nothing', why: `there is no exact analysis: ${error.message}`, hint: '`check` tries the claim.' };
+    return withoutPep(error);
   }
-}
-
-function shown(found: WorstCase): Readonly<Record<string, unknown>> {
-  const { id, claim, horizon, symbols, value, bound, boundOverWorst, classes, relaxed, reason, worstFunction } = found;
-  return {
-    id,
-    claim,
-    steps: horizon,
-    over: classes.join(' + '),
-    with: Object.fromEntries(Object.entries(symbols).map(([name, x]) => [name, short(x)])),
-    worst: short(value),
-    known: standing(found),
-    bound: short(bound),
-    boundOverWorst: short(boundOverWorst),
-    // The solver's bracket alone refutes nothing: a run must show it.
-    claimAtThisPoint: found.says === 'exact' || verdictOf(found) === 'holds' ? verdictOf(found) : 'inconclusive',
-    ...(relaxed && found.says !== 'exact' ? { onlyAnUpperLimit: relaxed } : {}),
-    ...(reason ? { reason } : {}),
-    ...(worstFunction ? { worstFunction: functionOf(worstFunction) } : { whyNoFunction: found.whyNoFunction }),
-  };
-}
-
-function standing({ says, limit, worstFunction }: WorstCase): string {
-  const sentences: Record<WorstCase['says'], string> = {
-    exact: 'exactly: a run attains what bounds it',
-    'at most': `at most ${short(limit)}; no run is known that attains it`,
-    'at least': `at least ${short(worstFunction?.simulated)}; nothing bounds it from the other side`,
-    contradiction: 'not at all: a run and the solver contradict each other, please report it',
-    unknown: 'not at all',
-  };
-  return sentences[says];
-}
-
-function functionOf({ scenario, dimension, simulated, replay }: NonNullable<WorstCase['worstFunction']>): object {
-  return { scenario, dimension, measured: short(simulated), replay };
 }

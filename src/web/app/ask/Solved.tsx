@@ -94,6 +94,7 @@ const WORDS: Readonly<Record<AskFound['says'], string>> = {
   sharp: 'Matches the worst case',
   loose: 'No counterexample found, but not tight',
   false: 'It is false',
+  inconclusive: 'Inconclusive',
   numbers: 'No short formula',
 };
 
@@ -106,6 +107,8 @@ function meaningOf({ says, failsAt, slack, why, best }: AskFound): string {
       return `It is up to ${numberText(slack!, 3)} times the worst case.`;
     case 'false':
       return `After ${stepsText(failsAt!)} some function in the class exceeds it.`;
+    case 'inconclusive':
+      return 'A computed worst case violates the bound, but no run was found that confirms this.';
     case 'numbers':
       return `The ${best ? 'best values' : 'worst cases'} themselves are the answer${why ? `: ${why}` : ''}.`;
   }

@@ -1,34 +1,16 @@
+/** Runs Lean on exported proofs. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { UnsupportedError } from '../common/errors.js';
-import { AXIOMS, LEAN, leanFile } from '../proofs/lean/file.js';
-import { leanDigest } from '../proofs/lean/table.js';
-import type { Proof, Theorem } from '../simulation/theorem.js';
-import { writeWhole } from './files.js';
-import { UsageError } from './usage.js';
+import { AXIOMS, LEAN } from '../../proofs/lean/file.js';
+import { leanDigest } from '../../proofs/lean/table.js';
 
 /** What Lean says of a file that was written for it. */
 export type LeanAnswer =
   | { readonly status: 'checked'; readonly version: string; readonly seconds: number }
   | { readonly status: 'not checked'; readonly why: string }
   | { readonly status: 'refused'; readonly version: string; readonly why: string };
-
-/** @throws UsageError  for proofs that can not be written for Lean yet, with the reason */
-export function writeLean(path: string, id: string, theorem: Theorem, index: number, proofs: readonly Proof[]): void {
-  const prelude = readFileSync(new URL('../lean/Prelude.lean', import.meta.url), 'utf8');
-  try {
-    writeWhole(path, leanFile({ id, theorem, index, proofs }, prelude));
-  } catch (error) {
-    if (!(error instanceof UnsupportedError)) throw error;
-    throw new UsageError({
-      where: '--lean',
-      expected: 'a proof that can be written for Lean',
-      received: `one of which this is not known yet: ${error.reason}`,
-    });
-  }
-}
 
 const program = (): string => process.env.BOUNDLAB_LEAN || 'lean';
 
@@ -100,6 +82,6 @@ export function leanText(path: string, answer: LeanAnswer): string {
   if (answer.status === 'checked')
     return `${path}: checked by Lean ${answer.version} in ${answer.seconds.toFixed(0)} s`;
   if (answer.status === 'refused')
-    return `${path}: REFUSED by Lean ${answer.version}: ${answer.why}. The proof holds by its exact check; Lean does not get through this text of it yet`;
+    return `${path}: REFUSED by Lean ${answer.version}: ${answer.why}. The proof passed boundlab's exact check, so the export is the likely cause`;
   return `${path}: written, not checked: ${answer.why}`;
 }

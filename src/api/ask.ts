@@ -1,0 +1,111 @@
+/** The use case `ask`: infers a formula for each `?` in a theorem from its worst cases. */
+import { InstanceError } from '../common/errors.js';
+import { didYouMean } from '../common/suggestions.js';
+import type { Answer } from '../inference/answer.js';
+import { answerQuestions } from '../inference/answers.js';
+import type { KeptWork } from '../inference/cache.js';
+import { hasChoice, isQuestion } from '../inference/unknown.js';
+import { subject } from '../simulation/experiment.js';
+import type { Theorem } from '../simulation/theorem.js';
+import { type Control, reporter } from './control.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type ProofCase, proofToJson } from './proofJson.js';
+
+/** Stores solved worst cases by key, so that an interrupted `ask` can resume. A `Map` is one. */
+export type WorstCaseCache = KeptWork;
+
+export interface AskOptions extends UserDefinitions {
+  /** The index of the claim, from 0. Default: every claim with a `?`, or else the first claim. */
+  readonly claimIndex?: number;
+  /** Fixed values of constants and parameters. The value `'?'` requests the best value of a parameter. */
+  readonly set?: Readonly<Record<string, number | '?'>>;
+  /** The longest horizon for a schedule `?_k` (default 5) or for several unknown parameters (default 8). */
+  readonly steps?: number;
+  /** Whether to search for a proof of the formula, which takes longest. Default true. */
+  readonly proof?: boolean;
+  /** Use one cache for one theorem and one value of `set` only. */
+  readonly cache?: WorstCaseCache;
+}
+
+export interface AskResult extends Omit<Answer, 'proof'> {
+  /** `failed` if the theorem's bound was refuted; `inconclusive` if that is undecided or no formula was found. */
+  readonly outcome: 'passed' | 'failed' | 'inconclusive';
+  readonly proof?: readonly ProofCase[];
+}
+
+const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
+
+/**
+ * Infers a tight formula for each `?` in a theorem: a bound, a constant, a step size or a schedule.
+ *
+ * Solves the PEP at sample points, fits a formula, certifies it at one point, and searches for a proof. If the theorem
+ * has no `?`, the formula is compared with its bound (see `published`).
+ *
+ * @param theorem - The id of a handbook theorem, or a theorem.
+ * @param options - The claim, the fixed values, and whether to search for a proof.
+ * @param control - Receives each solved PEP and each step of the proof search, and can cancel.
+ * @returns One answer for each query, parameters first. Only the `status` `proved` holds for every k.
+ * @throws {@link UnsupportedError} if no PEP can be formulated for the claim.
+ * @throws {@link InstanceError} if `set` names an unknown parameter, or `steps` does not apply.
+ * @example
+ * const query = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= ?' });
+ * ask(query)[0].result; // 'gap <= L*D^2/(4*k + 2)'
+ */
+export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: Control): AskResult[] {
+  const { called, ...about } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
+  const { claimIndex, set = {}, steps, proof } = options;
+  const query = withUnknownParameters(about.theorem, about.id, set);
+  if (steps !== undefined && !hasChoice(query))
+    throw new InstanceError({
+      where: '--steps',
+      expected: 'a query for a schedule (?_k) or for several parameters',
+      received: `"${about.id}"`,
+    });
+  const answered = answerQuestions(subject(about.id, query, about.library), {
+    claim: claimIndex,
+    symbols: fixedValues(set),
+    steps,
+    proof,
+    kept: options.cache,
+    called,
+    report: reporter(control),
+  });
+  return answered.map(({ answer }) => ({
+    ...answer,
+    outcome: decideOutcome(answer),
+    proof: answer.proof && proofToJson(answer.proof),
+  }));
+}
+
+/** Tests whether a theorem contains a `?`, or `set` adds one. */
+export const hasUnknowns = (theorem: Theorem, set: AskOptions['set'] = {}): boolean =>
+  isQuestion(theorem) || Object.values(set).includes('?');
+
+function fixedValues(set: NonNullable<AskOptions['set']>): Record<string, number> {
+  return Object.fromEntries(Object.entries(set).filter((entry): entry is [string, number] => entry[1] !== '?'));
+}
+
+/** Only `ask` accepts a `?` in `set`, so the common validation gets the options without them. */
+function withoutUnknowns(options: AskOptions): AskOptions {
+  return Object.values(options?.set ?? {}).includes('?') ? { ...options, set: fixedValues(options.set!) } : options;
+}
+
+function decideOutcome({ status, published }: Answer): AskResult['outcome'] {
+  if (published?.verdict === 'violated' && published.expected !== 'violated') return 'failed';
+  return status === 'none' || published?.verdict === 'inconclusive' ? 'inconclusive' : 'passed';
+}
+
+function withUnknownParameters(theorem: Theorem, id: string, set: NonNullable<AskOptions['set']>): Theorem {
+  const requested = Object.keys(set).filter((name) => set[name] === '?');
+  const names = Object.keys(theorem.parameters);
+  const missing = requested.find((name) => !names.includes(name));
+  if (missing !== undefined)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      expected: `a parameter: ${names.join(', ') || 'it has none'}`,
+      received: `"${missing}"`,
+      advice: didYouMean(missing, names),
+    });
+  const unknowns = Object.fromEntries(requested.map((name) => [name, { kind: 'formula', formula: '?' } as const]));
+  return requested.length > 0 ? { ...theorem, parameters: { ...theorem.parameters, ...unknowns } } : theorem;
+}

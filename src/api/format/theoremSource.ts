@@ -1,0 +1,111 @@
+/** Inserts the results of `ask` and `prove` into the source code of a theorem file. */
+import { InstanceError } from '../../common/errors.js';
+import { pieceText } from '../../proofs/proofFile.js';
+import { claimText } from '../../simulation/describe.js';
+import type { Claim, Proof } from '../../simulation/theorem.js';
+import type { AskResult } from '../ask.js';
+import { type ProofCase, proofFromJson } from '../proofJson.js';
+
+/** A string literal that contains a ?: 'gap <= ?', or '?' alone for a parameter. */
+const OPEN = /(['"`])([^'"`\n]*\?[^'"`\n]*)\1/g;
+
+/** A claim contains a relation, and an update rule does not. */
+const isClaim = (text: string): boolean => /<=|>=|≤|≥/.test(text);
+const ASKED = /\?(?:_k|_\{k\})?/;
+
+/**
+ * Replaces a `?` in the source of a theorem by the formula that was found for it.
+ *
+ * @param path - The name of the file in error messages.
+ * @throws {@link InstanceError} if it is unclear which `?` is meant, or the file would claim more than was found.
+ */
+export function insertAnswer(path: string, text: string, answer: AskResult): string {
+  const { result, formula, formulas = {}, bound, schedules, where, symbols = {} } = answer;
+  const isBound = bound !== undefined;
+  const fail = (expected: string, received: string, advice = 'Edit the file by hand'): never => {
+    throw new InstanceError({ where: path, expected, received, advice: `${advice}: ${result}` });
+  };
+  if (where)
+    fail(
+      'an answer for all parameter values of the theorem',
+      `one for some values of ${Object.keys(where).join(' and ')}`,
+      'Restrict the theorem to these values, or edit the file by hand',
+    );
+  if (isBound && Object.keys(symbols).length > 0)
+    fail(
+      'a bound in the symbols of the theorem',
+      `one that uses ${Object.keys(symbols).join(' and ')}`,
+      'Define them under `where`, and edit the file by hand',
+    );
+  if (Object.keys(formulas).length > 1) fail('one parameter with a ?', Object.keys(formulas).join(' and '));
+  const matches = [...text.matchAll(OPEN)].filter(([, , inside]) => isClaim(inside) === isBound);
+  if (matches.length !== 1)
+    fail(`exactly one ? in a ${isBound ? 'claim' : 'parameter or update rule'}`, String(matches.length));
+  const [match] = matches;
+  const [literal, quote, inside] = match;
+  const isParameter = inside.trim().replace(ASKED, '') === '';
+  // A parameter cannot depend on k.
+  if (isParameter && schedules) fail('?_k in the update rule', 'a parameter');
+  const when = / when .*$/.exec(inside)?.[0] ?? '';
+  const filled = isBound ? `${result}${when}` : isParameter ? formula : inside.replace(ASKED, () => `(${formula})`);
+  return `${text.slice(0, match.index)}${quote}${filled}${quote}${text.slice(match.index + literal.length)}`;
+}
+
+/**
+ * Adds the field `proof` after a claim in the source of a theorem.
+ *
+ * @param path - The name of the file in error messages.
+ * @throws {@link InstanceError} unless the claim occurs exactly once.
+ */
+export function insertProof(
+  path: string,
+  text: string,
+  claim: Pick<Claim, 'left' | 'is' | 'right'>,
+  proof: readonly ProofCase[],
+): string {
+  const cases = proofFromJson(proof).map(withPieces);
+  const field = source(cases.length === 1 ? cases[0] : cases);
+  const matches = [...text.matchAll(/claim:\s*('[^'\n]*'|"[^"\n]*"),?/g)].filter(([, quoted]) => {
+    const inside = quoted.slice(1, -1).replace(/ when .*$/, '');
+    return inside === claimText(claim) || startsAlike(inside, claim);
+  });
+  if (matches.length !== 1)
+    throw new InstanceError({
+      where: path,
+      expected: 'the text of the claim once',
+      received: `${matches.length} times`,
+      advice: `Add the proof by hand: proof: ${field}`,
+    });
+  const [match] = matches;
+  const end = match.index + match[0].length;
+  const comma = match[0].endsWith(',') ? '' : ',';
+  return `${text.slice(0, end)}${comma}\n  proof: ${field},${text.slice(end)}`;
+}
+
+/** One case of a proof in the syntax of theorem files, with its subregion first: `region: { eta: '(0, 2/(L + mu)]' }`. */
+function withPieces({ region, largest, ...rest }: Proof): object {
+  const pieces = Object.entries(region ?? {}).map(([name, rule]) => [name, pieceText(rule)]);
+  return { ...(region && { region: Object.fromEntries(pieces) }), ...(largest && { largest }), ...rest };
+}
+
+/** The right side in the file may use abbreviations, so a matching left side is enough. */
+const startsAlike = (inside: string, { left, is }: Pick<Claim, 'left' | 'is'>): boolean =>
+  inside.startsWith(`${left} ${is} `);
+
+/** Widest line of a file. */
+const WIDTH = 120;
+
+/** Prints a value as TypeScript, on one line if it fits. */
+function source(value: unknown, indent = '  '): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value).replaceAll('"', "'");
+  const [open, close] = Array.isArray(value) ? ['[', ']'] : ['{ ', ' }'];
+  const entries = (inner: string): string[] =>
+    Object.entries(value).map(([name, one]) => {
+      const key = /^[A-Za-z]\w*$/.test(name) ? name : `'${name}'`;
+      return `${Array.isArray(value) ? '' : `${key}: `}${source(one, inner)}`;
+    });
+  const line = `${open}${entries('').join(', ')}${close}`;
+  if (indent.length + 'proof: ,'.length + line.length <= WIDTH && !line.includes('\n')) return line;
+  const inner = `${indent}  `;
+  return [open.trim(), ...entries(inner).map((one) => `${inner}${one},`), `${indent}${close.trim()}`].join('\n');
+}

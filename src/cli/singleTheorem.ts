@@ -1,0 +1,57 @@
+/** Helpers for the commands that work on one theorem: `worst-case`, `ask` and `prove`. */
+import type { Control } from '../api/control.js';
+import type { ExplanationOptions } from '../api/format/explain.js';
+import type { LoadedTheorem } from '../api/handbook.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
+import { presentation } from './checkReport.js';
+import { loadedTheorem, type OpenedLibrary, selectOne } from './loadTheoremFiles.js';
+import { stderr, stdout } from './streams.js';
+import { bold } from './table.js';
+import { EXIT } from './usage.js';
+
+export const EXIT_BY_OUTCOME = {
+  passed: EXIT.asExpected,
+  failed: EXIT.wrong,
+  inconclusive: EXIT.inconclusive,
+} as const;
+
+export interface SelectedTheorem extends LoadedTheorem {
+  /** The file that defines the theorem, unless it is built in or given on the command line. */
+  readonly path?: string;
+  readonly style: ExplanationOptions;
+}
+
+export function selectTheorem(opened: OpenedLibrary, argument: string): SelectedTheorem {
+  const { id } = selectOne(opened, argument);
+  const isInline = opened.files.some(({ inline }) => inline !== undefined);
+  return {
+    ...loadedTheorem(opened, id),
+    path: isInline ? undefined : opened.calls.get(id)?.split('#')[0],
+    style: { name: presentation(opened, id).name, highlight: bold },
+  };
+}
+
+/** Prints each progress message as a line on standard error, unless `quiet` or `json` is set. */
+export function progressLines({ quiet, json }: { readonly quiet?: boolean; readonly json?: boolean }): Control {
+  return quiet || json ? {} : { onProgress: ({ message }) => stderr().write(`${message}\n`) };
+}
+
+/** Prints a report, followed by the files that were written and the next commands. */
+export function printReport(report: string, notes: readonly string[] = []): void {
+  stdout().write(`${report}\n${notes.length > 0 ? `\n${notes.map((note) => `  ${note}\n`).join('')}` : ''}`);
+}
+
+/** Reports a theorem without a PEP formulation as invalid input. */
+export function requirePep<T>({ id, called }: Pick<SelectedTheorem, 'id' | 'called'>, solve: () => T): T {
+  try {
+    return solve();
+  } catch (error) {
+    if (!(error instanceof UnsupportedError)) throw error;
+    throw new InstanceError({
+      where: id,
+      expected: 'a theorem with a PEP formulation',
+      received: `one without: ${error.message.replace(/\.$/, '')}`,
+      advice: `\`boundlab check ${called}\` tests it numerically.`,
+    });
+  }
+}
