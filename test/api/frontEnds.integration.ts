@@ -1,0 +1,142 @@
+/** Asks the same questions through every front end of the built package, and compares the answers. */
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { Client } from '@modelcontextprotocol/sdk/client/index.js';
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { AskAnswer, AskRequest, AskStage } from '../../src/api/interactive/askProtocol.js';
+import type { LiveAnswer, Request } from '../../src/api/interactive/protocol.js';
+import type * as Library from '../../src/index.js';
+import type * as Notebook from '../../src/notebook.js';
+import type {} from '../../src/vitest.js';
+import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from '../cli/boundlab.js';
+
+const resolve = createRequire(import.meta.url).resolve;
+const library: typeof Library = await import(resolve('boundlab'));
+const notebook: typeof Notebook = await import(resolve('boundlab/notebook'));
+await import(resolve('boundlab/vitest'));
+
+const client = new Client({ name: 'test', version: '1' });
+await client.connect(new StdioClientTransport({ command: process.execPath, args: [MAIN, 'mcp'] }));
+afterAll(() => client.close());
+
+async function mcp(name: string, input: Record<string, unknown>): Promise<Record<string, unknown>> {
+  const { structuredContent, content } = await client.callTool({ name, arguments: input });
+  if (!structuredContent) throw new Error(JSON.stringify(content));
+  return structuredContent as Record<string, unknown>;
+}
+
+/** Runs the script of the page's worker, and returns a function that sends it one message. */
+function startWorker(): <Reply>(data: Request | AskRequest) => Reply {
+  const replies: unknown[] = [];
+  const scope = {
+    performance,
+    postMessage: (reply: unknown) => replies.push(structuredClone(reply)),
+    onmessage: (_: { data: unknown }): void => {},
+  };
+  const script = readFileSync(new URL('../../dist/report/worker.js', import.meta.url), 'utf8');
+  new Function('globalThis', script)(scope);
+  return <Reply>(data: Request | AskRequest) => {
+    scope.onmessage({ data });
+    return replies.pop() as Reply;
+  };
+}
+const worker = startWorker();
+
+const METHOD = 'x+ = x - ∇f(x)/L';
+/** Drori and Teboulle (2014). */
+const TIGHT = 'L*D^2/(4*k + 2)';
+/** Holds for k <= 2, and fails at k = 3, where the worst case is 1/14. */
+const FALSE = 'L*D^2/(k + 1)^2';
+const HANDBOOK = 'gd/convex-last-iterate-exact';
+
+/** One theorem in the form that each front end takes. */
+function gradientDescent(bound: string) {
+  const spec = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: METHOD, claim: `gap <= ${bound}` } as const;
+  const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;
+  const text = `f convex, L-smooth\n${METHOD}\nf(x) - f* <= ${bound}`;
+  return {
+    theorem: library.theorem(spec),
+    source,
+    page: (stage: AskStage) => worker<AskAnswer>({ kind: 'ask', number: 1, text, stage }),
+    async cli(command: string, ...flags: string[]) {
+      const folder = emptyFolder();
+      const ended = await boundlab([command, writeText(folder, 'theorem.ts', source), ...flags, '--json'], folder);
+      return { status: ended.status, json: jsonLines<object>(ended)[0] };
+    },
+  };
+}
+
+describe('check', () => {
+  it('passes a true bound everywhere', async () => {
+    const fromMcp = mcp('check', { theorem: HANDBOOK });
+    const { verdict, stages } = library.check(HANDBOOK);
+    expect(verdict).toBe('holds');
+    const cli = await boundlab(['check', HANDBOOK, '--json', '--workers', '1']);
+    expect([cli.status, jsonLines(cli)]).toMatchObject([0, [{ verdict, stages }]]);
+    await expect(HANDBOOK).toHold();
+    const { reading } = worker<LiveAnswer>({ number: 1, theorem: HANDBOOK, seed: 1, runs: 1, claim: 0, turns: {} });
+    expect(reading.worst).toBeDefined();
+    expect(reading.broken).toBeUndefined();
+    expect(await fromMcp).toMatchObject({ verdict, stages, explanation: expect.stringMatching(/^PROVED /) });
+  });
+
+  it('refutes a false bound everywhere, at the same iteration', async () => {
+    const { theorem, source, cli } = gradientDescent(FALSE);
+    const fromMcp = mcp('check', { theorem: source });
+    const { verdict, counterexample } = library.check(theorem, { file: './theorem.ts' });
+    expect(verdict).toBe('violated');
+    const expected = { verdict, counterexample: { at: counterexample!.at, instance: counterexample!.instance } };
+    expect(await cli('check', '--workers', '1')).toMatchObject({ status: 1, json: expected });
+    await expect(theorem).toBeViolated();
+    expect(await fromMcp).toMatchObject({ ...expected, explanation: expect.stringMatching(/^VIOLATED /) });
+  });
+});
+
+describe.each([
+  { bound: TIGHT, verdict: 'holds', exit: 0, says: 'sharp', proof: 'proved', proveExit: 0 },
+  { bound: FALSE, verdict: 'violated', exit: 1, says: 'false', proof: 'not found', proveExit: 3 },
+])('gap <= $bound', ({ bound, verdict, exit, says, proof, proveExit }) => {
+  const { theorem, source, cli, page } = gradientDescent(bound);
+
+  it('has the same worst case everywhere', async () => {
+    const fromMcp = mcp('worst_case', { theorem: source, steps: 3 });
+    const result = library.worstCase(theorem, { steps: 3 });
+    expect(result).toMatchObject({ verdict, value: expect.closeTo(1 / 14, 8), exactness: 'exact' });
+    const expected = { verdict, value: result.value, bound: result.bound, exactness: 'exact' };
+    expect(await cli('worst-case', '--steps', '3')).toMatchObject({ status: exit, json: expected });
+    // The notebook helpers compute nothing: they display the results of the library.
+    expect(notebook.tableHtml([expected])).toMatch(new RegExp(`>${verdict}</td><td[^>]*>0.07143<`));
+    expect(await fromMcp).toMatchObject(expected);
+  });
+
+  it('gets the same formula, evidence and comparison from ask everywhere', async () => {
+    const fromMcp = mcp('ask', { theorem: source });
+    const [{ result, status, region, published, outcome }] = library.ask(theorem);
+    expect({ result, status, published }).toMatchObject({
+      result: `gap <= ${TIGHT}`,
+      status: 'proved',
+      published: { verdict, tight: bound === TIGHT },
+    });
+    const failsAt = published!.counterexample?.k;
+    expect(failsAt).toBe(bound === FALSE ? 3 : undefined);
+    const comparison = { verdict, slack: published!.slack, ...(failsAt && { counterexample: { k: failsAt } }) };
+    const expected = { result, status, region, outcome, published: comparison };
+    expect(await cli('ask')).toMatchObject({ status: exit, json: expected });
+    const { found } = page('answer');
+    expect(found).toMatchObject({ says, status: 'certified', claim: `f(x) - f* <= ${TIGHT}` });
+    expect(found!.failsAt).toBe(failsAt);
+    expect(found!.worst.find(({ k }) => k === 3)!.value).toBeCloseTo(1 / 14, 7);
+    expect(page('proof').region).toEqual(region);
+    expect(await fromMcp).toMatchObject({ answers: [expected] });
+  });
+
+  it('gets the same result from prove everywhere', async () => {
+    const fromMcp = mcp('prove', { theorem: source });
+    const { status, region, lyapunovFunctions, why } = library.prove(theorem);
+    expect(status).toBe(proof);
+    const expected = status === 'proved' ? { status, region, lyapunovFunctions } : { status, why };
+    expect(await cli('prove')).toMatchObject({ status: proveExit, json: expected });
+    expect(await fromMcp).toMatchObject(expected);
+  });
+});
