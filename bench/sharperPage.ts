@@ -40,11 +40,11 @@ const linked = (id: string): string => `[${id}](../theorems/${id}.ts)`;
 function entry({
   id,
   published,
-  found,
-  letters = {},
+  result,
+  symbols = {},
   where,
-  asked,
-  relaxed,
+  sampledRanges,
+  relaxationReason,
   checked,
   region,
   unproved,
@@ -56,10 +56,10 @@ function entry({
       : `no: at k = ${checked.k} the upper bound was verified exactly, but no run attains it`;
   return [
     `### ${linked(id)}\n`,
-    `- In the file: \`${published!.bound}\`, up to ${shortNumber(published!.slack, 3)} times the worst case on the sampled range: ${rangeText(asked!)}`,
-    `- Found: \`${found}\`${where ? ` **for ${rangeText(where)} only**` : ''}`,
-    ...Object.entries(letters).map(([name, says]) => `  - ${name}: ${says}`),
-    ...(relaxed && !checked?.attained ? [`  - The true worst case may be smaller: ${relaxed}`] : []),
+    `- In the file: \`${published!.bound}\`, up to ${shortNumber(published!.slack, 3)} times the worst case on the sampled range: ${rangeText(sampledRanges!)}`,
+    `- Found: \`${result}\`${where ? ` **for ${rangeText(where)} only**` : ''}`,
+    ...Object.entries(symbols).map(([name, says]) => `  - ${name}: ${says}`),
+    ...(relaxationReason && !checked?.attained ? [`  - The true worst case may be smaller: ${relaxationReason}`] : []),
     `- Certified: ${certified}`,
     `- Proved: ${region ? `for ${region.join(', ')}` : `no: ${unproved}`}`,
     `- ${LOOKED_UP[id] ?? 'The literature was not searched.'}`,
@@ -70,7 +70,7 @@ function entry({
 export function sharperPage(all: readonly AskedTheorem[]): string {
   const loose = all.filter(({ published }) => published && published.slack > BETTER);
   // What is exact for a single worker, or a single local step, is no news about the method.
-  const found = loose.filter(({ found, simpler }) => found !== undefined && !simpler);
+  const found = loose.filter(({ result, simpler }) => result !== undefined && !simpler);
   const numbers = loose
     .filter((one) => !found.includes(one))
     .map(({ id, published }) => [linked(id), shortNumber(published!.slack, 3)]);
@@ -79,7 +79,7 @@ export function sharperPage(all: readonly AskedTheorem[]): string {
     '# Published bounds that can be improved',
     `\`npm run bench -- sharper\` generates this page. It tests whether the first bound of each handbook theorem can be improved, as \`boundlab ask ID\` does:
 ${all.length} theorems have a performance estimation problem, and ${slow} of these timed out. "Published" means the claim in the theorem's file, which cites its sources; some
-constants were derived for the handbook. [The tutorial](tutorials/infer-a-bound.md#read-the-evidence) defines _certified_ and _proved_. A formula that is not proved is supported only at the sample points.
+constants were derived for the handbook. [The tutorial](tutorials/infer-a-bound.md#read-the-evidence) explains certificates and proofs. A formula that is not proved is supported only at the sample points.
 No result on this page is claimed to be new.`,
     '## With a formula',
     ...found.filter(({ where }) => !where).map(entry),

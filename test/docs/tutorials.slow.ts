@@ -31,6 +31,6 @@ describe('the tutorials and how-to guides', () => {
     const path = writeText(folder, name, text);
     const { stdout } = await boundlab(['ask', path, '--quiet', '--no-proof'], folder);
     const answers = exampleFiles('text').find((block) => block.name === name)!.text;
-    expect(stdout.split('\n')).toEqual(expect.arrayContaining(answers.trim().split('\n')));
+    expect(stdout.split(/\n */)).toEqual(expect.arrayContaining(answers.trim().split('\n')));
   });
 });

@@ -4,6 +4,12 @@ import { library } from '../../support/library.js';
 import { boundlab, jsonLines, start } from '../boundlab.js';
 
 describe('boundlab list', () => {
+  it('prints expectations as E[...], and expands abbreviations', async () => {
+    const { stdout } = await boundlab(['list', 'sgd/strongly-convex-*']);
+    expect(stdout).toContain('E[distSquared] <= G^2/(mu^2*k) when k >= 1');
+    expect(stdout).toContain('E[distSquared] <= (((1 - eta*mu)^(2*k))*D^2)');
+  });
+
   it('gives every theorem with what a program wants to know of it', async () => {
     const ended = await boundlab(['list', '--json']);
     expect(ended.status).toBe(0);
@@ -44,7 +50,7 @@ describe('boundlab list', () => {
   it('prints the claim below the title, and marks a published one that is false', async () => {
     const { stdout } = await boundlab(['list', 'gd/pl-linear', 'momentum/heavy-ball-counterexample']);
     expect(stdout).toContain(
-      'gd/pl-linear  Gradient descent under PL\n    gap <= (1 - mu*eta*(2 - L*eta))^k * Delta\n',
+      'gd/pl-linear  Gradient descent under PL\n    gap <= (1 - mu*eta*(2 - L*eta))^k * Delta when h != 1 or mu < L\n',
     );
     expect(stdout).toContain('The heavy ball beyond quadratics\n    false: dist <= ');
   });
@@ -57,7 +63,7 @@ describe('boundlab list', () => {
   it('shows the three nearest theorems where nothing is found, and no word about ids', async () => {
     const { status, stdout, stderr } = await boundlab(['list', 'xyzzy']);
     expect(status).toBe(0);
-    expect(stderr).toBe('No theorem speaks of "xyzzy". The nearest are:\n');
+    expect(stderr).toBe('No theorem matches "xyzzy". The closest are:\n');
     expect(stdout.match(/^\S+\/\S+ {2}/gm)?.length).toBe(3);
     expect((await boundlab(['list', 'xyzzy', '--json'])).stdout).toBe('');
   });
@@ -73,8 +79,8 @@ describe('boundlab list', () => {
 describe('boundlab builtins', () => {
   it('has schedules, and what formulas may call', async () => {
     const ended = await boundlab(['builtins', '--json']);
-    const words = jsonLines<{ kind: string; word: string }>(ended);
-    const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ word }) => word);
+    const words = jsonLines<{ kind: string; name: string }>(ended);
+    const ofKind = (kind: string) => words.filter((one) => one.kind === kind).map(({ name }) => name);
     expect(ofKind('schedules').sort()).toEqual(Object.keys(schedules).sort());
     expect(ofKind('functions')).toEqual(expect.arrayContaining(['sqrt', 'log', 'max']));
   });
@@ -82,6 +88,6 @@ describe('boundlab builtins', () => {
   it('sends those who ask for a subject to the theorems', async () => {
     const { status, stderr } = await boundlab(['builtins', 'double descent']);
     expect(status).toBe(2);
-    expect(stderr).toContain('Theorems speak of it: boundlab list "double descent".');
+    expect(stderr).toContain('Some theorems mention it: boundlab list "double descent".');
   });
 });

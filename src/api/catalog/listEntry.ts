@@ -1,0 +1,85 @@
+/** Summarizes a theorem for `list`. */
+
+import { analysable } from '../../pep/evidence.js';
+import { claimStatement, claimText, isErratum } from '../../simulation/describe.js';
+import { subject } from '../../simulation/experiment.js';
+import type { Library } from '../../simulation/registry.js';
+import { type Claim, STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
+import { targets } from '../../testing/search.js';
+import { nameOfMethod } from './findables.js';
+
+/** A theorem in the list. */
+export interface ListEntry {
+  readonly id: string;
+  readonly title: string;
+  /** One sentence with the hypothesis and the result. */
+  readonly summary?: string;
+  /** The method by its name, if it has one. */
+  readonly method?: string;
+  /** Formulas for the parameters of the method. */
+  readonly methodParameters: Readonly<Record<string, string>>;
+  readonly claims: readonly ListedClaim[];
+  readonly assumptions: readonly string[];
+  readonly quantifiers: readonly string[];
+  readonly expected: 'holds' | 'violated';
+  /** The stages of `check` that apply. */
+  readonly stages: readonly Stage[];
+}
+
+interface ListedClaim {
+  readonly text: string;
+  /** The claim with its condition, and with `E[...]` or another quantifier. */
+  readonly statement: string;
+  /** A published claim that is false is there to be violated. */
+  readonly expected: 'holds' | 'violated';
+  /** Whether the theorem contains a proof for every k. */
+  readonly proved: boolean;
+}
+
+export function listEntry(id: string, library: Library): ListEntry {
+  const theorem = library.theorems[id];
+  const { title, summary, assumptions, claims } = theorem;
+  return {
+    ...{ id, title, summary, method: nameOfMethod(theorem), methodParameters: theorem.with },
+    claims: claims.map((claim) => ({
+      text: claimText(claim),
+      statement: selfContainedStatement(claim, theorem),
+      expected: claim.expected,
+      proved: claim.proof !== undefined,
+    })),
+    assumptions,
+    quantifiers: [...new Set(claims.map(({ quantifier }) => quantifier.kind))],
+    expected: isErratum(theorem) ? 'violated' : 'holds',
+    stages: stagesOf(id, theorem, library),
+  };
+}
+
+/** Uses the author's notation unless it contains abbreviations, which a list does not define. */
+function selfContainedStatement(claim: Claim, { letters, measures }: Theorem): string {
+  const names = (text: string): string[] => text.match(/\p{L}[\p{L}\d_]*/gu) ?? [];
+  const expanded = { ...claim, original: undefined };
+  const known = names(claimStatement(expanded));
+  const original = claimStatement(claim);
+  if (!names(original).some((name) => Object.hasOwn(letters, name) && !known.includes(name))) return original;
+  const isRandom = measures.some(({ symbol }) => claim.right.includes(symbol));
+  if (claim.quantifier.kind !== 'in-expectation' || isRandom || !measures.some(({ symbol }) => symbol === claim.left))
+    return claimStatement(expanded);
+  return claimStatement({ ...expanded, left: `E[${claim.left}]`, quantifier: { kind: 'every-run' } });
+}
+
+/** The stages that are meant to apply; a check says whether they did. */
+function stagesOf(id: string, theorem: Theorem, library: Library): Stage[] {
+  const { claims, mutants, ablations } = theorem;
+  const exact = analysable(subject(id, theorem, library));
+  const applies: Partial<Record<Stage, boolean>> = {
+    validation: true,
+    units: true,
+    randomTests: true,
+    search: targets(claims).length > 0,
+    mutation: mutants.length + ablations.length > 0,
+    worstCase: exact.includes(true),
+    certificate: claims.some(({ expected }, claim) => exact[claim] && expected === 'holds'),
+    proof: claims.every(({ expected, proof }) => proof || expected === 'violated'),
+  };
+  return STAGES.filter((stage) => applies[stage]);
+}
