@@ -9,8 +9,8 @@ const OUTPUT = new URL('.vitepress/generated/', import.meta.url);
 /** A line of `boundlab builtins --json`. */
 interface Builtin {
   readonly kind: string;
-  readonly word: string;
-  readonly means: string;
+  readonly name: string;
+  readonly description: string;
   readonly unit?: string;
 }
 
@@ -26,9 +26,9 @@ function helpSections(command: readonly string[]): string[] {
   ];
 }
 
-function builtinRow({ word, means, unit }: Builtin): string {
-  const description = `${means}${unit ? ` [${unit}]` : ''}`.replace(/[\\`*_|<>[\]$]/g, '\\$&');
-  return `| \`${word.replaceAll('|', '\\|')}\` | ${description} |`;
+function builtinRow({ name, description, unit }: Builtin): string {
+  const cell = `${description}${unit ? ` [${unit}]` : ''}`.replace(/[\\`*_|<>[\]$]/g, '\\$&');
+  return `| \`${name.replaceAll('|', '\\|')}\` | ${cell} |`;
 }
 
 function builtinSections(): string[] {
