@@ -32,7 +32,7 @@ export const COMMANDS: readonly CommandText[] = [
     usage: 'show <theorem>',
     description: "Print a theorem's statement, assumptions and sources",
     examples: ['show gd/pl-linear', 'show ./my-bound.ts'],
-    options: ['assume', 'range', 'claim', 'json'],
+    options: ['assume', 'range', 'claim', 'listScenarios', 'json'],
     load: async () => (await import('./commands/show.js')).show,
   },
   {
@@ -156,6 +156,8 @@ export const COMMANDS: readonly CommandText[] = [
       'prove gd/convex-last-iterate-exact --latex',
       'prove gd/convex-last-iterate-exact --out proof.json',
       'prove gd/convex-last-iterate-exact --lean proof.lean',
+      'prove gd/strongly-convex-distance --best-rate --set L=4 mu=1 eta=0.25',
+      'prove momentum/triple-momentum --best-rate',
     ],
     options: [
       'assume',
@@ -167,19 +169,14 @@ export const COMMANDS: readonly CommandText[] = [
       'proofFile',
       'lean',
       'subdivide',
+      'bestRate',
+      'set',
       'workers',
       'shard',
       'json',
       'quiet',
     ],
     load: async () => (await import('./commands/prove.js')).prove,
-  },
-  {
-    usage: 'rate <theorem> [files...]',
-    description: 'Compute the best linear rate that a Lyapunov function proves at given parameter values',
-    examples: ['rate gd/strongly-convex-distance --set L=4 mu=1 eta=0.25', 'rate momentum/triple-momentum'],
-    options: ['set', 'json'],
-    load: async () => (await import('./commands/rate.js')).rate,
   },
   {
     usage: 'ask <theorem> [files...]',
@@ -263,7 +260,7 @@ export const COMMANDS: readonly CommandText[] = [
     details: ['If the theorem is not in the handbook, also give its .ts file.'],
     examples: ['verify proof.json'],
     options: ['json'],
-    load: async () => (await import('./commands/verify.js')).verifyCertificate,
+    load: async () => (await import('./commands/verify.js')).verify,
   },
   {
     usage: 'builtins [name...]',

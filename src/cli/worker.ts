@@ -1,9 +1,8 @@
-import { engines } from '../api/engines.js';
-import { type CheckOptions, check as checkIn } from '../testing/check.js';
-import { type Exploration, type ExploreOptions, explore } from '../testing/explore.js';
+import { type CheckOptions, check as checkTheorem } from '../api/check.js';
+import type { ProveResult, SubregionResult } from '../api/prove.js';
+import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { Verdict } from '../testing/verdict.js';
-import { calledOf, join, type OpenedLibrary, theoremOf } from './loadTheoremFiles.js';
-import type { CellsAsked, CoveringRecord, ProvingRecord } from './proving.js';
+import { join, loadedTheorem, type OpenedLibrary } from './loadTheoremFiles.js';
 import { faultOf, type WorkerFault } from './serializeError.js';
 import type { UserFile } from './userFile.js';
 
@@ -24,49 +23,34 @@ function openedOnce(files: readonly UserFile[]): Promise<OpenedLibrary> {
   return latest.opened;
 }
 
-/** @param task  `known` theorems of files are searched as briefly as those of the handbook */
-export function check({
-  id,
-  files,
-  options: { known = false, ...options },
-}: WorkerTask<CheckOptions & { readonly known?: boolean }>): Promise<TaskOutcome<Verdict>> {
-  return attempted(async () => {
-    const opened = await openedOnce(files);
-    const { library } = opened;
-    const called = calledOf(opened, id);
-    return checkIn(id, theoremOf(opened, id), library, {
-      ...options,
-      isNew: opened.calls.has(id) && !known,
-      called,
-      ...engines,
-      now: () => performance.now(),
-    });
-  });
+export function check({ id, files, options }: WorkerTask<CheckOptions>): Promise<TaskOutcome<Verdict>> {
+  const { seed, level, quick, runs, alpha, before } = options;
+  const now = (): number => performance.now();
+  return attempted(async () =>
+    checkTheorem(loadedTheorem(await openedOnce(files), id), { seed, level, quick, runs, alpha, before, now }),
+  );
 }
 
-export function search({ id, files, options }: WorkerTask<ExploreOptions>): Promise<TaskOutcome<Exploration>> {
-  return attempted(async () => {
-    const opened = await openedOnce(files);
-    return explore(id, theoremOf(opened, id), opened.library, { ...options, called: calledOf(opened, id) });
-  });
+export function search({ id, files, options }: WorkerTask<SearchOptions>): Promise<TaskOutcome<SearchRound>> {
+  return attempted(async () => searchRound(loadedTheorem(await openedOnce(files), id), options));
 }
 
 export interface ProveOptions {
   readonly claim: number;
-  /** Of the claim's region, where it is covered by cells. */
-  readonly part?: CellsAsked;
+  /** One part of the subdivided parameter region. */
+  readonly part?: { readonly subdivide: number; readonly part: number };
 }
 
 export function prove({
   id,
   files,
   options,
-}: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProvingRecord | CoveringRecord>> {
+}: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProveResult | SubregionResult>> {
   return attempted(async () => {
-    const [opened, { coveringOf, provingOf }] = await Promise.all([openedOnce(files), import('./proving.js')]);
-    const theorem = theoremOf(opened, id);
-    const { claim, part } = options;
-    return part ? coveringOf(id, theorem, claim, part) : provingOf(id, theorem, claim);
+    const [opened, api] = await Promise.all([openedOnce(files), import('../api/prove.js')]);
+    const loaded = loadedTheorem(opened, id);
+    const { claim: claimIndex, part } = options;
+    return part ? api.proveSubregion(loaded, { claimIndex, ...part }) : api.prove(loaded, { claimIndex });
   });
 }
 

@@ -4,6 +4,7 @@ import { statedAssumption } from '../problems/statedAssumption.js';
 import { claimLatex, meaningsOf } from './claimLatex.js';
 import { claimText, isErratum, mutantText, parameterText, spoken } from './describe.js';
 import { type Composed, composed } from './experiment.js';
+import { hypothesesOf } from './hypotheses.js';
 import { type Citation, citation } from './reference.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
 import { type Claim, changed, type Quantifier, type Relation, type TestCase, type Theorem } from './theorem.js';
@@ -18,7 +19,7 @@ export interface Statement {
   readonly expected: 'holds' | 'violated';
   readonly claims: readonly ClaimStatement[];
   /** What is said of the exact worst case itself. */
-  readonly extremes: readonly { readonly text: string; readonly summary?: string; readonly best?: string }[];
+  readonly worstCaseClaims: readonly { readonly text: string; readonly summary?: string; readonly best?: string }[];
   readonly assumptions: readonly {
     readonly text: string;
     readonly property: string;
@@ -27,13 +28,20 @@ export interface Statement {
   }[];
   /** What it is about, where it says so itself: a function with the ranges of its letters, or data. */
   readonly given: readonly string[];
+  /** The hypotheses on the parameters, and on the horizon T if there is one. */
   readonly parameters: readonly string[];
+  /** The ranges that tests draw from, where they are narrower than the hypotheses. */
+  readonly testRanges: readonly string[];
   /** Conditions on parameters. */
   readonly where: readonly string[];
-  /** Fewest and most steps that are taken. */
+  /** The smallest and the largest horizon that tests draw. */
   readonly horizon: readonly [number, number];
   /** Missing for an experiment of its own. */
-  readonly method?: { readonly title: string; readonly latex: string; readonly with: Readonly<Record<string, string>> };
+  readonly method?: {
+    readonly title: string;
+    readonly latex: string;
+    readonly methodParameters: Readonly<Record<string, string>>;
+  };
   readonly measures: readonly {
     readonly symbol: string;
     readonly title: string;
@@ -41,19 +49,19 @@ export interface Statement {
     readonly dimension: string;
   }[];
   /** What the theorem says of its own letters. */
-  readonly symbols: readonly { readonly symbol: string; readonly words: string }[];
+  readonly symbols: readonly { readonly symbol: string; readonly description: string }[];
   /** Those that satisfy what is assumed. */
   readonly scenarios: readonly { readonly axis: string; readonly names: readonly string[] }[];
-  readonly tight: readonly PlaceStatement[];
+  readonly tightCases: readonly PlaceStatement[];
   readonly mutants: readonly {
     readonly claim: number;
     readonly text: string;
-    readonly why: string;
+    readonly reason: string;
     readonly on: readonly PlaceStatement[];
   }[];
   readonly ablations: readonly {
-    readonly drops: string;
-    readonly why: string;
+    readonly removedAssumption: string;
+    readonly reason: string;
     readonly on: readonly PlaceStatement[];
   }[];
 }
@@ -80,8 +88,7 @@ interface PlaceStatement {
 }
 
 export function statementOf(id: string, theorem: Theorem, library: Library): Statement {
-  const { title, summary, notes, sources, method, parameters, where, horizon, measures, tight, mutants, ablations } =
-    theorem;
+  const { title, summary, notes, sources, method, where, horizon, measures, tight, mutants, ablations } = theorem;
   const letters = meaningsOf(theorem);
   const told = method ? { method, with: theorem.with } : theorem.iterated;
   const place = `theorem ${id}`;
@@ -93,7 +100,7 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     sources: sources.map((source) => citation(source, library.works)),
     expected: isErratum(theorem) ? 'violated' : 'holds',
     claims: theorem.claims.map((claim) => claimOf(claim, letters)),
-    extremes: theorem.extremes.map(({ text, summary, unproved, best }) => ({ text, summary, unproved, best })),
+    worstCaseClaims: theorem.extremes.map(({ text, summary, unproved, best }) => ({ text, summary, unproved, best })),
     assumptions: requirementsOf(library, theorem, place).map(({ requirement, assumption }, i) => {
       const { definition, text, latex } = statedAssumption(assumption, requirement);
       const isSaid = text === undefined || isCondition(requirement.property);
@@ -105,30 +112,51 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
       };
     }),
     given: theorem.given,
-    parameters: Object.entries(parameters).map(([name, rule]) => parameterText(name, rule)),
+    parameters: [
+      ...Object.entries(hypothesesOf(theorem)).map(([name, rule]) => parameterText(name, rule)),
+      ...(theorem.horizonHypothesis ? [horizonText(theorem.horizonHypothesis)] : []),
+    ],
+    testRanges: testRangeTexts(theorem),
     where: where.map(spoken),
     horizon,
-    method: told && { title: told.method.title, latex: told.method.latex, with: told.with },
+    method: told && { title: told.method.title, latex: told.method.latex, methodParameters: told.with },
     measures: measures.map(({ symbol, title, latex, dimension }) => ({ symbol, title, latex, dimension })),
     symbols: Object.entries(theorem.letters).flatMap(([symbol, { words }]) =>
-      words === symbol || symbol.startsWith('‹') ? [] : [{ symbol, words }],
+      words === symbol || symbol.startsWith('‹') ? [] : [{ symbol, description: words }],
     ),
     scenarios: candidates(library, theorem, place).map(({ axis, scenarios }) => ({
       axis,
       names: scenarios.map(([name]) => name),
     })),
-    tight: tight.map((case_) => caseOf(library, case_)),
+    tightCases: tight.map((case_) => caseOf(library, case_)),
     mutants: mutants.map((mutant) => {
       const [claim] = changed(theorem, mutant).claims;
       return {
         claim: mutant.claim ?? 0,
         text: mutantText(mutant, claim),
-        why: mutant.why,
+        reason: mutant.why,
         on: casesOf(library, mutant.on),
       };
     }),
-    ablations: ablations.map(({ drops, why, on }) => ({ drops, why, on: casesOf(library, on) })),
+    ablations: ablations.map(({ drops, why, on }) => ({
+      removedAssumption: drops,
+      reason: why,
+      on: casesOf(library, on),
+    })),
   };
+}
+
+function horizonText([low, high]: readonly [number, number]): string {
+  if (low === high) return `T = ${low}`;
+  return Number.isFinite(high) ? `T in ${low}..${high}` : `T >= ${low}`;
+}
+
+function testRangeTexts({ testRanges = {}, steps, horizon, horizonHypothesis }: Theorem): string[] {
+  const { T: _, ...ranges } = testRanges;
+  return [
+    ...Object.entries(ranges).map(([name, { range }]) => `${name} in ${range}`),
+    ...(steps && String(horizon) !== String(horizonHypothesis) ? [horizonText(horizon)] : []),
+  ];
 }
 
 function claimOf(claim: Claim, letters: Meanings): ClaimStatement {

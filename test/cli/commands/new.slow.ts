@@ -12,7 +12,7 @@ describe('boundlab new', () => {
     const folder = emptyFolder();
     expect(await boundlab(['new', 'theorem', 'mine/my-bound'], folder)).toMatchObject({
       status: 0,
-      stdout: './mine/my-bound.ts is written. Next: boundlab check ./mine/my-bound.ts\n',
+      stdout: 'Wrote ./mine/my-bound.ts. Next: boundlab check ./mine/my-bound.ts\n',
     });
     const { status, stdout } = await boundlab(['check', './mine/my-bound.ts'], folder);
     expect(status).toBe(0);
@@ -25,7 +25,7 @@ describe('boundlab new', () => {
     const { status, stdout } = await boundlab(['check', 'own/valley.ts'], folder);
     expect(status).toBe(0);
     expect(stdout).toMatch(/^scenario steep-valley: .*\n {2}✓ strongly-convex\n {2}✓ smooth\n/);
-    expect(stdout).toMatch(/\d+ theorems are tried on it: .*gd\/pl-linear/s);
+    expect(stdout).toMatch(/\d+ theorems are tested on it: .*gd\/pl-linear/s);
   });
 
   it.each(['method', 'assumption'])('writes a %s with a theorem that checks green as it is', async (kind) => {

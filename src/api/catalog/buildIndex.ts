@@ -1,0 +1,26 @@
+/** Builds the index of the handbook at build time. */
+
+import { surveys } from '../../../theorems/surveys.js';
+import { citation } from '../../simulation/reference.js';
+import { library } from '../handbook.js';
+import type { HandbookIndex } from '../list.js';
+import { findables } from './findables.js';
+import { indexed } from './indexed.js';
+import { listEntry } from './listEntry.js';
+
+/**
+ * Builds the index that `list` reads, so that it need not parse any theorem.
+ *
+ * @throws DefinitionError if a theorem of the handbook is invalid.
+ */
+export function buildIndex(): HandbookIndex {
+  const ids = Object.keys(library.theorems);
+  const findable = findables(library);
+  return {
+    theorems: ids.map((id) => listEntry(id, library)),
+    terms: ids.map((id) => indexed(findable(id))),
+    surveys: Object.fromEntries(
+      Object.entries(surveys).map(([key, order]) => [key, { ...order, cited: citation(key, library.works).text }]),
+    ),
+  };
+}

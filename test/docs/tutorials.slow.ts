@@ -1,0 +1,36 @@
+/** Checks the theorem files that the tutorials and how-to guides show. */
+import { describe, expect, it } from 'vitest';
+import type { Verdict } from '../../src/testing/verdict.js';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.js';
+import { exampleFiles } from './pages.js';
+
+const all = exampleFiles('ts');
+const isQuestion = ({ text }: { text: string }): boolean => text.includes("<= ?'");
+const blocks = all.filter((block) => !isQuestion(block));
+
+describe('the tutorials and how-to guides', () => {
+  it('show only theorems that hold, with every mutant killed', async () => {
+    const folder = emptyFolder();
+    const paths = blocks.map(({ name, text }) => writeText(folder, name, text));
+    expect(paths.length).toBeGreaterThan(8);
+    const ended = await boundlab(['check', ...paths, '--quick', '--json', '--quiet'], folder);
+    const verdicts = jsonLines<Verdict>(ended).filter(({ schema }) => schema === 'boundlab/verdict@2');
+    expect(verdicts.map(({ id }) => id).sort()).toEqual(blocks.map(({ name }) => name.replace('.ts', '')).sort());
+    for (const { id, verdict, stages, stageReasons } of verdicts)
+      expect({
+        id,
+        verdict,
+        failed: Object.keys(stages).filter((stage) => /violated|inconclusive/.test(stages[stage as 'worstCase'])),
+        why: stageReasons,
+      }).toMatchObject({ verdict: 'holds', failed: [] });
+    expect(ended).toMatchObject({ status: 0, stderr: '' });
+  }, 400_000);
+
+  it.each(all.filter(isQuestion))('show the answer to $name', async ({ name, text }) => {
+    const folder = emptyFolder();
+    const path = writeText(folder, name, text);
+    const { stdout } = await boundlab(['ask', path, '--quiet', '--no-proof'], folder);
+    const answers = exampleFiles('text').find((block) => block.name === name)!.text;
+    expect(stdout.split(/\n */)).toEqual(expect.arrayContaining(answers.trim().split('\n')));
+  });
+});
