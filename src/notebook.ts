@@ -97,9 +97,8 @@ function kernelDisplay(where: string): Display {
   if (kernel) return kernel.require('tslab').display;
   throw new BoundlabError({
     where: `boundlab/notebook, ${where}`,
-    expected: 'a Jupyter notebook with the TypeScript kernel tslab',
-    received: 'another program',
-    advice: 'Figures are plain data for plotly; "boundlab run ID --plot FILE" draws them without a notebook.',
+    problem: 'this works only in a Jupyter notebook with the TypeScript kernel tslab',
+    advice: 'Outside a notebook, use `boundlab run ID --plot FILE`, or pass the figure to Plotly.',
   });
 }
 

@@ -40,7 +40,9 @@ describe('show', () => {
   });
 
   it('says so outside of a notebook', async () => {
-    await expect(show(figure)).rejects.toThrow(/^boundlab\/notebook, show: expected a Jupyter notebook .* tslab/);
+    await expect(show(figure)).rejects.toThrow(
+      /^boundlab\/notebook, show: this works only in a Jupyter notebook .* tslab/,
+    );
   });
 });
 

@@ -30,6 +30,7 @@ export interface Builtin {
   readonly kind: (typeof BUILTIN_KINDS)[number];
   /** The name as it is written in a theorem. */
   readonly name: string;
+  /** One line of prose. An assumption's inequalities and a method's update rule follow on further lines. */
   readonly description: string;
   /** The unit in terms of F (function value) and X (distance), if there is one. */
   readonly unit?: string;
@@ -65,22 +66,23 @@ export const scenarioCoverage = (): Coverage[] => coverage(library);
 
 function allBuiltins(): Builtin[] {
   const assumptions = Object.entries(library.assumptions).map(
-    ([property, { constants = [], definition }]): Builtin => ({
+    ([property, { constants = [], definition, holds = [] }]): Builtin => ({
       kind: 'assumptions',
       name: constants.length > 0 ? `${property}(${constants.map(({ symbol }) => symbol).join(', ')})` : property,
-      description: definition,
+      description: [definition, ...holds.map(({ text }) => text)].join('\n'),
     }),
   );
   const exported = Object.entries({ ...scenarioExports, ...measures, ...methods }).flatMap(
     ([name, value]): Builtin[] => {
       const { axis, satisfies, title } = value as unknown as Scenario;
       const { symbol, dimension } = value as unknown as Measure;
-      const { parameters, init } = value as unknown as Method;
+      const { parameters, init, rule } = value as unknown as Method;
       if (axis && satisfies) return [{ kind: 'scenarios', name, description: `${title}: ${satisfies.join(', ')}` }];
       if (symbol && dimension) return [{ kind: 'measures', name: symbol, description: title, unit: dimension }];
       if (!init || !parameters) return [];
       const takes = Object.entries(parameters).map(([parameter, [, symbol]]) => `${parameter} = ${symbol}`);
-      return [{ kind: 'methods', name, description: takes.length > 0 ? `${title}: ${takes.join(', ')}` : title }];
+      const heading = takes.length > 0 ? `${title}: ${takes.join(', ')}` : title;
+      return [{ kind: 'methods', name, description: rule ? `${heading}\n${rule}` : heading }];
     },
   );
   const symbols = Object.entries(letters).map(([name, text]): Builtin => {

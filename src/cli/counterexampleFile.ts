@@ -73,7 +73,7 @@ export function saveCounterexample(
     writeWhole(path, `${JSON.stringify(content, null, 2)}\n`);
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
-    stderr().write(`warning: the counterexample was not saved to ${path}: ${error.received}.\n`);
+    stderr().write(`warning: the counterexample was not saved to ${path}: ${error.problem}.\n`);
     return counterexample;
   }
   return withFile(counterexample, path);
@@ -148,8 +148,8 @@ export function locateSource(path: string, source: SourcePath): string {
   if (found !== undefined) return found;
   throw new FileError({
     where: path,
-    expected: `the source file ${source.relative}`,
-    received: 'no such file',
+    problem: `the source file ${source.relative} does not exist`,
+
     advice: 'If it has moved, correct its path in the field "files".',
   });
 }

@@ -87,9 +87,8 @@ export function writeNew(path: string, text: string): void {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw unwritable(path, error);
     throw new FileError({
       where: path,
-      expected: 'a new file',
-      received: 'one that is there already',
-      advice: 'Nothing was overwritten; choose another name or give a path.',
+      problem: 'the file already exists',
+      advice: 'Nothing was overwritten. Choose another name or path.',
     });
   }
 }
@@ -102,9 +101,8 @@ function discard(path: string): void {
 export function unwritable(path: string, error: unknown): FileError {
   return new FileError({
     where: path,
-    expected: 'to write there',
-    received: systemReason(error),
-    advice: 'Choose another place, or make room.',
+    problem: `cannot write the file: ${systemReason(error)}`,
+    advice: 'Choose another path, or free some disk space.',
   });
 }
 

@@ -14,7 +14,11 @@ export function handbook(): HandbookIndex {
   try {
     read = JSON.parse(readFileSync(PATH, 'utf8')) as HandbookIndex;
   } catch (error) {
-    const facts = { where: PATH, expected: 'the index that the build makes', received: systemReason(error) };
+    const facts = {
+      where: PATH,
+      problem: `cannot read the index of the handbook: ${systemReason(error)}`,
+      advice: 'Run `npm run build`.',
+    };
     throw new FileError({ ...facts, advice: 'Run `npm run build`.' });
   }
   return read;

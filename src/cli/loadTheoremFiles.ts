@@ -48,8 +48,8 @@ export async function join(files: readonly UserFile[]): Promise<OpenedLibrary> {
     if (all[name] !== undefined && all[name] !== leaf)
       throw new UsageError({
         where: path,
-        expected: 'names of its own',
-        received: `"${name}", which there is already`,
+        problem: `the name "${name}" is already in use`,
+
         advice: 'Rename the file or the export.',
       });
     all[name] = leaf;

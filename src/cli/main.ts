@@ -11,7 +11,7 @@ process.on('uncaughtException', (error) => process.exit(complain(error)));
 // A reader that has seen enough (head, less) closes the pipe; a full disk behind stdout is an error like any other.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit();
-  const facts = { where: 'stdout', expected: 'to write results', received: systemReason(error) };
+  const facts = { where: 'stdout', problem: `cannot write the results: ${systemReason(error)}` };
   process.exit(complain(new FileError(facts)));
 });
 

@@ -18,14 +18,13 @@ export function moduleError({ where, text, line, hint }: ParseMessage): Definiti
   if (missing !== undefined && missing !== 'default')
     return new DefinitionError({
       where,
-      expected: 'names that the imported module has',
-      received: `"${missing}"`,
+      problem: `the imported module has no export "${missing}"`,
+
       advice: meant && `Did you mean "${meant}"?`,
     });
   return new DefinitionError({
     where,
-    expected: 'a module that parses and finds its imports',
-    received: text.replace(/\.$/, ''),
-    advice: line && `In: ${line.trim()}`,
+    problem: `cannot parse the module: ${text.replace(/\.$/, '')}`,
+    source: line?.trim(),
   });
 }

@@ -17,9 +17,8 @@ export function nameless(argument: string, known: readonly string[]): UsageError
   if (argument.includes('='))
     return new UsageError({
       where: argument,
-      expected: 'what is claimed of this method',
-      received: 'the method alone',
-      advice: 'Add --claim "gap <= ...", and what is assumed: --assume convex.',
+      problem: 'an update rule needs a claim',
+      advice: 'Add --claim "gap <= ...", and assumptions such as --assume convex.',
     });
   const found = isFamily || isFile || isName(argument) ? [] : findInHandbook(argument);
   return new UsageError({

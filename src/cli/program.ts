@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander';
+import { formatError } from '../common/errors.js';
 import { COMMANDS } from './commandTable.js';
 import type { SaidOptions } from './inlineTheorem.js';
 import { withOptions } from './options.js';
@@ -110,10 +111,12 @@ export function complain(error: unknown): number {
     const [, unknown = ''] = /^unknown (?:command|option) '([^'=]+)/.exec(text) ?? [];
     const advice = renameHint(unknown) ?? hint.replace(/[()]/g, '').trim();
     if (error.code !== 'commander.help')
-      stderr().write(`boundlab: ${text.replace(/\.$/, '')}.${advice && ` ${advice}`} See boundlab --help.\n`);
+      stderr().write(
+        `${formatError(new UsageError({ where: 'boundlab', problem: text.replace(/\.$/, ''), advice: `${advice} See boundlab --help.`.trim() }))}\n`,
+      );
     return EXIT.usage;
   }
   const fault = faultOf(error);
-  stderr().write(`${fault.stack === undefined ? fault.message : faultText('boundlab', fault)}\n`);
+  stderr().write(`${fault.report ?? faultText('boundlab', fault)}\n`);
   return EXIT.usage;
 }

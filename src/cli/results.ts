@@ -59,8 +59,8 @@ export class Results<T extends KeptResult> {
     else if (existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.json')))
       throw new UsageError({
         where: `--out ${folder}`,
-        expected: 'a new folder, or one with results of boundlab',
-        received: 'other .json files',
+        problem: 'the folder contains .json files that boundlab did not write',
+        advice: 'Choose a new folder.',
       });
     else writeWhole(record, content);
     expectWritable(join(folder, 'verdict.json'));
@@ -134,9 +134,8 @@ export function joined<T extends KeptResult>(folders: readonly string[]): Joined
           if (source !== first.source || timeless(own) !== timeless(result))
             throw new UsageError({
               where: folder,
-              expected: `a result on ${piece.id} that fits those of ${first.folder}`,
-              received: 'one of another program, or of other files',
-              advice: 'Do that part again: what is old is made anew.',
+              problem: `the result for ${piece.id} comes from another version of the program or of the files than the results in ${first.folder}`,
+              advice: 'Run that shard again; outdated results are recomputed.',
             });
         }
         yield [piece, result];
@@ -196,9 +195,8 @@ function readKept<T extends KeptResult>(path: string): T | undefined {
   if (sum === sumOf(kept)) return kept as unknown as T;
   throw new FileError({
     where: path,
-    expected: 'a result as boundlab wrote it',
-    received: 'one that was changed',
-    advice: 'Delete it to have it made again.',
+    problem: 'the result was changed after boundlab wrote it',
+    advice: 'Delete the file, and it will be recomputed.',
   });
 }
 
@@ -210,9 +208,8 @@ function readJson(path: string): object {
   } catch (error) {
     throw new FileError({
       where: path,
-      expected: 'a JSON file',
-      received: systemReason(error),
-      advice: 'Delete it to have it made again.',
+      problem: `cannot read the result: ${systemReason(error)}`,
+      advice: 'Delete the file, and it will be recomputed.',
     });
   }
 }

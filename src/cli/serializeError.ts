@@ -1,32 +1,36 @@
 import { relative } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, URL } from 'node:url';
-import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { BoundlabError, formatError, UnsupportedError } from '../common/errors.js';
 
 /** What went wrong with one theorem, or with the program; `stack` only where the fault is the program's own. */
 export interface WorkerFault {
   readonly message: string;
+  /** An input error as the terminal shows it. */
+  readonly report?: string;
   readonly stack?: string;
 }
 
 /** Errors lose their class on the way between threads; the sentence stays. */
 export function faultOf(error: unknown): WorkerFault {
-  if (error instanceof BoundlabError || error instanceof UnsupportedError) return { message: error.message };
+  if (error instanceof BoundlabError) return { message: error.message, report: formatError(error) };
+  if (error instanceof UnsupportedError) return { message: error.message };
   const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
   const own = ownPlace(stack);
-  if (own) return { message: `${own}: expected code that runs, got ${name}: ${message}.` };
+  if (own) return faultOf(new BoundlabError({ where: own, problem: `the code threw ${name}: ${message}` }));
   return { message: message || 'an error without a message', stack };
 }
 
 /** Formats an error for the user. An internal error says how to report it, and has its stack only with BOUNDLAB_DEBUG=1. */
-export function faultText(id: string, { message, stack }: WorkerFault): string {
+export function faultText(id: string, { message, report, stack }: WorkerFault): string {
   if (stack !== undefined)
     return [
       `${id}: internal error: ${message}`,
       'This is a bug in boundlab. Please report it with your command and input files.',
       process.env.BOUNDLAB_DEBUG === '1' ? stack : 'Set BOUNDLAB_DEBUG=1 to print the stack trace for the report.',
     ].join('\n');
-  return message.includes(id) ? message : `${id}: ${message}`;
+  if (report === undefined) return `${id}: error: ${message}`;
+  return report.includes(id) ? report : `${id}: ${report}`;
 }
 
 /** Folder of the running program's modules. */

@@ -91,17 +91,16 @@ export async function bundle(path: string): Promise<UserFile> {
   if (!existsSync(path))
     throw new FileError({
       where: path,
-      expected: 'a file with theorems or scenarios',
-      received: 'no such file',
+      problem: 'the file does not exist',
       advice: existsSync(`${path}.ts`)
         ? `Did you mean ${path}.ts?`
-        : `boundlab new theorem ${stemOf(path)} writes one to start from.`,
+        : `To create it, run: boundlab new theorem ${stemOf(path)}`,
     });
   if (statSync(path).isDirectory())
     throw new FileError({
       where: path,
-      expected: 'a file with theorems or scenarios',
-      received: 'a folder',
+      problem: 'this is a folder, not a file',
+
       advice: `Name the files in it: ${path.replace(/\/$/, '')}/*.ts.`,
     });
   return bundled(path, { entryPoints: [resolve(path)], plugins: [ownModules] });
@@ -113,8 +112,8 @@ export async function bundleAlone(path: string): Promise<UserFile> {
     return await bundle(path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    const { where, expected, received, advice, message } = error;
-    return { path, module: '', fingerprint: message, fault: { where, expected, received, advice } };
+    const { message } = error;
+    return { path, module: '', fingerprint: message, fault: { ...error } };
   }
 }
 
@@ -152,14 +151,14 @@ async function bundled(path: string, source: BuildOptions): Promise<UserFile> {
   try {
     writeFileSync(file, code);
   } catch (error) {
-    throw new FileError({ where: file, expected: 'room for a temporary file', received: systemReason(error) });
+    throw new FileError({ where: file, problem: `cannot write this temporary file: ${systemReason(error)}` });
   }
   return { path, module: pathToFileURL(file).href, fingerprint };
 }
 
 function unbuilt(path: string, { errors, message }: BuildFailure): FileError {
   const [first] = errors ?? [];
-  if (!first) return new FileError({ where: path, expected: 'a file that can be read', received: message });
+  if (!first) return new FileError({ where: path, problem: `cannot read the file: ${message}` });
   const { location, text, notes } = first;
   const where = location
     ? `${relative(process.cwd(), resolve(location.file))}:${location.line}:${location.column + 1}`
@@ -192,12 +191,12 @@ export async function evaluateModule(
   } catch (error) {
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
     const where = ownPlace(stack) ?? path;
-    if (error instanceof BoundlabError) throw new FileError({ ...error, where: `${where}, ${error.where}` });
+    if (error instanceof BoundlabError) throw new FileError({ ...error, location: where });
     const [, missing] = /does not provide an export named '(\w+)'/.exec(message) ?? [];
     throw new FileError({
       where,
-      expected: 'a module that loads',
-      received: `${name}: ${spoken(message)}`,
+      problem: `cannot load the module: ${name}: ${spoken(message)}`,
+
       advice: await importHint(missing ?? /^(\w+) is not defined/.exec(message)?.[1]),
     });
   }
@@ -235,8 +234,8 @@ export function classifyExports(path: string, exports: Readonly<Record<string, u
   if (theorems.size + scenarios.size + assumptions.size === 0)
     throw new FileError({
       where: path,
-      expected: 'an exported theorem, scenario or assumption',
-      received: names.length > 0 ? `only ${names.join(', ')}` : 'no exports',
+      problem: `the file exports no theorem, scenario or assumption${names.length > 0 ? `, only ${names.join(', ')}` : ''}`,
+
       advice: 'Write `export default theorem({ ... })`.',
     });
   return { theorems, scenarios, assumptions };

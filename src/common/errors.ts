@@ -1,37 +1,59 @@
-/** What an error sentence is made of. */
-export interface ErrorFacts {
-  readonly where: string;
-  readonly expected: string;
-  readonly received: string;
-  readonly advice?: string;
-}
+/** The errors that invalid input causes, and their text. */
 
-/**
- * What went wrong, as facts first and a sentence second: `<where>: expected <what>, got <value>. <what to do>`.
- * Everything a user can cause ends here; the command line turns it into exit status 2.
- */
-export class BoundlabError extends Error {
+/** An error is a structured value first, and a sentence second. */
+export type ErrorFacts = {
+  /** The file and line, such as 'my-bound.ts:4', if they are known. */
+  readonly location?: string;
+  /** The argument, field or object that is wrong. */
   readonly where: string;
-  readonly expected: string;
-  readonly received: string;
+  /** The offending text. */
+  readonly source?: string;
+  /** What to do about it. */
+  readonly advice?: string;
+} & (
+  | { /** What is wrong, as a sentence without a full stop. */ readonly problem: string }
+  /** For a value of the wrong type or range, and for a syntax error. */
+  | { readonly expected: string; readonly received: string }
+);
+
+/** The base class of all errors that invalid input causes. The command line prints them, and exits with status 2. */
+export class BoundlabError extends Error {
+  readonly location?: string;
+  readonly where: string;
+  readonly problem: string;
+  readonly source?: string;
   readonly advice: string;
 
   constructor(facts: ErrorFacts) {
-    const advice = facts.advice ?? '';
-    const [where, received] = [facts.where, facts.received].map(quoted);
-    super(inLine(`${where}: expected ${facts.expected}, got ${received}.${advice && ` ${advice}`}`));
+    const { location, where, source, advice = '' } = facts;
+    const problem = inLine(
+      'problem' in facts ? facts.problem : `expected ${facts.expected}, got ${abridge(facts.received)}`,
+    );
+    const context = [location ?? [], abridge(where)].flat().join(', ');
+    super(inLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${advice && ` ${advice}`}`));
     this.name = new.target.name;
-    this.where = facts.where;
-    this.expected = facts.expected;
-    this.received = facts.received;
+    this.location = location;
+    this.where = where;
+    this.problem = problem;
+    this.source = source;
     this.advice = advice;
   }
 }
 
-/** Most letters that a sentence quotes. */
-const QUOTED = 500;
+/** Formats an error for a terminal: `file:line: error: problem`, then the offending text, then the hint. */
+export function formatError({ location, where, problem, source, advice }: BoundlabError): string {
+  const headline = location
+    ? `${location}: error: ${abridge(where)}: ${problem}`
+    : `${abridge(where)}: error: ${problem}`;
+  return [inLine(headline), source && `    ${inLine(abridge(source))}`, advice && `  hint: ${inLine(advice)}`]
+    .filter(Boolean)
+    .join('\n');
+}
 
-const quoted = (text: string): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}...` : text);
+/** The most characters of the input that a message quotes. */
+const MAX_QUOTED = 500;
+
+const abridge = (text: string): string => (text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}...` : text);
 const inLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
 
 /** A theorem, scenario or method that is not well formed. */

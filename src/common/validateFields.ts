@@ -80,9 +80,8 @@ export function checkFields(
     if (!Object.hasOwn(fields, name))
       throw new DefinitionError({
         where,
-        expected: `fields among ${Object.keys(fields).join(', ')}`,
-        received: `"${name}"`,
-        advice: suggestField(name, Object.keys(fields)),
+        problem: `unknown field "${name}"`,
+        advice: suggestField(name, Object.keys(fields)) || `The fields are ${Object.keys(fields).join(', ')}.`,
       });
     const expected = held === undefined ? undefined : fields[name](held);
     if (expected === undefined) continue;
@@ -116,7 +115,6 @@ export function checkDefinition<T extends object>(
   if (missing !== undefined)
     throw new DefinitionError({
       where,
-      expected: `the field ${missing}`,
-      received: Object.keys(definition).join(', '),
+      problem: `the field "${missing}" is missing`,
     });
 }

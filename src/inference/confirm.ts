@@ -118,7 +118,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
   } catch (error) {
     if (error instanceof UnsupportedError) return { ...found, unproved: error.reason };
     // What a run computes, such as the sum of its steps, is no letter of a proof.
-    const [, unknown] = (error instanceof BoundlabError && /^"(\w+|‹[^›]*›)" in /.exec(error.received)) || [];
+    const [, unknown] = (error instanceof BoundlabError && /, got "(\w+|‹[^›]*›)" in /.exec(error.problem)) || [];
     if (unknown !== undefined) return withoutProof(found, unknown);
     throw error;
   }

@@ -29,6 +29,6 @@ function load(id: string, deferred: DeferredTheorem): Theorem {
     return theorem;
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
-    throw new DefinitionError({ ...error, where: `theorems/${id}.ts, ${error.where}` });
+    throw new DefinitionError({ ...error, location: `theorems/${id}.ts` });
   }
 }

@@ -123,9 +123,9 @@ function readingOf(texts: readonly string[], told: WrittenAssumption['constants'
     if (!unit)
       throw new DefinitionError({
         where,
-        expected: `a condition that gives ${symbol} a unit`,
-        received: `"${texts.join(', ')}"`,
-        advice: 'Both sides must be measured in the same, and speak of each letter.',
+        problem: `cannot infer the unit of ${symbol}`,
+        source: texts.join(', '),
+        advice: 'Both sides must have the same unit, and every constant must occur in the condition.',
       });
     return { symbol, dimension: isPure(unit) ? '1' : showDimension(unit), is: directions[symbol] };
   });

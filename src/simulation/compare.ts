@@ -217,8 +217,9 @@ function expectFiniteBound({ claim, where }: Context, scope: Record<string, Scal
   if (isFiniteIn(roughField, compile(claim.right, roughField, where)(values))) return;
   throw new DefinitionError({
     where,
-    expected: 'a finite right side in the admissible region',
-    received: `${bound} for "${claim.right}"`,
+    problem: `the right side is ${bound} for admissible parameters`,
+    source: claim.right,
+
     advice: 'Check the range of the parameters, or restrict the claim with `when`.',
   });
 }
@@ -230,8 +231,9 @@ function expectNonNegativeBound(context: Context, { r, scope, floor, rounding }:
   if (A === floatField && isBelowRounding(A, r, rounding())) return;
   throw new DefinitionError({
     where,
-    expected: `a bound >= 0, as ${claim.left} is never negative`,
-    received: `${bound} for "${claim.right}"`,
+    problem: `the right side is ${bound} for admissible parameters, but ${claim.left} is never negative`,
+    source: claim.right,
+
     advice: 'Check the range of the parameters, or restrict the claim with `when`.',
   });
 }

@@ -154,8 +154,8 @@ function compareMeans(
 export const varying = (what: string, formula: string, advice: string): DefinitionError =>
   new DefinitionError({
     where: 'claim',
-    expected: `${what} that is the same in every run`,
-    received: `"${formula}", which varies from run to run`,
+    problem: `${what} must be the same in every run, but "${formula}" is random`,
+
     advice,
   });
 

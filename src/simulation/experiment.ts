@@ -137,8 +137,7 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
     if (axis === 'noise' && !problem)
       throw new InstanceError({
         where: `theorem ${id}, noise`,
-        expected: 'an objective beside it, whose gradients are noisy',
-        received: `${located.scenario} alone`,
+        problem: `the noise ${located.scenario} needs an objective`,
       });
     scenario.instance.check(located.instance, located.scenario, {}, located.beyond);
     return scenario.build(located.instance, problem) as never;
@@ -269,8 +268,8 @@ export function scopeOf(subject: Subject, trial: Trial, world: World, A: Field):
     else
       throw new InstanceError({
         where: `theorem ${id}`,
-        expected: `a value for the parameter ${name}`,
-        received: `parameters ${shown(trial.parameters)}`,
+        problem: `the test case has no value for the parameter ${name}`,
+        source: shown(trial.parameters),
       });
   }
   return scope;
@@ -422,8 +421,8 @@ function observeOwn(
     if (value === undefined)
       throw new DefinitionError({
         where: `theorem ${id}`,
-        expected: 'a known symbol in observe',
-        received: `"${symbol}"`,
+        problem: `the experiment uses the unknown symbol "${symbol}"`,
+
         advice: `Known here: ${Object.keys(scope).join(', ')}.`,
       });
     return A.toNumber(value);

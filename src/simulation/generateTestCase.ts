@@ -43,8 +43,8 @@ export function settings(subject: Subject): Setting[] {
   if (empty && empty.axis === 'objective' && theorem.problem)
     throw new DefinitionError({
       where: `theorem ${id}, assumes`,
-      expected: 'nothing about a function that is given',
-      received: theorem.assumptions.join(', '),
+      problem: `a theorem about an explicit function cannot have assumptions, but this one assumes ${theorem.assumptions.join(', ')}`,
+
       advice: 'Write its constants as numbers: eta: "(0, 1/4]".',
     });
   if (empty) {
@@ -55,8 +55,8 @@ export function settings(subject: Subject): Setting[] {
       .map(({ requirement }) => requirement.fact);
     throw new NoTestCase({
       where: `theorem ${id}`,
-      expected: `a scenario of the ${empty.axis} axis that satisfies ${wanted.join(', ')}`,
-      received: 'none in the library',
+      problem: `no ${empty.axis} in the library satisfies ${wanted.join(', ')}`,
+
       advice: adviceWithoutScenario(library, wanted),
     });
   }
@@ -75,8 +75,8 @@ export function settings(subject: Subject): Setting[] {
   if (able.length > 0 || all.length === 0) return able;
   throw new DefinitionError({
     where: `theorem ${id}`,
-    expected: `a scenario that its method and measures can be run on`,
-    received: `none: ${lack(all[0])}`,
+    problem: `the method and its measures cannot run on any scenario: ${lack(all[0])}`,
+
     advice:
       'Assume what the method calls: constrained for proj and composite for prox of h (both in place of minimizer), proximable for prox of f, ' +
       'and online-losses with lipschitz-losses(G) for ∇l (in place of all assumptions on f). Otherwise define a scenario that provides it. ' +
@@ -191,9 +191,8 @@ export function drawTrial(
   }
   throw new NeverFits({
     where: `theorem ${id}`,
-    expected: 'a non-empty admissible region',
-    received: `no admissible parameters in ${attempts} draws on ${setting.name} (${(last as Error).message})`,
-    advice: 'Check `parameters` and `where`.',
+    problem: `no admissible parameters were found in ${attempts} attempts on ${setting.name} (${(last as Error).message})`,
+    advice: 'Check `parameters` and `when`.',
   });
 }
 

@@ -106,8 +106,8 @@ function dimensionOf(tree: Tree, is: string, where: string): string {
   if (unit) return showDimension(unit);
   throw new DefinitionError({
     where,
-    expected: 'terms of one dimension, of names whose dimension is known',
-    received: `"${is}"`,
-    advice: "Add dimension: 'X^2' or what it is measured in.",
+    problem: 'cannot infer the unit of this quantity',
+    source: is,
+    advice: "Check that its terms have the same unit. A measure can declare its unit, as in dimension: 'X^2'.",
   });
 }

@@ -11,8 +11,7 @@ export function expectRoom(where: string, runs: number, steps: number): void {
   if (!(bytes > BYTES)) return;
   throw new InstanceError({
     where,
-    expected: `runs that fit into ${BYTES / 1e9} GB of memory`,
-    received: `${runs} ${runs === 1 ? 'run' : 'runs'} of ${steps} steps, which take about ${Number((bytes / 1e9).toPrecision(2))} GB`,
-    advice: 'Take fewer steps or runs.',
+    problem: `${runs} ${runs === 1 ? 'run' : 'runs'} of ${steps} steps would take about ${Number((bytes / 1e9).toPrecision(2))} GB of memory, more than the limit of ${BYTES / 1e9} GB`,
+    advice: 'Use fewer steps or runs.',
   });
 }

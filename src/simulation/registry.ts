@@ -61,8 +61,8 @@ export function knownAssumption(library: Library, { property }: Requirement, whe
   if (!found)
     throw new DefinitionError({
       where,
-      expected: 'a known assumption',
-      received: `"${property}"`,
+      problem: `unknown assumption "${property}"`,
+
       advice: known(property, Object.keys(library.assumptions)),
     });
   return found;
@@ -198,8 +198,8 @@ export function scenarioNamed(library: Library, name: string, where: string): Sc
   if (!found)
     throw new DefinitionError({
       where,
-      expected: 'the name of a scenario',
-      received: `"${name}"`,
+      problem: `unknown scenario "${name}"`,
+
       advice: known(name, Object.keys(library.scenarios)),
     });
   return found;

@@ -244,7 +244,7 @@ function observer(title: string, started: ReturnType<Measure['start']>): Observe
 function missing(what: string): never {
   throw new DefinitionError({
     where: 'assumes',
-    expected: `"minimizer", since something is measured from the ${what}`,
-    received: 'a theorem whose problems may have none',
+    problem: `the claim uses the ${what}, which need not exist under these assumptions`,
+    advice: "Add the assumption 'minimizer'.",
   });
 }

@@ -95,11 +95,8 @@ export function auditTrial(about: Subject, { instance }: Trial): void {
       if (complaint === undefined) continue;
       throw new ScenarioError({
         where: `scenario ${located.scenario}`,
-        expected: `${property}(${constants.join(', ')}) as it claims`,
-        received: complaint,
-        advice: located.beyond
-          ? `It is drawn from a smaller range, and does not keep its word here: ${JSON.stringify(located.instance)}`
-          : `The violation of ${about.id} is the scenario's fault. Instance: ${JSON.stringify(located.instance)}`,
+        problem: `the scenario declares ${property}(${constants.join(', ')}), but ${complaint}`,
+        advice: `${located.beyond ? 'This instance is outside the range that the scenario generates.' : `The scenario is wrong, not ${about.id}.`} Instance: ${JSON.stringify(located.instance)}`,
       });
     }
   }
@@ -117,8 +114,8 @@ function complaintOf(
   if (!assumption)
     throw new DefinitionError({
       where,
-      expected: 'known properties',
-      received: `"${property}"`,
+      problem: `unknown assumption "${property}"`,
+
       advice: known(property, Object.keys(library.assumptions)),
     });
   if (constants.some(Number.isNaN)) return 'a constant that is not a number';
@@ -171,8 +168,7 @@ function host(library: Library, { needs }: Scenario, seed: number): Problem {
   if (!chosen)
     throw new DefinitionError({
       where: 'scenario',
-      expected: `an objective that satisfies ${needs.join(', ')}`,
-      received: 'none in the library',
+      problem: `no objective in the library satisfies ${needs.join(', ')}`,
     });
   return chosen.build(sample(chosen.instance, seed)) as Problem;
 }

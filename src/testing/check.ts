@@ -61,7 +61,7 @@ function validatedPool(about: Subject, options: CheckOptions): Entry[] | NoTestC
 
 /** The verdict if no test case satisfies the assumptions: a check that can't fail shows nothing. */
 function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOptions): Verdict {
-  const reason = `nothing was tested: expected ${error.expected}, got ${error.received}. ${error.advice}`;
+  const reason = `nothing was tested: ${error.problem}. ${error.advice}`;
   const outcomes: Partial<Record<Stage, StageOutcome>> = {
     validation: 'holds',
     units: 'holds',

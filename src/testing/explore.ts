@@ -53,9 +53,8 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
   if (goals.length === 0)
     throw new InstanceError({
       where: `theorem ${id}`,
-      expected: 'a claim whose ratio can be climbed',
-      received: whyNoSearch(theorem),
-      advice: `boundlab check ${id} judges it.`,
+      problem: `the adversarial search does not apply: ${whyNoSearch(theorem)}`,
+      advice: 'Run `boundlab check` without --budget.',
     });
   const seen = round === 0 ? caseEntries(library, theorem.tight) : [];
   const { highest, refuted, open } = search(runner, goals, { work: evaluations, seen, round });

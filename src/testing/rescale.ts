@@ -88,9 +88,8 @@ function compareRatios(subject: Subject, plain: Seen, twin: Seen): void {
         return;
       throw new FormulaError({
         where: `theorem ${id}, dimensions`,
-        expected: `the same measured/bound after rescaling f and x`,
-        received: `${a.ratio} before and ${b.ratio} after, at ${JSON.stringify(row.k ?? index)}`,
-        advice: 'A constant, a parameter or a measure does not have the dimension it is declared with.',
+        problem: `measured/bound changes from ${a.ratio} to ${b.ratio} when f and x are rescaled, at ${JSON.stringify(row.k ?? index)}`,
+        advice: 'A constant, parameter or measure does not have its declared unit.',
       });
     });
   }

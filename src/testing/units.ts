@@ -75,9 +75,10 @@ function checkClaim(claim: Claim, symbols: Record<string, string>, where: string
       const [factor] = mending(a, other, symbols);
       throw new FormulaError({
         where,
-        expected: `a bound with the dimension of "${left}", ${showDimension(a)}`,
-        received: `${showDimension(other)} for "${other === b ? right : scale}"`,
-        advice: factor ? `A factor ${factor} would mend that.` : 'Check for a forgotten or doubled constant.',
+        problem: `the two sides of the claim have different units: ${showDimension(a)} for "${left}", but ${showDimension(other)} for "${other === b ? right : scale}" (F is a function value, X a distance)`,
+        advice: factor
+          ? `The right side may be missing a factor ${factor}.`
+          : 'Check for a missing or repeated constant, and take logarithms only of ratios without units.',
       });
     }
 }

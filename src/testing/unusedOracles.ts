@@ -29,8 +29,8 @@ export function checkOraclesAreUsed(subject: Subject, pool: readonly Entry[]): v
     if (facts.length === 0 || pool.some(({ trial }) => isUsed(subject, trial, axis as Axis, facts))) continue;
     throw new DefinitionError({
       where: `theorem ${id}, assumes`,
-      expected: `a method that uses ${name}, because of ${facts.join(', ')}`,
-      received: 'one that never does',
+      problem: `the method never uses ${name}, although the theorem assumes ${facts.join(', ')}`,
+
       advice: `${hint}, or remove ${facts.length > 1 ? 'these assumptions' : 'this assumption'}.`,
     });
   }

@@ -39,8 +39,8 @@ function holds(assumed: readonly string[], scope: ObservedRow): boolean {
 function untried(where: string, claim: Claim): NoTestCase {
   return new NoTestCase({
     where,
-    expected: `a scenario that satisfies what the claim on "${claim.left}" assumes: ${claim.assumes.join(', ')}`,
-    received: 'none among those of the theorem',
+    problem: `no scenario of the theorem satisfies the assumptions of the claim on "${claim.left}": ${claim.assumes.join(', ')}`,
+
     advice: 'Add one, or check the spelling of the assumptions.',
   });
 }
@@ -48,7 +48,7 @@ function untried(where: string, claim: Claim): NoTestCase {
 function duplicate(where: string, symbol: string): DefinitionError {
   return new DefinitionError({
     where,
-    expected: 'one meaning for each symbol',
-    received: `"${symbol}" both as a measure and as a constant or parameter`,
+    problem: `"${symbol}" is both a measure and a constant or parameter`,
+    advice: 'Rename one of them.',
   });
 }

@@ -28,7 +28,7 @@ describe('a theorem said on the command line', () => {
   });
 
   it.each([
-    [['check', STEP], 'expected what is claimed of this method'],
+    [['check', STEP], 'an update rule needs a claim'],
     [['check', STEP, '--assume', 'convex'], '--assume: expected --claim beside it'],
     [['check', 'gd/pl-linear', '--claim', 'gap <= 1'], '--claim: expected one method that it is about'],
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],

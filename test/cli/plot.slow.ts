@@ -47,7 +47,7 @@ describe('boundlab run --plot', () => {
     vi.stubEnv('CHROME_PATH', join(folder, 'none'));
     const { status, stderr } = await boundlab(['run', GD, '--plot', 'plot.png'], folder);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^.*none: expected a Chromium that starts, got /);
+    expect(stderr).toMatch(/^.*none: error: Chromium did not start: /);
     expect(readFileSync(join(folder, 'plot.png'), 'utf8')).toBe('before');
     expect(readdirSync(folder)).toEqual(['plot.png']);
   });
@@ -65,7 +65,7 @@ describe('boundlab run --plot', () => {
     mkdirSync(join(folder, 'plot.html'));
     const { status, stderr } = await boundlab(['run', GD, '--plot', 'plot.html'], folder);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^plot\.html: expected to write there, got /);
+    expect(stderr).toMatch(/^plot\.html: error: cannot write the file: /);
     expect(readdirSync(folder)).toEqual(['plot.html']);
   });
 });

@@ -46,7 +46,7 @@ describe('boundlab check --out', () => {
   it.each(['--out', '--junit'])('says at once that %s can not be written', async (flag) => {
     const { status, stdout, stderr } = await boundlab(['check', IDS[2], flag, '/proc/boundlab/x']);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toMatch(/^\/proc\/boundlab\/.*: expected to write there, got no such file or folder/);
+    expect(stderr).toMatch(/^\/proc\/boundlab\/.*: error: cannot write the file: no such file or folder/);
   });
 
   it('still prints a verdict that it can not keep, and leaves no partial file', async () => {
@@ -60,7 +60,7 @@ describe('boundlab check --out', () => {
     const { status, stdout, stderr } = await boundlab(['check', IDS[2], '--out', out], folder);
     expect(status).toBe(2);
     expect(stdout).toContain('1 passed (seed 1, ');
-    expect(stderr).toContain('quantization--stochastic-rounding.json: expected to write there, got a folder');
+    expect(stderr).toContain('quantization--stochastic-rounding.json: error: cannot write the file: a folder');
     expect(readdirSync(out).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 

@@ -8,7 +8,7 @@ it('names the line of a file that throws when nobody waits for it', async () => 
   expect(await start(['show', path], folder).ended).toEqual({
     status: 2,
     stdout: expect.any(String),
-    stderr: 'late.ts:1: expected code that runs, got Error: too late.\n',
+    stderr: 'late.ts:1: error: the code threw Error: too late\n',
   });
 });
 

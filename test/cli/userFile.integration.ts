@@ -21,7 +21,7 @@ describe('a file that can not be used', () => {
     [
       'does not exist',
       () => './missing.ts',
-      './missing.ts: expected a file with theorems or scenarios, got no such file. boundlab new theorem missing writes one to start from.\n',
+      './missing.ts: error: the file does not exist\n  hint: To create it, run: boundlab new theorem missing\n',
     ],
     [
       'is a folder',
@@ -42,7 +42,7 @@ describe('a file that can not be used', () => {
     [
       'is empty',
       file('empty.ts', ''),
-      './empty.ts: expected an exported theorem, scenario or assumption, got no exports. Write `export default theorem({ ... })`.\n',
+      './empty.ts: error: the file exports no theorem, scenario or assumption\n  hint: Write `export default theorem({ ... })`.\n',
     ],
     [
       'is data',
@@ -52,27 +52,27 @@ describe('a file that can not be used', () => {
     [
       'does not parse',
       file('broken.ts', 'export default theorem({\n  title: }\n'),
-      'broken.ts:2:10: expected a module that parses and finds its imports, got Unexpected "}". In: title: }\n',
+      'broken.ts:2:10: error: cannot parse the module: Unexpected "}"\n    title: }\n',
     ],
     [
       'imports what is not there',
       file('astray.ts', "import { x } from './nowhere.js';\nexport default x;\n"),
-      /^astray\.ts:1:19: expected a module that parses and finds its imports, got Could not resolve "\.\/nowhere\.js"\. In: import/,
+      /^astray\.ts:1:19: error: cannot parse the module: Could not resolve "\.\/nowhere\.js"\n {4}import/,
     ],
     [
       'imports a name that boundlab does not have',
       file('misspelt.ts', "import { theorm } from 'boundlab';\nexport default theorm({});\n"),
-      /^\.\/misspelt\.ts: expected a module that loads, got SyntaxError: The requested module 'boundlab' does not provide an export named 'theorm'\. Did you mean "theorem" or "theorems"\?\n$/,
+      /^\.\/misspelt\.ts: error: cannot load the module: SyntaxError: The requested module 'boundlab' does not provide an export named 'theorm'\n {2}hint: Did you mean "theorem" or "theorems"\?\n$/,
     ],
     [
       'exports nothing usable',
       file('idle.ts', 'export const answer = 42;\n'),
-      './idle.ts: expected an exported theorem, scenario or assumption, got only answer. Write `export default theorem({ ... })`.\n',
+      './idle.ts: error: the file exports no theorem, scenario or assumption, only answer\n  hint: Write `export default theorem({ ... })`.\n',
     ],
     [
       'throws while it is imported',
       file('throwing.ts', 'const list: number[] = [];\n\nexport default list[0].toFixed();\n'),
-      "throwing.ts:3: expected a module that loads, got TypeError: Cannot read properties of undefined (reading 'toFixed').\n",
+      "throwing.ts:3: error: cannot load the module: TypeError: Cannot read properties of undefined (reading 'toFixed')\n",
     ],
     [
       'holds a theorem that claims nothing',
@@ -80,7 +80,7 @@ describe('a file that can not be used', () => {
         'mute.ts',
         "import { theorem } from 'boundlab';\nexport default theorem({ title: 'x', source: 'notes' });\n",
       ),
-      'mute.ts:2, theorem "x": expected a claim, got none. Write claim: \'gap <= ...\'.\n',
+      'mute.ts:2: error: theorem "x": expected a claim, got none\n  hint: Write claim: \'gap <= ...\'.\n',
     ],
     [
       'misspells a field',
@@ -88,7 +88,7 @@ describe('a file that can not be used', () => {
         'typo.ts',
         "import { theorem } from 'boundlab';\nexport default theorem({ claim: 'gap <= D', asumes: [] } as never);\n",
       ),
-      /^typo\.ts:2, theorem: expected fields among title, .*, got "asumes"\. Did you mean "assumes"\?\n$/,
+      /^typo\.ts:2: error: theorem: unknown field "asumes"\n {2}hint: Did you mean "assumes"\?\n$/,
     ],
   ];
 
@@ -114,16 +114,12 @@ describe('a theorem that is ill formed', () => {
       /the symbol of a measure, got "averageGap", its name in code\. Write meanGap\./,
     ],
     ['a mistyped parameter', [BOUND, 'L*D^2 / (4*k*hh + 2)'], /got "hh" .*Did you mean "h"/],
-    ['a wrong dimension', [BOUND, 'L*D / (4*k*h + 2)'], /a bound with the dimension of "gap", F, got F\/X/],
-    ['a bound that is NaN', [BOUND, 'L*D^2*sqrt(h - 0.5)'], /a finite right side in the admissible region, got NaN/],
-    ['a negative bound', [BOUND, 'L*D^2*(h - 0.5)'], /a bound >= 0, as gap is never negative, got -/],
-    [
-      'a bound of minus infinity',
-      [BOUND, 'L*D^2*log(k)'],
-      /a finite right side in the admissible region, got -Infinity/,
-    ],
+    ['a wrong dimension', [BOUND, 'L*D / (4*k*h + 2)'], /different units: F for "gap", but F\/X/],
+    ['a bound that is NaN', [BOUND, 'L*D^2*sqrt(h - 0.5)'], /the right side is NaN/],
+    ['a negative bound', [BOUND, 'L*D^2*(h - 0.5)'], /the right side is -.*, but gap is never negative/],
+    ['a bound of minus infinity', [BOUND, 'L*D^2*log(k)'], /the right side is -Infinity/],
     ['an empty range', ["'(0, 1]'", "'[2, 1]'"], /a range with numbers in it, got "\[2, 1\]"/],
-    ['an unknown assumption', ["'convex'", "'convx'"], /a known assumption, got "convx"\. Did you mean "convex"\?/],
+    ['an unknown assumption', ["'convex'", "'convx'"], /unknown assumption "convx"\n {2}hint: Did you mean "convex"\?/],
     [
       'a tight case that does not fit',
       ['start: 1 }', 'begin: 1 }'],
@@ -135,7 +131,7 @@ describe('a theorem that is ill formed', () => {
         /^import \{(.*)$([\s\S]*)method: gradientDescent,/m,
         "import { gap } from 'boundlab/measures';\nimport {$1$2method: gradientDescent,\n  measures: [{ ...gap, start() { throw new Error('lost') } }],",
       ],
-      /^faulty\.ts:\d+: expected code that runs, got Error: lost/,
+      /^faulty\.ts:\d+: error: the code threw Error: lost/,
     ],
   ];
 

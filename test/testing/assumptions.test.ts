@@ -49,9 +49,9 @@ describe('a theorem without a test case', () => {
   it.each([
     [{ ...sgd, assumes: boundedGradients }, /contradict each other/],
     [{ assumes: ['strongly-convex(mu)', 'smooth(L)', 'lipschitz(G)', 'minimizer'] }, /contradict each other/],
-    [{ assumes: ['smooth(L)', 'minimizer', 'nemirovski-worst', 'quadratic'] }, /none in the library/],
+    [{ assumes: ['smooth(L)', 'minimizer', 'nemirovski-worst', 'quadratic'] }, /no objective in the library satisfies/],
     [{ parameters: { h: '[2, L/L]' }, claim: 'gap <= 1e-9*h*L*D^2' }, /is empty/],
-    [{ parameters: { h: '[0, 1]' }, when: 'h > 2' }, /a non-empty admissible region/],
+    [{ parameters: { h: '[0, 1]' }, when: 'h > 2' }, /no admissible parameters/],
     [{ claim: 'gap <= 1e-9*L*D^2 when k < 0' }, /the condition of the claim is false/],
     [{ claim: 'gap <= L*D^2/k when k = 0' }, /its bound is infinite|NaN/],
   ] as [TestText, RegExp][])('is inconclusive, with a reason: %j', (changes, reason) => {

@@ -107,15 +107,15 @@ describe('check', () => {
 
   it.each([
     [{ claim: 'gap <= Lf*D^2' }, /"Lf".*Known here/],
-    [{ claim: 'gap <= L*D' }, /dimension of "gap", F/],
-    [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /a finite right side/],
-    [{ claim: 'gap <= -L*D^2' }, /a bound >= 0/],
+    [{ claim: 'gap <= L*D' }, /different units: F for "gap"/],
+    [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /the right side is (NaN|-?Infinity)/],
+    [{ claim: 'gap <= -L*D^2' }, /is never negative/],
     [{ claim: 'gap <= L*D^2/(0*k)' }, /a non-zero divisor/],
     [
       { method: { method: gradientDescent, with: { etta: '100/L' } } },
       /parameters among eta, got "etta". Did you mean "eta"/,
     ],
-    [{ assumes: ['convexx', 'smooth(L)', 'minimizer'] }, /a known assumption/],
+    [{ assumes: ['convexx', 'smooth(L)', 'minimizer'] }, /unknown assumption/],
     [{ assumes: ['convex', 'smooth(L, M)', 'minimizer'] }, /smooth\(L\)/],
     [{ parameters: { gap: '[0, 1]', h: '[0.1, 1]', eta: 'h/L' } }, /"gap".*built-in|built in.*"gap"/],
   ] as [TestText, RegExp][])('rejects an ill-formed theorem %#', (changes, complaint) => {

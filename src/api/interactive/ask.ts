@@ -143,6 +143,6 @@ function foundOf(question: Question, answer: Answer): AskFound {
 function sentenceFrom(error: Error): string {
   if (!(error instanceof BoundlabError))
     return `Cannot formulate a performance estimation problem for this: ${error.message}.`;
-  const { expected, received, advice } = error;
-  return advice || `Expected ${expected}, got ${received}.`;
+  const { problem, advice } = error;
+  return advice || `${problem[0]!.toUpperCase()}${problem.slice(1)}.`;
 }

@@ -21,17 +21,15 @@ export async function startChromium(purpose: string): Promise<Browser> {
   if (executablePath === undefined)
     throw new BrowserError({
       where: purpose,
-      expected: 'an installed Chromium or Chrome',
-      received: `none of ${NAMES.join(', ')} on the path`,
-      advice: 'Install one (Debian: apt install chromium), or give its path in CHROME_PATH; HTML needs none.',
+      problem: `this needs Chromium or Chrome, but none of ${NAMES.join(', ')} is on the path`,
+      advice: 'Install one (Debian: apt install chromium), or set CHROME_PATH. HTML output needs no browser.',
     });
   try {
     return await chromium.launch({ executablePath, args: [WITHOUT_ADDRESS_BAR] });
   } catch (error) {
     throw new BrowserError({
       where: executablePath,
-      expected: 'a Chromium that starts',
-      received: (error as Error).message.split('\n')[0],
+      problem: `Chromium did not start: ${(error as Error).message.split('\n')[0]}`,
     });
   }
 }
@@ -43,9 +41,8 @@ async function driver(purpose: string): Promise<typeof import('playwright-core')
   } catch {
     throw new BrowserError({
       where: purpose,
-      expected: 'the package playwright-core',
-      received: 'none',
-      advice: '`npm install playwright-core` brings it; HTML needs none.',
+      problem: 'this needs the package playwright-core, which is not installed',
+      advice: 'Run `npm install playwright-core`. HTML output does not need it.',
     });
   }
 }

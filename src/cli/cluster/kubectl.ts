@@ -16,9 +16,10 @@ export function kubectlCreate(jobs: Jobs): string {
     );
   throw new UsageError({
     where: '--kubernetes',
-    expected: 'kubectl to take the jobs',
-    received: error ? 'none in the PATH' : `"${stderr.trim().split('\n').at(-1)?.replace(/\.$/, '')}"`,
-    advice: 'See what it would be given with --dry-run.',
+    problem: error
+      ? 'kubectl is not on the path'
+      : `kubectl rejected the jobs: "${stderr.trim().split('\n').at(-1)?.replace(/\.$/, '')}"`,
+    advice: 'Print the manifests with --dry-run.',
   });
 }
 

@@ -61,9 +61,8 @@ function ask(command: string, args: readonly string[]): string {
 const missing = (command: string): UsageError =>
   new UsageError({
     where: 'boundlab cluster submit',
-    expected: `${command}, a command of Slurm`,
-    received: 'none in the PATH',
-    advice: 'Log in where jobs are submitted, or see the script with --dry-run.',
+    problem: `the Slurm command ${command} is not on the path`,
+    advice: 'Log in to a node that submits jobs, or print the script with --dry-run.',
   });
 
 /** One sentence for what Slurm says in several. */
@@ -84,11 +83,11 @@ function refusal(said: string): UsageError {
   if (full || /Invalid job array/.test(said))
     return new UsageError({
       where,
-      expected: 'room in the queue for all parts and the job behind them',
-      received: full ? 'a full one' : 'a queue that takes no array of this size now',
+      problem: full ? 'the queue is full' : 'the queue does not accept a job array of this size now',
+
       advice: 'Try again later, or with fewer --shards.',
     });
   const lines = said.split('\n').filter(Boolean);
   const last = (lines.at(-1) ?? 'no answer').replace(/^\w+: (\w+: )?/, '').replace(/\.$/, '');
-  return new UsageError({ where, expected: 'Slurm to take the job', received: `"${last}"` });
+  return new UsageError({ where, problem: `Slurm rejected the job: "${last}"` });
 }

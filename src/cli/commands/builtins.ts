@@ -72,7 +72,10 @@ const COLUMN = 30;
 function section(kind: Builtin['kind'], rows: readonly Builtin[]): string {
   const width = Math.min(COLUMN, Math.max(...rows.map(({ name }) => name.length)));
   const lines = rows.map(({ name, description, unit }) => {
-    const text = wrapped(`${description}${unit && unit !== '1' ? ` [${unit}]` : ''}`, WIDTH, ' '.repeat(width + 4));
+    const text = `${description}${unit && unit !== '1' ? ` [${unit}]` : ''}`
+      .split('\n')
+      .map((line) => wrapped(line.trim(), WIDTH, ' '.repeat(width + 4)))
+      .join('\n');
     return name.length > width ? `  ${name}\n${text}` : `  ${name.padEnd(width + 2)}${text.trimStart()}`;
   });
   return `${bold(kind)}  ${USE[kind]}\n${lines.join('\n')}`;

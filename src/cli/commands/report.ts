@@ -165,7 +165,10 @@ function chosen(opened: OpenedLibrary, args: readonly string[]): string[] {
     return select(opened, args);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError({ ...error, expected: `a folder of results, or ${error.expected}` });
+    throw new UsageError({
+      ...error,
+      advice: `${error.advice} A folder of results from check --out works too.`.trim(),
+    });
   }
 }
 

@@ -97,9 +97,8 @@ export class ClosedRuns implements OutsideMethod {
     if (one.join() === again.join()) return { ask, spacing: spacingOf(one.flat()) };
     throw new OutsideError({
       where: this.name,
-      expected: 'the same weights after the same gradients',
-      received: 'others the second time',
-      advice: 'What it draws or remembers must begin anew with each start.',
+      problem: 'the optimizer returned different weights for the same gradients',
+      advice: 'Reset its state and its random seed at the start of each run.',
     });
   }
 }

@@ -63,8 +63,8 @@ function sourceOf(code: string, names: readonly string[]): OptimizerSource {
   if (unheard === undefined) return code;
   throw new OutsideError({
     where: code,
-    expected: 'settings that it speaks of',
-    received: `"${unheard}"`,
+    problem: `the expression does not use the hyperparameter "${unheard}"`,
+
     advice: `Write ${unheard}=${unheard} in it.`,
   });
 }

@@ -59,7 +59,7 @@ function refused(where: string, received: string): OutsideError {
   const advice = isMissing
     ? 'Is it installed there? BOUNDLAB_PYTHON=PATH names another Python.'
     : name && `Give it a number: --set ${name}=0.1, or in a theorem program(..., { ${name}: '0.1' }).`;
-  return new OutsideError({ where, expected: 'what Python can make and run', received, advice });
+  return new OutsideError({ where, problem: `Python could not run the optimizer: ${received}`, advice });
 }
 
 export type PythonOptions = StartOptions & { readonly python?: string };

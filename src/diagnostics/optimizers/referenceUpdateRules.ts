@@ -14,8 +14,8 @@ export function namedOptimizer(id: string): NamedOptimizer {
   const names = Object.keys(OPTIMIZERS);
   throw new OutsideError({
     where: '--as',
-    expected: 'an optimizer that boundlab knows',
-    received: `"${id}"`,
+    problem: `unknown optimizer "${id}"`,
+
     advice: known(id, names),
   });
 }

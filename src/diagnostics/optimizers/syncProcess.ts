@@ -27,7 +27,7 @@ export function waitingFor(
     // A call that comes late, of the answer before, wakes it too.
     while (Atomics.wait(answered, 0, 0, 1000 * (options.seconds + GRACE)) === 'ok');
     const answer: ThreadAnswer = receiveMessageOnPort(own)?.message ?? {
-      failure: { where: nameOf(source), expected: 'weights', received: `none within ${options.seconds} s` },
+      failure: { where: nameOf(source), problem: `the optimizer returned no weights within ${options.seconds} s` },
     };
     if ('failure' in answer) throw new OutsideError(answer.failure);
     return answer.weights;

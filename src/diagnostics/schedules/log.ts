@@ -66,7 +66,7 @@ export function parseScheduleLog(
       received: `${points.length === 0 ? 'none' : 'one'}, which is no schedule`,
     });
   if (points.every(({ rate }) => rate === 0))
-    throw new InstanceError({ where, expected: 'a learning rate above 0', received: 'none' });
+    throw new InstanceError({ where, problem: 'no learning rate is above 0' });
   const isOver = points[points.length - 1].rate === 0;
   const run = runOf(
     points.map(({ at }) => at),

@@ -12,9 +12,8 @@ export const stepTaken = measure({
     if (typeof views.s !== 'function')
       throw new DefinitionError({
         where: 'claim',
-        expected: 'a method that records its step size as s',
-        received: '"step"',
-        advice: 'Write the name that the method has for its step size.',
+        problem: 'the measure "step" needs a method that stores its step size in a variable s',
+        advice: 'Use the name that the method has for its step size.',
       });
     const taken = views.s as () => Scalar;
     return (_x, k) => (k === 0 ? space.scalar.of(0) : taken());

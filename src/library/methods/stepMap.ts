@@ -88,9 +88,8 @@ export function stepMap(
   if (other !== undefined)
     throw new DefinitionError({
       where: 'claim',
-      expected: 'steps that are all the same affine map, since the long run is read off one of them',
-      received: other === 0 ? 'a step that is not affine, or is drawn' : 'steps that change with k',
-      advice: "Assume 'quadratic', and take constant parameters; or say what holds after k steps.",
+      problem: `a long-run claim needs the same affine map in every iteration, but this method has ${other === 0 ? 'a random or non-affine step' : 'steps that change with k'}`,
+      advice: "Assume 'quadratic' and use constant parameters, or state a bound after k steps.",
     });
   return {
     matrix,

@@ -31,9 +31,8 @@ export function expectFew(id: string, horizon: number, pairs: number, most: numb
   if (pairs <= most) return;
   throw new InstanceError({
     where: `worst case of ${id}`,
-    expected: `at most ${most} conditions on pairs of points`,
-    received: `${horizon} steps: about ${pairs}`,
-    advice: 'Take fewer steps.',
+    problem: `the PEP for ${horizon} steps has about ${pairs} interpolation conditions, more than the limit of ${most}`,
+    advice: 'Use fewer steps.',
   });
 }
 

@@ -66,7 +66,11 @@ export function completed(read: ReadClaim, horizon: number, given: Symbols, draw
   if (symbols.L !== undefined && symbols.mu !== undefined) {
     if (symbols.mu !== 0) symbols.kappa = symbols.L / symbols.mu;
     else if (spoken.has('kappa'))
-      throw new InstanceError({ where, expected: 'mu > 0, as it speaks of kappa = L/mu', received: 'mu = 0' });
+      throw new InstanceError({
+        where,
+        problem: 'the theorem uses kappa = L/mu, which is undefined at mu = 0',
+        advice: 'Set mu to a positive value.',
+      });
   }
   symbols.T = horizon;
   for (const [name, rule] of Object.entries(read.parameters))

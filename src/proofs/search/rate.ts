@@ -75,8 +75,7 @@ export function bestRate(theorem: Theorem, numbers: Readonly<Record<string, numb
   if (missing.length > 0)
     throw new InstanceError({
       where: '--best-rate',
-      expected: `a number for ${missing.join(' and ')}`,
-      received: 'none',
+      problem: `no value is given for ${missing.join(' and ')}`,
       advice: `Add --set ${missing.map((name) => `${name}=0.5`).join(' ')}.`,
     });
   const potentialAt = (rate: number): BestRate['potential'] | undefined => {

@@ -62,6 +62,6 @@ describe('boundlab cluster submit --kubernetes, on a real control plane', () => 
     const line = 'cluster submit prove gd/* --shards 2 --memory lots --kubernetes --image boundlab --volume files';
     const refused = await boundlab(line);
     expect(refused.status).toBe(2);
-    expect(refused.stderr).toMatch(/^--kubernetes: expected kubectl to take the jobs, got .{1,300}\n$/);
+    expect(refused.stderr).toMatch(/^--kubernetes: error: kubectl rejected the jobs: .{1,300}\n/);
   });
 });

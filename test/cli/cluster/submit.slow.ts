@@ -111,12 +111,12 @@ describe('boundlab cluster submit', () => {
     [
       'a full queue, without waiting for it',
       'echo "sbatch: error: Slurm temporarily unable to accept job, sleeping and retrying" >&2; exec sleep 600',
-      'boundlab cluster submit: expected room in the queue for all parts and the job behind them, got a full one. Try again later, or with fewer --shards.',
+      'boundlab cluster submit: error: the queue is full\n  hint: Try again later, or with fewer --shards.',
     ],
     [
       'whatever else it refuses',
       'echo "sbatch: error: Batch job submission failed: Requested node configuration is not available" >&2; exit 1',
-      'boundlab cluster submit: expected Slurm to take the job, got "Batch job submission failed: Requested node configuration is not available".',
+      'boundlab cluster submit: error: Slurm rejected the job: "Batch job submission failed: Requested node configuration is not available"',
     ],
   ])('has one sentence for %s', (_, sbatch, sentence) => {
     const folder = folderWith({ sbatch, sinfo: 'echo main; echo gpu', squeue: '' });

@@ -54,7 +54,7 @@ describe('boundlab new', () => {
     expect(await boundlab(['new', 'theorem', 'my-bound'], folder)).toMatchObject({
       status: 2,
       stderr:
-        './my-bound.ts: expected a new file, got one that is there already. Nothing was overwritten; choose another name or give a path.\n',
+        './my-bound.ts: error: the file already exists\n  hint: Nothing was overwritten. Choose another name or path.\n',
     });
     expect(readFileSync(join(folder, 'my-bound.ts'), 'utf8')).toBe('mine');
   });

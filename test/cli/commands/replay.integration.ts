@@ -100,7 +100,7 @@ describe('a saved counterexample', () => {
     rmSync(join(folder, 'too-small.ts'));
     expect(await boundlab(['replay', file!], folder)).toMatchObject({
       status: 2,
-      stderr: expect.stringContaining('expected the source file too-small.ts, got no such file'),
+      stderr: expect.stringContaining('the source file too-small.ts does not exist'),
     });
   });
 
@@ -182,7 +182,7 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: expected a positive number in \[.*\], got -1/],
     [{ params: { gamma: 1, T: 3 } }, /params: expected parameters of .*: h, eta, T, got "gamma"/],
     [{ params: { h: 1 } }, /params: expected a horizon T/],
-    [{ params: { T: 3 } }, /expected a value for the parameter h/],
+    [{ params: { T: 3 } }, /no value for the parameter h/],
     [{ params: { h: 3, T: 3 } }, /got h = 3, not in \(0, 1\]\. If the theorem has changed/],
     [{ at: { k: 9 } }, /at: expected a row .*, got \{"k":9\}/],
     [{ claim: 4 }, /claim: expected 0 to \d+, the claims of/],

@@ -60,7 +60,7 @@ describe('boundlab report', () => {
   it.each([
     ['a folder that is none', ['nowhere'], /expected a folder of results, or the id of a theorem/],
     ['a folder of something else', ['.'], /another folder/],
-    ['a place that can not be written', ['--out', '/proc/handbook.html'], /expected to write there/],
+    ['a place that can not be written', ['--out', '/proc/handbook.html'], /cannot write the file/],
     ['a folder to write to', ['--out', 'there'], /expected a file such as handbook.html, got a folder/],
   ])('refuses %s in one sentence, with status 2, and leaves nothing behind', async (_, args, says) => {
     const folder = emptyFolder();

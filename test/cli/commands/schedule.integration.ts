@@ -32,7 +32,7 @@ describe('boundlab schedule, with the log of a run', () => {
     ['train.log --column loss-of-mine', /expected a column of numbers by that name, got "loss-of-mine"/],
     ['cosine --column lr', /only --steps, --warmup, --final-lr-fraction with this schedule, got --column/],
     ['--column lr', /only --steps without the name of a schedule, got --column/],
-    ['one.json', /one\.json: expected learning rates at two steps or more, got one, which is no schedule/],
+    ['one.json', /one\.json: error: expected learning rates at two steps or more, got one, which is no schedule/],
   ])('refuses %s', async (line, sentence) => {
     const folder = emptyFolder();
     writeText(folder, 'train.log', log);

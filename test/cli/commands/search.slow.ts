@@ -50,7 +50,7 @@ describe('boundlab check --budget and --evaluations', () => {
   it('says why a theorem has nothing to climb', async () => {
     expect(await boundlab(['check', 'sgd/noisy-quadratic-exact', '--evaluations', '500', '--quiet'])).toMatchObject({
       status: 2,
-      stderr: expect.stringContaining('expected a claim whose ratio can be climbed, got equalities'),
+      stderr: expect.stringContaining('the adversarial search does not apply: equalities'),
     });
   });
 });

@@ -106,12 +106,12 @@ describe('boundlab worst-case', () => {
     [
       'a place that is no folder',
       [GD, '--export', '/dev/null/p.dat-s'],
-      /expected to write there, got a path that leads through a file\./,
+      /cannot write the file: a path that leads through a file/,
     ],
     [
       'a certificate in such a place',
       [GD, '--certify', '/dev/null/c.json'],
-      /expected to write there, got a path that leads through a file\./,
+      /cannot write the file: a path that leads through a file/,
     ],
     [
       'an assumption without interpolation condition',

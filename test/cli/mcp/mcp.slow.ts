@@ -95,7 +95,7 @@ describe('boundlab mcp', () => {
 
   it.each([
     ['gap <= L*R^2 / k', /Here \|x_0 - x\*\| is D\./],
-    ['gap <= D^2 / k', /dimension of "gap"/],
+    ['gap <= D^2 / k', /different units: F for "gap"/],
   ])('names the right word for %s', PATIENCE, async (claim, sentence) => {
     const answer = await call(client, 'check', { theorem: claiming(claim) });
     expect(answer.isError).toBe(true);
@@ -181,8 +181,8 @@ describe('boundlab mcp', () => {
   });
 
   it.each([
-    ['a syntax error', running('const = 1;'), /theorem\.ts:\d+: expected a module that parses.*In: const = 1;/],
-    ['import.meta', running('throw new Error(import.meta.url);'), /expected a module that parses/],
+    ['a syntax error', running('const = 1;'), /theorem\.ts:\d+: cannot parse the module.*"const = 1;"/],
+    ['import.meta', running('throw new Error(import.meta.url);'), /cannot parse the module/],
     ['a misspelled import', running("import { nesterow } from 'boundlab'; nesterow();"), /Did you mean "nesterov"/],
     ['an exception', `\n\nthrow new Error('mine');`, /^theorem\.ts:3: .*Error: mine/],
   ])('explains %s', PATIENCE, async (_, theorem, message) => {
@@ -220,7 +220,7 @@ describe('the limits of an answer', () => {
       'it used more than 400 MB of memory',
     ],
     ['memory, by constants that double', ['--memory', '400'], DOUBLING, 'memory'],
-    ['length', [], "throw new Error('long'.repeat(1e6));", 'expected a module that loads'],
+    ['length', [], "throw new Error('long'.repeat(1e6));", 'cannot load the module'],
   ])('end a text that takes all it can get of %s', PATIENCE, async (_, flags, code, sentence) => {
     const client = await assistant(...flags);
     try {

@@ -23,9 +23,9 @@ describe('a theorem on a program', () => {
   });
 
   it.each([
-    [descent('drifts'), /expected the same weights after the same gradients/],
+    [descent('drifts'), /different weights for the same gradients/],
     [descent('short'), /it answers with 3 digits/],
-    ['torch.optim.SGD(params, lr=0.1)', /expected settings that it speaks of, got "lr"/],
+    ['torch.optim.SGD(params, lr=0.1)', /does not use the hyperparameter "lr"/],
     ['./no-such-program', /status 127/],
   ])('is refused for %s', async (code, sentence) => {
     expect(await asked(['run'], code, TIGHT)).toMatchObject({ status: 2, stderr: expect.stringMatching(sentence) });

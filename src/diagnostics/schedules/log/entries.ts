@@ -49,14 +49,13 @@ export function columnOf(text: string, where: string, wanted?: string): LogColum
     if (most.rates > 1) break;
   }
   if (best) return best;
-  if (/^\s*[[{]/.test(text) && all.length === 0)
-    throw new InstanceError({ where, expected: 'JSON or CSV', received: 'JSON that breaks off' });
+  if (/^\s*[[{]/.test(text) && all.length === 0) throw new InstanceError({ where, problem: 'the JSON is incomplete' });
   return refused(all, where, wanted);
 }
 
 function refused(names: readonly string[], where: string, wanted?: string): never {
   if (names.length === 0 || (wanted === undefined && namesLike(RATE, names).length > 0))
-    throw new InstanceError({ where, expected: 'learning rates', received: 'none' });
+    throw new InstanceError({ where, problem: 'no learning rates were found' });
   if (wanted !== undefined)
     throw new InstanceError({
       where,
