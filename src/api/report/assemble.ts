@@ -7,7 +7,7 @@ import { comparisons } from './compared.js';
 import { REPORT_SCHEMA, type ReportData, type ScheduleShape, type TheoremEntry } from './data.js';
 import { frontOf } from './front.js';
 import type { ReportInput } from './input.js';
-import { knownOf } from './known.js';
+import { knownOf } from './rateTable.js';
 import { listed } from './listed.js';
 import { ordersOf } from './orders.js';
 import { relatedTo } from './related.js';

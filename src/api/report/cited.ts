@@ -5,7 +5,7 @@ import type { Library } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { SentencePart } from './sentence.js';
 import { wordsOf } from './symbols.js';
-import type { WrittenClaim } from './written.js';
+import type { WrittenClaim } from './displayedClaim.js';
 
 /** A theorem environment with all that a claim assumes, whose it is, and what the letters are that it does not introduce. */
 export function citedLatex(

@@ -13,7 +13,7 @@ import { prose } from './prose.js';
 import { publishedOf } from './published.js';
 import { rounded } from './rounded.js';
 import { textbookPlace } from './textbook.js';
-import { writtenClaim } from './written.js';
+import { writtenClaim } from './displayedClaim.js';
 
 /** A theorem as lists show it. */
 export function listed(id: string, { library, verdicts }: ReportInput): Listed {

@@ -5,7 +5,7 @@ import { mathml } from './mathml.js';
 import { sentenceOf } from './sentence.js';
 import { unexplained, wordsOf } from './symbols.js';
 import { typesetText } from './typesetText.js';
-import { writtenClaim } from './written.js';
+import { writtenClaim } from './displayedClaim.js';
 
 /** A question, or its answer, as the page prints a theorem. */
 export function askedStatement({

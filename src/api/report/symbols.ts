@@ -11,7 +11,7 @@ import { mathml } from './mathml.js';
 import { prose } from './prose.js';
 import type { SentencePart } from './sentence.js';
 import { parameterLatex } from './typeset.js';
-import type { WrittenClaim } from './written.js';
+import type { WrittenClaim } from './displayedClaim.js';
 
 /** LaTeX of a letter that says what it is by itself. */
 const SPEAKS = /\\sum|\\nabla|\\operatorname|\\\||f\(/;

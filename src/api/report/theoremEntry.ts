@@ -37,7 +37,7 @@ import { symbolEntries, unexplained } from './symbols.js';
 import { placeEntry } from './testCaseEntry.js';
 import { conditions, parameterLatex } from './typeset.js';
 import { typesetText } from './typesetText.js';
-import { writtenClaim } from './written.js';
+import { writtenClaim } from './displayedClaim.js';
 
 /** One theorem as its page shows it. */
 export function theoremEntry(

@@ -1,4 +1,4 @@
-import { Parabola } from '../functions/parabola.js';
+import { Parabola } from '../functions/quadraticPart.js';
 import type { Affine } from '../gram/affine.js';
 
 /** What is known of a function at a point: rows of coefficients for point and (sub)gradient, a form for the value. */

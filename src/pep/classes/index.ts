@@ -5,7 +5,7 @@ import { Affine } from '../gram/affine.js';
 import { cocoercive } from './cocoercive.js';
 import { cocoerciveStronglyMonotone } from './cocoerciveStronglyMonotone.js';
 import { convex } from './convex.js';
-import { convexBelowParabola } from './convexBelowParabola.js';
+import { convexQuadraticUpperBound } from './convexQuadraticUpperBound.js';
 import { convexLipschitz } from './convexLipschitz.js';
 import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.js';
 import type { FunctionClass, InterpolationConditions } from './functionClass.js';
@@ -30,7 +30,7 @@ import { smoothWeaklyConvex } from './smoothWeaklyConvex.js';
 import { stronglyConvex } from './stronglyConvex.js';
 import { stronglyMonotone } from './stronglyMonotone.js';
 import { weaklyConvex } from './weaklyConvex.js';
-import type { WrittenConditions } from './written.js';
+import type { WrittenConditions } from './customConditions.js';
 
 /** Classes of an objective, the smallest first. */
 export const CLASSES: readonly FunctionClass[] = [
@@ -44,7 +44,7 @@ export const CLASSES: readonly FunctionClass[] = [
   smoothWeaklyConvex,
   writtenBoundedIndicator,
   writtenIndicator,
-  convexBelowParabola,
+  convexQuadraticUpperBound,
   convexLipschitz,
   stronglyConvex,
   convex,

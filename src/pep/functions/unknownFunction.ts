@@ -3,7 +3,7 @@ import type { Chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
 import { accumulate, type GramRow, sameAs } from '../gram/gramRow.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
-import { Parabola } from './parabola.js';
+import { Parabola } from './quadraticPart.js';
 
 const ZERO: readonly number[] = [];
 

@@ -7,7 +7,7 @@ import { allFacts, following } from '../../simulation/registry.js';
 import type { FunctionClass } from '../classes/functionClass.js';
 import { type Chosen, CLASSES, classOf } from '../classes/index.js';
 import { knownCondition } from '../classes/knownCondition.js';
-import { type WrittenConditions, writtenConditions } from '../classes/written.js';
+import { type WrittenConditions, writtenConditions } from '../classes/customConditions.js';
 import type { KnownOfMap } from '../functions/linearMap.js';
 import type { ReadClaim } from './readClaim.js';
 import { COUNT, type Symbols } from './symbols.js';

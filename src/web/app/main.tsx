@@ -10,10 +10,10 @@ import './style/front.css';
 import './style/theorem.css';
 import './style/ask.css';
 import './style/compared.css';
-import './style/known.css';
+import './style/rateTable.css';
 import './style/book.css';
 import './style/schedule.css';
-import './style/story.css';
+import './style/notebook.css';
 
 const host = document.getElementById('app')!;
 const first = firstData();

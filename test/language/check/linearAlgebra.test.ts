@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { writtenClaim } from '../../../src/api/report/written.js';
+import { writtenClaim } from '../../../src/api/report/displayedClaim.js';
 import { run } from '../../../src/api/run.js';
 import { on } from '../../../src/language/check/testCase.js';
 import { theorem } from '../../../src/language/check/theorem.js';

@@ -3,7 +3,7 @@ import { curvatureAbove } from './curvature.js';
 import type { FunctionClass } from './functionClass.js';
 
 /** f* >= f_a + <g_a, x* - x_a> + ||g_a||^2 / (2 L), with x* and f* at 0. */
-export const convexBelowParabola: FunctionClass = {
+export const convexQuadraticUpperBound: FunctionClass = {
   title: 'convex functions with a quadratic upper bound',
   needs: ['convex', 'f(x) - f* <= L/2*|x - x*|^2'],
   source:

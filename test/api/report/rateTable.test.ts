@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { knownOf } from '../../../src/api/report/known.js';
+import { knownOf } from '../../../src/api/report/rateTable.js';
 import { library } from '../../support/library.js';
 
 it('knows the sharpest bound for each kind of function, exact and noisy', () => {
