@@ -75,8 +75,7 @@ function subjectOf(
   if (redefined)
     throw new DefinitionError({
       where: 'options.assumptions',
-      expected: 'a name that is not built in',
-      received: `"${redefined[0]}"`,
+      problem: `"${redefined[0]}" is a built-in name`,
       advice: 'Choose another name for the assumption.',
     });
   const joined: Library = {

@@ -170,8 +170,7 @@ function exportAs(format: string, id: string, write: () => string): string {
     if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: `proof of ${id}`,
-      expected: `a proof that can be exported to ${format}`,
-      received: `one with an unsupported feature: ${error.reason}`,
+      problem: `the proof cannot be exported to ${format}: ${error.reason}`,
     });
   }
 }

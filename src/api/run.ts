@@ -100,8 +100,7 @@ function plotData(simulation: Simulation, claimIndex: number | undefined): Serie
   if (series.length === 0)
     throw new InstanceError({
       where: '--plot',
-      expected: 'a claim that applies to some iteration of this run',
-      received: 'none',
+      problem: 'the claim applies to no iteration of this run',
       advice: 'Try another instance, or more --steps.',
     });
   return series;

@@ -38,8 +38,7 @@ export async function withSaid<T extends SaidOptions>(
   if (claim === undefined)
     throw new UsageError({
       where: assume ? '--assume' : '--range',
-      expected: '--claim beside it, with what is claimed',
-      received: 'none',
+      problem: 'this flag requires --claim',
     });
   const method = methodAmong(args);
   const { spec, source, inferred } = inlineTheorem({ assumes: assume, method, parameters, claim }, others.set);
@@ -61,12 +60,16 @@ function methodAmong(args: readonly string[]): string {
   if (others.length === 1 && (method.includes('=') || builtinMethodNames().includes(method))) return method;
   throw new UsageError({
     where: '--claim',
-    expected: "one method that it is about, such as 'x+ = x - eta*∇f(x)' or nesterov",
-    received: others.length === 0 ? 'none' : others.map((arg) => `"${arg}"`).join(' and '),
+    problem:
+      others.length > 1
+        ? `only one method can be given, not ${others.map((arg) => `"${arg}"`).join(' and ')}`
+        : others.length === 1
+          ? `"${method}" is neither a built-in method nor an update rule such as 'x+ = x - eta*∇f(x)'`
+          : "give an update rule such as 'x+ = x - eta*∇f(x)', or a built-in method such as nesterov",
     advice:
       others.length === 1
         ? didYouMean(method, builtinMethodNames()).trim()
-        : 'Lines of one method have semicolons between them.',
+        : 'Separate the update lines of one method with semicolons.',
   });
 }
 

@@ -10,7 +10,7 @@ export function fileOf(argument: string): { path: string; one?: string } | undef
   return isCodeFile(path) ? { path, one } : undefined;
 }
 
-/** What to say of an argument that names no theorem: which it may have meant. */
+/** Builds the error for an argument that names no theorem, with a suggestion. */
 export function nameless(argument: string, known: readonly string[]): UsageError {
   const isFamily = known.some((id) => id.startsWith(`${argument}/`));
   const isFile = existsSync(`${argument}.ts`);
@@ -23,20 +23,19 @@ export function nameless(argument: string, known: readonly string[]): UsageError
   const found = isFamily || isFile || isName(argument) ? [] : findInHandbook(argument);
   return new UsageError({
     where: argument,
-    expected: 'the id of a theorem, a pattern such as "gd/*", or a .ts file',
-    received: found.length > 0 ? 'words' : misnamed(argument),
+    problem: whyNotFound(argument),
     advice: isFile
       ? `Did you mean ./${argument}.ts?`
       : isFamily
         ? `Did you mean "${argument}/*"?`
         : found.length > 0
-          ? `The nearest: ${found.slice(0, 3).join(', ')}. boundlab list "${argument}" shows what they claim.`
+          ? `Closest matches: ${found.slice(0, 3).join(', ')}. boundlab list "${argument}" shows what they claim.`
           : `${didYouMean(argument, known)}boundlab list shows all.`,
   });
 }
 
-function misnamed(argument: string): string {
-  if (argument.includes('*')) return 'a pattern that matches nothing';
+function whyNotFound(argument: string): string {
+  if (argument.includes('*')) return 'no theorem matches this pattern';
   const isPath = /^\.{0,2}\/./.test(argument) && existsSync(argument);
-  return isPath ? 'a file or folder of another kind' : 'no theorem of this id';
+  return isPath ? 'this is not a .ts file' : 'no theorem has this id';
 }

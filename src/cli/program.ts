@@ -89,8 +89,7 @@ function refuseRepeated(command: Command): void {
 }
 
 function expectJsonForTimings({ timings, json }: { timings?: boolean; json?: boolean }): void {
-  if (timings === false && !json)
-    throw new UsageError({ where: '--no-timings', expected: '--json beside it', received: 'it alone' });
+  if (timings === false && !json) throw new UsageError({ where: '--no-timings', problem: 'this flag requires --json' });
 }
 
 function expectFiles(args: readonly string[]): void {
@@ -98,8 +97,7 @@ function expectFiles(args: readonly string[]): void {
   if (other !== undefined)
     throw new UsageError({
       where: other,
-      expected: 'a .ts or .js file, whose scenarios and assumptions join the theorem',
-      received: 'another word behind it',
+      problem: 'this flag takes one .ts or .js file with scenarios and assumptions, but another argument follows it',
     });
 }
 

@@ -49,8 +49,7 @@ export function requirePep<T>({ id, called }: Pick<SelectedTheorem, 'id' | 'call
     if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: id,
-      expected: 'a theorem with a PEP formulation',
-      received: `one without: ${error.message.replace(/\.$/, '')}`,
+      problem: `the theorem has no PEP formulation: ${error.message.replace(/\.$/, '')}`,
       advice: `\`boundlab check ${called}\` tests it numerically.`,
     });
   }

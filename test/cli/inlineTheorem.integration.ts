@@ -29,14 +29,14 @@ describe('a theorem said on the command line', () => {
 
   it.each([
     [['check', STEP], 'an update rule needs a claim'],
-    [['check', STEP, '--assume', 'convex'], '--assume: expected --claim beside it'],
-    [['check', 'gd/pl-linear', '--claim', 'gap <= 1'], '--claim: expected one method that it is about'],
+    [['check', STEP, '--assume', 'convex'], '--assume: error: this flag requires --claim'],
+    [['check', 'gd/pl-linear', '--claim', 'gap <= 1'], '--claim: error: "gd/pl-linear" is neither'],
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],
     [
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
-      'expected a theorem with a PEP formulation, got one without: nothing bounds the worst case',
+      'the theorem has no PEP formulation: nothing bounds the worst case',
     ],
-    [['prove', STEP, '--claim', 'gap <= D', '--range', 'eta'], '--range: expected NAME=RANGE'],
+    [['prove', STEP, '--claim', 'gap <= D', '--range', 'eta'], '--range: error: expected NAME=RANGE'],
   ])('%j is refused: %s', async (args, says) => {
     const { status, stderr } = await boundlab(args);
     expect(status).toBe(2);

@@ -1,53 +1,47 @@
 import { describe, expect, it } from 'vitest';
 import { boundlab } from './boundlab.js';
 
-/** Command lines that can't be followed, and the one sentence they get. */
+/** Invalid command lines and their error messages. */
 const REFUSED: readonly (readonly [string, string])[] = [
   ['chek', "boundlab: unknown command 'chek'. Did you mean check? See boundlab --help."],
   ['check --nope', "boundlab: unknown option '--nope'. See boundlab --help."],
   ['show', "boundlab: missing required argument 'theorem'. See boundlab --help."],
-  ['check --shard 0/0', '--shard: expected I/N with 1 <= I <= N, such as 1/4, got "0/0".'],
-  ['check --shard 3/2', '--shard: expected I/N with 1 <= I <= N, such as 1/4, got "3/2".'],
-  ['check --workers 0', '--workers: expected a whole number >= 1, got "0".'],
-  ['check --seed x', '--seed: expected a whole number >= 0, got "x".'],
-  ['check --runs 1.5', '--runs: expected a whole number >= 1, got "1.5".'],
-  ['schedule cosine --steps 1e12', '--steps: expected a whole number from 1 to 10000000, got "1e12".'],
-  ['check --level heavy', '--level: expected default, full, deep, got "heavy".'],
-  ['check --alpha 2', '--alpha: expected a number between 0 and 1, got "2".'],
+  ['check --shard 0/0', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "0/0"'],
+  ['check --shard 3/2', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "3/2"'],
+  ['check --workers 0', '--workers: error: expected a whole number >= 1, got "0"'],
+  ['check --seed x', '--seed: error: expected a whole number >= 0, got "x"'],
+  ['check --runs 1.5', '--runs: error: expected a whole number >= 1, got "1.5"'],
+  ['schedule cosine --steps 1e12', '--steps: error: expected a whole number from 1 to 10000000, got "1e12"'],
+  ['check --level heavy', '--level: error: expected default, full, deep, got "heavy"'],
+  ['check --alpha 2', '--alpha: error: expected a number between 0 and 1, got "2"'],
   [
     'check gd/convex-last-iterat',
-    'gd/convex-last-iterat: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got no theorem of this id. Did you mean "gd/convex-last-iterate-exact"? boundlab list shows all.',
+    'gd/convex-last-iterat: error: no theorem has this id\n  hint: Did you mean "gd/convex-last-iterate-exact"? boundlab list shows all.',
   ],
-  [
-    'check gd',
-    'gd: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got no theorem of this id. Did you mean "gd/*"?',
-  ],
+  ['check gd', 'gd: error: no theorem has this id\n  hint: Did you mean "gd/*"?'],
   [
     'show extragradient',
-    'extragradient: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got words. The nearest: minimax/extragradient-bilinear, minimax/extragradient-monotone, minimax/fast-extragradient. boundlab list "extragradient" shows what they claim.',
+    'extragradient: error: no theorem has this id\n  hint: Closest matches: minimax/extragradient-bilinear, minimax/extragradient-monotone, minimax/fast-extragradient. boundlab list "extragradient" shows what they claim.',
   ],
-  [
-    'list nothing/*',
-    'nothing/*: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got a pattern that matches nothing. boundlab list shows all.',
-  ],
+  ['list nothing/*', 'nothing/*: error: no theorem matches this pattern\n  hint: boundlab list shows all.'],
   [
     'worst-case gd/pl-linear --steps 0',
-    'worst case of gd/pl-linear: expected a whole number of steps, at least 1, got 0.',
+    'worst case of gd/pl-linear: error: expected a whole number of steps, at least 1, got 0',
   ],
-  ['run gd/pl-linear --claim-index 9', 'claim: expected 0 to 1, the claims of gd/pl-linear, got 9.'],
+  ['run gd/pl-linear --claim-index 9', 'claim: error: expected 0 to 1, the claims of gd/pl-linear, got 9'],
   [
     'check gd/pl-linear --evaluations 900 --shard 3/3',
-    '--shard: expected at most 2 parts, the rounds of 900 evaluations, got part 3 of 3. Ask for more --evaluations, or a --budget.',
+    '--shard: error: expected at most 2 parts, the rounds of 900 evaluations, got part 3 of 3\n  hint: Ask for more --evaluations, or a --budget.',
   ],
-  ['worst-case gd/pl-linear --set L', '--set: expected NAME=VALUE with a number, such as eta=0.5, got "L".'],
+  ['worst-case gd/pl-linear --set L', '--set: error: expected NAME=VALUE with a number, such as eta=0.5, got "L"'],
   [
     'new theorem My_Bound',
-    'boundlab new theorem: expected a name in lower case such as my-bound or mine/my-bound, got "My_Bound".',
+    'boundlab new theorem: error: expected a name in lower case such as my-bound or mine/my-bound, got "My_Bound"',
   ],
 ];
 
 describe('boundlab, used wrongly', () => {
-  it.each(REFUSED)('%s: one sentence on stderr, exit status 2', async (line, sentence) => {
+  it.each(REFUSED)('%s: an error on stderr, exit status 2', async (line, sentence) => {
     expect(await boundlab(line.split(' '))).toEqual({ status: 2, stdout: '', stderr: `${sentence}\n` });
   });
 

@@ -53,8 +53,8 @@ describe('boundlab run --plot', () => {
   });
 
   it.each([
-    ['plot.pdf', '--plot: expected a file that ends in .html, .png, .svg, got "plot.pdf".\n'],
-    ['plot', '--plot: expected a file that ends in .html, .png, .svg, got "plot".\n'],
+    ['plot.pdf', '--plot: error: expected a file that ends in .html, .png, .svg, got "plot.pdf"\n'],
+    ['plot', '--plot: error: expected a file that ends in .html, .png, .svg, got "plot"\n'],
   ])('refuses %s', async (file, said) => {
     const { status, stderr } = await boundlab(['run', GD, '--plot', file], emptyFolder());
     expect({ status, stderr }).toEqual({ status: 2, stderr: said });

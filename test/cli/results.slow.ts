@@ -34,12 +34,12 @@ describe('boundlab check --out', () => {
     const other = await boundlab(['check', IDS[2], '--out', 'results', '--seed', '2'], folder);
     expect(other.status).toBe(2);
     expect(other.stderr).toBe(
-      'results: expected results for seed 2, got results for seed 1. Repeat the options it was made with, or choose another folder.\n',
+      'results: error: expected results for seed 2, got results for seed 1\n  hint: Repeat the options it was made with, or choose another folder.\n',
     );
     writeFileSync(join(folder, 'file'), '');
     expect(await boundlab(['check', IDS[2], '--out', 'file'], folder)).toMatchObject({
       status: 2,
-      stderr: '--out file: expected a folder, got a file.\n',
+      stderr: '--out file: error: expected a folder, got a file\n',
     });
   });
 

@@ -29,7 +29,7 @@ describe('a file that can not be used', () => {
         mkdirSync(join(folder, 'bounds'));
         return './bounds';
       },
-      /^\.\/bounds: expected the id of a theorem, .* or a \.ts file, got a file or folder of another kind\./,
+      /^\.\/bounds: error: this is not a \.ts file/,
     ],
     [
       'is named without its ending',
@@ -37,18 +37,14 @@ describe('a file that can not be used', () => {
         writeText(folder, 'mine.ts', '');
         return 'mine';
       },
-      'mine: expected the id of a theorem, a pattern such as "gd/*", or a .ts file, got no theorem of this id. Did you mean ./mine.ts?\n',
+      'mine: error: no theorem has this id\n  hint: Did you mean ./mine.ts?\n',
     ],
     [
       'is empty',
       file('empty.ts', ''),
       './empty.ts: error: the file exports no theorem, scenario or assumption\n  hint: Write `export default theorem({ ... })`.\n',
     ],
-    [
-      'is data',
-      file('data.json', '{ "eta": 1 }'),
-      /^\.\/data\.json: expected the id of a theorem, .* or a \.ts file, got a file or folder of another kind\./,
-    ],
+    ['is data', file('data.json', '{ "eta": 1 }'), /^\.\/data\.json: error: this is not a \.ts file/],
     [
       'does not parse',
       file('broken.ts', 'export default theorem({\n  title: }\n'),
@@ -123,7 +119,7 @@ describe('a theorem that is ill formed', () => {
     [
       'a tight case that does not fit',
       ['start: 1 }', 'begin: 1 }'],
-      /convex\/huber: expected fields L, kink, start, got the field "begin"/,
+      /convex\/huber: error: expected fields L, kink, start, got the field "begin"/,
     ],
     [
       'code that throws',
@@ -222,7 +218,7 @@ describe('several theorems in a file', () => {
     expect(await boundlab(['show', path], folder)).toMatchObject({
       status: 2,
       stderr:
-        './two.ts: expected one theorem, got 2, among them claim-a, claim-b. Write ./two.ts#claim-a for one of them.\n',
+        './two.ts: error: expected one theorem, got 2, among them claim-a, claim-b\n  hint: Write ./two.ts#claim-a for one of them.\n',
     });
   });
 });

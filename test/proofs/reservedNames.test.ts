@@ -66,7 +66,7 @@ describe('a reserved name', () => {
 
   it('is rejected for an assumption', () => {
     const convex = assumption({ axis: 'objective', definition: 'Bounded below.', holds: 'f(x) >= f*' });
-    expect(() => check(build({}), { assumptions: { convex } })).toThrow('a name that is not built in, got "convex"');
+    expect(() => check(build({}), { assumptions: { convex } })).toThrow('"convex" is a built-in name');
   });
 });
 

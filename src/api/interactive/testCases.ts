@@ -64,8 +64,7 @@ export class Places {
     const wanted = (other: Openable): boolean => other.key === key;
     const place =
       this.near.find(wanted) ?? (key?.startsWith('lacks ') ? this.all().find(wanted) : undefined) ?? this.near[0];
-    if (!place)
-      throw new InstanceError({ where: this.about.id, expected: 'a scenario it can be tried on', received: 'none' });
+    if (!place) throw new InstanceError({ where: this.about.id, problem: 'no scenario satisfies the assumptions' });
     return { ...place.open(seed, claim), place };
   }
 

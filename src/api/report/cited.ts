@@ -3,9 +3,9 @@ import { meaningsOf } from '../../simulation/claimLatex.js';
 import { citation } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
+import type { WrittenClaim } from './displayedClaim.js';
 import type { SentencePart } from './sentence.js';
 import { wordsOf } from './symbols.js';
-import type { WrittenClaim } from './displayedClaim.js';
 
 /** A theorem environment with all that a claim assumes, whose it is, and what the letters are that it does not introduce. */
 export function citedLatex(

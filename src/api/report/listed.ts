@@ -7,13 +7,13 @@ import { verdictStatus } from '../format/explain.js';
 import { breaksOf } from './ablationLabels.js';
 import { familyOf } from './areas.js';
 import { type FunctionSetting, firstClaim, type Listed, type State } from './data.js';
+import { writtenClaim } from './displayedClaim.js';
 import type { ReportInput } from './input.js';
 import { mathml } from './mathml.js';
 import { prose } from './prose.js';
 import { publishedOf } from './published.js';
 import { rounded } from './rounded.js';
 import { textbookPlace } from './textbook.js';
-import { writtenClaim } from './displayedClaim.js';
 
 /** A theorem as lists show it. */
 export function listed(id: string, { library, verdicts }: ReportInput): Listed {

@@ -1,11 +1,11 @@
 import type { Subject } from '../../simulation/experiment.js';
 import type { AskedStatement } from '../interactive/askProtocol.js';
 import { citedLatex, lettersText } from './cited.js';
+import { writtenClaim } from './displayedClaim.js';
 import { mathml } from './mathml.js';
 import { sentenceOf } from './sentence.js';
 import { unexplained, wordsOf } from './symbols.js';
 import { typesetText } from './typesetText.js';
-import { writtenClaim } from './displayedClaim.js';
 
 /** A question, or its answer, as the page prints a theorem. */
 export function askedStatement({

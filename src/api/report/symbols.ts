@@ -7,11 +7,11 @@ import { requirement } from '../../problems/assumption.js';
 import { meaningsOf } from '../../simulation/claimLatex.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { SymbolEntry } from './data.js';
+import type { WrittenClaim } from './displayedClaim.js';
 import { mathml } from './mathml.js';
 import { prose } from './prose.js';
 import type { SentencePart } from './sentence.js';
 import { parameterLatex } from './typeset.js';
-import type { WrittenClaim } from './displayedClaim.js';
 
 /** LaTeX of a letter that says what it is by itself. */
 const SPEAKS = /\\sum|\\nabla|\\operatorname|\\\||f\(/;

@@ -22,6 +22,7 @@ import {
   type TheoremEntry,
   type VerdictEntry,
 } from './data.js';
+import { writtenClaim } from './displayedClaim.js';
 import { openingOf } from './initialFigure.js';
 import type { ReportInput } from './input.js';
 import { listed, workText } from './listed.js';
@@ -37,7 +38,6 @@ import { symbolEntries, unexplained } from './symbols.js';
 import { placeEntry } from './testCaseEntry.js';
 import { conditions, parameterLatex } from './typeset.js';
 import { typesetText } from './typesetText.js';
-import { writtenClaim } from './displayedClaim.js';
 
 /** One theorem as its page shows it. */
 export function theoremEntry(

@@ -35,8 +35,7 @@ export async function builtins(
   if (found.length === 0)
     throw new UsageError({
       where: `boundlab builtins ${asked}`,
-      expected: 'a built-in name or keyword',
-      received: 'no match',
+      problem: 'no built-in name or description matches',
       advice:
         findInHandbook(asked).length > 0
           ? `Some theorems mention it: boundlab list "${asked}".`
@@ -55,7 +54,11 @@ export async function builtins(
 
 /** Prints, for each assumption, the scenarios that satisfy it and no stronger assumption. */
 function printCoverage(query: readonly string[], json = false): number {
-  if (query.length > 0) throw new UsageError({ where: '--scenarios', expected: 'no name', received: query.join(' ') });
+  if (query.length > 0)
+    throw new UsageError({
+      where: '--scenarios',
+      problem: `this flag cannot be combined with a query ("${query.join(' ')}")`,
+    });
   for (const entry of scenarioCoverage()) {
     const { property, alone, withoutConvexity } = entry;
     const warning = alone.length === 0 ? 'no scenario' : withoutConvexity.length === 0 ? 'convex scenarios only' : '';

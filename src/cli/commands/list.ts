@@ -27,7 +27,10 @@ type Listing = ListResult & { readonly errors?: readonly string[] };
 export async function list(args: string[], { counts, survey, json }: Options): Promise<number> {
   if (survey !== undefined) {
     if (args.length > 0)
-      throw new UsageError({ where: '--survey', expected: 'nothing beside it', received: args.join(' ') });
+      throw new UsageError({
+        where: '--survey',
+        problem: `this flag cannot be combined with a query ("${args.join(' ')}")`,
+      });
     const outline = listSurvey(handbook(), survey);
     stdout().write(`${json ? JSON.stringify(outline) : surveyText(outline)}\n`);
     return EXIT.asExpected;

@@ -46,16 +46,14 @@ export async function prove(args: string[], options: Options): Promise<number> {
   if (options.set)
     throw new UsageError({
       where: '--set',
-      expected: '--best-rate as well',
-      received: '--set alone',
+      problem: '--set requires --best-rate',
       advice: 'A proof covers the whole parameter range of the theorem.',
     });
   const exportFlag = write ? '--write' : latex ? '--latex' : lean ? '--lean' : undefined;
   if ((shard || subdivide) && exportFlag)
     throw new UsageError({
       where: exportFlag,
-      expected: 'a single proof',
-      received: shard ? '--shard' : '--subdivide',
+      problem: `this flag needs a single proof, so it cannot be combined with ${shard ? '--shard' : '--subdivide'}`,
     });
   const isBatch = shard || subdivide || (!exportFlag && select(opened, [argument]).length > 1);
   return isBatch ? proveAll(args, options) : proveOne(selectTheorem(opened, argument), options);
@@ -119,8 +117,7 @@ function printBestRate(selected: SelectedTheorem, { set, json }: Options): numbe
     if (!(error instanceof UnsupportedError)) throw error;
     throw new InstanceError({
       where: `best rate of ${selected.id}`,
-      expected: 'a Lyapunov function that contracts in every iteration',
-      received: `none: ${error.reason}`,
+      problem: `no Lyapunov function contracts in every iteration: ${error.reason}`,
       advice: 'Give the values as in --set L=4 mu=1 eta=0.25.',
     });
   }

@@ -70,8 +70,7 @@ export async function report(args: string[], options: Options): Promise<number> 
   if (folder !== undefined && (options.level !== 'default' || options.seed !== 1))
     throw new UsageError({
       where: `boundlab report ${folder}`,
-      expected: 'no --level and no --seed, as its verdicts were made with their own',
-      received: `--level ${options.level} --seed ${options.seed}`,
+      problem: '--level and --seed cannot be changed for saved results',
     });
   const judged = folder === undefined ? await judgedNow(args, opened, options) : judgedBefore(folder, opened, quiet);
   if ('signal' in judged) {

@@ -5,9 +5,10 @@ import { Affine } from '../gram/affine.js';
 import { cocoercive } from './cocoercive.js';
 import { cocoerciveStronglyMonotone } from './cocoerciveStronglyMonotone.js';
 import { convex } from './convex.js';
-import { convexQuadraticUpperBound } from './convexQuadraticUpperBound.js';
 import { convexLipschitz } from './convexLipschitz.js';
+import { convexQuadraticUpperBound } from './convexQuadraticUpperBound.js';
 import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.js';
+import type { WrittenConditions } from './customConditions.js';
 import type { FunctionClass, InterpolationConditions } from './functionClass.js';
 import {
   boundedIndicator,
@@ -30,7 +31,6 @@ import { smoothWeaklyConvex } from './smoothWeaklyConvex.js';
 import { stronglyConvex } from './stronglyConvex.js';
 import { stronglyMonotone } from './stronglyMonotone.js';
 import { weaklyConvex } from './weaklyConvex.js';
-import type { WrittenConditions } from './customConditions.js';
 
 /** Classes of an objective, the smallest first. */
 export const CLASSES: readonly FunctionClass[] = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sentenceOf } from '../../../src/api/report/sentence.js';
 import { writtenClaim } from '../../../src/api/report/displayedClaim.js';
+import { sentenceOf } from '../../../src/api/report/sentence.js';
 import { library } from '../../support/library.js';
 
 /** Every claim of the handbook. */

@@ -98,7 +98,7 @@ describe('boundlab cluster submit', () => {
     expect(readFileSync(join(folder, 'boundlab-check', 'report.txt'), 'utf8')).toMatch(
       /measured\/bound .*100 evaluations \(seed 1\)/s,
     );
-    expect(shell(folder, line).stderr).toMatch(/^--kubernetes: expected --image, .*, got no --image\.\n$/);
+    expect(shell(folder, line).stderr).toMatch(/^--kubernetes: error: expected --image, .*, got no --image\n$/);
   }, 120_000);
 
   // What Slurm 22.05 answers.
@@ -106,7 +106,7 @@ describe('boundlab cluster submit', () => {
     [
       'a partition that there is not',
       'echo "sbatch: error: invalid partition specified: mian" >&2; exit 1',
-      '--partition: expected one of main, gpu, got "mian". Did you mean "main"?',
+      '--partition: error: expected one of main, gpu, got "mian"\n  hint: Did you mean "main"?',
     ],
     [
       'a full queue, without waiting for it',
@@ -130,11 +130,11 @@ describe('boundlab cluster submit', () => {
     const ended = shell(folder, `/bin/bash bin/boundlab cluster submit check gd/pl-linear --shards 1`, nowhere);
     expect(ended).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/^boundlab cluster submit: expected sbatch, .*\n$/),
+      stderr: expect.stringMatching(/^boundlab cluster submit: error: expected sbatch, .*\n( {2}hint: .*\n)?$/),
     });
     const other = shell(folder, 'boundlab cluster submit prove "gd/*" --level deep --shards 2');
     expect(other.stderr).toBe(
-      'boundlab cluster submit prove: expected only --claim-index, --subdivide, got --level.\n',
+      'boundlab cluster submit prove: error: expected only --claim-index, --subdivide, got --level\n',
     );
   });
 });

@@ -43,7 +43,10 @@ describe('boundlab prove --out', () => {
       stdout: expect.stringMatching(/^INCONCLUSIVE .*x\s+to\s+x\s+\+\s.*is not in the handbook/s),
     });
     const half = await verify('half.json', text.slice(0, text.length / 2));
-    expect(half).toMatchObject({ status: 2, stderr: expect.stringMatching(/half\.json: expected a proof .*no JSON/) });
+    expect(half).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/half\.json: error: expected a proof .*no JSON/),
+    });
   });
 });
 

@@ -169,7 +169,7 @@ describe('boundlab replay of a handbook theorem', () => {
   });
 
   it.each<readonly [object, RegExp]>([
-    [{ id: 'gd/none' }, /got no theorem of this id/],
+    [{ id: 'gd/none' }, /no theorem has this id/],
     [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
     [{ inline: { method: 1 } }, /in the field "inline"/],
     [{ level: 'constructor' }, /expected default or full or deep in the field "level"/],
@@ -179,13 +179,13 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ instance: { noise: { scenario: 'noise/gaussian', instance: { sigma2: 1 } } } }, /expected the part "objective"/],
     [{ instance: huber(HUBER, 'convex/hubr') }, /got "convex\/hubr"/],
     [{ instance: huber({ LL: 1, kink: 1, start: 1 }) }, /expected fields L, kink, start, got the field "LL"/],
-    [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: expected a positive number in \[.*\], got -1/],
-    [{ params: { gamma: 1, T: 3 } }, /params: expected parameters of .*: h, eta, T, got "gamma"/],
-    [{ params: { h: 1 } }, /params: expected a horizon T/],
+    [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: error: expected a positive number in \[.*\], got -1/],
+    [{ params: { gamma: 1, T: 3 } }, /params: error: expected parameters of .*: h, eta, T, got "gamma"/],
+    [{ params: { h: 1 } }, /params: error: expected a horizon T/],
     [{ params: { T: 3 } }, /no value for the parameter h/],
     [{ params: { h: 3, T: 3 } }, /got h = 3, not in \(0, 1\]\. If the theorem has changed/],
-    [{ at: { k: 9 } }, /at: expected a row .*, got \{"k":9\}/],
-    [{ claim: 4 }, /claim: expected 0 to \d+, the claims of/],
+    [{ at: { k: 9 } }, /at: error: expected a row .*, got \{"k":9\}/],
+    [{ claim: 4 }, /claim: error: expected 0 to \d+, the claims of/],
   ])('refuses a file with %j with exit status 2', async (changes, message) => {
     const { status, stdout, stderr } = await replayWith(changes);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -68,7 +68,7 @@ describe('boundlab run', () => {
     const { status, stderr } = await boundlab(['run', GD, '--scenario', 'non-convex/gaussian-dip']);
     expect(status).toBe(2);
     expect(stderr).toMatch(
-      /^scenario: expected scenarios that satisfy what .* assumes: .*got non-convex\/gaussian-dip\. Add --ignore-assumptions/,
+      /^scenario: error: expected scenarios that satisfy what .* assumes: .*got non-convex\/gaussian-dip\n {2}hint: Add --ignore-assumptions/,
     );
   });
 });

@@ -93,8 +93,8 @@ describe('boundlab worst-case', () => {
 
   it.each([
     ['no step', [GD, '--steps', '0'], /expected a whole number of steps, at least 1, got 0\./],
-    ['a negative horizon', [GD, '--steps', '-3'], /--steps: expected a whole number/],
-    ['half a step', [GD, '--steps', '1.5'], /--steps: expected a whole number/],
+    ['a negative horizon', [GD, '--steps', '-3'], /--steps: error: expected a whole number/],
+    ['half a step', [GD, '--steps', '1.5'], /--steps: error: expected a whole number/],
     [
       'more steps than memory holds',
       [GD, '--steps', '100000'],
@@ -116,7 +116,7 @@ describe('boundlab worst-case', () => {
     [
       'an assumption without interpolation condition',
       ['gd/armijo-backtracking'],
-      /PEP formulation, got one without: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
+      /no PEP formulation: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
     ],
   ])('refuses %s in one sentence', async (_, args, message) => {
     const { status, stdout, stderr } = await boundlab(['worst-case', ...args]);
@@ -134,7 +134,7 @@ describe('boundlab worst-case', () => {
     ]);
     const { status, stderr } = await boundlab(['worst-case', file, '--steps', '2'], folder);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/PEP formulation, got one without: it needs a branch on an inner product or function value/);
+    expect(stderr).toMatch(/no PEP formulation: it needs a branch on an inner product or function value/);
   });
 });
 
@@ -189,7 +189,7 @@ describe('boundlab verify', () => {
     for (const text of texts) {
       const { status, stderr } = await boundlab(['verify', writeText(folder, 'c.json', text)], folder);
       expect(status).toBe(2);
-      expect(stderr).toMatch(/^\.\/c\.json: expected a certificate .*, got a malformed file: /);
+      expect(stderr).toMatch(/^\.\/c\.json: error: expected a certificate .*, got a malformed file: /);
     }
     expect((await boundlab(['verify', 'none.json'], folder)).stderr).toMatch(/got no such file or folder/);
     expect(existsSync(join(folder, 'none.json'))).toBe(false);
