@@ -9,19 +9,20 @@ const ISOLATED_SLOW = ['test/input/input.slow.ts'];
 /** The longest files start first, in this order, so that no core waits for one of them at the end. */
 const LONGEST = [
   'theorems.handbook',
-  'proof/attacks.handbook',
-  'outside/recordings.slow',
-  'report/page.slow',
+  'proofs/attacks.handbook',
+  'diagnostics/optimizers/recordings.slow',
+  'web/page.slow',
   'cli/everyExample.slow',
-  'judge/false.slow',
-  'judge/true.slow',
-  'cluster/submit.slow',
+  'testing/false.slow',
+  'testing/true.slow',
+  'cli/cluster/submit.slow',
   'scenarios.handbook',
-  'mcp/mcp.slow',
-  'cli/new.slow',
+  'cli/mcp/mcp.slow',
+  'cli/commands/new.slow',
   'build/notebooks.slow',
   'cli/userFile.integration',
-  'judge/check.test',
+  'api/frontEnds.integration',
+  'testing/check.test',
 ].map((name) => `/test/${name}.ts`);
 
 class LongestFirst extends BaseSequencer {

@@ -219,9 +219,8 @@ function inRegion(about: Subject, trial: Trial, { outside }: UserPoint, why = ou
   if (broken !== undefined)
     throw new InstanceError({
       where: `theorem ${about.id}`,
-      expected: 'a point it speaks of',
-      received: broken,
-      advice: 'Nothing is claimed there; add --ignore-assumptions to look all the same.',
+      problem: `the hypotheses do not hold: ${broken}`,
+      advice: 'Add --ignore-assumptions to run it anyway.',
     });
   return trial;
 }
@@ -288,9 +287,8 @@ export function claimNumber({ theorem, id }: Subject, index: number): Claim {
   if (!claim && extreme)
     throw new InstanceError({
       where: 'claim',
-      expected: 'one about each run',
-      received: extreme.text,
-      advice: 'That is about exact worst cases already: check judges it.',
+      problem: `"${extreme.text}" is a claim about an exact worst case, not about a run`,
+      advice: 'Use boundlab check.',
     });
   if (!claim)
     throw new InstanceError({

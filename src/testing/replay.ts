@@ -149,8 +149,9 @@ function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio 
 function noSuchRow(claim: Claim, at: Readonly<Record<string, number>> | undefined): InstanceError {
   return new InstanceError({
     where: 'at',
-    expected: `a row the claim speaks of${claim.when ? `, one with ${claim.when}` : ''}`,
-    received: at ? JSON.stringify(at) : 'a run without any',
-    advice: 'Rows go from k = 0 to the horizon T.',
+    problem: at
+      ? `the claim does not apply at ${JSON.stringify(at)}${claim.when ? `, since it requires ${claim.when}` : ''}`
+      : 'the claim applies to no iteration of this run',
+    advice: 'The iterations go from k = 0 to the horizon T.',
   });
 }

@@ -97,3 +97,6 @@ export function writeText(folder: string, name: string, text: string): string {
   writeFileSync(join(folder, name), text);
   return `./${name}`;
 }
+
+/** Matches a standard error that holds exactly one error: its headline, then optionally the offending text and a hint. */
+export const ONE_ERROR = /^.*: error: .*\n( {4}.*\n)?( {2}hint: .*\n)?$/;

@@ -3,9 +3,9 @@ import { boundlab } from './boundlab.js';
 
 /** Invalid command lines and their error messages. */
 const REFUSED: readonly (readonly [string, string])[] = [
-  ['chek', "boundlab: unknown command 'chek'. Did you mean check? See boundlab --help."],
-  ['check --nope', "boundlab: unknown option '--nope'. See boundlab --help."],
-  ['show', "boundlab: missing required argument 'theorem'. See boundlab --help."],
+  ['chek', "boundlab: error: unknown command 'chek'\n  hint: Did you mean check? See boundlab --help."],
+  ['check --nope', "boundlab: error: unknown option '--nope'\n  hint: See boundlab --help."],
+  ['show', "boundlab: error: missing required argument 'theorem'\n  hint: See boundlab --help."],
   ['check --shard 0/0', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "0/0"'],
   ['check --shard 3/2', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "3/2"'],
   ['check --workers 0', '--workers: error: expected a whole number >= 1, got "0"'],

@@ -1,7 +1,17 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { BOUND, boundlab, type Edit, emptyFolder, jsonLines, start, writeText, writeTheorem } from './boundlab.js';
+import {
+  BOUND,
+  boundlab,
+  type Edit,
+  emptyFolder,
+  jsonLines,
+  ONE_ERROR,
+  start,
+  writeText,
+  writeTheorem,
+} from './boundlab.js';
 
 /** Checks a file of a folder outside the repository. */
 async function checked(
@@ -103,13 +113,13 @@ describe('a theorem that is ill formed', () => {
       [BOUND, 'L*D^2 / (4*k*h + 2'],
       /expected "\)" to close the "\(", got the end of "gap <= L\*D\^2 \/ \(4\*k\*h \+ 2"/,
     ],
-    ['an unknown symbol', [BOUND, 'Lf*D^2 / (4*k*h + 2)'], /got "Lf" in "Lf\*D\^2.*Known here: D, .*L, /],
+    ['an unknown symbol', [BOUND, 'Lf*D^2 / (4*k*h + 2)'], /got "Lf" in "Lf\*D\^2.*\n {2}hint: .*Known here: D, .*L, /],
     [
       'a measure by its name in code',
       ["claim: 'gap <=", "claim: 'averageGap <="],
-      /the symbol of a measure, got "averageGap", its name in code\. Write meanGap\./,
+      /the symbol of a measure, got "averageGap", its name in code\n {2}hint: Write meanGap\./,
     ],
-    ['a mistyped parameter', [BOUND, 'L*D^2 / (4*k*hh + 2)'], /got "hh" .*Did you mean "h"/],
+    ['a mistyped parameter', [BOUND, 'L*D^2 / (4*k*hh + 2)'], /got "hh" .*\n {2}hint: Did you mean "h"/],
     ['a wrong dimension', [BOUND, 'L*D / (4*k*h + 2)'], /different units: F for "gap", but F\/X/],
     ['a bound that is NaN', [BOUND, 'L*D^2*sqrt(h - 0.5)'], /the right side is NaN/],
     ['a negative bound', [BOUND, 'L*D^2*(h - 0.5)'], /the right side is -.*, but gap is never negative/],
@@ -131,12 +141,12 @@ describe('a theorem that is ill formed', () => {
     ],
   ];
 
-  it.each(cases)('by %s gets exit status 2, and one sentence that names it', async (_, edit, sentence) => {
+  it.each(cases)('by %s gets exit status 2, and one error that names it', async (_, edit, sentence) => {
     const { status, stderr } = await checked((folder) => writeTheorem(folder, 'faulty', [edit]));
     expect(status).toBe(2);
     expect(stderr).toMatch(sentence);
     expect(stderr).toContain('faulty');
-    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+    expect(stderr).toMatch(ONE_ERROR);
   });
 
   it('is none whose bound is infinite at some step: it says nothing there, and is judged by the others', async () => {
@@ -202,7 +212,7 @@ describe('a scenario of a file', () => {
       /✗ smooth: "\|∇f\(x\) - ∇f\(y\)\| <= L\*\|x - y\|" is false at x = .*: [\d.]+ is not at most [\d.]+/,
     );
     expect(stdout).not.toContain('VIOLATED');
-    expect(stderr).toContain("is the scenario's fault");
+    expect(stderr).toContain('The scenario is wrong, not gd/convex-last-iterate-exact');
   });
 });
 

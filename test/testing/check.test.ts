@@ -126,7 +126,7 @@ describe('check', () => {
     const liar = parabola({ facts: { convex: [], smooth: [0.25], minimizer: [] } });
     const lib = { ...library, scenarios: { ...library.scenarios, 'mine/liar': liar as never } };
     expect(() => judged({}, lib)).toThrow(ScenarioError);
-    expect(() => judged({}, lib)).toThrow(/scenario mine\/liar: expected smooth\(0.25\)/);
+    expect(() => judged({}, lib)).toThrow(/scenario mine\/liar: the scenario declares smooth\(0.25\)/);
   });
 
   it.each([
@@ -193,7 +193,7 @@ describe('checkRescaling', () => {
       instance: { objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 2], start: [1, 1] } } },
       parameters: { h: 0.5, T: 5 },
     };
-    expect(() => checkRescaling(wrong, [trial])).toThrow(/the same measured\/bound after rescaling/);
+    expect(() => checkRescaling(wrong, [trial])).toThrow(/measured\/bound changes .* when f and x are rescaled/);
     expect(checkRescaling(stated(text), [trial])).toBeUndefined();
   });
 });

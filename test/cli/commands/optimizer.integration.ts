@@ -97,7 +97,7 @@ describe('boundlab optimizer', () => {
     [['--schedule', 'a.b(T)'], /boundlab schedule "a\.b\(T\)"/],
     [['a.b(lr)', '--program', './c'], /got expression and --program/],
     [['a.b(lr)', '--as', 'adm'], /unknown optimizer "adm"\n {2}hint: Did you mean "adam"/],
-    [['--program', plain('dies')], /got an end with status 1\. It printed/],
+    [['--program', plain('dies')], /got an end with status 1\n {2}hint: It printed/],
     [['--from-recording', 'nothing.jsonl'], /expected a file that --record wrote, got no such file/],
     [['a.b(lr)', '--python', './no-python'], /can't be started/],
   ])('refuses %j', async (args, sentence) => {

@@ -177,14 +177,14 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ instance: undefined }, /in the field "instance", got no such field/],
     [{ instance: [] }, /in the field "instance", got another value/],
     [{ instance: { noise: { scenario: 'noise/gaussian', instance: { sigma2: 1 } } } }, /expected the part "objective"/],
-    [{ instance: huber(HUBER, 'convex/hubr') }, /got "convex\/hubr"/],
+    [{ instance: huber(HUBER, 'convex/hubr') }, /unknown scenario "convex\/hubr"/],
     [{ instance: huber({ LL: 1, kink: 1, start: 1 }) }, /expected fields L, kink, start, got the field "LL"/],
     [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: error: expected a positive number in \[.*\], got -1/],
     [{ params: { gamma: 1, T: 3 } }, /params: error: expected parameters of .*: h, eta, T, got "gamma"/],
     [{ params: { h: 1 } }, /params: error: expected a horizon T/],
     [{ params: { T: 3 } }, /no value for the parameter h/],
-    [{ params: { h: 3, T: 3 } }, /got h = 3, not in \(0, 1\]\. If the theorem has changed/],
-    [{ at: { k: 9 } }, /at: error: expected a row .*, got \{"k":9\}/],
+    [{ params: { h: 3, T: 3 } }, /do not hold: h = 3, not in \(0, 1\]\n {2}hint: If the theorem has changed/],
+    [{ at: { k: 9 } }, /at: error: the claim does not apply at \{"k":9\}/],
     [{ claim: 4 }, /claim: error: expected 0 to \d+, the claims of/],
   ])('refuses a file with %j with exit status 2', async (changes, message) => {
     const { status, stdout, stderr } = await replayWith(changes);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { solveSdp } from '../../../src/numerics/sdp/solve.js';
 import { fromSdpa } from '../../../src/pep/gram/sdpa.js';
-import { boundlab, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
+import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText, writeTheorem } from '../boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 
@@ -92,17 +92,21 @@ describe('boundlab worst-case', () => {
   });
 
   it.each([
-    ['no step', [GD, '--steps', '0'], /expected a whole number of steps, at least 1, got 0\./],
+    ['no step', [GD, '--steps', '0'], /expected a whole number of steps, at least 1, got 0\n/],
     ['a negative horizon', [GD, '--steps', '-3'], /--steps: error: expected a whole number/],
     ['half a step', [GD, '--steps', '1.5'], /--steps: error: expected a whole number/],
     [
       'more steps than memory holds',
       [GD, '--steps', '100000'],
-      /100000 steps: at least \d+ conditions .* at least \d+ GB\. Take fewer/,
+      /100000 steps: at least \d+ conditions .* at least \d+ GB\n {2}hint: Take fewer/,
     ],
-    ['a claim that there is not', [GD, '--claim-index', '9'], /expected 0 to 1, the claims of .*, got 9\./],
-    ['a mistyped symbol', [GD, '--set', 'et=1'], /symbols among L, D, h, eta, got "et"\. Did you mean "eta"\?/],
-    ['a value outside of the region', [GD, '--set', 'h=3'], /expected h in \(0, 1\], got 3\./],
+    ['a claim that there is not', [GD, '--claim-index', '9'], /expected 0 to 1, the claims of .*, got 9\n/],
+    [
+      'a mistyped symbol',
+      [GD, '--set', 'et=1'],
+      /symbols among L, D, h, eta, got "et"\n {2}hint: Did you mean "eta"\?/,
+    ],
+    ['a value outside of the region', [GD, '--set', 'h=3'], /expected h in \(0, 1\], got 3\n/],
     [
       'a place that is no folder',
       [GD, '--export', '/dev/null/p.dat-s'],
@@ -116,13 +120,13 @@ describe('boundlab worst-case', () => {
     [
       'an assumption without interpolation condition',
       ['gd/armijo-backtracking'],
-      /no PEP formulation: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
+      /no PEP formulation: .* has no known interpolation condition\n {2}hint: Those that have one are .*convex \+ smooth, /,
     ],
-  ])('refuses %s in one sentence', async (_, args, message) => {
+  ])('refuses %s with one error', async (_, args, message) => {
     const { status, stdout, stderr } = await boundlab(['worst-case', ...args]);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(message);
-    expect(stderr.trim().split('\n')).toHaveLength(1);
+    expect(stderr).toMatch(ONE_ERROR);
   });
 
   it('says why a method whose steps depend on inner products is not analysable', async () => {

@@ -64,6 +64,6 @@ describe('a rate', () => {
 
   it.each([
     ['x+ = x - ∇f(x)/(h*2^(k + 1))', 'change with k'],
-    ['x+ = x - sign(∇f(x))', 'not affine'],
+    ['x+ = x - sign(∇f(x))', 'non-affine step'],
   ])('is not read off one step of %s', (method, why) => expect(() => rowOf({ method })).toThrow(why));
 });

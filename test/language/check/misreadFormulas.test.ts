@@ -317,7 +317,7 @@ describe('names', () => {
   refuses('n is the number of components', onRun('gap <= |n*x|', { parameters: { n: '5' } }));
   refuses('another index than', onRun('gap <= sum_{j<k} c*gap_j', { parameters: { j: '7' }, where: { c: 'j' } }));
   refuses('got "constructor"', onRun('gap <= constructor'));
-  refuses('records its step size', onRun('gap <= step'));
+  refuses('stores its step size', onRun('gap <= step'));
 
   it('refuses a power of e in an assumption', () => {
     const growth = assumption({ axis: 'objective', definition: 'growth', holds: '|∇f(x)| <= e^a*G' });

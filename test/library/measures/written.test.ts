@@ -69,6 +69,6 @@ describe('a quantity that is written as mathematics', () => {
 
   it('has a unit, or says that it has none', () => {
     expect(measure({ title: 'test', symbol: 'q', is: '|x|*|∇f(x)|' }).dimension).toBe('F');
-    expect(() => measure({ title: 'test', symbol: 'q', is: 'f(x) + |x|' }).dimension).toThrow(/terms of one dimension/);
+    expect(() => measure({ title: 'test', symbol: 'q', is: 'f(x) + |x|' }).dimension).toThrow(/cannot infer the unit/);
   });
 });
