@@ -120,7 +120,7 @@ describe('boundlab worst-case', () => {
     [
       'an assumption without interpolation condition',
       ['gd/armijo-backtracking'],
-      /no PEP formulation: .* has no known interpolation condition\n {2}hint: Those that have one are .*convex \+ smooth, /,
+      /no PEP formulation: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
     ],
   ])('refuses %s with one error', async (_, args, message) => {
     const { status, stdout, stderr } = await boundlab(['worst-case', ...args]);
