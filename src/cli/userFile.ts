@@ -196,7 +196,6 @@ export async function evaluateModule(
     throw new FileError({
       where,
       problem: `cannot load the module: ${name}: ${spoken(message)}`,
-
       advice: await importHint(missing ?? /^(\w+) is not defined/.exec(message)?.[1]),
     });
   }

@@ -87,7 +87,7 @@ export function settings(subject: Subject): Setting[] {
 function adviceWithoutScenario(library: Library, facts: readonly string[]): string {
   const conditions = facts.filter(isCondition).map((text) => `"${text}"`);
   if (conditions.length > 0)
-    return `Nobody has certified a problem for ${conditions.join(', ')}. \`boundlab worst-case\` bounds the claim over all functions of which that holds; an assumption() of your own may say from what it follows.`;
+    return `No scenario is known to satisfy ${conditions.join(', ')}. \`boundlab worst-case\` bounds the claim over all functions that satisfy it. Or define it with assumption(), and list the built-in assumptions that imply it.`;
   const implied = following(library, facts);
   const isBoundedEverywhere =
     implied.has('lipschitz') || (!implied.has('constrained') && GRADIENT_LENGTHS.some((fact) => implied.has(fact)));

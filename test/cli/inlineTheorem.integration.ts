@@ -23,7 +23,7 @@ describe('a theorem said on the command line', () => {
     const args = ['check', STEP, '--assume', '|∇f(x)|^2 <= M*(f(x) - f*)', '--claim', 'gap <= M*D^2', '--json'];
     expect(await boundlab(args)).toMatchObject({
       status: 3,
-      stdout: expect.stringContaining('Nobody has certified a problem'),
+      stdout: expect.stringContaining('No scenario is known to satisfy'),
     });
   });
 
