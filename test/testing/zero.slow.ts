@@ -91,6 +91,6 @@ describe('comparer', () => {
       return below.compare(below.left(scope), below.right(scope), scope, 0, () => below.rounding(scope, {})).outcome;
     };
     expect(judged(1 + Number.EPSILON)).toBe('skipped');
-    expect(() => judged(1.001)).toThrow('a bound >= 0');
+    expect(() => judged(1.001)).toThrow('gap is never negative');
   });
 });

@@ -1,5 +1,5 @@
-import { fileURLToPath } from 'node:url';
 import { shown } from '../../common/errors.js';
+import { builtFile } from './builtFile.js';
 import { OutsideError } from './error.js';
 import type { OpenRun, RunWeights } from './openRun.js';
 import { AnsweringProcess, type ProcessOptions } from './process.js';
@@ -44,8 +44,6 @@ export interface OutsideProgram {
 
 type StartOptions = Pick<ProcessOptions, 'seconds'>;
 
-const ADAPTER = fileURLToPath(new URL('../outside/adapter.py', import.meta.url));
-
 /** The Python that is asked where no other is named. */
 const usualPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';
 
@@ -76,7 +74,7 @@ function lineOf(request: object): string {
 /** The adapter with an expression, and how it is asked. */
 function startAdapter(expression: string, { python = usualPython(), ...options }: PythonOptions) {
   const started = new AnsweringProcess({
-    command: [python, ADAPTER, expression],
+    command: [python, builtFile('adapter.py'), expression],
     where: expression,
     isAnswer: (line) => /^[[{]/.test(line),
     ...options,

@@ -1,4 +1,5 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { builtFile } from './builtFile.js';
 import { OutsideError } from './error.js';
 import type { RunWeights } from './openRun.js';
 import { nameOf, type OptimizerSource, type PythonOptions, type RunPiece } from './program.js';
@@ -20,7 +21,7 @@ export function waitingFor(
   const { port1: own, port2: port } = new MessageChannel();
   const answered = new Int32Array(new SharedArrayBuffer(4));
   const workerData: ThreadData = { source, options, port, answered };
-  new Worker(new URL('../outside/thread.js', import.meta.url), { workerData, transferList: [port] }).unref();
+  new Worker(builtFile('thread.js'), { workerData, transferList: [port] }).unref();
   return (pieces) => {
     Atomics.store(answered, 0, 0);
     own.postMessage(pieces);

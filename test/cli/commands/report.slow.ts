@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bytesOfText } from '../../../src/web/packing.js';
-import { boundlab, emptyFolder } from '../boundlab.js';
+import { boundlab, emptyFolder, ONE_ERROR } from '../boundlab.js';
 
 describe('boundlab report', () => {
   const few = ['gd/convex-last-iterate-exact', 'momentum/heavy-ball-counterexample'];
@@ -62,13 +62,13 @@ describe('boundlab report', () => {
     ['a folder of something else', ['.'], /another folder/],
     ['a place that can not be written', ['--out', '/proc/handbook.html'], /cannot write the file/],
     ['a folder to write to', ['--out', 'there'], /expected a file such as handbook.html, got a folder/],
-  ])('refuses %s in one sentence, with status 2, and leaves nothing behind', async (_, args, says) => {
+  ])('refuses %s with one error, with status 2, and leaves nothing behind', async (_, args, says) => {
     const folder = emptyFolder();
     mkdirSync(join(folder, 'there'));
     const { status, stderr } = await boundlab(['report', ...args], folder);
     expect(status).toBe(2);
     expect(stderr).toMatch(says);
-    expect(stderr.trim().split('\n').length).toBe(1);
+    expect(stderr).toMatch(ONE_ERROR);
     expect(existsSync(join(folder, 'handbook.html'))).toBe(false);
   });
 });
