@@ -20,8 +20,6 @@ const LONGEST = [
   'cli/mcp/mcp.slow',
   'cli/commands/new.slow',
   'build/notebooks.slow',
-  'cli/userFile.integration',
-  'api/frontEnds.integration',
   'testing/check.test',
 ].map((name) => `/test/${name}.ts`);
 

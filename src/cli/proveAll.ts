@@ -1,4 +1,5 @@
 import { joinSubregions, type ProveResult, type SubregionResult } from '../api/prove.js';
+import { formatError } from '../common/errors.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { Telling } from './inlineTheorem.js';
 import { type OpenedLibrary, open, select } from './loadTheoremFiles.js';
@@ -77,7 +78,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     own.flatMap((piece) => found.get(nameOf(piece)) ?? []),
     { json, theorems: opened.library.theorems },
   );
-  for (const line of [...faults, ...(failure ? [failure.message] : [])]) stderr().write(`${line}\n`);
+  for (const line of [...faults, ...(failure ? [formatError(failure)] : [])]) stderr().write(`${line}\n`);
   if (signal) return EXIT[signal];
   return faults.length > 0 || failure ? EXIT.usage : status;
 }

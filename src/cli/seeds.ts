@@ -1,4 +1,5 @@
 import { verdictStatus } from '../api/format/explain.js';
+import { formatError } from '../common/errors.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Judging } from './checkRunner.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
@@ -59,7 +60,7 @@ export async function judgeSeeds(
     keep: (piece, verdict) => results?.keep(piece, verdict),
   });
   stdout().write(`${findings.report()}\n`);
-  if (failure) stderr().write(`${failure.message}\n`);
+  if (failure) stderr().write(`${formatError(failure)}\n`);
   return signal ? EXIT[signal] : failure ? EXIT.usage : findings.status();
 }
 

@@ -27,7 +27,9 @@ export class BoundlabError extends Error {
   constructor(facts: ErrorFacts) {
     const { location, where, source, advice = '' } = facts;
     const problem = inLine(
-      'problem' in facts ? facts.problem : `expected ${facts.expected}, got ${abridge(facts.received)}`,
+      'problem' in facts
+        ? abridge(facts.problem, MAX_PROBLEM)
+        : `expected ${facts.expected}, got ${abridge(facts.received)}`,
     );
     const context = [location ?? [], abridge(where)].flat().join(', ');
     super(inLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${advice && ` ${advice}`}`));
@@ -53,7 +55,11 @@ export function formatError({ location, where, problem, source, advice }: Boundl
 /** The most characters of the input that a message quotes. */
 const MAX_QUOTED = 500;
 
-const abridge = (text: string): string => (text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}...` : text);
+/** The most characters of the description of a problem, which may quote input of any length. */
+const MAX_PROBLEM = 2000;
+
+const abridge = (text: string, limit = MAX_QUOTED): string =>
+  text.length > limit ? `${text.slice(0, limit)}...` : text;
 const inLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
 
 /** A theorem, scenario or method that is not well formed. */

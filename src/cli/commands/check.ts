@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { hasPlaceholders } from '../../api/check.js';
 import { checkScenario } from '../../api/checkScenario.js';
+import { formatError } from '../../common/errors.js';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { auditReport } from '../auditReport.js';
@@ -82,7 +83,7 @@ export async function check(args: string[], options: Options): Promise<number> {
     const seconds = (performance.now() - started) / 1000;
     writeReports(reports, options, () => checkReport(reports, { ...options, opened, seconds, total: ids.length }));
   }
-  if (judged.failure) stderr().write(`${judged.failure.message}\n`);
+  if (judged.failure) stderr().write(`${formatError(judged.failure)}\n`);
   if (judged.signal) {
     stderr().write(interruption(judged, ids.length, results));
     return EXIT[judged.signal];

@@ -4,6 +4,7 @@ import { atText, counterexampleLines, testCaseRows } from '../../api/format/coun
 import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
 import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
 import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
+import { formatError } from '../../common/errors.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
@@ -86,7 +87,7 @@ export async function search(args: string[], options: Options): Promise<number> 
     keep: (piece, exploration) => results?.keep(piece, exploration),
   });
   if (fault ?? failure) {
-    stderr().write(`${fault ? faultText(id, fault) : failure?.message}\n`);
+    stderr().write(`${fault ? faultText(id, fault) : formatError(failure!)}\n`);
     return EXIT.usage;
   }
   const status = searchReport(found, {

@@ -130,7 +130,9 @@ describe('boundlab cluster submit', () => {
     const ended = shell(folder, `/bin/bash bin/boundlab cluster submit check gd/pl-linear --shards 1`, nowhere);
     expect(ended).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/^boundlab cluster submit: error: expected sbatch, .*\n( {2}hint: .*\n)?$/),
+      stderr: expect.stringMatching(
+        /^boundlab cluster submit: error: the Slurm command sbatch is not on the path\n {2}hint: .*\n$/,
+      ),
     });
     const other = shell(folder, 'boundlab cluster submit prove "gd/*" --level deep --shards 2');
     expect(other.stderr).toBe(

@@ -58,7 +58,7 @@ describe('boundlab report', () => {
   });
 
   it.each([
-    ['a folder that is none', ['nowhere'], /expected a folder of results, or the id of a theorem/],
+    ['a folder that is none', ['nowhere'], /no theorem has this id\n {2}hint: .*A folder of results/],
     ['a folder of something else', ['.'], /another folder/],
     ['a place that can not be written', ['--out', '/proc/handbook.html'], /cannot write the file/],
     ['a folder to write to', ['--out', 'there'], /expected a file such as handbook.html, got a folder/],
