@@ -34,7 +34,8 @@ export function lackOf(subject: Subject, setting: string, draw: (T: number) => T
         if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
         // The check itself reports an input error, with the test case. It says nothing of the other settings.
         if (error instanceof Lacking) lacks.set(name, error.reason);
-        else if (!transform) lacks.set(name, undefined);
+        // An external program is not probed again for each setting, since each failure may take its full timeout.
+        else if (!transform || method.outside) lacks.set(name, undefined);
       }
     }
     return lacks.get(name);

@@ -64,7 +64,6 @@ function sourceOf(code: string, names: readonly string[]): OptimizerSource {
   throw new OutsideError({
     where: code,
     problem: `the expression does not use the hyperparameter "${unheard}"`,
-
     advice: `Write ${unheard}=${unheard} in it.`,
   });
 }
