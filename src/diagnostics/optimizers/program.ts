@@ -1,5 +1,6 @@
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
 import { shown } from '../../common/errors.js';
-import { builtFile } from './builtFile.js';
 import { OutsideError } from './error.js';
 import type { OpenRun, RunWeights } from './openRun.js';
 import { AnsweringProcess, type ProcessOptions } from './process.js';
@@ -43,6 +44,14 @@ export interface OutsideProgram {
 }
 
 type StartOptions = Pick<ProcessOptions, 'seconds'>;
+
+/**
+ * Returns the path of a file in `dist/outside`.
+ * The path is resolved through the package, because the bundler may put the caller in `dist` or in `dist/chunks`.
+ */
+export function builtFile(name: 'thread.js' | 'adapter.py'): string {
+  return join(dirname(createRequire(import.meta.url).resolve('boundlab/external')), 'outside', name);
+}
 
 /** The Python that is asked where no other is named. */
 const usualPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';

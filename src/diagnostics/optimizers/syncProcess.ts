@@ -1,8 +1,7 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { builtFile } from './builtFile.js';
 import { OutsideError } from './error.js';
 import type { RunWeights } from './openRun.js';
-import { nameOf, type OptimizerSource, type PythonOptions, type RunPiece } from './program.js';
+import { builtFile, nameOf, type OptimizerSource, type PythonOptions, type RunPiece } from './program.js';
 import type { ThreadAnswer, ThreadData } from './thread.js';
 
 /** Seconds by which the thread may be later than its program. */
