@@ -257,7 +257,7 @@ function drawParameters(
   }
   const free = Object.keys(fixed).length === 0;
   const broken = free && brokenConditions(subject, { instance, parameters: drawn }, world).next().value;
-  if (broken) throw expectedly(() => new OutsideRegion(theorem.where.join(', ')));
+  if (broken) throw expectedly(() => new OutsideRegion(broken));
   return drawn;
 }
 

@@ -6,7 +6,7 @@ import { atNow, isOverSteps, laterIn, stepLetterOf } from './aggregates.js';
 import { type Code, type RunFrame, startOf } from './frame.js';
 import { isPlace, keyOf, type Named } from './nameResolution.js';
 import { JOINED } from './numbers.js';
-import { Vectors } from './vectors.js';
+import { AT_HORIZON, subscriptHint, Vectors } from './vectors.js';
 
 const seen = (run: RunFrame): RunView => run.seen!;
 
@@ -136,7 +136,11 @@ export class QuantityCode extends Vectors {
   }
 
   refuseUnknown(letter: Tree, known: readonly string[]): never {
-    return this.refuse(`a constant of the theorem or a parameter of its method, among ${known.join(', ')}`, letter);
+    return this.refuse(
+      `a constant of the theorem or a parameter of its method, among ${known.join(', ')}`,
+      letter,
+      subscriptHint(letter),
+    );
   }
 
   /** Constants of the run that it speaks of. */
@@ -167,7 +171,7 @@ export class QuantityCode extends Vectors {
   private summandOf(sum: Tree): Summand {
     const [{ is: relation, args: ends }] = sum.index!;
     const j = stepLetterOf(sum);
-    if (ends[1].name !== 'k') this.refuse('steps up to k, as in mean_{j<k}', sum);
+    if (ends[1].name !== 'k') this.refuse('steps up to k, as in mean_{j<k}', sum, AT_HORIZON);
     // Each step is added once, when it comes.
     const later = laterIn(sum);
     if (later)

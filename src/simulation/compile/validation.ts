@@ -28,6 +28,15 @@ export function validateUpdateRule(lines: readonly Line[], named: Named, text: s
       { from: 0, to: text.length },
       'Give the name x to the sequence that the claim is about, as in x+ = x - eta*∇f(x) or x_{k+1} = x_k - ...',
     );
+  const [divisor] = assignments
+    .flatMap(({ what, value }) => (what.name === 'x' ? unguardedDivisors(value) : []))
+    .filter(isZeroAtStart);
+  if (divisor)
+    reject(
+      'a divisor that is not zero in the first iteration',
+      divisor,
+      'Iterations are counted from 0. If your source counts from 1, add 1 to the index, as in 1/(k + 1).',
+    );
   const nodes = all.flatMap(partsIn);
   const minimized = nodes.flatMap((node) => (node.is === 'argmin' ? parts(node) : []));
   const loss = nodes.find(
@@ -135,4 +144,18 @@ function validateRanges(lines: readonly Line[], reject: Unread): void {
       index,
       `Add ${index.name} = 1..${textOf(range.last)}, or ${index.name} = 1..n for all components.`,
     );
+}
+
+/** Divisors whose zero makes the whole expression non-finite. An `if`, a `min` or a second division can absorb an infinity. */
+function unguardedDivisors({ is, args }: Tree): Tree[] {
+  if (is === '/') return [...unguardedDivisors(args[0]), args[1]];
+  return is === '+' || is === '-' || is === '*' || is === 'negative' ? args.flatMap(unguardedDivisors) : [];
+}
+
+/** Whether an expression is zero at k = 0 for all values of its other symbols, as L*k, sqrt(k) and k^2 are. */
+function isZeroAtStart({ is, name, args, index, mark }: Tree): boolean {
+  if (is === 'name') return name === 'k' && !index && !mark;
+  if (is === '*') return args.some(isZeroAtStart);
+  if (is === '^') return isZeroAtStart(args[0]) && args[1].is === 'number' && Number(args[1].name) > 0;
+  return is === 'call' && name === 'sqrt' && isZeroAtStart(args[0]);
 }

@@ -25,6 +25,16 @@ interface Term {
   readonly of: Code<Vector>;
 }
 
+/** The hint for a claim about the last iteration, which has no notation of its own. */
+export const AT_HORIZON = 'For a bound at the horizon, write k in place of T and add "when k = T".';
+
+/** Explains a subscript that is not supported on the iterate, as in x_T or x_1. Returns undefined for other expressions. */
+export function subscriptHint({ name = '', index }: Tree): string | undefined {
+  if (/^x\d+$/.test(name))
+    return 'Iterations are counted from 0: call the initial point x_0, and shift the index by one.';
+  return name === 'x' && index ? `A claim can refer to x_0, x_k and x_{k+1}. ${AT_HORIZON}` : undefined;
+}
+
 /** Vectors: sums with factors, answers of the problem, and what is done entry by entry. */
 export abstract class Vectors extends Numbers {
   /** Where a vector is held that lines set, or a sum that is kept from step to step. */
@@ -47,7 +57,7 @@ export abstract class Vectors extends Numbers {
       });
     }
     if (tree.name === 'x' && tree.mark === '0' && !tree.index) return startOf;
-    const advice = tree.mark === '*' ? 'What is looked for is not known.' : undefined;
+    const advice = tree.mark === '*' ? 'An update rule cannot use the minimizer.' : subscriptHint(tree);
     return this.refuse('a vector that the method knows', tree, advice);
   }
 
@@ -82,7 +92,7 @@ export abstract class Vectors extends Numbers {
     this.refuse(
       'two vectors',
       number,
-      `"${textOf(number)}" is a number, "${textOf(vector)}" a vector. ${instead}`.trim(),
+      subscriptHint(number) ?? `"${textOf(number)}" is a number, "${textOf(vector)}" a vector. ${instead}`.trim(),
     );
   }
 

@@ -355,3 +355,15 @@ describe('asymptotic notation', () => {
   );
   evaluates([onData('Theta(2)', { 'Theta(w)': 'w^2' }), 4]);
 });
+
+describe('other conventions for the iteration index', () => {
+  const checked = (method: string) =>
+    check(define({ assumes: CONVEX, method, claim: 'gap <= L*D^2/2' }), { quick: true });
+  it.each(['x+ = x - ∇f(x)/(L*k)', 'w_{t+1} = w_t - 1/(L*sqrt(t))*∇f(w_t)'])('refuses the first step of %s', (method) =>
+    expectRefusal(() => checked(method), 'counted from 0'),
+  );
+  it('accepts a division by k whose infinity is absorbed', () =>
+    expect(checked('x+ = x - min(1, 1/k)*∇f(x)/L').verdict).toBe('holds'));
+  refuses('add "when k = T"', onRun('f(x_T) - f* <= L*D^2'), onRun('min_{t<=T} |∇f(x_t)|^2 <= L^2*D^2'));
+  refuses('counted from 0', onRun('gap <= L*|x_1 - x*|^2'), onRun('f(x_k) <= f(x_1)'), onRun('|x_k|^2 <= |x_1|^2'));
+});

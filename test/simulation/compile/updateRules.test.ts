@@ -225,8 +225,8 @@ describe('lines of mathematics run as they are read', () => {
 
   it.each([
     ['x+ = x - eta*f(x)', 'is a number'],
-    ['x+ = x - eta*∇f(z*)', 'What is looked for is not known'],
-    ['x+ = x - eta*∇f(x*)', 'What is looked for is not known'],
+    ['x+ = x - eta*∇f(z*)', 'cannot use the minimizer'],
+    ['x+ = x - eta*∇f(x*)', 'cannot use the minimizer'],
     ['x+ = x - eta*q', 'is a number'],
     ['x+ = x + eta*x+', 'a vector that the method knows'],
     ['x+ = x; |x| <= 1', 'lines that say what is done'],
