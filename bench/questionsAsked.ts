@@ -1,4 +1,4 @@
-import type { SaidTheorem } from '../src/language/check/inferAssumptions.js';
+import type { InlineSpec } from '../src/language/check/inferAssumptions.js';
 import { stream } from '../src/numerics/random.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
@@ -6,7 +6,7 @@ const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const SHORT = { h: '(0, 1]' };
 
 /** Questions that the finder was not made with, and that no theorem of the handbook answers. */
-export const OWN_QUESTIONS: readonly SaidTheorem[] = [
+export const OWN_QUESTIONS: readonly InlineSpec[] = [
   // Extragradient, for a function
   {
     assumes: SMOOTH,
@@ -43,7 +43,7 @@ export const OWN_QUESTIONS: readonly SaidTheorem[] = [
   { assumes: STRONG, method: 'x+ = x - h/L*∇f(x)', parameters: SHORT, claim: '|x - x*|^2 <= ?*(f(x0) - f*)' },
 ];
 
-export const SCHEDULE: SaidTheorem = { assumes: SMOOTH, method: 'x+ = x - ?_k*∇f(x)', claim: 'f(x) - f* <= ?' };
+export const SCHEDULE: InlineSpec = { assumes: SMOOTH, method: 'x+ = x - ?_k*∇f(x)', claim: 'f(x) - f* <= ?' };
 
 /**
  * Theorems whose found formula goes to the search for a proof, without the proofs of their files: nine about plain steps, two about
@@ -82,7 +82,7 @@ const MEASURES = ['f(x) - f* <= ?', '|∇f(x)|^2 <= ?', '|∇f(x)|^2 <= ?*(f(x0)
 const OF_STRONG = [...MEASURES, '|x - x*|^2 <= ?', 'f(x) - f* <= ?*(f(x0) - f*)'];
 
 /** The i-th random question. Steps reach to where another function is the worst, so that a formula of one side can mislead. */
-export function randomQuestion(i: number): SaidTheorem {
+export function randomQuestion(i: number): InlineSpec {
   const random = stream('questions', i);
   const oneOf = <T>(all: readonly T[]): T => all[random.index(all.length)];
   const twentieths = (from: number, to: number): string => String((from + random.index(to - from + 1)) / 20);

@@ -17,13 +17,13 @@ import type { Theorem } from '../simulation/theorem.js';
 import { leaves } from './builtinRegistry.js';
 import { validateOptions } from './optionFields.js';
 
-/** All leaves of the handbook, as the engine wants them. */
+/** The built-in theorems, scenarios and assumptions, with the bibliography. */
 export const library: Library = { ...leaves, works, book };
 
-/** Orders in which to read: that of the book, and of surveys by the keys of their works. */
+/** The reading order of the handbook, and those of the surveys by citation key. */
 export const readingOrders: Readonly<Record<string, ReadingOrder>> = { book, ...surveys };
 
-/** What a theorem of one's own brings along. */
+/** The definitions that come with a user's theorem. */
 export interface UserDefinitions {
   /** Its file, such as './my-bound.ts': then suggested commands name it, and runs are those of `boundlab check` on it. */
   readonly file?: string;
@@ -58,19 +58,24 @@ export function resolveTheorem(
 ): LoadedTheorem {
   validateOptions(options, ['file', 'scenarios', 'assumptions', ...optionNames]);
   if (typeof input === 'object' && input !== null && 'isUserTheorem' in input) return input;
-  const { file, scenarios, assumptions } = options;
-  const { id, leaf, joined, called } = subjectOf(input, { file, scenarios, assumptions });
-  return { id, theorem: leaf, library: joined, called: called ?? id, isUserTheorem: called !== undefined };
+  const extended = libraryWith(options);
+  if (typeof input === 'string') return fromHandbook(input, extended);
+  const handbookId = idOf(input);
+  const { file } = options;
+  return {
+    id: handbookId ?? (file === undefined ? titleId(input.title) : fileId(file)),
+    theorem: input,
+    library: extended,
+    called: handbookId ?? file ?? 'FILE.ts',
+    isUserTheorem: handbookId === undefined,
+  };
 }
 
-/** A theorem as the engine wants it, with the leaves it may use. */
-function subjectOf(
-  theorem: string | Theorem,
-  own: UserDefinitions,
-): { id: string; leaf: Theorem; joined: Library; called?: string } {
-  // The prover knows the built-in assumptions by their names.
-  const redefined = Object.entries(own.assumptions ?? {}).find(
-    ([name, one]) => (under(assumptions, name) ?? one) !== one,
+/** Adds the user's scenarios and assumptions to the built-in ones. */
+function libraryWith(user: UserDefinitions): Library {
+  // The prover identifies the built-in assumptions by their names.
+  const redefined = Object.entries(user.assumptions ?? {}).find(
+    ([name, assumption]) => (under(assumptions, name) ?? assumption) !== assumption,
   );
   if (redefined)
     throw new DefinitionError({
@@ -78,35 +83,31 @@ function subjectOf(
       problem: `"${redefined[0]}" is a built-in name`,
       advice: 'Choose another name for the assumption.',
     });
-  const joined: Library = {
+  return {
     theorems,
-    scenarios: { ...scenarios, ...own.scenarios },
-    assumptions: own.assumptions ? { ...assumptions, ...own.assumptions } : assumptions,
+    scenarios: { ...scenarios, ...user.scenarios },
+    assumptions: user.assumptions ? { ...assumptions, ...user.assumptions } : assumptions,
     works,
   };
-  if (typeof theorem !== 'string') return { leaf: theorem, joined, ...named(theorem, own) };
-  const leaf = under(theorems, theorem);
-  if (leaf) return { id: theorem, leaf, joined };
+}
+
+function fromHandbook(id: string, library: Library): LoadedTheorem {
+  const theorem = under(theorems, id);
+  if (theorem) return { id, theorem, library, called: id, isUserTheorem: false };
   throw new DefinitionError({
     where: 'boundlab',
     expected: 'a theorem, or the id of one in the handbook',
-    received: `"${theorem}"`,
-    advice: didYouMean(theorem, Object.keys(theorems)),
+    received: `"${id}"`,
+    advice: didYouMean(id, Object.keys(theorems)),
   });
 }
 
-/** The id and the name in suggested commands: of the handbook, of the file, or made of the title. */
-function named(theorem: Theorem, { file }: UserDefinitions): { id: string; called?: string } {
-  const known = idOf(theorem);
-  if (known !== undefined) return { id: known };
-  if (file !== undefined) return { id: fileId(file), called: file };
-  const id =
-    theorem.title
-      .toLowerCase()
-      .match(/[a-z0-9]+/g)
-      ?.join('-') ?? 'theorem';
-  return { id, called: 'FILE.ts' };
-}
+/** Derives an id from a title: 'My bound' becomes 'my-bound'. */
+const titleId = (title: string): string =>
+  title
+    .toLowerCase()
+    .match(/[a-z0-9]+/g)
+    ?.join('-') ?? 'theorem';
 
 /** 'my-bound' of './mine/my-bound.ts', 'other' of './my-bound.ts#other': the id the command line gives. */
 function fileId(file: string): string {

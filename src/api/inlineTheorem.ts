@@ -1,6 +1,6 @@
 /** Builds a theorem from an update rule and a claim, as given on the command line. */
 
-import { completed, methodNames, type SaidTheorem } from '../language/check/inferAssumptions.js';
+import { completed, type InlineSpec, methodNames } from '../language/check/inferAssumptions.js';
 import { theorem as defineTheorem } from '../language/check/theorem.js';
 import type { Theorem } from '../simulation/theorem.js';
 
@@ -19,7 +19,7 @@ interface CompletedTheorem {
  * @param set - Values that the caller fixes, or '?' for a value to optimize.
  * @throws {@link DefinitionError} if the update rule or the claim is invalid.
  */
-export function inlineTheorem(parts: SaidTheorem, set?: Readonly<Record<string, number | '?'>>): CompletedTheorem {
+export function inlineTheorem(parts: InlineSpec, set?: Readonly<Record<string, number | '?'>>): CompletedTheorem {
   const { text, file, supposed } = completed(parts, set);
   return { theorem: defineTheorem(text), spec: text, source: file, inferred: supposed };
 }

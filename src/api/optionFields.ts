@@ -13,56 +13,54 @@ import {
 } from '../common/validateFields.js';
 import { LEVELS } from '../simulation/effort.js';
 
-const whole =
+const integer =
   (least: number): Check =>
   (value) =>
     Number.isSafeInteger(value) && (value as number) >= least ? undefined : `a whole number >= ${least}`;
 const oneOf =
-  (...known: readonly unknown[]): Check =>
+  (...allowed: readonly unknown[]): Check =>
   (value) =>
-    known.includes(value) ? undefined : known.join(' or ');
+    allowed.includes(value) ? undefined : allowed.join(' or ');
 const positive: Check = (value) => (Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number > 0');
 const numbers = recordOf(number, 'a number');
-const leaves = recordOf(code, 'one of those that boundlab makes');
+const definitions = recordOf(code, 'a result of scenario() or assumption()');
 const anything: Check = () => undefined;
 
-/** What the functions of the handbook may be told, for those who write without a compiler. */
+/** Run-time checks of the API's options, for callers without a type checker. */
 export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
-  // Whose theorem it is
+  // User definitions
   file: text,
-  scenarios: leaves,
-  assumptions: leaves,
-  called: text,
+  scenarios: definitions,
+  assumptions: definitions,
   theorem: code,
   library: code,
   path: text,
-  // Where it is tried
+  // The test case
   instance: anything,
   scenario: text,
   set: numbers,
-  steps: whole(0),
+  steps: integer(0),
   ignoreAssumptions: flag,
-  at: either(numbers, calls, 'an index by each letter, or a function'),
+  at: either(numbers, calls, 'an object of indices, or a function'),
   x: record,
   y: record,
-  // How hard
-  seed: whole(0),
+  // Effort and accuracy
+  seed: integer(0),
   level: oneOf(...Object.keys(LEVELS)),
-  runs: whole(1),
+  runs: integer(1),
   alpha: number,
   quick: flag,
   budget: positive,
-  evaluations: whole(1),
-  round: whole(0),
+  evaluations: integer(1),
+  round: integer(0),
   before: record,
-  faint: whole(0),
+  faint: integer(0),
   tolerance: number,
-  subdivide: whole(1),
-  // What of it
-  claim: whole(0),
-  run: whole(0),
-  claimIndex: whole(0),
-  ablation: whole(0),
+  subdivide: integer(1),
+  // What to compute
+  run: integer(0),
+  claimIndex: integer(0),
+  ablation: integer(0),
   proof: flag,
   valueOnly: flag,
   lowDimension: flag,
@@ -73,15 +71,12 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   latex: flag,
   lean: flag,
   proofFile: flag,
-  // What the engine is handed
-  exact: calls,
-  prove: calls,
-  extremes: calls,
+  // Hooks for the caller
   now: calls,
   cache: (value) => (calls(Object(value).get) || calls(Object(value).set) ? 'a Map' : undefined),
 };
 
-/** Options of version 0.1 and their replacements. */
+/** Former option names and their replacements, for hints. */
 const RENAMED: Readonly<Record<string, string>> = {
   horizon: 'steps',
   params: 'set',

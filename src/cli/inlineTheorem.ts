@@ -1,36 +1,36 @@
 import { builtinMethodNames, inlineTheorem } from '../api/inlineTheorem.js';
 import { shellWord } from '../common/shell.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { SaidTheorem } from '../language/check/inferAssumptions.js';
+import type { InlineSpec } from '../language/check/inferAssumptions.js';
 import { stderr } from './streams.js';
 import { isCodeFile, UsageError } from './usage.js';
 import { bundleText, type InlineTheorem, type UserFile } from './userFile.js';
 
-/** Options that make a theorem of a method, in the place of a file. */
-export interface SaidOptions {
-  readonly range?: SaidTheorem['parameters'];
+/** The flags that state a theorem on the command line. */
+export interface InlineFlags {
+  readonly range?: InlineSpec['parameters'];
   readonly assume?: readonly string[];
   readonly claim?: string;
   readonly set?: Readonly<Record<string, number | '?'>>;
 }
 
-/** What a command is told in their place. */
-export interface Telling {
-  /** The theorem as a file, which stands among the arguments by its path. */
+/** What a command receives instead of those flags. */
+export interface InlineOptions {
+  /** The theorem as a virtual file, whose path is among the arguments. */
   readonly said?: UserFile;
 }
 
-/** What the theorem is called, as if it stood in a file. */
+/** The path of the virtual file. */
 const PATH = './my-bound.ts';
 
 /**
- * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the arguments with a file in the place of
- * the method, and the options without those that say what it claims.
+ * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the method argument is replaced by a
+ * virtual file, and the flags that state the theorem are removed from the options.
  *
  * @param reportsInferred - Whether the command prints the inferred assumptions itself.
- * @throws BoundlabError where no theorem can be made of it
+ * @throws BoundlabError if the arguments do not form a valid theorem
  */
-export async function withSaid<T extends SaidOptions>(
+export async function withInlineTheorem<T extends InlineFlags>(
   args: readonly string[],
   { assume, range: parameters, claim, ...others }: T,
   reportsInferred = false,
@@ -73,9 +73,9 @@ function methodAmong(args: readonly string[]): string {
   });
 }
 
-/** The words that say a theorem on a command line. */
-function lineOf({ assumes = [], method, parameters = {}, claim }: SaidTheorem): string {
-  const rules = Object.entries(parameters).map(([letter, rule]) => `${letter}=${rule}`);
+/** Formats a theorem as command-line arguments. */
+function lineOf({ assumes = [], method, parameters = {}, claim }: InlineSpec): string {
+  const rules = Object.entries(parameters).map(([symbol, rule]) => `${symbol}=${rule}`);
   return [
     quoted(method),
     ...(assumes.length > 0 ? ['--assume', ...assumes.map(quoted)] : []),

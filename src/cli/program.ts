@@ -1,7 +1,7 @@
 import { Command, CommanderError } from 'commander';
 import { formatError } from '../common/errors.js';
 import { COMMANDS } from './commandTable.js';
-import type { SaidOptions } from './inlineTheorem.js';
+import type { InlineFlags } from './inlineTheorem.js';
 import { withOptions } from './options.js';
 import { renameHint } from './renamed.js';
 import { faultOf, faultText } from './serializeError.js';
@@ -52,8 +52,12 @@ function program(end: (status: number) => void): Command {
         .filter((arg) => arg !== undefined) as string[];
       if (/> \[(files|theorems)\.\.\.\]$/.test(usage)) expectFiles(args.slice(1));
       expectJsonForTimings(given.at(-2) as object);
-      const asked = isSaid(given.at(-2) as SaidOptions)
-        ? await (await import('./inlineTheorem.js')).withSaid(args, given.at(-2) as SaidOptions, reportsInferred)
+      const asked = isSaid(given.at(-2) as InlineFlags)
+        ? await (await import('./inlineTheorem.js')).withInlineTheorem(
+            args,
+            given.at(-2) as InlineFlags,
+            reportsInferred,
+          )
         : undefined;
       const action = await load();
       end(await action(asked?.args ?? args, (asked?.options ?? given.at(-2)) as never));
@@ -73,7 +77,7 @@ function addCommand(root: Command, usage: string): Command {
 }
 
 /** Whether options make a theorem of a method. */
-const isSaid = ({ assume, range, claim }: SaidOptions): boolean =>
+const isSaid = ({ assume, range, claim }: InlineFlags): boolean =>
   assume !== undefined || range !== undefined || claim !== undefined;
 
 /** An option that takes one value is given once: none is dropped without a word. */

@@ -1,7 +1,7 @@
 import { joinSubregions, type ProveResult, type SubregionResult } from '../api/prove.js';
 import { formatError } from '../common/errors.js';
 import type { Theorem } from '../simulation/theorem.js';
-import type { Telling } from './inlineTheorem.js';
+import type { InlineOptions } from './inlineTheorem.js';
 import { type OpenedLibrary, open, select } from './loadTheoremFiles.js';
 import type { Shard } from './options.js';
 import { Results, sourceOf, unfinished } from './results.js';
@@ -19,7 +19,7 @@ export interface ProvePlanOptions {
   readonly subdivide?: number;
 }
 
-interface Options extends ProvePlanOptions, Telling {
+interface Options extends ProvePlanOptions, InlineOptions {
   readonly workers: number;
   readonly shard?: Shard;
   /** A folder with a file for each claim. */
@@ -31,7 +31,7 @@ interface Options extends ProvePlanOptions, Telling {
 /** What is to be proved: the claims of the theorems that the first argument names. */
 export async function planProve(
   [argument, ...files]: string[],
-  { claimIndex: claim, subdivide: cells, said }: ProvePlanOptions & Telling,
+  { claimIndex: claim, subdivide: cells, said }: ProvePlanOptions & InlineOptions,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   const opened = await open([argument, ...files], said);
   const theorems = select(opened, [argument]);

@@ -71,15 +71,15 @@ export class InstanceError extends BoundlabError {}
 /** A scenario whose certified constant its own audit refutes: the scenario is wrong, not the theorem tried on it. */
 export class ScenarioError extends BoundlabError {}
 
-/** An interpretation can't express what a method asks of it; the sentence becomes the `why` of a stage. */
+/** A back end cannot express a method or claim. In a verdict, `reason` says why the stage does not apply. */
 export class UnsupportedError extends Error {
-  /** @param advice  what there is instead, which a `why` leaves out */
+  /** @param advice  an alternative, which is added to the message but not to `reason` */
   constructor(
     readonly reason: string,
     advice?: string,
   ) {
     super(advice === undefined ? reason : `${reason}. ${advice}`);
-    this.name = 'Refusal';
+    this.name = 'UnsupportedError';
   }
 }
 
@@ -97,24 +97,24 @@ export function expectedly<E extends Error>(make: () => E): E {
 
 /** Any value as a short piece of an error message. */
 export function shown(value: unknown): string {
-  const text = written(value);
+  const text = stringify(value);
   return text.length > 120 ? `${text.slice(0, 117)}...` : text;
 }
 
-function written(value: unknown): string {
+function stringify(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   try {
     return JSON.stringify(value) ?? String(value);
   } catch {
-    // Large whole numbers, circles, and what is nested too deeply.
+    // BigInt values, cycles, and very deep nesting.
     return typeof value === 'object' ? 'an object that can not be written down' : String(value);
   }
 }
 
-/** A problem does not bring what a method or measure asks of it: nothing is said of the method there. */
+/** A problem lacks an oracle that the method or a measure needs, so the theorem is not tested on it. */
 export class Lacking extends UnsupportedError {}
 
-/** A function that only refuses: what an interpretation has in the place of something it can't do. */
+/** Returns a function that always throws, for an operation that a back end does not support. */
 export function refusing(reason: string): () => never {
   return () => {
     throw new UnsupportedError(reason);

@@ -4,7 +4,7 @@ import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../.
 import { explainAnswer } from '../../api/format/answer.js';
 import { insertAnswer, insertProof } from '../../api/format/theoremSource.js';
 import { writeWhole } from '../files.js';
-import type { Telling } from '../inlineTheorem.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { open } from '../loadTheoremFiles.js';
 import { KeptFile } from '../resultLog.js';
 import { sourceOf } from '../results.js';
@@ -19,7 +19,7 @@ import {
 import { stderr, stdout } from '../streams.js';
 import { UsageError } from '../usage.js';
 
-interface Options extends Telling, AskOptions {
+interface Options extends InlineOptions, AskOptions {
   readonly write?: boolean;
   /** A folder that stores the solved worst cases. */
   readonly out?: string;

@@ -10,7 +10,7 @@ import { type JudgedTheorems, judgeAll } from '../checkRunner.js';
 import { verdictsOf } from '../checkSummary.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { expectWritable } from '../files.js';
-import { printInferred, type Telling } from '../inlineTheorem.js';
+import { type InlineOptions, printInferred } from '../inlineTheorem.js';
 import { loadedTheorem, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { Results, sourceOf } from '../results.js';
@@ -35,7 +35,7 @@ export interface CheckPlanOptions {
   readonly quick?: boolean;
 }
 
-interface Options extends CheckPlanOptions, Telling {
+interface Options extends CheckPlanOptions, InlineOptions {
   readonly workers: number;
   readonly shard?: Shard;
   readonly out?: string;
@@ -103,7 +103,7 @@ export async function check(args: string[], options: Options): Promise<number> {
 /** What is to be judged, and how. */
 export async function planCheck(
   args: string[],
-  { seed, seeds, randomSeeds, level, runs, alpha, quick, said }: CheckPlanOptions & Telling,
+  { seed, seeds, randomSeeds, level, runs, alpha, quick, said }: CheckPlanOptions & InlineOptions,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   const opened = await open(args, said);
   const theorems = select(opened, args);

@@ -7,7 +7,7 @@ import { askLean, type LeanAnswer, leanText } from '../../api/node/lean.js';
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { writeWhole } from '../files.js';
-import type { Telling } from '../inlineTheorem.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { open, select } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { proveAll } from '../proveAll.js';
@@ -15,7 +15,7 @@ import { printReport, progressLines, type SelectedTheorem, selectTheorem } from 
 import { stdout } from '../streams.js';
 import { EXIT, UsageError } from '../usage.js';
 
-interface Options extends Telling {
+interface Options extends InlineOptions {
   readonly claimIndex?: number;
   readonly write?: boolean;
   readonly latex?: boolean;

@@ -2,12 +2,12 @@
 
 import { type RunOptions, type RunRow, type RunTable, runWithExports } from '../../api/run.js';
 import { expectWritable, writeWhole } from '../files.js';
-import type { Telling } from '../inlineTheorem.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, open, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
 import { columns, dim, shortNumber } from '../table.js';
 
-interface Options extends RunOptions, Telling {
+interface Options extends RunOptions, InlineOptions {
   readonly json?: boolean;
   readonly claimIndex?: number;
   readonly plot?: string;

@@ -10,7 +10,7 @@ import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
 import type { JudgedTheorems } from '../checkRunner.js';
 import { saveCounterexample } from '../counterexampleFile.js';
-import { printInferred, type Telling } from '../inlineTheorem.js';
+import { type InlineOptions, printInferred } from '../inlineTheorem.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
 import type { Shard } from '../options.js';
 import { Results, sourceOf, unfinished } from '../results.js';
@@ -27,7 +27,7 @@ export interface SearchPlanOptions {
   readonly evaluations?: number;
 }
 
-interface Options extends SearchPlanOptions, Telling {
+interface Options extends SearchPlanOptions, InlineOptions {
   readonly workers: number;
   readonly shard?: Shard;
   readonly out?: string;
@@ -38,7 +38,7 @@ interface Options extends SearchPlanOptions, Telling {
 /** What is to be searched, in independent rounds. */
 export async function planSearch(
   [argument, ...files]: string[],
-  { seed, evaluations: runs, said }: SearchPlanOptions & Telling,
+  { seed, evaluations: runs, said }: SearchPlanOptions & InlineOptions,
 ): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
   if (argument === undefined || !files.every(isCodeFile))
     throw new UsageError({

@@ -3,12 +3,12 @@
 import { COLUMNS, plural } from '../../api/format/layout.js';
 import { show as describe, type TheoremDescription } from '../../api/show.js';
 import { worstOverBound } from '../../api/tightness.js';
-import type { Telling } from '../inlineTheorem.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, open, selectOne } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
 import { bold, columns, shortNumber, wrapped } from '../table.js';
 
-interface Options extends Telling {
+interface Options extends InlineOptions {
   readonly json?: boolean;
   readonly verbose?: boolean;
 }

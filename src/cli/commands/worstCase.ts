@@ -7,13 +7,13 @@ import {
   type WorstCaseOptions,
 } from '../../api/worstCase.js';
 import { expectWritable, writeWhole } from '../files.js';
-import type { Telling } from '../inlineTheorem.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { open } from '../loadTheoremFiles.js';
 import { EXIT_BY_OUTCOME, printReport, requirePep, selectTheorem } from '../singleTheorem.js';
 import { solverProgress } from '../solverProgress.js';
 import { stdout } from '../streams.js';
 
-interface Options extends Telling, Omit<WorstCaseOptions, 'certify' | 'export'> {
+interface Options extends InlineOptions, Omit<WorstCaseOptions, 'certify' | 'export'> {
   /** The file for the certificate, or `true` for the default name. */
   readonly certify?: string | true;
   readonly export?: string;

@@ -14,7 +14,7 @@ import { letters } from './symbolTable.js';
 import type { AssumptionText, TheoremSpec } from './theoremSpec.js';
 
 /** A theorem as one line says it, to a program or to a page: about one method, with one claim. */
-export interface SaidTheorem {
+export interface InlineSpec {
   readonly title?: string;
   readonly assumes?: readonly string[];
   /** Lines such as 'x+ = x - eta*∇f(x)', or the name of a method of the library. */
@@ -51,11 +51,11 @@ const COMMON = ['k', 'T', 'd', 'D', 'Delta'];
  * @throws FormulaError or DefinitionError for a text that is none, and for a letter of which nothing is known
  */
 export function completed(
-  { title, assumes = [], ...said }: SaidTheorem,
+  { title, assumes = [], ...said }: InlineSpec,
   values: Readonly<Record<string, number | '?'>> = {},
 ): CompletedTheorem {
   const spec = { claim: said.claim, ...namedAsked(said.method, said.parameters) };
-  const { method, parameters, claim } = renameIterate(spec) as Required<SaidTheorem>;
+  const { method, parameters, claim } = renameIterate(spec) as Required<InlineSpec>;
   const leaf = namedMethod(method);
   const open = lettersOf(method);
   const given = new Set([...COMMON, ...Object.keys(parameters), ...constantsOf(assumes)]);
@@ -183,7 +183,7 @@ function fileOf({
   parameters,
   symbols,
   claim,
-}: SaidTheorem & Pick<TheoremSpec<object>, 'symbols'>): string {
+}: InlineSpec & Pick<TheoremSpec<object>, 'symbols'>): string {
   const name = namedMethod(method) && method;
   const record = (field: string, entries: object = {}): string[] => {
     const texts = Object.entries(entries).map(([key, text]) => `${key}: ${quoted(text)}`);
