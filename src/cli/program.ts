@@ -60,7 +60,13 @@ function program(end: (status: number) => void): Command {
           )
         : undefined;
       const action = await load();
-      end(await action(asked?.args ?? args, (asked?.options ?? given.at(-2)) as never));
+      try {
+        end(await action(asked?.args ?? args, (asked?.options ?? given.at(-2)) as never));
+      } catch (error) {
+        const [{ withLocation }, { fileOf }] = await Promise.all([import('./locateError.js'), import('./names.js')]);
+        const file = args.length > 0 ? fileOf(args[0]) : undefined;
+        throw withLocation(error, file?.path, file?.one);
+      }
     });
   }
   return all;

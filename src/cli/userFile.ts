@@ -9,6 +9,7 @@ import { didYouMean } from '../common/suggestions.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { locate } from './locateError.js';
 import { moduleError } from './moduleError.js';
 import { ownPlace } from './serializeError.js';
 import { FileError, systemReason } from './usage.js';
@@ -191,7 +192,7 @@ export async function evaluateModule(
   } catch (error) {
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
     const where = ownPlace(stack) ?? path;
-    if (error instanceof BoundlabError) throw new FileError({ ...error, location: where });
+    if (error instanceof BoundlabError) throw new FileError({ ...error, location: locate(error, where) ?? where });
     const [, missing] = /does not provide an export named '(\w+)'/.exec(message) ?? [];
     throw new FileError({
       where,

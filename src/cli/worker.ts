@@ -3,6 +3,7 @@ import type { ProveResult, SubregionResult } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { Verdict } from '../testing/verdict.js';
 import { join, loadedTheorem, type OpenedLibrary } from './loadTheoremFiles.js';
+import { withLocation } from './locateError.js';
 import { faultOf, type WorkerFault } from './serializeError.js';
 import type { UserFile } from './userFile.js';
 
@@ -26,13 +27,13 @@ function openedOnce(files: readonly UserFile[]): Promise<OpenedLibrary> {
 export function check({ id, files, options }: WorkerTask<CheckOptions>): Promise<TaskOutcome<Verdict>> {
   const { seed, level, quick, runs, alpha, before } = options;
   const now = (): number => performance.now();
-  return attempted(async () =>
+  return attempted(id, files, async () =>
     checkTheorem(loadedTheorem(await openedOnce(files), id), { seed, level, quick, runs, alpha, before, now }),
   );
 }
 
 export function search({ id, files, options }: WorkerTask<SearchOptions>): Promise<TaskOutcome<SearchRound>> {
-  return attempted(async () => searchRound(loadedTheorem(await openedOnce(files), id), options));
+  return attempted(id, files, async () => searchRound(loadedTheorem(await openedOnce(files), id), options));
 }
 
 export interface ProveOptions {
@@ -46,7 +47,7 @@ export function prove({
   files,
   options,
 }: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProveResult | SubregionResult>> {
-  return attempted(async () => {
+  return attempted(id, files, async () => {
     const [opened, api] = await Promise.all([openedOnce(files), import('../api/prove.js')]);
     const loaded = loadedTheorem(opened, id);
     const { claim: claimIndex, part } = options;
@@ -54,10 +55,12 @@ export function prove({
   });
 }
 
-async function attempted<T>(work: () => Promise<T>): Promise<TaskOutcome<T>> {
+async function attempted<T>(id: string, files: readonly UserFile[], work: () => Promise<T>): Promise<TaskOutcome<T>> {
   try {
     return { value: await work() };
   } catch (error) {
-    return { fault: faultOf(error) };
+    const opened = await openedOnce(files).catch(() => undefined);
+    const file = files.find(({ path, inline }) => !inline && opened?.from.get(path)?.includes(id));
+    return { fault: faultOf(withLocation(error, file?.path, id)) };
   }
 }
