@@ -113,7 +113,7 @@ export class Blocks {
     private readonly statement: ProofStatement,
     { looksAhead = false, remembers = false, fromRest = false }: PotentialScope = {},
   ) {
-    if (!theorem.method) throw new UnsupportedError('the theorem has an experiment of its own');
+    if (!theorem.method) throw new UnsupportedError('the theorem defines a custom experiment');
     const { k, next } = statement;
     this.remembers = remembers;
     const begun = this.loop(k).numbers.map((number) => number.read() as unknown as RationalFunction);
@@ -124,11 +124,11 @@ export class Blocks {
       remembers &&
       (statement.first === 0 || !statement.functions.parts.has('h') || statement.said.kind === 'one step')
     )
-      throw new UnsupportedError('a potential speaks of the last proximal step, and there need not be one');
+      throw new UnsupportedError('the Lyapunov function uses the last proximal step, which need not exist');
     if (fromRest) this.rest = this.forgetful(k).beginning(k);
     const loop = this.forgetful(k);
     if (!looksAhead) return;
-    if (statement.functions.isOnline) throw new UnsupportedError('nothing is known of the next loss before it comes');
+    if (statement.functions.isOnline) throw new UnsupportedError('the next loss is not known in advance');
     const here = loop.relative(loop.x);
     const ahead = loop.ahead(k).findIndex(({ x }) => !loop.same(x, here));
     if (ahead >= 0) this.ahead = ahead;
@@ -156,7 +156,7 @@ export class Blocks {
     const loop = this.loop(k);
     const weight = this.keptAt(k);
     if (loop.numbers.length > 0 && !weight)
-      throw new UnsupportedError('a claim about T steps of a method that keeps numbers');
+      throw new UnsupportedError('claims about the horizon T are not supported for a method with scalar state');
     for (const number of loop.numbers) number.write(weight as unknown as Scalar);
     return loop;
   }
@@ -173,7 +173,7 @@ export class Blocks {
     const weight = this.keptAt(k);
     for (const number of numbers)
       if (!weight || !ring.isZero(ring.sub(number.read() as unknown as RationalFunction, weight)))
-        throw new UnsupportedError('the method keeps a number that proofs do not know');
+        throw new UnsupportedError('the method has scalar state that the prover does not support');
   }
 
   private placeOf(loop: SymbolicLoop, name: Called['name'], from?: SymbolicVector): Place {
@@ -190,10 +190,10 @@ export class Blocks {
   private step(): Block {
     const { ring, said, k, first } = this.statement;
     if (said.kind !== 'one step' || !said.before.has('movedSquared')) return this.stepFrom(this.forgetful(k), said);
-    if (first === 0) throw new UnsupportedError('the claim speaks of the length of a step before the first one');
+    if (first === 0) throw new UnsupportedError('the claim uses a step length before the first step');
     const alone = this.stepFrom(this.forgetful(k), { ...said, before: new Map() });
     if (alone.noises.length + alone.errors.size > 0 || this.statement.chosen())
-      throw new UnsupportedError('two steps are known beside each other for exact gradients only');
+      throw new UnsupportedError('two consecutive steps can be compared only with exact gradients');
     const earlier = ring.sub(k, ring.constant(ONE));
     const loop = this.forgetful(earlier);
     const from = loop.relative(loop.x);
@@ -217,7 +217,7 @@ export class Blocks {
     if (said.kind === 'sum') own.add(one, this.quantity(said.quantity, here)).addConstant(ring.neg(said.each));
     loop.step(k);
     if (this.statement.functions.isOnline && !loop.isDecision(loop.relative(loop.x)))
-      throw new UnsupportedError('a step ends outside of the set of decisions');
+      throw new UnsupportedError('a step ends outside the feasible set');
     this.expectWeights(loop, next);
     if (!from) this.agreesWithRuns(loop);
     this.expectMeasured(loop, said);
@@ -242,9 +242,7 @@ export class Blocks {
     const [[of, { facts }]] = this.statement.functions.parts;
     const measured = said.kind === 'one step' ? [...said.now.keys(), ...said.before.keys()] : [said.quantity];
     if (measured.includes('gradSquared') && loop.isImplicit(of) && !isSingleValued(facts))
-      throw new UnsupportedError(
-        'the claim is about one of several subgradients, and a proximal step leads to another one',
-      );
+      throw new UnsupportedError('the claim is about one subgradient, but the proximal step may produce another');
   }
 
   /** That the method stays where f is at most f(x_0): its steps are gradient steps that are short enough, from the first one on. */
@@ -254,7 +252,7 @@ export class Blocks {
     const [[before], [after]] = [here.asked, there.asked];
     const isFromStart = first === 0 || (first === 1 && said.kind !== 'one step');
     if (!isFromStart || loop.points.some((point) => point !== before && point !== after))
-      throw new UnsupportedError('the method is not seen to stay below the start');
+      throw new UnsupportedError('the iterates could not be shown to satisfy f(x_k) <= f(x_0)');
     functions.descent(after, before as Required<Asked>);
   }
 
@@ -268,12 +266,12 @@ export class Blocks {
     const here = this.placeOf(loop, 'x');
     const own = new SymbolicForm(ring);
     if (said.kind === 'from start') {
-      if (!ring.isPositive(said.factor)) throw new UnsupportedError('the bound is not seen to be positive');
+      if (!ring.isPositive(said.factor)) throw new UnsupportedError('the bound could not be shown to be positive');
       const share = ring.div(ring.constant(ONE), said.factor);
       const bounded = said.least ? new SymbolicForm(ring).addConstant(said.least) : this.quantity(said.quantity, here);
       own.add(share, bounded).addConstant(ring.neg(ring.mul(share, said.offset)));
       if (said.anchor && this.statement.functions.isNearest)
-        throw new UnsupportedError('each point has a nearest minimizer of its own, and the claim speaks of one');
+        throw new UnsupportedError('the claim uses a single minimizer, but the nearest minimizer depends on the point');
       if (said.anchor) own.addInner(ring.mul(share, said.anchor), loop.anchor, loop.anchor);
     }
     const potentials = [{ factor: ring.constant(ratio(-1n, 1n)), k, terms: this.terms(loop, here, k) }];
@@ -295,7 +293,7 @@ export class Blocks {
   private lastStep(said: Extract<ProvableClaim, { kind: 'from start' }>, last: RationalFunction): Block {
     const { ring, horizon } = this.statement;
     if (horizon === undefined || said.anchor)
-      throw new UnsupportedError('the length of a step is known in claims about one step only');
+      throw new UnsupportedError('the step length is supported only in claims about one step');
     const k = ring.sub(last, ring.constant(ONE));
     const loop = this.forgetful(k);
     const here = this.placeOf(loop, 'x');
@@ -343,26 +341,30 @@ export class Blocks {
     const { ring, hasMinimizer, functions } = this.statement;
     const one = ring.constant(ONE);
     if (quantity === 'movedSquared') {
-      if (!from) throw new UnsupportedError('the length of a step is known in claims about one step only');
+      if (!from) throw new UnsupportedError('the step length is supported only in claims about one step');
       const way = minusOver(ring)(x, from);
       return new SymbolicForm(ring).addInner(one, way, way);
     }
     if (quantity === 'anchorSquared')
-      throw new UnsupportedError('the distance of an anchor is bounded beside that of the iterate only');
+      throw new UnsupportedError(
+        'the distance of an anchor can be bounded only together with the distance of the iterate',
+      );
     if (quantity === 'distSquared' && functions.isNearest)
-      throw new UnsupportedError('each point has a nearest minimizer of its own, and the claim speaks of one');
+      throw new UnsupportedError('the claim uses a single minimizer, but the nearest minimizer depends on the point');
     if (quantity === 'distSquared' && hasMinimizer) return new SymbolicForm(ring).addInner(one, away, away);
-    if (asked.length === 0) throw new UnsupportedError('only distances are known where the iterate rests');
+    if (asked.length === 0)
+      throw new UnsupportedError('only distances are supported at a point where the iterate does not move');
     const [{ of, g }] = asked;
     if (quantity === 'gap') {
-      if (of !== 'f') throw new UnsupportedError('an operator has no gap');
+      if (of !== 'f') throw new UnsupportedError('the gap f(x) - f* is not defined for an operator');
       return asked.reduce((sum, { value }) => sum.addValue(value, one), new SymbolicForm(ring));
     }
     if (quantity === 'gradSquared') {
-      if (asked.length > 1) throw new UnsupportedError('a claim about the gradient of one of two functions');
+      if (asked.length > 1)
+        throw new UnsupportedError('claims about the gradient of one of two functions are not supported');
       return new SymbolicForm(ring).addInner(one, g!, g!);
     }
-    throw new UnsupportedError('nothing says that there is a minimizer');
+    throw new UnsupportedError('the theorem does not assume that a minimizer exists');
   }
 
   /** What a potential may be made of: a number, the gap, and products of what the method knows, relative to x*. */
@@ -397,7 +399,7 @@ export class Blocks {
 
   /** The subgradient of h at the iterate. */
   private lastOf({ asked: [, h] }: Place): SymbolicVector {
-    if (!h?.g) throw new UnsupportedError('a step ends elsewhere than its proximal step');
+    if (!h?.g) throw new UnsupportedError('a step does not end at its proximal point');
     return h.g;
   }
 
@@ -469,15 +471,15 @@ export class Blocks {
     loop.errors.forEach(({ at, error }, i) => void expectAdded(functions.error, at, error, i));
     if (loop.chosen) conditions.set(...this.chosen(loop, points));
     if (loop.samples.length > 0 && !this.statement.inMean)
-      throw new UnsupportedError('the claim is about every run, and gradients are sampled');
+      throw new UnsupportedError('the claim is about every run, but the gradients are stochastic');
     if (loop.samples.length > 0 && loop.errors.length > 0)
-      throw new UnsupportedError('the method takes both sampled and inexact gradients');
+      throw new UnsupportedError('the method uses both stochastic and inexact gradients');
     if (loop.errors.length > 0 && Object.keys(functions.error).length === 0)
-      throw new UnsupportedError('nothing is known of the errors of gradients');
+      throw new UnsupportedError('the theorem has no assumption on the gradient errors');
     if (loop.samples.length > 0 && !functions.isUnbiased)
-      throw new UnsupportedError('nothing says that sampled gradients have the gradient as their mean');
+      throw new UnsupportedError('the theorem does not assume that the stochastic gradients are unbiased');
     if (loop.samples.length > 0 && Object.keys(functions.noise).length === 0)
-      throw new UnsupportedError('nothing is known of the noise');
+      throw new UnsupportedError('the theorem has no assumption on the noise');
     return {
       conditions,
       unknowns: this.unknowns(loop, names, earlier === undefined ? '' : '-'),
@@ -524,10 +526,11 @@ export class Blocks {
     const { diameter } = functions;
     if (!diameter) return;
     if (!loop.corner) {
-      if (next) throw new UnsupportedError('a step is not seen to stay in the set');
+      if (next) throw new UnsupportedError('a step could not be shown to stay in the feasible set');
       return;
     }
-    if (!loop.isBetween(next.x, x.x)) throw new UnsupportedError('a step is not seen to stay in the set');
+    if (!loop.isBetween(next.x, x.x))
+      throw new UnsupportedError('a step could not be shown to stay in the feasible set');
     const one = ring.constant(ONE);
     const { at, along } = loop.corner;
     yield ['corner x*', () => new SymbolicForm(ring).addInner(one, along, at)];
@@ -544,7 +547,8 @@ export class Blocks {
     const { ring } = this.statement;
     const one = ring.constant(ONE);
     const { by, at, along, taken } = loop.chosen!;
-    if (loop.samples.length > 0) throw new UnsupportedError('a step is chosen, and gradients are sampled');
+    if (loop.samples.length > 0)
+      throw new UnsupportedError('adaptive step sizes are not supported with stochastic gradients');
     if (by === 'polyak') {
       const { factor } = this.statement.chosen()!;
       return [by, () => new SymbolicForm(ring).addInner(taken, at.g, at.g).addValue(at.value, ring.neg(factor))];
@@ -553,10 +557,10 @@ export class Blocks {
       return [by, () => new SymbolicForm(ring).addInner(one, at.g, at.g).addConstant(ring.neg(ring.mul(taken, taken)))];
     const [eps] = this.statement.functions.errorFacts.relative ?? [];
     if (loop.errors.length > 0 && !(eps && ring.isPositive(ring.sub(one, eps))))
-      throw new UnsupportedError('errors are not seen to be so small that f falls along inexact gradients');
+      throw new UnsupportedError('the gradient errors could not be shown to be small enough for f to decrease');
     const led = loop.minus(at.x, along, taken);
     const least = points.find(({ x, g }) => g && loop.same(x, led));
-    if (!least) throw new UnsupportedError('a search along a line that the method does not follow');
+    if (!least) throw new UnsupportedError('the method does not move along the direction of its line search');
     return [by, () => new SymbolicForm(ring).addInner(one, least.g!, along)];
   }
 
@@ -595,7 +599,7 @@ export class Blocks {
 
   private agreesWithRuns(loop: SymbolicLoop): void {
     const other = unlike(this.theorem.method!);
-    if (other) throw new UnsupportedError(`the steps of the method are not all alike: ${other}`);
+    if (other) throw new UnsupportedError(`the update rule is not the same in every iteration: ${other}`);
     const { ring, scopeAt, k, first } = this.statement;
     const scopeFor = (step: number): Record<string, number> =>
       numbersOf(scopeAt(k), ring, sampleValues(ring, step, first));
@@ -605,6 +609,6 @@ export class Blocks {
       kept: this.kept,
       valuesAt: (step) => sampleValues(ring, step, first),
     });
-    if (found) throw new UnsupportedError(`a run does not do what the proof's step does: ${found}`);
+    if (found) throw new UnsupportedError(`a numerical run differs from the step that the proof models: ${found}`);
   }
 }

@@ -21,9 +21,9 @@ export const cellOf = (region: Proof['region'] = {}): RegionCell =>
 export function endsOf(rule: ParameterRule): RationalEnds {
   const [low, high] = rule.kind === 'range' ? [read(rule.low), read(rule.high)] : [];
   if (!low || !high || (rule.kind === 'range' && (rule.open.low || rule.open.high)))
-    throw new UnsupportedError("a cell is no closed range such as '[1/4, 1/2]'");
+    throw new UnsupportedError("a cell is not a closed interval such as '[1/4, 1/2]'");
   if (compared(low, ZERO) < 0 || compared(high, ONE) > 0 || compared(low, high) >= 0)
-    throw new UnsupportedError('a cell reaches out of the region');
+    throw new UnsupportedError('a cell extends beyond the parameter region');
   return [low, high];
 }
 

@@ -31,7 +31,7 @@ export function unlike(method: Method): string | undefined {
   if (before) return before.found;
   const text = Function.prototype.toString.call(method.init).replace(QUOTED, "''").replaceAll('=>', ' ');
   const form = FORMS.exec(text)?.[0].trim();
-  const found = form ? `its text has "${form}" in it` : differentStep(method);
+  const found = form ? `its source contains "${form}"` : differentStep(method);
   known.set(method, { found });
   return found;
 }
@@ -81,7 +81,7 @@ function differentStep(method: Method): string | undefined {
     values = Object.keys(given).map((_, i) => 0.4 + 0.3 * Math.sin(k + i));
     // The number of the step is none to the one that has just begun.
     const [a, b] = [after(old, k, k), after(begun(own), k, NO_NUMBER)];
-    if (a.some((value, i) => !Object.is(value, b[i]))) return `step ${k} is another one`;
+    if (a.some((value, i) => !Object.is(value, b[i]))) return `step ${k} differs`;
   }
   return undefined;
 }

@@ -33,9 +33,9 @@ export class ChosenStep {
     const [low, high] = curvature;
     this.name = NAMES[by];
     if ((by !== 'length' && !isConvex) || (by === 'search' && !high))
-      throw new UnsupportedError('steps are chosen for functions that may have no best one');
+      throw new UnsupportedError('the optimal step size need not exist for these functions');
     if (!ring.isPositive(factor))
-      throw new UnsupportedError('the length of a step that is chosen is not seen to be positive');
+      throw new UnsupportedError('the adaptive step size could not be shown to be positive');
     const { add, sub, mul, div, constant, region } = ring;
     if (by !== 'polyak' || !high || !ring.isPositive(low)) {
       this.place = region.add({ name: this.name, kind: 'ray', open: [0] });
@@ -52,6 +52,6 @@ export class ChosenStep {
   /** @throws Refusal  for a method that has other steps chosen as well */
   expect(by: ChosenBy, factor = this.ring.constant(ONE)): void {
     if (by !== this.by || !this.ring.isZero(this.ring.sub(factor, this.factor)))
-      throw new UnsupportedError('a method has steps chosen in two ways');
+      throw new UnsupportedError('the method uses two different adaptive step-size rules');
   }
 }

@@ -160,14 +160,14 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
         : smoothOrConvex(told, ring, minus);
   const isLocal = told.has('quadratic-growth') || told.has('quasar-convex');
   const [L] = told.get('smooth') ?? told.get('sublevel-smooth') ?? [];
-  if (isLocal && !L) throw new UnsupportedError('nothing says that the method stays below the start');
+  if (isLocal && !L) throw new UnsupportedError('the assumptions do not imply f(x_k) <= f(x_0)');
   const descent = (isLocal || isSublevel) && L ? shortStep(L, ring, minus) : undefined;
   const { noise, facts: noiseFacts } = noiseOf(constants, ring);
   const errors = errorOf(constants, ring);
   const [diameter] = (constants.has('linearly-minimizable') && constants.get('bounded-set')) || [];
   if (diameter) {
     if (!isConvex || descent || f.slope)
-      throw new UnsupportedError('over a set with corners only convex functions are known');
+      throw new UnsupportedError('only convex functions are supported with a linear minimization oracle');
     const smooth = f.pairs[''];
     const above = tangent(ring, minus);
     return {
@@ -193,7 +193,8 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
   }
   // An indicator is such an h, and a projection its proximal step.
   if (constants.has('composite') || constants.has('constrained')) {
-    if (descent || f.slope) throw new UnsupportedError('where the sum of two functions falls, neither of them need to');
+    if (descent || f.slope)
+      throw new UnsupportedError('a decrease of the sum of two functions does not imply a decrease of either');
     const h = {
       latex: `h(a) \\ge h(b) + \\langle s(b), a - b\\rangle`,
       pairs: { '': tangent(ring, minus) },
@@ -219,7 +220,7 @@ export function classOf(all: Constants, ring: RationalFunctions): ProofClass {
   const spread = spreadOf(constants, ring);
   const [coordinates] = constants.get('coordinates') ?? [];
   if (coordinates && (component || spread || Object.keys(noise).length > 1))
-    throw new UnsupportedError('coordinates are drawn, and other noise is assumed');
+    throw new UnsupportedError('random coordinates cannot be combined with other noise');
   return {
     parts: new Map([['f', f]]),
     isConvex,
@@ -406,7 +407,7 @@ function errorOf(constants: Constants, ring: RationalFunctions): Pick<ProofClass
 
 function refuseOthers(constants: Constants, known: readonly string[]): void {
   const other = [...constants.keys()].find((fact) => !known.includes(fact));
-  if (other) throw new UnsupportedError(`the assumption ${other} has no conditions for proofs yet`);
+  if (other) throw new UnsupportedError(`the prover does not support the assumption ${other} yet`);
 }
 
 /** |g|^2 - G^2 */
@@ -504,7 +505,7 @@ const shortStep =
     const isStep = minus(step, b.g, neg(length)).every((weight) => !weight || isZero(weight));
     const left = sub(one, mul(half, mul(L, length)));
     if (!isStep || !ring.isNonnegative(length) || !ring.isNonnegative(left))
-      throw new UnsupportedError('only a gradient step of length 2/L at most is known to stay below the start');
+      throw new UnsupportedError('f(x_k) <= f(x_0) is known only for gradient steps of size at most 2/L');
     return new SymbolicForm(ring)
       .addValue(a.value, one)
       .addValue(b.value, neg(one))
@@ -584,7 +585,7 @@ function operator(constants: Constants, letter: string, ring: RationalFunctions,
       between((step, turn) => new SymbolicForm(ring).addInner(one, turn, turn).addInner(neg(mul(b, b)), step, step)),
     ]);
   }
-  if (known.length === 0) throw new UnsupportedError('nothing is known of the operator between two points');
+  if (known.length === 0) throw new UnsupportedError('no assumption relates the values of the operator at two points');
   const latex = {
     nonexpansive: '\\|Ta - Tb\\| \\le \\|a - b\\|',
     monotone: `\\langle Aa - Ab, a - b\\rangle \\ge ${mu ? '\\mu\\|a - b\\|^2' : '0'}`,

@@ -97,14 +97,14 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   coordinate: 'the mean of $\\|\\partial_i f(x_k)\\, e_i - \\frac{1}{n}\\nabla f(x_k)\\|^2$ over $i$',
   pl: 'the Polyak-Lojasiewicz inequality',
   lipschitz: 'the bound on the subgradient',
-  below: 'what a gradient step gains',
-  distSquared: 'what is known of $\\|x_0 - x^\\star\\|$',
+  below: 'the descent lemma',
+  distSquared: 'the bound on $\\|x_0 - x^\\star\\|$',
   gap: '$f(x_0) - f^\\star = \\Delta$',
   error: 'the bound on the error $\\delta_k$',
   invariant: '$W_k \\le 0$',
   least: 'that $\\mathrm{least}$ is no more than the value',
   additive: 'the variance of the noise',
-  along: 'what a step along the coordinate that is drawn gains in the mean',
+  along: 'the expected decrease of a step along a random coordinate',
   polyak: 'the length of the step',
   search: '$\\langle \\nabla f(x_{k+1}), d_k\\rangle = 0$ for the direction $d_k$ of the step',
   length: '$\\|\\nabla f(x_k)\\| \\le \\mathrm{length}$',
@@ -118,7 +118,10 @@ const AT_POINTS: Readonly<Record<string, string>> = { growth: 'quadratic growth'
 /** What numbers and vectors are that a proof alone speaks of. */
 const SPOKEN_OF: readonly (readonly [name: RegExp, means: string])[] = [
   [/\btaken\b/, 'Here $\\mathrm{taken}$ is the length of the step from $x_k$.'],
-  [/\blength\b/, 'Here $\\mathrm{length}$ is that of the gradient at $x_k$, or any positive number where that is $0$.'],
+  [
+    /\blength\b/,
+    'Here $\\mathrm{length}$ is the norm of the gradient at $x_k$, or any positive number if that norm is $0$.',
+  ],
   [/\bcorner\b/, 'Here $v_k$ is the point of the set where $\\langle \\nabla f(x_k), v\\rangle$ is least.'],
   [/\blarger\b/, 'Here $\\mathrm{larger}$ is the larger of the two numbers in the bound.'],
   [/\bs\b(?=[,:]|$)/, 'Here $s(x_k)$ is the subgradient of $h$ to which the last proximal step led.'],
@@ -158,7 +161,7 @@ export function proofLatex(
       `For any two points $a$ and $b$, $${inequality}$.`,
       ...(proof.potential ? [`Let $V_k = ${potentialLatex(proof)}$.`] : []),
       ...(defined.length > 0 ? [`Write ${defined.join(', ')}.`] : []),
-      ...(isMean ? ['All that follows is in the mean, where noise is orthogonal to what was known before it.'] : []),
+      ...(isMean ? ['All inequalities below hold in expectation, and the noise has zero mean given the past.'] : []),
       ...(isOnline(theorem) ? [ONLINE] : []),
       ...(steps.some(({ difference }) => difference.some(([, name]) => name === LEAST)) ? [UP_TO] : []),
       ...(looksAhead(proof) ? ['Here $p_k$ is the point whose gradient the step from $x_k$ takes.'] : []),
@@ -218,8 +221,8 @@ function writtenFor(given: GivenParameters): string[] {
 function passedLatex(names: readonly string[]): string {
   const points = names.map((name) => `$${pointLatex(name)}$`).join(' and ');
   return names.length === 1
-    ? `Here ${points} is the other point at which the step from $x_k$ asks.`
-    : `Here ${points} are the other points at which the step from $x_k$ asks, in this order.`;
+    ? `Here ${points} is the other point at which the step from $x_k$ calls the oracle.`
+    : `Here ${points} are the other points at which the step from $x_k$ calls the oracle, in this order.`;
 }
 
 /** 'Where $\eta = h/L$, $c = ...$:' */
@@ -232,7 +235,7 @@ function caseLatex(given: GivenParameters): string {
 }
 
 const LAST =
-  'The first of these says how $V_k$ changes in a step, the next what it bounds, and the last how it begins: by induction over $k$ they are the claim.';
+  'The first inequality bounds the change of $V_k$ in a step, the second relates $V_k$ to the claim, and the last bounds its initial value. The claim follows by induction over $k$.';
 
 const UP_TO =
   'Here $\\mathrm{least}$ is the least value up to the step that the claim is about, and $k$ goes no further.';

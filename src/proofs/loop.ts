@@ -40,7 +40,7 @@ const cells = (vector: Vector): Cells => contents.get(vector)!;
 /** What a method is handed in the place of a thing that it may pass on, but not look into: a branch would hide other steps. */
 function sealed<T>(what: string): T {
   const refuse = (): never => {
-    throw new UnsupportedError(`the method looks into ${what}`);
+    throw new UnsupportedError(`the method inspects ${what}`);
   };
   return new Proxy(Object.freeze({}), { get: refuse, has: refuse, ownKeys: refuse }) as T;
 }
@@ -50,7 +50,7 @@ const known = <T extends object>(what: string, all: T): T =>
   new Proxy(all, {
     get(own, name) {
       if (name in own) return Reflect.get(own, name);
-      throw new UnsupportedError(`the method asks ${what} for ${String(name)}, which proofs do not know`);
+      throw new UnsupportedError(`the method reads ${String(name)} from ${what}, which the prover does not support`);
     },
   });
 
@@ -100,7 +100,7 @@ export class SymbolicLoop {
   /** Where the iterate was when the present step began. */
   private decision: SymbolicVector = [];
   /** The number of the step: good for nothing but schedules, and to ask for the loss of the round. */
-  private readonly token = sealed<number>('the number of the step');
+  private readonly token = sealed<number>('the iteration number');
   /** Coordinates that the present step has drawn, and not moved along yet. */
   private readonly drawn = new Set<unknown>();
   /** Streams of random numbers that the method asked for, and their names. */
@@ -129,12 +129,13 @@ export class SymbolicLoop {
         if (kind === 'integer') {
           const number = ring.valueOf(value(text));
           if (number?.denominator !== 1n)
-            throw new UnsupportedError(`${name} is any whole number, which proofs do not take`);
+            throw new UnsupportedError(`${name} is an integer parameter, which the prover does not support`);
           return [name, Number(number.numerator)];
         }
         if (kind === 'scalar') return [name, value(text)];
         const schedule = (k: unknown): RationalFunction => {
-          if (k !== token) throw new UnsupportedError('a schedule is asked for another step than the present one');
+          if (k !== token)
+            throw new UnsupportedError('a schedule is evaluated at an iteration other than the current one');
           return value(text, index);
         };
         return [name, schedule as unknown as Schedule];
@@ -173,7 +174,7 @@ export class SymbolicLoop {
   /** The point z that the method keeps, relative to x*. */
   get anchor(): SymbolicVector {
     const z = this.views.z as Vector | undefined;
-    if (!z || !contents.has(z)) throw new UnsupportedError('the method keeps no point z');
+    if (!z || !contents.has(z)) throw new UnsupportedError('the method has no state variable z');
     return this.place(z);
   }
 
@@ -194,7 +195,7 @@ export class SymbolicLoop {
     this.step(k);
     vectors.forEach((vector, i) => void vector.splice(0, vector.length, ...before[i]));
     if (this.samples.length + this.errors.length > 0 || this.points.some(({ of }) => of !== this.main))
-      throw new UnsupportedError('what lies ahead is known of gradient methods only');
+      throw new UnsupportedError('a look-ahead point is supported only for gradient methods');
     return this.asks;
   }
 
@@ -273,7 +274,7 @@ export class SymbolicLoop {
     this.ways[way].add(of);
     const { facts } = this.functions.parts.get(of)!;
     if (!isSingleValued(facts) && this.ways.implicit.has(of) && this.ways.explicit.has(of))
-      throw new UnsupportedError('the method takes both subgradients and proximal steps of a function with kinks');
+      throw new UnsupportedError('the method uses both subgradients and proximal steps of a nonsmooth function');
   }
 
   /** How many coordinates there are, for a method that may do nothing with it but draw one of them. */
@@ -285,7 +286,7 @@ export class SymbolicLoop {
    */
   private stream = (...name: readonly unknown[]): unknown => {
     const { made, names } = this.streams;
-    if (names.has(name.join())) throw new UnsupportedError('the method begins the same random numbers again');
+    if (names.has(name.join())) throw new UnsupportedError('the method restarts its random stream');
     names.add(name.join());
     const stream = known('random numbers', { index: this.draw });
     made.add(stream);
@@ -293,9 +294,9 @@ export class SymbolicLoop {
   };
 
   private draw = (count: unknown): unknown => {
-    if (count !== this.count) throw new UnsupportedError('the method draws something else than a coordinate');
+    if (count !== this.count) throw new UnsupportedError('the method samples something other than a coordinate');
     if (!this.stepping) throw new UnsupportedError('the method draws a coordinate before its first step');
-    const coordinate = sealed('a coordinate that is drawn');
+    const coordinate = sealed('a random coordinate');
     this.drawn.add(coordinate);
     return coordinate;
   };
@@ -328,7 +329,9 @@ export class SymbolicLoop {
     const { sub, constant, isZero } = this.ring;
     const [star = constant(ratio(0n, 1n)), ...relative] = cells(x);
     if (!isZero(sub(star, constant(ONE))))
-      throw new UnsupportedError('where the method asks for a gradient depends on the origin');
+      throw new UnsupportedError(
+        'the point at which the method evaluates a gradient is not invariant under translation',
+      );
     return relative;
   }
 
@@ -366,7 +369,7 @@ export class SymbolicLoop {
     const fraction = (a: Scalar): RationalFunction => a as unknown as RationalFunction;
     return {
       get name(): never {
-        throw new UnsupportedError('the method asks what it is run on');
+        throw new UnsupportedError('the method inspects the problem instance');
       },
       scalar: known('scalars', {
         of: arithmetic.of,
@@ -380,14 +383,14 @@ export class SymbolicLoop {
         min: refuse('takes the smaller of two numbers'),
         formula: (text: string) => compile(text, arithmetic, 'method'),
         kept: (first: Scalar) => {
-          if (this.stepping) throw new UnsupportedError('the method makes new numbers to keep in a step');
+          if (this.stepping) throw new UnsupportedError('the method creates new scalar state during a step');
           const number = keptNumber(first);
           this.numbers.push(number);
           return number;
         },
       }),
       zeros: () => {
-        if (this.stepping) throw new UnsupportedError('the method makes new vectors in a step');
+        if (this.stepping) throw new UnsupportedError('the method allocates new vectors during a step');
         const vector = vectorOf([]);
         this.made.push(vector);
         return vector;
@@ -412,9 +415,9 @@ export class SymbolicLoop {
     if (!at || !this.same(row, this.relative(y)) || this.lead(x)?.top.isZero === false)
       throw new UnsupportedError('the method takes an inner product');
     if (!this.same(at.x, this.decision))
-      throw new UnsupportedError('the length of a gradient elsewhere than at the iterate');
+      throw new UnsupportedError('the method uses the gradient norm at a point other than the iterate');
     if (this.chosen && (this.chosen.by !== 'length' || this.chosen.at !== at))
-      throw new UnsupportedError('the method goes by more than one length');
+      throw new UnsupportedError('the method uses more than one norm');
     const taken = this.choose('length');
     this.chosen = { by: 'length', at: at as Required<Asked>, along: row, taken };
     return this.ring.mul(taken, taken);
@@ -424,7 +427,7 @@ export class SymbolicLoop {
     const put = (out: Vector, content: Cells): void => void cells(out).splice(0, cells(out).length, ...content);
     const value = (of: string, x: Vector): SymbolicVector => {
       if (!this.functions.parts.has(of))
-        throw new UnsupportedError(`the method asks for ${of}, of which nothing is assumed`);
+        throw new UnsupportedError(`the method uses ${of}, but the theorem has no assumption on it`);
       const point = this.at(x, of);
       this.asks.push(point);
       this.expectOneWay('explicit', of);
@@ -433,9 +436,9 @@ export class SymbolicLoop {
     /** out = x - step g with g the (sub)gradient at out. */
     const implicit = (of: string, x: Vector, step: Scalar, out: Vector): void => {
       if (!this.functions.parts.has(of))
-        throw new UnsupportedError(`the method asks for ${of}, of which nothing is assumed`);
+        throw new UnsupportedError(`the method uses ${of}, but the theorem has no assumption on it`);
       if (!this.ring.isPositive(step as unknown as RationalFunction))
-        throw new UnsupportedError('the length of a proximal step is not seen to be positive');
+        throw new UnsupportedError('the proximal step size could not be shown to be positive');
       this.expectOneWay('implicit', of);
       const from = this.place(x);
       const g = this.unknown().slice(1);
@@ -458,7 +461,7 @@ export class SymbolicLoop {
       const along = this.relative(direction);
       const isElsewhere = this.functions.parts.size > 1 || !this.same(at.x, this.decision);
       if (isElsewhere || (by === 'polyak' && !this.same(along, at.g)))
-        throw new UnsupportedError('a step is chosen along what is no gradient');
+        throw new UnsupportedError('an adaptive step is taken along a direction that is not a gradient');
       this.chosen = { by, at, along, taken: this.choose(by, factor) };
       return this.chosen.taken;
     };
@@ -467,9 +470,9 @@ export class SymbolicLoop {
       return known('the oracle', {
         loss: (k: unknown, x: Vector, out: Vector) => {
           if (k !== this.token)
-            throw new UnsupportedError('the method asks for the loss of another round than the present one');
+            throw new UnsupportedError('the method uses the loss of a round other than the current one');
           if (!this.isDecision(this.place(x)))
-            throw new UnsupportedError('a loss is asked for outside of the set of decisions');
+            throw new UnsupportedError('a loss is evaluated outside the feasible set');
           put(out, [undefined, ...value(this.main, x)]);
         },
         project: (x: Vector, out: Vector) => implicit('h', x, this.ring.constant(ONE) as unknown as Scalar, out),
@@ -482,7 +485,7 @@ export class SymbolicLoop {
             partialGradient: (i: unknown, x: Vector, out: Vector) => {
               // What is known after a coordinate was moved along depends on which one it was.
               if (!this.drawn.delete(i))
-                throw new UnsupportedError('the method does not draw each coordinate that it moves');
+                throw new UnsupportedError('the method updates a coordinate that it did not sample');
               const share = this.ring.div(this.ring.constant(ONE), coordinates);
               noisy(x, out, (g) => g.map((weight) => weight && this.ring.mul(share, weight)));
             },
@@ -503,7 +506,7 @@ export class SymbolicLoop {
       },
       linearMinimizer: (direction: Vector, out: Vector) => {
         if (!this.functions.diameter || this.corner)
-          throw new UnsupportedError('the method asks for more than one corner of a set');
+          throw new UnsupportedError('the method calls the linear minimization oracle more than once in a step');
         const content = this.point();
         this.meanings.push({ corner: true });
         this.corner = { at: content.slice(1), along: this.relative(direction) };
@@ -521,7 +524,7 @@ export class SymbolicLoop {
           put(out, letter === 'T' ? [cells(x)[0], ...this.minus(this.place(x), g)] : [undefined, ...g]);
         },
         resolvent: (x: Vector, step: Scalar, out: Vector) => {
-          if (letter === 'T') throw new UnsupportedError('the method asks for the resolvent of a map');
+          if (letter === 'T') throw new UnsupportedError('the method uses the resolvent of a map');
           implicit(partCalled(letter, this.functions.parts), x, step, out);
         },
       }),
@@ -540,9 +543,7 @@ export function followed<T>(text: () => T): T {
     return text();
   } catch (error) {
     if (error instanceof UnsupportedError || error instanceof BoundlabError) throw error;
-    throw new UnsupportedError(
-      `the method can not be followed with symbols in the place of numbers (${(error as Error).message})`,
-    );
+    throw new UnsupportedError(`the method cannot be executed symbolically (${(error as Error).message})`);
   }
 }
 

@@ -122,7 +122,7 @@ function invariantOf(
 
 /** '(0, 2/(mu + L)]' */
 export function pieceText(rule: ParameterRule): string {
-  if (rule.kind !== 'range') throw new UnsupportedError('a piece of what is no range');
+  if (rule.kind !== 'range') throw new UnsupportedError('a case of the proof restricts a parameter that has no range');
   return `${rule.open.low ? '(' : '['}${rule.low}, ${rule.high}${rule.open.high ? ')' : ']'}`;
 }
 
@@ -192,7 +192,7 @@ function aheadIn(block: Block, letters: Letters): ByName<Formula> {
   const vectors = vectorsOf(block).map((name) => (name === 'g(x)' ? 'g' : name));
   const made = combination(block.ahead!, vectors, letters);
   const other = Object.keys(made).find((name) => name !== 'g' && !block.state.has(name));
-  if (other) throw new UnsupportedError(`a potential that looks ahead to a point that depends on ${other}`);
+  if (other) throw new UnsupportedError(`the Lyapunov function uses a look-ahead point that depends on ${other}`);
   return made;
 }
 
@@ -200,12 +200,12 @@ function inequality(block: Block, proof: Proof, letters: Letters, parts: readonl
   const { name, points, noises, sampledAt, errors, state, k } = block;
   const vectors = vectorsOf(block);
   if (new Set(vectors).size < vectors.length)
-    throw new UnsupportedError('two unknown vectors of the proof have one name');
+    throw new UnsupportedError('two unknown vectors of the proof have the same name');
   const combined = (row: SymbolicVector): ByName<Formula> => combination(row, vectors, letters);
   const functions = new Map<string, Record<string, PointAt>>(parts.map((of) => [of, {}]));
   for (const [{ of, x, g }, at] of points) {
     const own = functions.get(of)!;
-    if (Object.hasOwn(own, at)) throw new UnsupportedError('two points of the proof have one name');
+    if (Object.hasOwn(own, at)) throw new UnsupportedError('two points of the proof have the same name');
     // A gradient is an unknown vector of its own, the last one of its row.
     own[at] = { at: combined(x), gradient: g ? vectors[g.length - 1] : '' };
   }

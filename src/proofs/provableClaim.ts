@@ -89,7 +89,7 @@ interface Options {
 /** What proofs call the least value up to k. */
 export const LEAST = 'least';
 
-const NOT_CONVEX = 'the gap of a mean iterate is bounded for convex functions only';
+const NOT_CONVEX = 'the gap at an averaged iterate can be bounded only for convex functions';
 
 export const isMean = (name: string): boolean => Object.hasOwn(MEANS, name);
 /** Whether a claim is about the sum of what all steps so far bring. */
@@ -100,16 +100,16 @@ export function saidBy(claim: Claim, scope: SymbolicScope, ring: RationalFunctio
   const { largest, first } = options;
   const isRegret = isSum(claim) && MEANS[claim.left].isOnline === true;
   if (options.isOnline && !isRegret)
-    throw new UnsupportedError('of losses that change from round to round only regret is known');
-  if (isRegret && !options.isOnline)
-    throw new UnsupportedError('regret is about losses that change from round to round');
+    throw new UnsupportedError('for online losses, the prover supports only regret bounds');
+  if (isRegret && !options.isOnline) throw new UnsupportedError('regret requires online losses');
   const terms = new ClaimTerms(ring, scope, USUAL_NAMES);
   // The ring takes denominators apart into those it knows.
   const count = isSum(claim) ? counted(claim, scope, ring) : undefined;
   if (count && !ring.isZero(count)) ring.div(ring.constant(ONE), count);
   const right = terms.value(largest === undefined ? claim.right : argumentOfMax(claim.right, largest));
   if (count) {
-    if (options.isEqual) throw new UnsupportedError('only upper bounds on means have proofs');
+    if (options.isEqual)
+      throw new UnsupportedError('the prover supports only upper bounds on averages and expectations');
     const total = terms.of(MEANS[claim.left].isTotal ? right : ring.mul(count, right));
     const isEven = !total?.some(({ of, weight }) => of && ring.moves(weight));
     return isEven || !MEANS[claim.left].upTo
@@ -122,16 +122,17 @@ export function saidBy(claim: Claim, scope: SymbolicScope, ring: RationalFunctio
   if (!more) {
     // The square of a mean is at most the mean of squares, and no more than that.
     if (options.isEqual && options.inMean)
-      throw new UnsupportedError('the mean of a length is not known from that of its square');
+      throw new UnsupportedError('the mean of a norm is not determined by the mean of its square');
     // Of lengths the squares are compared: for that the bound must not be negative.
     if (!ring.isNonnegative(right) || (terms.rate && !ring.isNonnegative(terms.rate)))
-      throw new UnsupportedError('a bound on a length that is not seen to be >= 0');
+      throw new UnsupportedError('the bound on a norm could not be shown to be >= 0');
     more = terms.of(ring.sub(ring.mul(right, right), ring.mul(left, left)));
   }
   if (!more) throw new UnsupportedError('the claim is not linear in gap, squared distance and squared gradient norm');
   const said = compared(more, terms.rate ?? ring.constant(ONE), first, ring, options.isEqual);
   if (!options.isEqual) return said;
-  if (said.kind !== 'from start') throw new UnsupportedError('only equalities with what was at the start have proofs');
+  if (said.kind !== 'from start')
+    throw new UnsupportedError('the prover supports only equalities with an initial quantity');
   return { ...said, isEqual: true };
 }
 
@@ -143,7 +144,7 @@ function aboutLeast(
 ): ProvableClaim {
   const said = more && compared(more, rate ?? ring.constant(ONE), 0, ring);
   if (said?.kind !== 'from start' || !ring.isNonnegative(said.rate))
-    throw new UnsupportedError('the bound is no part of the start');
+    throw new UnsupportedError('the bound is not a multiple of an initial quantity');
   return { ...said, least: ring.symbol(ring.region.add({ name: LEAST, kind: 'ray' })) };
 }
 
@@ -156,7 +157,7 @@ export function saidOfAll(
 ): ProvableClaim {
   const { of: quantity, upTo, convex, isTotal } = MEANS[left];
   if (first === 0 || upTo || isTotal)
-    throw new UnsupportedError('the mean must be over the points of as many steps, and at least one');
+    throw new UnsupportedError('the average must be over one iterate per step, and over at least one');
   if (convex && !isConvex) throw new UnsupportedError(NOT_CONVEX);
   const each = compile(right, ring.arithmetic, 'proof')({ ...scope, k: scope.T });
   const start = { quantities: new Map(), constant: ring.constant(ratio(0n, 1n)) };
@@ -181,16 +182,16 @@ function summed(
 ): ProvableClaim {
   const { of: quantity, upTo, convex, isTotal } = MEANS[left];
   if (first === 0 && !upTo && !isTotal)
-    throw new UnsupportedError('the mean over no steps is the start, where the claim must hold too');
+    throw new UnsupportedError('an average over zero steps is the initial point, where the claim must also hold');
   if (convex && !isConvex) throw new UnsupportedError(NOT_CONVEX);
   if (!total?.every(({ at, fading }) => (at ?? 'start') === 'start' && fading === 0))
-    throw new UnsupportedError('the bound is no sum of parts of the start');
+    throw new UnsupportedError('the bound is not a linear combination of initial quantities');
   const quantities = measured(total, 'start');
   const rest = total.find(({ of }) => !of)?.weight ?? constant(ratio(0n, 1n));
   const each = slopeOf(rest);
   const once = sub(rest, mul(count, each));
   if ([each, once, ...quantities.values()].some(moves))
-    throw new UnsupportedError('the bound is no part of the start over the number of steps, and a constant');
+    throw new UnsupportedError('the bound is not of the form (initial quantity)/k + constant');
   return { kind: 'sum', quantity, each, start: { quantities, constant: once } };
 }
 
@@ -217,7 +218,8 @@ function compared(
   const start = measured(more, 'start');
   const steady = more.find(({ of, fading }) => !of && fading === 0)?.weight ?? zero;
   if (start.size === 0 && before.size > 0) {
-    if (more.some(({ fading }) => fading > 0)) throw new UnsupportedError('the claim compares nothing with the start');
+    if (more.some(({ fading }) => fading > 0))
+      throw new UnsupportedError('the bound has no initial quantity, such as D or Delta');
     return { kind: 'one step', now, before, rest: steady };
   }
 
@@ -230,29 +232,29 @@ function compared(
     before.size > 0 ||
     more.some(({ at, fading }) => at === 'now' && fading > 0)
   )
-    throw new UnsupportedError('the claim must bound one quantity by those of the start');
-  if (!ring.isPositive(weight)) throw new UnsupportedError(`the factor of ${quantity} is not seen to be positive`);
+    throw new UnsupportedError('the claim must bound one quantity in terms of initial quantities');
+  if (!ring.isPositive(weight))
+    throw new UnsupportedError(`the factor of ${quantity} could not be shown to be positive`);
   // Of a bound that is a number nothing is left to compare with the start.
   const { fading } = more.find(({ at }) => at === 'start') ?? { fading: 0 };
   const fades = ({ of, at, fading: own }: ClaimTerm): boolean => own === fading || at === 'now' || (!of && own === 0);
   const offset = div(steady, weight);
   if (!more.every(fades) || (start.size > 0 && moves(offset)))
-    throw new UnsupportedError('the bound fades in several ways');
+    throw new UnsupportedError('the bound has terms with different rates');
   const [[, factor] = [quantity, constant(ONE)]] = start;
   const quantities = new Map([...start].map(([name, value]) => [name, div(value, factor)] as const));
   const anchor = beside && div(beside, weight);
-  if (anchor && (isEqual || moves(anchor)))
-    throw new UnsupportedError('an anchor that counts for more from step to step');
+  if (anchor && (isEqual || moves(anchor))) throw new UnsupportedError('the weight of the anchor increases with k');
   // Without powers a constant beside the start is an offset.
   const constantPart = fading === 0 ? undefined : more.find((term) => !term.of && term.fading === fading)?.weight;
   const share = constantPart ? div(constantPart, factor) : zero;
   if ([share, ...quantities.values()].some(moves))
-    throw new UnsupportedError('quantities of the start fade at different speeds');
+    throw new UnsupportedError('the initial quantities in the bound decay at different rates');
   const rate = ring.power(base, fading);
   // A potential that bounds the quantity is nowhere negative: with a negative rate both would be 0, and so would this start.
   const isOwnStart = first === 0 && isZero(steady) && !constantPart && !anchor && [...start.keys()].join() === quantity;
   if (!isEqual && !isOwnStart && !ring.isNonnegative(rate))
-    throw new UnsupportedError('the rate is not seen to be >= 0');
+    throw new UnsupportedError('the rate could not be shown to be >= 0');
   return {
     kind: 'from start',
     quantity,
@@ -285,7 +287,7 @@ function argumentOfMax(formula: Formula, index: number): Formula {
   const chosen = formula.slice(cuts[index - 1] + 1, cuts[index]).trim();
   if (at < 0 || before !== '' || !/^(\^\(?[\d*k ]+\)?)?\s*\*\s*(D|Delta|gradNorm0)(\^2)?$/.test(after))
     throw new UnsupportedError(
-      'a part of a proof chooses among max(...) where the bound is not max(...)^k times the start',
+      'a case of the proof selects an argument of max(...), but the bound is not max(...)^k times an initial quantity',
     );
   const { is, name } = treeOf(chosen);
   if (is !== 'length' && !(is === 'call' && name === 'abs'))

@@ -18,7 +18,7 @@ class Symbolic implements RationalFunction {
   ) {}
 
   [Symbol.toPrimitive](): never {
-    throw new UnsupportedError('the method takes a symbol for a number');
+    throw new UnsupportedError('the method needs the numerical value of a symbol');
   }
 }
 
@@ -99,7 +99,7 @@ export class RationalFunctions {
 
   power(a: RationalFunction, exponent: number): RationalFunction {
     if (Number.isInteger(2 * exponent) && !Number.isInteger(exponent)) return this.power(this.root(a), 2 * exponent);
-    if (!Number.isInteger(exponent)) throw new UnsupportedError('an exponent that is no whole number');
+    if (!Number.isInteger(exponent)) throw new UnsupportedError('an exponent that is not an integer');
     if (Math.abs(exponent) > 64) throw new UnsupportedError('an exponent above 64');
     const base = exponent < 0 ? this.inverse(a) : a;
     let result = this.constant(ONE);
@@ -131,7 +131,7 @@ export class RationalFunctions {
       for (let n = 0; n < power; n++) all = all.times(this.denominators[i]);
       return all;
     }, Polynomial.constant(ONE));
-    if (!this.isNonnegative(a)) throw new UnsupportedError('the root of what may be negative');
+    if (!this.isNonnegative(a)) throw new UnsupportedError('the square root of a possibly negative expression');
     if (this.isZero(a)) return a;
     const number = this.valueOf(a);
     if (number && this.rounding === 'rounded') return this.constant(exactly(Math.sqrt(toNumber(number))));
@@ -241,7 +241,7 @@ export class RationalFunctions {
       acos: refuse('acos'),
       floor: refuse('floor'),
       get pi(): never {
-        throw new UnsupportedError('pi, which is no rational number');
+        throw new UnsupportedError('pi, which is not rational');
       },
     };
   }

@@ -143,13 +143,14 @@ export function difference(
     }
     const same = (row: Vector, real: Vector): boolean =>
       whole(row).every((a, j) => Math.abs(a - numbers(real)[j]) <= ACCURACY * Math.max(1, Math.abs(a)));
-    if (!same(loop.x, x)) return `step ${k} leads elsewhere`;
-    if (kept.some(({ index }) => !same(loop.made[index], made[index]))) return `step ${k} keeps something else`;
+    if (!same(loop.x, x)) return `step ${k} gives a different iterate`;
+    if (kept.some(({ index }) => !same(loop.made[index], made[index])))
+      return `step ${k} gives a different state vector`;
     const near = (number: KeptNumber, i: number): boolean => {
       const expected = ring.at(loop.numbers[i].read() as unknown as RationalFunction, values);
       return Math.abs(Number(number.read()) - expected) <= ACCURACY * Math.max(1, Math.abs(expected));
     };
-    if (!weights.every(near)) return `step ${k} keeps another number`;
+    if (!weights.every(near)) return `step ${k} gives a different scalar state`;
   }
   return undefined;
 }

@@ -28,14 +28,13 @@ export function ownText({ init }: Method): Method['init'] {
     BY_WAYS.exec(code)?.[0].trim() ??
     [...code.matchAll(/\.\s*([A-Za-z_$][\w$]*)/g)].find(([, name]) => !ASKED.test(name))?.[0] ??
     assignmentIn(code);
-  if (found) throw new UnsupportedError(`the steps of the method may not all be alike: its text has "${found}" in it`);
+  if (found)
+    throw new UnsupportedError(`the update rule may differ between iterations: its source contains "${found}"`);
   const outside = new Proxy(Object.freeze({}), {
     has: () => true,
     get(_, name) {
       if (name === Symbol.unscopables || name === 'undefined') return undefined;
-      throw new UnsupportedError(
-        `the method speaks of ${String(name)}, which stands outside of its own text and may change`,
-      );
+      throw new UnsupportedError(`the method uses ${String(name)}, which is defined outside its source and may change`);
     },
   });
   const value = /^init\s*\(/.test(text) ? `({ ${text} }).init` : `(${text})`;
@@ -44,7 +43,7 @@ export function ownText({ init }: Method): Method['init'] {
     return made(outside) as Method['init'];
   } catch (error) {
     if (error instanceof UnsupportedError) throw error;
-    throw new UnsupportedError(`the text of the method can not be read by itself (${(error as Error).message})`);
+    throw new UnsupportedError(`the source of the method cannot be evaluated on its own (${(error as Error).message})`);
   }
 }
 

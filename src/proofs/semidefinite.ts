@@ -114,7 +114,7 @@ function eliminated(
       continue;
     }
     if (!region.isNonnegative(pivot))
-      return `the pivot ${shortened(pivot.written(region.names))} is not seen to be >= 0`;
+      return `the pivot ${shortened(pivot.written(region.names))} could not be shown to be >= 0`;
     for (const i of left)
       for (const j of left) {
         if (j > i) continue;

@@ -19,7 +19,8 @@ export function slacksOf(posed: Block, proof: Proof, statement: ProofStatement):
   const block = withLeast(posed, statement);
   if (!invariant) return [slackOf(block, proof, statement)];
   const [now] = block.potentials.slice(-1);
-  if (!now) throw new UnsupportedError('a claim about one step has no start at which an invariant could be shown');
+  if (!now)
+    throw new UnsupportedError('a claim about one step has no initial point at which to establish an invariant');
   const held = (): SymbolicForm => potentialAt(now, invariant, statement);
   const informed = { ...block, conditions: new Map([...block.conditions, ['invariant', held]]) };
   const own = slackOf(informed, proof, statement);
@@ -53,7 +54,9 @@ function potentialAt(
   for (const [key, formula] of Object.entries(potential)) {
     const term = terms.get(key) ?? terms.get(turned(key));
     if (!term)
-      throw new UnsupportedError(`the potential speaks of "${key}"; known are ${[...terms.keys()].join('; ')}`);
+      throw new UnsupportedError(
+        `the Lyapunov function uses the unknown term "${key}"; the available ones are ${[...terms.keys()].join('; ')}`,
+      );
     sum.add(compile(formula, ring.arithmetic, 'proof')(scopeAt(k)), term);
   }
   return sum;
@@ -75,13 +78,13 @@ export function slackOf(block: Block, proof: Proof, statement: ProofStatement): 
   for (const [key, formula] of Object.entries(multipliersOf(proof[name], block))) {
     const weight = compile(formula, ring.arithmetic, 'proof')((name === 'step' ? scopeOfStep : scopeAt)(k));
     if (isEqual && !isEquation(key))
-      throw new UnsupportedError(`"${key}" in ${name} is no equation, and the claim is one`);
+      throw new UnsupportedError(`the claim is an equality, but "${key}" in ${name} is not`);
     if (!isEquation(key) && !ring.region.isNonnegative(beforeHorizon(statement, name)(weight.top)))
-      throw new UnsupportedError(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
+      throw new UnsupportedError(`the multiplier of "${key}" in ${name} could not be shown to be >= 0`);
     const condition = conditions.get(key.trim().replace(/\s*,\s*/, ', '));
     if (!condition)
       throw new UnsupportedError(
-        `${name} speaks of the condition "${key}"; known are ${[...conditions.keys()].join('; ')}`,
+        `${name} uses the unknown condition "${key}"; the available ones are ${[...conditions.keys()].join('; ')}`,
       );
     slack.add(weight, condition());
   }
@@ -178,6 +181,7 @@ export function scaleOf(proof: Proof, statement: ProofStatement, k?: RationalFun
   const formula = proof.scale ?? (key && proof.potential?.[key]) ?? '0';
   const at = (isFree(statement) && k) || ring.constant(ratio(BigInt(first), 1n));
   const scale = compile(formula, ring.arithmetic, 'proof')(scopeAt(at));
-  if (!ring.isPositive(scale)) throw new UnsupportedError('the scale of the potential is not seen to be positive');
+  if (!ring.isPositive(scale))
+    throw new UnsupportedError('the scale of the Lyapunov function could not be shown to be positive');
   return scale;
 }

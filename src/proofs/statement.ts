@@ -118,14 +118,14 @@ export function statementOf(
     : larger
       ? { ...asked, right: larger.with(LARGER) }
       : asked;
-  if (claim.is !== '<=' && claim.is !== '=') throw new UnsupportedError('only upper bounds and equalities have proofs');
+  if (claim.is !== '<=' && claim.is !== '=')
+    throw new UnsupportedError('the prover supports only upper bounds and equalities');
   const { kind } = claim.quantifier;
   if (kind !== 'every-run' && kind !== 'in-expectation')
-    throw new UnsupportedError('only claims about every run, or about means, have proofs');
-  if (theorem.problem)
-    throw new UnsupportedError('it is about one function, of which its values are all that is known');
+    throw new UnsupportedError('the prover supports only claims about every run or about expectations');
+  if (theorem.problem) throw new UnsupportedError('the theorem is about one explicit function, not a class');
   const ambiguous = findAmbiguousName(theorem);
-  if (ambiguous) throw new UnsupportedError(`${ambiguous} is not what proofs know by that name`);
+  if (ambiguous) throw new UnsupportedError(`${ambiguous} differs from the built-in quantity of that name`);
   const cell = cellOf(Object.fromEntries(Object.entries(given).filter(([name]) => isPlace(name))) as Proof['region']);
   const reading = new Reading(fixed, cell);
   const { ring, scope } = reading;
@@ -134,7 +134,7 @@ export function statementOf(
   const sums = isSum(claim);
   if (first > MOST_STEPS)
     throw new UnsupportedError(
-      `the claim begins at k = ${first}, and only ${MOST_STEPS} first steps are followed one by one`,
+      `the claim begins at k = ${first}, but the prover unrolls at most ${MOST_STEPS} initial steps`,
     );
   // A sum begins with the first step, whatever k it is claimed from; and a claim at k about one step is about that from k - 1.
   const isAfterStep = [claim.left, claim.right].some((side) => freeSymbols(side).some((name) => name.endsWith('Prev')));
@@ -155,7 +155,7 @@ export function statementOf(
   const bounding = boundingSteps(theorem, claim);
   if (isLast) {
     if (scope[HORIZON] || sums || isAfterStep)
-      throw new UnsupportedError('the bound has powers of k to the k, and steps are tuned');
+      throw new UnsupportedError('a bound with k in an exponent is not supported with tuned step sizes');
     const more = reading.symbol(`${HORIZON}'`, { kind: 'ray' }, `(${HORIZON} - ${first})`);
     scope[HORIZON] = ring.add(more, ring.constant(ratio(BigInt(first), 1n)));
   }
@@ -163,17 +163,17 @@ export function statementOf(
   const assumed = readConstants(theorem, claim, given, reading, bounding);
   const free = readParameters(theorem, claim, given, reading, bounding);
   if (bounding && !scope[bounding.name])
-    throw new UnsupportedError(`${bounding.name} is a part of steps that are no range`);
+    throw new UnsupportedError(`${bounding.name} is a fraction of a step size that has no range`);
   if (larger) reading.larger(larger);
   const facts = new Map(assumed.map(({ fact, symbols }) => [fact, symbols.map((name) => scope[name])]));
 
   const stranger = [...cell.keys()].find((name) => !ring.region.names.includes(name) && !fixed.has(name));
-  if (stranger) throw new UnsupportedError(`a cell in ${stranger}, which is no symbol of the region`);
+  if (stranger) throw new UnsupportedError(`a cell restricts ${stranger}, which is not a parameter of the region`);
   const functions = classOf(facts, ring);
   // At the end k is T; where no step depends on T, that is any k.
   const atEnd = conditionsOf(claim).includes('k == T');
   if (atEnd && scope.T && !sums)
-    throw new UnsupportedError('the steps depend on their number, and the claim is no mean');
+    throw new UnsupportedError('the step sizes depend on the horizon, and the claim is not about an average');
   const weights = isWeighted(theorem) ? reading.weights(k, from) : undefined;
   const offsets = new Map([
     ...(weights ? [[weights.symbol, { letter: WEIGHT, least: weights.least.top }] as const] : []),
@@ -190,7 +190,9 @@ export function statementOf(
   const claimed = { ...scopeAt(spokenOf), ...(atEnd && { T: spokenOf }) };
   const isOfTuned = speaksOfTuning(theorem, claim) || proofTunedTo.length > 0;
   if (speaksOfTuning(theorem, claim) && !(atEnd && scope.T && sums))
-    throw new UnsupportedError('the bound speaks of how steps are tuned, and the claim is no mean over all of them');
+    throw new UnsupportedError(
+      'the bound depends on the tuning of the step size, and the claim is not about an average over all steps',
+    );
   const { D, Delta } = isOfTuned ? scope : {};
   const known = new Map<Quantity, RationalFunction>([
     ...reading.known,
@@ -211,17 +213,17 @@ export function statementOf(
     isOnline: functions.isOnline,
     first: isLast ? steps : first,
   };
-  if (isOfTuned && isEqual) throw new UnsupportedError('only upper bounds by tuned steps have proofs');
+  if (isOfTuned && isEqual) throw new UnsupportedError('with tuned step sizes, the prover supports only upper bounds');
   const said = isOfTuned ? saidOfAll(claim, scope, ring, options) : saidBy(claim, claimed, ring, options);
   if (said.kind === 'from start' && said.least) {
-    if (scope[LEAST]) throw new UnsupportedError(`the letter ${LEAST} is taken`);
+    if (scope[LEAST]) throw new UnsupportedError(`the symbol ${LEAST} is already in use`);
     scope[LEAST] = said.least;
   }
   let chosen: ChosenStep | undefined;
   const choose = (by: ChosenBy, factor = ring.constant(ONE)): RationalFunction => {
     const [{ facts: known }] = functions.parts.values();
     chosen ??= new ChosenStep(by, factor, ring, known, functions.isConvex);
-    if (scope[chosen.name]) throw new UnsupportedError(`the letter ${chosen.name} is taken`);
+    if (scope[chosen.name]) throw new UnsupportedError(`the symbol ${chosen.name} is already in use`);
     chosen.expect(by, factor);
     return chosen.taken;
   };
@@ -296,7 +298,7 @@ class Reading {
 
   /** Where a bound speaks of max(a, b*Delta): it is about any number that is at least both. */
   larger({ least, share }: { readonly least: Formula; readonly share: Formula }): void {
-    if (this.scope[LARGER]) throw new UnsupportedError(`the letter ${LARGER} is taken`);
+    if (this.scope[LARGER]) throw new UnsupportedError(`the symbol ${LARGER} is already in use`);
     const more = this.symbol(`${LARGER}'`, { kind: 'ray' }, `(max(${least}, ${share}*Delta) - ${least})`);
     this.scope[LARGER] = this.ring.add(this.value(least), more);
     this.known.set('gap', this.ring.div(this.scope[LARGER], this.value(share)));
@@ -436,22 +438,22 @@ function readParameters(
     const all = (seen: (a: RationalFunction) => boolean): boolean =>
       known.every((formula) => ring.aside(() => seen(value(formula))));
     const mayVanish = rule.kind === 'positive' && !all(ring.isPositive) && all(ring.isNonnegative);
-    if (!mayVanish && !all(ring.isPositive)) throw new UnsupportedError(`${name} is not seen to be positive`);
+    if (!mayVanish && !all(ring.isPositive)) throw new UnsupportedError(`${name} could not be shown to be positive`);
     if (rule.kind === 'formula') {
       scope[name] = value(rule.formula);
       if (told === own) continue;
-      if (!ring.isPositive(scope[name])) throw new UnsupportedError(`${name} is not seen to be positive`);
+      if (!ring.isPositive(scope[name])) throw new UnsupportedError(`${name} could not be shown to be positive`);
       if (own.kind === 'range') say(name, `${name} > 0`);
     } else if (rule.kind === 'choice')
-      throw new UnsupportedError(`${name} has one of several values, which must be given`);
+      throw new UnsupportedError(`${name} takes one of several values, so the proof must fix it`);
     else if (rule.kind === 'positive') {
       scope[name] = reading.symbol(name, { kind: 'ray', open: mayVanish ? [] : [0] });
       free.push({ name, symbol: name });
       say(name, `${name} ${mayVanish ? '>=' : '>'} 0`);
     } else if (rule.high === ENDLESS) {
       const low = value(rule.low);
-      if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} is not seen to be positive`);
-      if (reading.endsOf(`${name}'`)) throw new UnsupportedError(`a cell in a range of ${name} that has no end`);
+      if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} could not be shown to be positive`);
+      if (reading.endsOf(`${name}'`)) throw new UnsupportedError(`a cell restricts ${name}, whose range is unbounded`);
       const open = rule.open.low ? [0 as const, 1 as const] : [0 as const];
       const place = reading.symbol(`${name}'`, { kind: 'unit', open }, `((${rule.low})/${name})`);
       free.push({ name, symbol: `${name}'` });

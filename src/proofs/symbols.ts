@@ -161,7 +161,7 @@ export class Letters {
         return [this.own[i], intervalText(ring.region.symbols[i])];
       });
     const all = [...region, ...roots, ...Object.entries(letters)].map(([name]) => name);
-    if (new Set(all).size < all.length) throw new UnsupportedError('two letters of the proof have one name');
+    if (new Set(all).size < all.length) throw new UnsupportedError('two symbols of the proof have the same name');
     const named = weights.length > 0 ? { weights: weights.map((i) => this.own[i]) } : {};
     return { region: Object.fromEntries(region), roots: Object.fromEntries(roots), letters, ...named };
   }

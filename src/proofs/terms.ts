@@ -1,6 +1,7 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import { type Rational, ratio, toNumber } from '../numerics/exact/rational.js';
+import { spoken } from '../simulation/describe.js';
 import type { SymbolicScope } from './loop.js';
 import { Polynomial } from './polynomial.js';
 import type { RationalFunction, RationalFunctions } from './rationalFunctions.js';
@@ -85,7 +86,11 @@ export class ClaimTerms<Q extends string> {
     this.arithmetic = Object.assign(Object.create(ring.arithmetic), { pow: this.marked });
   }
 
-  value = (formula: Formula): RationalFunction => compile(formula, this.arithmetic, 'proof')(this.named);
+  value = (formula: Formula): RationalFunction => {
+    const unknown = freeSymbols(formula).find((name) => !(name in this.named));
+    if (unknown) throw new UnsupportedError(`the prover does not support the quantity ${spoken(unknown)}`);
+    return compile(formula, this.arithmetic, 'proof')(this.named);
+  };
 
   /** The terms of a fraction in which each has at most one quantity, once, and no root of one; else nothing. */
   of({ top, below }: RationalFunction): ClaimTerm<Q>[] | undefined {

@@ -150,7 +150,7 @@ export function tunedCases(
     const range = factor ? parameters[factor] : undefined;
     if (!bound || range?.kind !== 'range' || !isPositive(range)) continue;
     if ([SHARE, MORE].some((one) => taken.includes(one)))
-      throw new UnsupportedError(`the letters ${SHARE} and ${MORE} are taken`);
+      throw new UnsupportedError(`the symbols ${SHARE} and ${MORE} are already in use`);
     const formula = (text: Formula): ParameterRule => ({ kind: 'formula', formula: text });
     const least = `(${bound})*${reciprocal(rest)}`;
     const open = { low: true, high: false };

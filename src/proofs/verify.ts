@@ -109,9 +109,9 @@ function covered(theorem: Theorem, claim: Claim, parts: readonly Proof[], within
   const claimed = cellOf(within);
   for (const { cells } of pieces.values()) {
     if (cells.length > 1 && cells.some(({ size }) => size === 0))
-      throw new UnsupportedError('two parts speak of the same piece');
+      throw new UnsupportedError('two cases of the proof cover the same interval');
     if (!cells.every((cell) => cell.size === 0 || isWithin(cell, claimed)))
-      throw new UnsupportedError('a cell reaches out of the region that is claimed');
+      throw new UnsupportedError('a cell extends beyond the claimed parameter region');
     if (!isFilled(claimed, cells)) throw new UnsupportedError('the cells leave a part of the region out');
   }
   const all = [...pieces.values()].map(({ piece }) => piece);
@@ -126,7 +126,7 @@ function expectWhole(theorem: Theorem, claim: Claim, parts: readonly Piece[]): v
   const [name] = split;
   const rule = hypothesesOf(theorem)[name];
   if (split.length !== 1 || rule?.kind !== 'range' || parts.some(({ region }) => region?.[name]?.kind !== 'range'))
-    throw new UnsupportedError('parts of a proof must split the range of one parameter');
+    throw new UnsupportedError('the cases of a proof must split the range of one parameter');
   const ranges = parts.map(({ region }) => region![name] as Range);
   for (const values of choicesOf(theorem, claim))
     filled(regionOf(theorem, claim, parts[0], values), name, rule, ranges);
@@ -147,8 +147,7 @@ function filled({ ring, value }: PieceRegion, name: string, rule: Range, ranges:
   });
   const last = ranges[ranges.length - 1];
   const reaches = last.high === ENDLESS || (same(last.high, rule.high) && (!last.open.high || rule.open.high));
-  if (!begins || !chained || !reaches)
-    throw new UnsupportedError(`the parts leave a piece of the range of ${name} out`);
+  if (!begins || !chained || !reaches) throw new UnsupportedError(`the cases do not cover the range of ${name}`);
 }
 
 /** More combinations of values than this are not gone through. */
@@ -159,7 +158,7 @@ function expectShown(theorem: Theorem, claim: Claim, proof: Proof): void {
   const choices = choicesOf(theorem, claim);
   if (choices.length > MOST_CHOICES)
     throw new UnsupportedError(`parameters have ${choices.length} combinations of values`);
-  if (proof.always && !isInTerms(proof)) throw new UnsupportedError('only a proof in terms says what is always so');
+  if (proof.always && !isInTerms(proof)) throw new UnsupportedError('only a proof in terms can have an `always` field');
   for (const values of choices) {
     if (isInTerms(proof)) {
       new ProofInTerms(theorem, claim, proof, values).expectShown();
@@ -172,7 +171,7 @@ function expectShown(theorem: Theorem, claim: Claim, proof: Proof): void {
     for (const denominator of ring.denominators)
       if (!ring.region.isPositive(denominator))
         throw new UnsupportedError(
-          `the denominator ${denominator.written(ring.region.names)} is not seen to be positive`,
+          `the denominator ${denominator.written(ring.region.names)} could not be shown to be positive`,
         );
   }
 }
@@ -205,14 +204,15 @@ function settle({ name, noises }: Block, slack: SymbolicForm, statement: ProofSt
       return !ring.isZero(weight) && !(i < j && noises.includes(j));
     });
     if (others.length > 0)
-      throw new UnsupportedError(`in ${name} something is left: ${ring.written(others[0].weight)}`);
+      throw new UnsupportedError(`in ${name} a term does not cancel: ${ring.written(others[0].weight)}`);
     return;
   }
-  if (!ring.region.isNonnegative(placed(constant.top))) throw new UnsupportedError(`in ${name} a constant is left`);
+  if (!ring.region.isNonnegative(placed(constant.top)))
+    throw new UnsupportedError(`in ${name} a constant term does not cancel`);
   const others = (i: number): boolean => !noises.includes(i);
   for (const part of [others, ...noises.map((noise) => (i: number) => i === noise || (i > noise && others(i)))]) {
     const matrix = slack.matrix(part).map((row) => row.map(placed));
     const why = indefinite(matrix, ring);
-    if (why) throw new UnsupportedError(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
+    if (why) throw new UnsupportedError(`the remainder in ${name} could not be shown to be a sum of squares: ${why}`);
   }
 }

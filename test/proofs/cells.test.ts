@@ -53,14 +53,14 @@ describe('a proof on cells', () => {
     ['a gap', others, whole, /leave a part/],
     ['a gap beside two cells that overlap', [...others, others[0]], whole, /leave a part/],
     ['a gap as thin as can be', [moved(first, "eta'", '1/1000000000', '1/2'), ...others], whole, /leave a part/],
-    ['cells that reach out of what is claimed', proof, within(eighths(1, 7)), /reaches out/],
+    ['cells that reach out of what is claimed', proof, within(eighths(1, 7)), /extends beyond/],
     ['the whole region, of which they fill a part', proof, {}, /leave a part/],
-    ['a cell out of the range', [moved(first, "eta'", '0', '3/2'), ...others], whole, /reaches out/],
+    ['a cell out of the range', [moved(first, "eta'", '0', '3/2'), ...others], whole, /extends beyond/],
     [
       'a cell of what is no symbol',
       [moved({ ...first, region: whole }, "beta'", '0', '1')],
       whole,
-      /range|symbol|claimed/,
+      /range|not a parameter|claimed/,
     ],
     ['a cell that the numbers are not made for', [{ ...others[0], region: whole }], whole, /sum of squares|multiplier/],
   ])('is refused for %s', (_, parts, region, why) => {

@@ -207,7 +207,7 @@ describe('a proof of another statement', () => {
     expect(statusOf(proximal('gradNorm <= gradNormPrev when k >= 1', convex.assumes), flatter)).toBe('proved');
     const settling = proximal('gradNorm <= D/(eta*k) when k >= 1');
     expect(verify(settling, settling.claims[0], { potential: { x: '1' } })).toMatchObject({
-      why: expect.stringMatching(/several subgradients/),
+      why: expect.stringMatching(/one subgradient/),
     });
   });
 
@@ -253,7 +253,7 @@ describe('a proof about two steps', () => {
     ['the step before the first one', 'moved <= (1 - eta*mu)*movedPrev when k >= 1', /before the first/],
     ['all k', 'moved <= (1 - eta*mu)*movedPrev', /before the first/],
     ['the rate of two steps', 'moved <= (1 - eta*mu)^2*movedPrev when k >= 2', /sum of squares/],
-    ['the start', 'moved <= (1 - eta*mu)^k*D', /one step only/],
+    ['the start', 'moved <= (1 - eta*mu)^k*D', /only in claims about one step/],
     ['steps that become longer', 'movedPrev <= moved when k >= 2', /sum of squares|bound|compares/],
   ])('is refused for %s', (_, claim, reason) => {
     expect(whyOf(descent(claim))).toMatch(reason);
@@ -275,9 +275,9 @@ describe('a proof about two steps', () => {
   it('is refused for a kept vector that changes the second step, and for random ones', () => {
     const claim = 'moved <= (1 - eta*mu)*movedPrev when k >= 2';
     expect(whyOf(descent(claim, { method: heavyBall({ beta: '0.1' }) }))).toMatch(/sum of squares/);
-    expect(whyOf(descent(claim, { method: nesterov }))).toMatch(/keeps numbers|sum of squares|speaks of the condition/);
+    expect(whyOf(descent(claim, { method: nesterov }))).toMatch(/scalar state|sum of squares|unknown condition/);
     const sampled = descent('E[moved] <= (1 - eta*mu)*movedPrev when k >= 2', noisy);
-    expect(whyOf(sampled)).toMatch(/exact gradients only/);
+    expect(whyOf(sampled)).toMatch(/only with exact gradients/);
   });
 
   it('is refused where a measure of that name is something else', () => {
@@ -302,18 +302,18 @@ describe('a proof about two steps', () => {
         ],
         /multiplier/,
       ],
-      ['short steps only', [short], /leave a piece/],
-      ['long steps only', [long], /leave a piece/],
-      ['long steps first', [long, short], /leave a piece/],
+      ['short steps only', [short], /do not cover the range/],
+      ['long steps only', [long], /do not cover the range/],
+      ['long steps first', [long, short], /do not cover the range/],
       [
         'no steps below 1/(10 L)',
         [{ ...short, region: { h: range('0.1', 'sqrt(L/mu)', { low: false, high: false }) } }, long],
-        /leave a piece/,
+        /do not cover the range/,
       ],
       [
         'a gap between the two',
         [short, { ...long, region: { h: range('2*sqrt(L/mu)', 'inf', { low: false, high: true }) } }],
-        /leave a piece/,
+        /do not cover the range/,
       ],
       [
         'long steps from too short ones on',
@@ -323,9 +323,13 @@ describe('a proof about two steps', () => {
         ],
         /multiplier|sum of squares|branch/,
       ],
-      ['f between a point of its own and one of h', [changed(short, { 'y2-, y': '1' }), long], /known are/],
-      ['h between a point of its own and one of f', [changed(short, { 'h y2-, y': '1' }), long], /known are/],
-      ['h at a point where it may have no subgradient', [changed(short, { 'h y, x': '1' }), long], /known are/],
+      ['f between a point of its own and one of h', [changed(short, { 'y2-, y': '1' }), long], /available ones are/],
+      ['h between a point of its own and one of f', [changed(short, { 'h y2-, y': '1' }), long], /available ones are/],
+      [
+        'h at a point where it may have no subgradient',
+        [changed(short, { 'h y, x': '1' }), long],
+        /available ones are/,
+      ],
     ])('is refused for %s', (_, proof, reason) => {
       expect(whyOf(leaf, proof)).toMatch(reason);
     });
@@ -414,7 +418,7 @@ describe('a method whose steps are not all alike', () => {
 
   it('may hide in whatever stands outside of its text, and is refused for that', () => {
     let count = 0;
-    expect(beside(() => count++)).toMatch(/speaks of more, which stands outside/);
+    expect(beside(() => count++)).toMatch(/uses more, which is defined outside/);
   });
 
   it.each<[string, Parameters<typeof method>[0]['init'], RegExp]>([
@@ -440,7 +444,7 @@ describe('a method whose steps are not all alike', () => {
           space.subtractScaled(x, stepSize as never, grad);
         };
       },
-      /its text has/,
+      /its source contains/,
     ],
     [
       'a clock',
@@ -452,7 +456,7 @@ describe('a method whose steps are not all alike', () => {
           space.subtractScaled(x, stepSize as never, grad);
         };
       },
-      /stands outside|can not be followed/,
+      /defined outside|cannot be executed symbolically/,
     ],
     [
       'code made from a text',
@@ -472,7 +476,7 @@ describe('a method whose steps are not all alike', () => {
 
   it.each([
     ['in quotes', `const { 'constr\\u0075ctor': made } = space.zeros`, /"':"/],
-    ['without', 'const { constr\\u0075ctor: made } = space.zeros', /has "\\" in it/],
+    ['without', 'const { constr\\u0075ctor: made } = space.zeros', /contains "\\"/],
     ['by its parts', `const { ['constr' + 'uctor']: made } = space.zeros`, /"\]:"|"\["/],
   ])('is refused for a name that is hidden %s, by which it gets at code that counts steps', (_, hidden, reason) => {
     const text = `({ space, oracle }, { stepSize }) => {
@@ -504,7 +508,7 @@ describe('a method whose steps are not all alike', () => {
         if (all.steps++ < 1e7) space.subtractScaled(x, stepSize as never, grad);
       };
     });
-    expect(found).toMatch(/its text has/);
+    expect(found).toMatch(/its source contains/);
   });
 
   it('is refused for going by a subgradient where a proximal step led to another one', () => {
@@ -528,7 +532,7 @@ describe('a method whose steps are not all alike', () => {
     });
     expect(verify(leaf, leaf.claims[0], { potential: { x: '1', g: 'eta^2' } })).toMatchObject({
       status: 'refused',
-      why: expect.stringMatching(/function with kinks/),
+      why: expect.stringMatching(/nonsmooth function/),
     });
   });
 });
@@ -594,7 +598,7 @@ describe('a method that draws', () => {
           space.subtractScaled(x, stepSize as never, part);
         };
       },
-      /does not draw each coordinate/,
+      /that it did not sample/,
     ],
     [
       'one coordinate twice in a step',
@@ -608,7 +612,7 @@ describe('a method that draws', () => {
           oracle.partialGradient(i, x, part);
         };
       },
-      /does not draw each coordinate/,
+      /that it did not sample/,
     ],
     [
       'one of the first two coordinates',
@@ -620,7 +624,7 @@ describe('a method that draws', () => {
           space.subtractScaled(x, stepSize as never, part);
         };
       },
-      /something else than a coordinate/,
+      /something other than a coordinate/,
     ],
     [
       'the same random numbers at every step',
@@ -631,7 +635,7 @@ describe('a method that draws', () => {
           space.subtractScaled(x, stepSize as never, part);
         };
       },
-      /same random numbers again/,
+      /restarts its random stream/,
     ],
   ])('is refused for %s', (_, init, reason) => {
     expect(moving(init)).toMatch(reason);
@@ -661,7 +665,7 @@ describe('a method that draws', () => {
         floor,
       );
     expect(sampling(true)).toBe('proved');
-    expect(sampling(false)).toMatch(/same random numbers again/);
+    expect(sampling(false)).toMatch(/restarts its random stream/);
   });
 });
 
@@ -711,8 +715,8 @@ describe('a proof about regret', () => {
   });
 
   it.each<[string, Proof['step'], RegExp]>([
-    ['a loss that is least at x*', { ...regret.step, 'x, x*': '1' }, /known are/],
-    ['one loss for two rounds', { ...regret.step, 'x+, x': '1' }, /known are/],
+    ['a loss that is least at x*', { ...regret.step, 'x, x*': '1' }, /available ones are/],
+    ['one loss for two rounds', { ...regret.step, 'x+, x': '1' }, /available ones are/],
   ])('is refused for %s', (_, step, reason) => {
     expect(whyOf(projected, bound, { ...regret, step })).toMatch(reason);
   });
@@ -727,7 +731,7 @@ describe('a proof about regret', () => {
           space.subtractScaled(x, stepSize as never, grad);
         };
       },
-      /ends outside of the set/,
+      /ends outside the feasible set/,
     ],
     [
       'losses that are asked for outside of the set',
@@ -740,7 +744,7 @@ describe('a proof about regret', () => {
           oracle.project(x, x);
         };
       },
-      /asked for outside of the set/,
+      /evaluated outside the feasible set/,
     ],
     [
       'the loss of the first round for ever',
@@ -752,7 +756,7 @@ describe('a proof about regret', () => {
           oracle.project(x, x);
         };
       },
-      /another round/,
+      /a round other than/,
     ],
     [
       'the loss of the next round',
@@ -764,7 +768,7 @@ describe('a proof about regret', () => {
           oracle.project(x, x);
         };
       },
-      /looks into the number of the step/,
+      /inspects the iteration number/,
     ],
   ])('is refused for %s', (_, init, reason) => {
     expect(whyOf(init)).toMatch(reason);
@@ -849,7 +853,7 @@ describe('a proof about the least value so far', () => {
     });
     expect(verify({ ...leaf, measures: [mean] }, leaf.claims[0], proof)).toMatchObject({
       status: 'refused',
-      why: 'leastGradSquared is not what proofs know by that name',
+      why: 'leastGradSquared differs from the built-in quantity of that name',
     });
   });
 });
@@ -906,12 +910,12 @@ describe('a proof with an invariant', () => {
   });
 
   it.each<[string, Proof, RegExp]>([
-    ['is false', altered({ potential: { gap: '1', 1: '-(C2 - sigma2)/(2.02*L)' } }), /constant is left/],
+    ['is false', altered({ potential: { gap: '1', 1: '-(C2 - sigma2)/(2.02*L)' } }), /constant term does not cancel/],
     ['does not hold at the start', altered({ start: {} }), /function values do not cancel/],
-    ['is shown by itself at the start', altered({ start: { invariant: '1' } }), /"invariant"; known are/],
+    ['is shown by itself at the start', altered({ start: { invariant: '1' } }), /"invariant"; the available ones are/],
     ['is shown by itself after a step', altered({ step: { invariant: '1' } }), /function values do not cancel/],
     ['holds for shorter steps only', altered({ step: { ...invariant.step, 'pl x': 'eta*mu' } }), /constant|cancel/],
-    ['is not there', { ...gradients, invariant: undefined }, /"invariant"; known are/],
+    ['is not there', { ...gradients, invariant: undefined }, /"invariant"; the available ones are/],
     ['is used against its direction', { ...gradients, end: { 'below x': '2*L', invariant: '-2*L' } }, /multiplier/],
   ])('is refused where that %s', (_, proof, reason) => {
     const leaf = claims(GRADIENTS);

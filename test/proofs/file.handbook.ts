@@ -210,7 +210,7 @@ describe('a proof file', () => {
     expect(checkProofFile(fileOf('gd/convex-last-iterate-exact'))).toEqual({
       status: 'proved',
       shows: [
-        'gap_k <= (L/(4*k*h + 2)) * ((1)*distSquared_0); for every k >= 0, L in (0, inf), h in (0, 1]; for the method whose step takes x to x + (-h/L)*g(x); for all f with curvature 0 L, that have a minimizer or zero x*',
+        'gap_k <= (L/(4*k*h + 2)) * ((1)*distSquared_0); for every k >= 0, L in (0, inf), h in (0, 1]; for the method whose step takes x to x + (-h/L)*g(x); for all f satisfying 0 <= curvature <= L, with a minimizer (or zero) x*',
       ],
     });
   });
@@ -259,7 +259,7 @@ describe('a proof file', () => {
       'steps that leave the set below the start',
       SUBLEVEL,
       (part) => void (part.letters.h = '3*hPart'),
-      /lead above the start|not seen to be/,
+      /lead above the start|not be shown to be/,
     ],
     ['a first step that is not looked at', SUBLEVEL, (part) => void (part.first = 1), /first is above 0/],
     [
@@ -269,7 +269,12 @@ describe('a proof file', () => {
       /knows more than curvatures/,
     ],
     ['two constants there', SUBLEVEL, (part) => void part.class.f.sublevel.push('L'), /"sublevel" with 2 constants/],
-    ['a point to which no gradient step leads', SUBLEVEL, (part) => beyond(part), /not seen to stay below the start/],
+    [
+      'a point to which no gradient step leads',
+      SUBLEVEL,
+      (part) => beyond(part),
+      /not be shown to stay below the start/,
+    ],
   ])('is refused with %s', (_, id, edit, why) => {
     expect(reasonOf(edited(fileOf(id), edit))).toMatch(why);
   });
@@ -335,7 +340,11 @@ describe('a proof file', () => {
 
   const { file } = written.find(({ id }) => id === 'gd/convex-last-iterate-exact')!;
   it.each<[string, (part: Editable<ProofFilePart>) => void, RegExp]>([
-    ['a longer step than the claim is about', (part) => void (part.letters.h2 = '1/(h - 1)'), /not seen to be above 0/],
+    [
+      'a longer step than the claim is about',
+      (part) => void (part.letters.h2 = '1/(h - 1)'),
+      /not be shown to be above 0/,
+    ],
     ['a class of other functions', (part) => void (part.class.f.curvature = ['-L', 'L']), /sum of squares|cancel/],
     ['curvatures in the wrong order', (part) => void (part.class.f.curvature = ['L', '0']), /in order/],
     ['a step up', (part) => climbing(part), /sum of squares|cancel/],

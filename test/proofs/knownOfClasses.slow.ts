@@ -509,7 +509,7 @@ const EDITS: Readonly<Record<string, readonly (readonly [what: string, edit: Edi
     [
       'weights that are right for short runs only',
       ({ inequalities: { step } }) => void (step.multipliers['x*, x'] = '(T - 2 - k)/(2*(T + 1))'),
-      /not seen to be >= 0/,
+      /not be shown to be >= 0/,
     ],
     [
       'a method that knows when it ends',

@@ -53,7 +53,7 @@ describe('a reserved name', () => {
     ['Delta', { parameters: { Delta: build({ parameters: { c: '0.001' } }).parameters.c } }],
   ])('is refused by both provers in a theorem object that was changed: %s', (name, changes) => {
     const changed = { ...build({}), ...changes };
-    const why = `${name} is not what proofs know by that name`;
+    const why = `${name} differs from the built-in quantity of that name`;
     expect(resultOf(changed)).toMatchObject({ status: 'refused', why });
     expect(() => vocabularyOf(changed)).toThrow(why);
   });

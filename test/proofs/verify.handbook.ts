@@ -53,7 +53,7 @@ describe('verify', () => {
         claim: 'dist <= (1 - eta*mu)^k*D',
       }),
       contraction,
-      /bound on a length|multiplier|sum of squares/,
+      /bound on a norm|multiplier|sum of squares/,
     ],
     [
       'a bound on a length that is negative at odd k',
@@ -64,7 +64,7 @@ describe('verify', () => {
         claim: 'dist <= (1 - eta*L)^k*D',
       }),
       { potential: { x: '1' }, step: { 'x*, x': '2*eta*(eta*L - 1)', 'x, x*': '2*eta*(eta*L - 1)' } },
-      /bound on a length/,
+      /bound on a norm/,
     ],
     [
       'components that are less convex than their mean',
@@ -117,7 +117,7 @@ describe('verify', () => {
           },
         },
       ],
-      /leave a piece/,
+      /do not cover the range/,
     ],
     [
       'functions without a minimizer',

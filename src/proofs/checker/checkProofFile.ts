@@ -122,7 +122,7 @@ class PartCheck {
       const index = intervals.length + 1 + i;
       const square = this.constant(formula, `roots.${letter}`);
       if (this.numbers.isZero(square) || !this.numbers.isNonnegative(square))
-        throw new NotShown(`the square of ${letter} is not seen to be above 0`);
+        throw new NotShown(`the square of ${letter} could not be shown to be above 0`);
       if (this.numbers.isPositive(square)) all.intervals[index] = INTERVALS['(0, inf)'];
       this.numbers.isRootOf(index, square);
       name(letter, this.numbers.symbol(index));
@@ -362,7 +362,14 @@ class PartCheck {
   }
 }
 
-/** What a part shows, in words made from what was checked. */
+/** Formats a property of a function class with its constants. */
+function factText(fact: string, constants: readonly WrittenFormula[]): string {
+  const [low, high] = constants;
+  if (fact === 'curvature') return high === undefined ? `curvature >= ${low}` : `${low} <= curvature <= ${high}`;
+  return constants.length > 0 ? `${fact}(${constants.join(', ')})` : fact;
+}
+
+/** Describes the statement that a part proves, using only data that were checked. */
 function saysOf(part: ProofFilePart): string {
   const {
     region,
@@ -381,13 +388,13 @@ function saysOf(part: ProofFilePart): string {
   const inequalities = Object.values(part.inequalities);
   const facts = (all: ByName<readonly WrittenFormula[]>): string =>
     Object.entries(all)
-      .map(([fact, constants]) => [fact, ...constants].join(' '))
+      .map(([fact, constants]) => factText(fact, constants))
       .join(', ');
-  const members = Object.entries(known).map(([name, all]) => `${name} with ${facts(all)}`);
+  const members = Object.entries(known).map(([name, all]) => `${name} satisfying ${facts(all)}`);
   const isOnline = Object.values(known).some((all) => Object.hasOwn(all, 'losses'));
   const target = isOnline
-    ? ', where f is another convex function at every step, and x* any point of the set'
-    : ', that have a minimizer or zero x*';
+    ? ', where f may be a different convex function at every step, and x* is any feasible point'
+    : ', with a minimizer (or zero) x*';
   const where = [
     ...Object.entries(region).map(([name, interval]) => `${name} in ${interval}`),
     ...Object.entries(roots).map(([name, formula]) => `${name} = sqrt(${formula})`),
@@ -400,25 +407,25 @@ function saysOf(part: ProofFilePart): string {
   ];
   const choice = part.chosen && {
     polyak: `taken*|g|^2 = (${part.chosen.factor})*(f(x_k) - f*)`,
-    search: 'taken makes f least along the step',
-    length: 'length = |g|, or any number where that is 0',
+    search: 'taken minimizes f along the search direction',
+    length: 'length = |g|, or any number if g = 0',
   };
   const noises = addedText(inequalities.map((one) => one.noise));
   const errors = addedText(inequalities.map((one) => one.error));
   const added = [
-    ...(noises ? [`${noises} with ${facts(noise)}`] : []),
-    ...(errors ? [`${errors} with ${facts(error)}`] : []),
+    ...(noises ? [`${noises} satisfying ${facts(noise)}`] : []),
+    ...(errors ? [`${errors} satisfying ${facts(error)}`] : []),
   ];
   return [
-    `${horizon === undefined ? saidBy(claim, first) : saidBy(claim, first).replaceAll(/\bk\b|(?<=_)k\b/g, 'T')}${noises ? ', in the mean' : ''}`,
+    `${horizon === undefined ? saidBy(claim, first) : saidBy(claim, first).replaceAll(/\bk\b|(?<=_)k\b/g, 'T')}${noises ? ', in expectation' : ''}`,
     `for every k >= ${first}, ${where.join(', ')}`.replace(
       `k >= ${first}`,
       horizon === undefined ? '$&' : `T >= ${horizon}`,
     ),
-    ...Object.entries(most).map(([name, formula]) => `from every start with ${name}_0 <= ${formula}`),
+    ...Object.entries(most).map(([name, formula]) => `from every initial point with ${name}_0 <= ${formula}`),
     methodText(part),
     ...(Object.values(known).some((all) => Object.hasOwn(all, 'corners'))
-      ? ['over convex sets with the start in them, where corner is a point of the set with the least <g(x), corner>']
+      ? ['over convex sets that contain the initial point, where corner minimizes <g(x), corner> over the set']
       : []),
     ...(choice ? [`where at each step ${choice[part.chosen!.by as 'polyak']}`] : []),
     `for all ${[...members, ...added].join(' and ')}${minimizer ? target : ''}`,
@@ -572,7 +579,7 @@ class InequalityCheck {
     // Where nothing is compared with the start, there may be another scale, and another bound, at each k.
     const isFree = part.claim.kind === 'from start' && Object.keys(part.claim.start).length === 0;
     const scale = this.value(part.scale, 'scale', isFree ? k : undefined);
-    if (!numbers.isPositive(scale)) throw new NotShown('the scale is not seen to be above 0');
+    if (!numbers.isPositive(scale)) throw new NotShown('the scale could not be shown to be above 0');
     const before = this.stateBefore();
     // The length of the last step is that of one more from the state at the end.
     const hasStep =
@@ -622,9 +629,9 @@ class InequalityCheck {
       add(one, this.potential(here, before, k));
       if (claim.kind === 'from start') {
         const factor = this.value(claim.factor, 'factor', k);
-        if (!numbers.isPositive(factor)) throw new NotShown('the factor of the bound is not seen to be above 0');
+        if (!numbers.isPositive(factor)) throw new NotShown('the factor of the bound could not be shown to be above 0');
         const all = hasStep ? numbers.times(factor, this.constant(claim.rate, 'rate')) : factor;
-        if (!numbers.isPositive(all)) throw new NotShown('the factor of the bound is not seen to be above 0');
+        if (!numbers.isPositive(all)) throw new NotShown('the factor of the bound could not be shown to be above 0');
         const share = numbers.times(scale, numbers.over1(all));
         const { least } = this.outer.context();
         add(
@@ -642,7 +649,7 @@ class InequalityCheck {
       const rate = claim.kind === 'sum' ? one : this.constant(claim.rate, 'rate');
       const isEqual = claim.kind === 'from start' && claim.equal === true;
       if (!isEqual && !numbers.isNonnegative(rate) && !this.boundsItsOwnStart())
-        throw new NotShown('the rate is not seen to be >= 0');
+        throw new NotShown('the rate could not be shown to be >= 0');
       this.expectFreeSubgradient(here, there, after);
       add(rate, this.potential(here, before, k));
       add(minus, this.potential(there, after, next));
@@ -664,7 +671,7 @@ class InequalityCheck {
       const isEquation = EQUATIONS.includes(key.split(' ')[0]);
       if (isEqual && !isEquation) throw new NotShown(`"${key}" is no equation, and the claim is one`);
       if (!isEquation && !this.numbers.isNonnegative(weight))
-        throw new NotShown(`the multiplier of "${key}" in ${of}${this.name} is not seen to be >= 0`);
+        throw new NotShown(`the multiplier of "${key}" in ${of}${this.name} could not be shown to be >= 0`);
       left.plus(weight, this.inequality(key));
     }
     const all = this.toldBySlope(left);
@@ -780,7 +787,7 @@ class InequalityCheck {
     const high = facts.get('sublevel')?.[0] ?? facts.get('curvature')?.[1];
     const isFromStart = first === 0 || (first === 1 && claim.kind !== 'one step');
     if (!high || !isFromStart || [...own.keys()].some((name) => ![here, there, 'x*'].includes(name)))
-      throw new NotShown('the method is not seen to stay below the start');
+      throw new NotShown('the method could not be shown to stay below the start');
     this.rules.pairs.sublevel(own.get(there)!, own.get(here)!, [high]);
   }
 
@@ -801,7 +808,7 @@ class InequalityCheck {
     const between = rules.minus(rules.minus(new Map(), x, minus(rest)), this.unit(CORNER), minus(share));
     const isStep = part.first <= 1 && this.hasCorner && part.claim.kind !== 'one step';
     if (!isStep || !this.same(next, between) || ![share, rest].every(numbers.isNonnegative))
-      throw new NotShown('the method is not seen to stay in the set');
+      throw new NotShown('the method could not be shown to stay in the set');
   }
 
   /** Of the corner v of a set towards which a step leads, where <g(x), v> is least: 'corner x*', 'corner x' and 'diameter'. */

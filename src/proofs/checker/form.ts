@@ -129,7 +129,8 @@ export class CheckerForm {
     const whole = names.map((_, i) => cleared.slice(i * names.length, (i + 1) * names.length));
     if (numbers.region.intervals.some(({ cell }) => cell)) {
       for (const one of numbers.region.summands(numbers.region.unscaled(whole)))
-        if (!isSemidefinite(one)) throw new NotShown('what is left is not seen to be a sum of squares on a cell');
+        if (!isSemidefinite(one))
+          throw new NotShown('what is left could not be shown to be a sum of squares on a cell');
       return;
     }
     // Elimination may take minutes where it fails.
@@ -152,7 +153,8 @@ export class CheckerForm {
         matrix = others.map((i) => others.map((j) => matrix[i][j]));
         continue;
       }
-      if (!numbers.region.isNonnegative(pivot)) throw new NotShown('what is left is not seen to be a sum of squares');
+      if (!numbers.region.isNonnegative(pivot))
+        throw new NotShown('what is left could not be shown to be a sum of squares');
       // Squares of roots are replaced on the way; a common factor above 0 changes nothing.
       const exact = (a: CheckerPolynomial): CheckerFraction => ({ top: a, whole: 1n, below: [] });
       const product = (a: CheckerPolynomial, b: CheckerPolynomial): CheckerFraction => {

@@ -46,12 +46,12 @@ export class Fractions {
     return this.reduced({ top: times(a.top, b.top), whole: a.whole * b.whole, below });
   }
 
-  /** @throws NotShown where b is not seen to have one sign */
+  /** @throws NotShown where b could not be shown to have one sign */
   over1(b: CheckerFraction): CheckerFraction {
     if (b.top.size === 0) throw new NotShown('there is a division by 0');
     const sign = this.region.isPositive(b.top) ? 1n : -1n;
     if (sign < 0n && !this.region.isPositive(plus(b.top, b.top, -1n, 0n)))
-      throw new NotShown('there is a division by what is not seen to be above 0, or below 0');
+      throw new NotShown('there is a division by what could not be shown to be above 0, or below 0');
     const factor = content(b.top);
     let rest = quotient(b.top, this.number(sign * factor).top)!;
     const below = this.denominators.map((denominator) => {

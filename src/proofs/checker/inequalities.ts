@@ -41,7 +41,8 @@ export class Inequalities {
       if (!a.gradient && this.numbers.isNonnegative(low)) return form;
       const turn = this.minus(this.minus(needed(a), needed(b)), step, low);
       const width = this.numbers.minus(high, low);
-      if (!this.numbers.isPositive(width)) throw new NotShown('the curvatures of a class are not seen to be in order');
+      if (!this.numbers.isPositive(width))
+        throw new NotShown('the curvatures of a class could not be shown to be in order');
       return form.inner(this.numbers.times(this.part(1n, 2n), this.numbers.over1(width)), turn, turn);
     },
     // f(a) >= f(b) + <g_b, a - b>
@@ -133,7 +134,8 @@ export class Inequalities {
     // One of n coordinates has the mean g/n, and E|g/n + noise|^2 = |g|^2/n.
     coordinate: (at, noise, [n]) => {
       const [share, others] = [this.numbers.over1(n), this.numbers.minus(n, this.part(1n))];
-      if (!this.numbers.isNonnegative(others)) throw new NotShown('the number of coordinates is not seen to be >= 1');
+      if (!this.numbers.isNonnegative(others))
+        throw new NotShown('the number of coordinates could not be shown to be >= 1');
       const part = this.numbers.times(others, this.numbers.times(share, share));
       return this.square(noise).plus(this.negative(part), this.square(needed(at)));
     },
@@ -183,7 +185,7 @@ export class Inequalities {
 
   /** 1/(2 a) */
   private half(a: CheckerFraction): CheckerFraction {
-    if (!this.numbers.isPositive(a)) throw new NotShown('a constant of the class is not seen to be above 0');
+    if (!this.numbers.isPositive(a)) throw new NotShown('a constant of the class could not be shown to be above 0');
     return this.numbers.times(this.part(1n, 2n), this.numbers.over1(a));
   }
 }

@@ -41,14 +41,14 @@ export function linesOf(theorem: Theorem): { readonly method: Method; readonly l
   const { twoRunsOf } = theorem.observe ?? {};
   const { method, with: bound } = theorem.observe ? (twoRunsOf ?? {}) : theorem;
   if (!method?.lines || theorem.problem || Object.keys(theorem.functions ?? {}).length > 0)
-    throw new UnsupportedError('a proof in terms is about a method of lines, on a class of functions');
+    throw new UnsupportedError('a proof in terms requires an update rule written as formulas, and a function class');
   if (Object.entries(method.parameters).some(([name, [, letter]]) => (bound![name] ?? letter) !== name))
-    throw new UnsupportedError('a proof in terms is about a method whose letters are those of the theorem');
+    throw new UnsupportedError('a proof in terms requires that the method use the symbols of the theorem');
   if (!twoRunsOf) return { method, lines: method.lines };
   const [line, ...others] = method.lines;
   const isPlain = ({ is, name, mark = '+' }: Tree): boolean => is !== 'call' && name !== 'y' && mark === '+';
   if (line.is !== 'set' || others.length > 0 || !partsIn(line).every(isPlain))
-    throw new UnsupportedError('two runs are known of methods that keep nothing but x, and draw nothing');
+    throw new UnsupportedError('two runs can be compared only for deterministic methods whose only state is x');
   const other = (tree: Tree): Tree =>
     replaced(tree, (part) => (part.name === 'x' ? { ...part, name: 'y' } : undefined));
   return {
@@ -61,7 +61,7 @@ export function linesOf(theorem: Theorem): { readonly method: Method; readonly l
 export function vocabularyOf(theorem: Theorem): Vocabulary<string> {
   const { measures, observe } = theorem;
   const ambiguous = findAmbiguousName(theorem);
-  if (ambiguous) throw new UnsupportedError(`${ambiguous} is not what proofs know by that name`);
+  if (ambiguous) throw new UnsupportedError(`${ambiguous} differs from the built-in quantity of that name`);
   const aliases: Record<string, string> = { ...PLAIN };
   const roots: Record<string, string> = { dist: '|x - x*|^2', ...(observe && { apart: '|x - y|^2' }) };
   for (const { symbol, is: text } of measures) {
@@ -80,10 +80,10 @@ export function claimInTerms(theorem: Theorem, claim: Claim, region: LinesRegion
   const { sub, mul, neg, moves, constant } = ring;
   const { kind } = claim.quantifier;
   if (kind !== 'every-run' && kind !== 'in-expectation')
-    throw new UnsupportedError('only claims about every run, or about means, have proofs');
+    throw new UnsupportedError('the prover supports only claims about every run or about expectations');
   const vocabulary = vocabularyOf(theorem);
   const vanishes = claim.is === '=' && claim.right === '0' && Object.hasOwn(vocabulary.roots, claim.left);
-  if (claim.is !== '<=' && !vanishes) throw new UnsupportedError('only upper bounds have proofs in terms');
+  if (claim.is !== '<=' && !vanishes) throw new UnsupportedError('a proof in terms supports only upper bounds');
   const [leftText, rightText] = [claim.left, claim.right].map((side) => region.plain(side));
   // Means are over one point at least.
   const k = isSum(claim) ? ring.add(ring.symbol(0), constant(ONE)) : ring.symbol(0);
@@ -99,15 +99,15 @@ export function claimInTerms(theorem: Theorem, claim: Claim, region: LinesRegion
   if (isSum(claim)) {
     const { of, upTo, convex, isOnline } = MEANS[claim.left];
     if (upTo || isOnline || firstOf(theorem, claim) === 0)
-      throw new UnsupportedError('the mean must be over the points before k >= 1');
+      throw new UnsupportedError('the average must be over the iterates before k, for k >= 1');
     if (convex && ![...facts.keys()].some((fact) => /^(strongly-)?convex/.test(fact)))
-      throw new UnsupportedError('the gap of a mean iterate is bounded for convex functions only');
+      throw new UnsupportedError('the gap at an averaged iterate can be bounded only for convex functions');
     const total = terms.of(right);
     const offset = total && ring.div(constantIn(total), k);
     const isOfStart = ({ of, at, fading, weight }: ClaimTerm<string>): boolean =>
       fading === 0 && (!of || (at === 'start' && !moves(weight)));
     if (!total?.every(isOfStart) || moves(offset!))
-      throw new UnsupportedError('the bound is no part of the start over the number of steps, and a constant');
+      throw new UnsupportedError('the bound is not of the form (initial quantity)/k + constant');
     return {
       kind: 'sum',
       bounded: new Map([[PLAIN[of], constant(ONE)]]),
@@ -118,7 +118,7 @@ export function claimInTerms(theorem: Theorem, claim: Claim, region: LinesRegion
 
   const left = terms.value(leftText);
   const base = terms.rate ?? constant(ONE);
-  if (!ring.isNonnegative(base)) throw new UnsupportedError('the rate is not seen to be >= 0');
+  if (!ring.isNonnegative(base)) throw new UnsupportedError('the rate could not be shown to be >= 0');
   // Of lengths the squares are compared: for that the bound must not be negative.
   const more =
     terms.of(sub(right, left)) ??
@@ -128,7 +128,8 @@ export function claimInTerms(theorem: Theorem, claim: Claim, region: LinesRegion
   const { fading = 0 } = more.find(({ at }) => at === 'start') ?? {};
   const fits = ({ at = 'now', fading: own, weight }: ClaimTerm<string>): boolean =>
     (at === 'now' ? own === 0 : at === earlier && own === fading) && !moves(weight);
-  if (!more.every(fits)) throw new UnsupportedError('the bound is no rate^k times the start, and a constant');
+  if (!more.every(fits))
+    throw new UnsupportedError('the bound is not of the form rate^k * (initial quantity) + constant');
   const said = {
     bounded: new Map(at(more, 'now').map(([text, weight]) => [text, neg(weight)])),
     start: new Map(at(more, earlier)),

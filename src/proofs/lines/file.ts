@@ -69,5 +69,5 @@ function lineText(line: Line): readonly string[] {
   if (line.is === 'drawn') return [`${textOf(line.what)} ~ ${textOf(line.value)}..${textOf(line.last!)}`];
   if (line.is === 'times') return [`${textOf(line.value)} times: ${line.lines.flatMap(lineText).join(', ')}`];
   if (line.is === 'any') return line.names.map((name) => `any ${textOf(name)}`);
-  throw new UnsupportedError('the method has a line that neither sets nor draws');
+  throw new UnsupportedError('the update rule has a statement that is neither an assignment nor a random draw');
 }

@@ -96,7 +96,7 @@ export function inequalityCalled(
   const known = [...new Set(KNOWN_INEQUALITIES.map((one) => one.name))];
   throw new UnsupportedError(
     known.includes(name)
-      ? `the inequality "${name}" does not follow from what is assumed`
-      : `the proof speaks of the inequality "${name}"; known are ${known.join(', ')}`,
+      ? `the inequality "${name}" does not follow from the assumptions`
+      : `the proof uses the unknown inequality "${name}"; the available ones are ${known.join(', ')}`,
   );
 }

@@ -62,7 +62,7 @@ export class RandomTables {
   }
 
   get count(): RationalFunction {
-    if (!this.n) throw new UnsupportedError('nothing says that f is a mean of components');
+    if (!this.n) throw new UnsupportedError('the theorem does not assume that f is a finite sum');
     return this.n;
   }
 
@@ -121,7 +121,8 @@ export class RandomTables {
 
   /** @throws Refusal  for what depends on a draw: what is made of it would not be independent of that draw */
   certain(row: Row): Row {
-    if (isRandom(row)) throw new UnsupportedError('something is asked of what depends on a draw of the same step');
+    if (isRandom(row))
+      throw new UnsupportedError('an oracle is called at a point that depends on a random draw of the same step');
     return row;
   }
 

@@ -160,7 +160,7 @@ export function differenceOfRuns(method: Method, { ring, facts, letters }: Lines
     const outcomes = k === 0 ? first : later;
     const { after } = outcomes.find(({ toss }) => toss === undefined || (draws[toss.draw] === 0) === toss.isOne)!;
     const name = other(after, now);
-    if (name) return `step ${k} takes ${name} elsewhere`;
+    if (name) return `step ${k} gives a different value of ${name}`;
     before = now;
   }
   return undefined;

@@ -65,7 +65,7 @@ export class LinesRegion {
   ) {
     const assumed = [...new Set([...theorem.assumptions, ...claim.assumes])];
     const other = assumed.find((one) => !Object.hasOwn(CONSTANTS, factOf(one)));
-    if (other) throw new UnsupportedError(`the assumption ${factOf(other)} has no conditions for proofs in terms yet`);
+    if (other) throw new UnsupportedError(`a proof in terms does not support the assumption ${factOf(other)} yet`);
     for (const fact of Object.keys(CONSTANTS))
       for (const one of assumed.filter((text) => factOf(text) === fact))
         this.facts.set(
@@ -73,11 +73,11 @@ export class LinesRegion {
           requirement(one).symbols.map((name) => this.letters[name] ?? this.constant(name, fact, theorem)),
         );
     const stranger = Object.keys(given).find((name) => !Object.hasOwn(theorem.parameters, name));
-    if (stranger) throw new UnsupportedError(`a part of the proof is about ${stranger}, which is no parameter`);
+    if (stranger) throw new UnsupportedError(`a case of the proof restricts ${stranger}, which is not a parameter`);
     for (const [name, own] of Object.entries(hypothesesOf(theorem))) {
       const rule = given[name] ?? own;
       if (typeof rule === 'object' && rule.kind === 'positive')
-        throw new UnsupportedError('the bound speaks of how steps are tuned');
+        throw new UnsupportedError('the bound depends on the tuning of the step size');
       if (name !== 'T') this.name(name, this.parameter(name, rule));
     }
   }
@@ -97,7 +97,8 @@ export class LinesRegion {
     return textOf(
       replaced(treeOf(formula), (part) => {
         if (!isExtreme(part)) return undefined;
-        if (textOf(part) !== textOf(known)) throw new UnsupportedError('more than one max(...) or min(...)');
+        if (textOf(part) !== textOf(known))
+          throw new UnsupportedError('the bound has more than one max(...) or min(...)');
         return { ...part, is: 'name', name: letter, args: [] };
       }),
     );
@@ -109,7 +110,8 @@ export class LinesRegion {
   beyondText(name: string): Formula {
     const [letter, index] = name.split(' ');
     const argument = this.extreme?.letter === letter ? this.extreme.call.args[Number(index) - 1] : undefined;
-    if (!argument) throw new UnsupportedError(`the proof speaks of "${name}", and the theorem has no such argument`);
+    if (!argument)
+      throw new UnsupportedError(`the proof refers to the argument "${name}", which the theorem does not have`);
     return letter === EXTREMES.max ? `${letter} - (${textOf(argument)})` : `${textOf(argument)} - ${letter}`;
   }
 
@@ -123,7 +125,7 @@ export class LinesRegion {
     if (letter === EXTREMES.max) this.name(letter, ring.add(value(argument), this.symbol('largestMore', 'ray', [])));
     else if (call.args.every((one) => ring.isPositive(value(one))))
       this.name(letter, ring.mul(value(argument), this.symbol('smallestPart', 'unit', [0])));
-    else throw new UnsupportedError(`${textOf(call)} is not seen to be positive`);
+    else throw new UnsupportedError(`${textOf(call)} could not be shown to be positive`);
     this.extreme = { call, letter };
     return this.extreme;
   }
@@ -138,7 +140,10 @@ export class LinesRegion {
     const [L] = this.facts.get('smooth') ?? this.facts.get('smooth@each') ?? [];
     const upper = Object.keys(this.letters).find((letter) => this.letters[letter] === L);
     if (kind === 'count') {
-      if (name !== 'n') throw new UnsupportedError(`lines call the number of components n, and the theorem ${name}`);
+      if (name !== 'n')
+        throw new UnsupportedError(
+          `the update rule calls the number of components n, but the theorem calls it ${name}`,
+        );
       return said('n >= 1', add(constant(ONE), this.symbol('nMore', 'ray', [])));
     }
     if (kind === 'below L' && upper)
@@ -161,12 +166,13 @@ export class LinesRegion {
       this.words.push(`${name} = ${rule}`);
       return arithmetic.literal(String(rule));
     }
-    if (rule.kind === 'choice') throw new UnsupportedError(`${name} has one of several values, which must be given`);
+    if (rule.kind === 'choice')
+      throw new UnsupportedError(`${name} takes one of several values, so the proof must fix it`);
     if (rule.kind === 'formula' && !isTuned(rule.formula)) return this.value(rule.formula);
     if (rule.kind === 'formula') {
       // Steps that are tuned to the start, or to their number, are any positive ones; or any up to what they are cut off at.
       const tree = treeOf(rule.formula);
-      if (!this.isPositive(tree)) throw new UnsupportedError(`${name} is not seen to be positive`);
+      if (!this.isPositive(tree)) throw new UnsupportedError(`${name} could not be shown to be positive`);
       const most = tree.name === 'min' && tree.args.map(textOf).find((one) => !isTuned(one));
       if (most) {
         this.words.push(between('0', name, most, [0]));
@@ -196,7 +202,7 @@ export class LinesRegion {
 
   private name(letter: string, value: RationalFunction): RationalFunction {
     if (Object.hasOwn(this.letters, letter) || letter === 'k')
-      throw new UnsupportedError(`the letter ${letter} is taken`);
+      throw new UnsupportedError(`the symbol ${letter} is already in use`);
     this.letters[letter] = value;
     return value;
   }

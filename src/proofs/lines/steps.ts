@@ -57,7 +57,7 @@ export class SymbolicSteps {
     const taken = everyLine(all)
       .flatMap(setBy)
       .find((what) => Object.hasOwn(letters, keyOf(what)));
-    if (taken) refuse(taken, 'is a letter of both the theorem and the method');
+    if (taken) refuse(taken, 'is a symbol of both the theorem and the method');
     this.lines = withoutCounters(all);
     const lines = everyLine(this.lines);
     const trees = lines.flatMap(partsIn);
@@ -100,7 +100,7 @@ export class SymbolicSteps {
     if (!this.coin) return [{ chance: one, ...this.outcome(state, tests) }];
     const { what, last } = this.coin;
     const sides = this.values.number(last ?? refuse(what), { names: state, letters: this.letters });
-    if (!ring.isNonnegative(ring.sub(sides, one))) refuse(last!, 'is not seen to be 1 at least');
+    if (!ring.isNonnegative(ring.sub(sides, one))) refuse(last!, 'could not be shown to be at least 1');
     const chance = ring.div(one, sides);
     return [chance, ring.sub(one, chance)].map((own, i) => ({
       chance: own,
@@ -120,7 +120,7 @@ export class SymbolicSteps {
       else if (line.is === 'drawn') {
         const isComponent = line.last && textOf(line.last) === 'n';
         if (textOf(line.value) !== '1' || (!isComponent && line !== this.coin))
-          refuse(line.what, 'is neither a component that is drawn nor the one coin of a step');
+          refuse(line.what, 'is neither a sampled component nor the only coin flip of the step');
         if (isComponent) step.drawn.set(textOf(line.what), draws);
         else toss = { draw: draws, isOne: tests.get(`${textOf(line.what)} = 1`)! };
         draws++;
@@ -130,9 +130,10 @@ export class SymbolicSteps {
         if (sample) refuse(sample, 'is sampled more than once in a step');
         const count = values.ring.valueOf(values.number(line.value, { names, letters }));
         if (count?.denominator !== 1n || count.numerator > MOST_REPEATS)
-          refuse(line.value, `is no whole number up to ${MOST_REPEATS}`);
+          refuse(line.value, `is not an integer of at most ${MOST_REPEATS}`);
         for (let i = 0n; i < count.numerator; i++) line.lines.forEach(run);
-      } else throw new UnsupportedError('the method has a line that neither sets nor draws');
+      } else
+        throw new UnsupportedError('the update rule has a statement that is neither an assignment nor a random draw');
     };
     this.lines.filter((line) => !isOfStart(line)).forEach(run);
     const after = new Map([
@@ -147,7 +148,7 @@ export class SymbolicSteps {
     const { tables } = this.values;
     const isNext = what.mark === '+';
     if (isNext ? place.names.has(markedName(what)) : what.mark || this.kept.includes(keyOf(what)))
-      refuse(what, 'is set in more than one way');
+      refuse(what, 'is assigned in more than one way');
     const running = what.index && indexOf(what);
     const draw = place.step!.drawn.get(running ?? '');
     const row = this.values.row(value, { ...place, running });

@@ -62,7 +62,7 @@ export class SymbolicValues {
 
   row(tree: Tree, place: ReadingPlace): Row {
     const value = this.value(tree, place);
-    return 'row' in value ? value.row : refuse(tree, 'is no vector');
+    return 'row' in value ? value.row : refuse(tree, 'is not a vector');
   }
 
   form(tree: Tree, place: ReadingPlace): SymbolicForm {
@@ -71,7 +71,7 @@ export class SymbolicValues {
 
   number(tree: Tree, place: ReadingPlace): RationalFunction {
     const value = this.value(tree, place);
-    return 'number' in value ? value.number : refuse(tree, 'is no number that stays the same');
+    return 'number' in value ? value.number : refuse(tree, 'is not a constant scalar');
   }
 
   private value(tree: Tree, place: ReadingPlace): Value {
@@ -94,7 +94,7 @@ export class SymbolicValues {
         return this.times(this.number(a, place), this.value(b, place));
       case '/': {
         const below = this.number(b, place);
-        if (!ring.isPositive(below)) refuse(b, 'is not seen to be positive');
+        if (!ring.isPositive(below)) refuse(b, 'could not be shown to be positive');
         return this.times(ring.div(ring.constant(ONE), below), this.value(a, place));
       }
       case '^': {
@@ -121,7 +121,7 @@ export class SymbolicValues {
   }
 
   private formOf(value: Value, tree: Tree): SymbolicForm {
-    if ('row' in value) return refuse(tree, 'has a vector in the place of a number');
+    if ('row' in value) return refuse(tree, 'has a vector where a scalar is required');
     return 'form' in value ? value.form : new SymbolicForm(this.ring).addConstant(value.number);
   }
 
@@ -145,14 +145,14 @@ export class SymbolicValues {
     // No method knows these.
     if (key === 'x*' && facts.has('minimizer') && !place.step) return { row: this.origin };
     if (key === 'f*' && (facts.has('minimizer') || facts.has('bounded-below'))) return { form: this.valueAt(0) };
-    return Object.hasOwn(place.letters, key) ? { number: place.letters[key] } : refuse(tree, 'has no meaning there');
+    return Object.hasOwn(place.letters, key) ? { number: place.letters[key] } : refuse(tree, 'is not defined here');
   }
 
   /** A table at the index of a tree: all of it where that runs. */
   private at(table: Row, tree: Tree, place: ReadingPlace): Row {
     if (isRunning(tree, place)) return table;
     const draw = place.step?.drawn.get(indexOf(tree));
-    return draw === undefined ? refuse(tree, 'has an index that is not known there') : this.tables.entry(table, draw);
+    return draw === undefined ? refuse(tree, 'has an index that is not defined here') : this.tables.entry(table, draw);
   }
 
   /** Forms are means over the components as they are. */
@@ -176,7 +176,7 @@ export class SymbolicValues {
     const at = tables.certain(this.pointOf(tree, place));
     const isSmooth = SMOOTH.slice(tree.index ? 1 : 0).some((fact) => facts.has(fact));
     const isLeast = this.isMinimizer(at);
-    if (!isSmooth && (isLeast || !facts.has('convex@each'))) refuse(tree, 'is not known to be one vector');
+    if (!isSmooth && (isLeast || !facts.has('convex@each'))) refuse(tree, 'could not be shown to be a single vector');
     let known = this.gradients.find((one) => tables.same(one.at, at));
     if (!known) {
       const sides = isLeast ? (['spread'] as const) : (['common', 'spread'] as const);
@@ -205,9 +205,9 @@ export class SymbolicValues {
 
   private pointOf(tree: Tree, place: ReadingPlace): Row {
     if (tree.name !== 'f' || tree.args.length !== 1) refuse(tree);
-    if (tree.index && !this.facts.has('finite-sum')) refuse(tree, 'is a component, and f is no mean of some');
+    if (tree.index && !this.facts.has('finite-sum')) refuse(tree, 'is a component, but f is not a finite sum');
     const at = this.row(tree.args[0], place);
-    return tree.index || isCommon(at) ? at : refuse(tree, 'is f at another point for each component');
+    return tree.index || isCommon(at) ? at : refuse(tree, 'evaluates f at a different point for each component');
   }
 
   private isMinimizer = (at: Row): boolean => this.facts.has('minimizer') && this.tables.same(at, this.origin);
@@ -226,9 +226,9 @@ export class SymbolicValues {
       !isRunning(of, place) ||
       !this.facts.has('smooth@each')
     )
-      return refuse(tree, 'is no proximal step of smooth components');
+      return refuse(tree, 'is not a proximal step of smooth components');
     const length = this.number(told, place);
-    if (!ring.isPositive(length)) refuse(told, 'is not seen to be positive');
+    if (!ring.isPositive(length)) refuse(told, 'could not be shown to be positive');
     const from = tables.certain(this.row(tree.args[1], place));
     const table = tables.unknown({ is: 'proximal', of: from, length }, 'common', 'spread');
     const at = tables.plus(from, table, ring.neg(length));
@@ -239,7 +239,7 @@ export class SymbolicValues {
   /** A step has one sample, of which nothing is known at a second point. */
   private sampled(tree: Tree, place: ReadingPlace): Row {
     const { tables } = this;
-    if (tree.index || !this.facts.has('unbiased')) refuse(tree, 'is not known to have the gradient as its mean');
+    if (tree.index || !this.facts.has('unbiased')) refuse(tree, 'is not assumed to be an unbiased gradient estimate');
     const exact = { ...tree, name: 'f' };
     const at = this.pointOf(exact, place);
     const [before, known] = place.step?.done.get('variance') ?? [];
@@ -262,7 +262,7 @@ export class SymbolicValues {
   /** A doubly stochastic matrix keeps the mean of a table. */
   private mixed(before: Row, tree: Tree, place: ReadingPlace): Row {
     const { tables } = this;
-    if (!this.facts.has('doubly-stochastic')) refuse(tree, 'is not known to keep means');
+    if (!this.facts.has('doubly-stochastic')) refuse(tree, 'is not assumed to preserve averages');
     const spread = tables.unknown({ is: 'mixed', of: tables.certain(before) }, 'spread');
     return done('mixing', [before, tables.plus(tables.mean(before), spread)], tree, place);
   }
@@ -273,14 +273,14 @@ export const isSquare = ({ is, args: [a, b] }: Tree): boolean =>
   is === '^' && a.is === 'length' && !a.name && b.is === 'number' && b.name === '2';
 
 function done(action: StepAction, rows: readonly [Row, Row], tree: Tree, { step }: ReadingPlace): Row {
-  if (!step || step.done.has(action)) return refuse(tree, 'is known once in a step, and nowhere else');
+  if (!step || step.done.has(action)) return refuse(tree, 'is supported only once in a step');
   step.done.set(action, rows);
   return rows[1];
 }
 
 function holds(tree: Tree, place: ReadingPlace): boolean {
   if (tree.is === 'or') return tree.args.map((one) => holds(one, place)).includes(true);
-  return place.step?.tests.get(textOf(tree)) ?? refuse(tree, 'is neither k = 0 nor a coin that shows 1');
+  return place.step?.tests.get(textOf(tree)) ?? refuse(tree, 'is neither k = 0 nor a test that a coin flip equals 1');
 }
 
 /** The one letter that stands below. */
@@ -291,6 +291,6 @@ export function indexOf(tree: Tree): string {
 
 const isRunning = (tree: Tree, { running }: ReadingPlace): boolean => indexOf(tree) === running;
 
-export function refuse(tree: Tree, what = 'is nothing that proofs know'): never {
+export function refuse(tree: Tree, what = 'is not supported by the prover'): never {
   throw new UnsupportedError(`${textOf(tree)} ${what}`);
 }

@@ -58,7 +58,7 @@ export class ProofInTerms {
     given: GivenParameters,
   ) {
     if (proof.potential || proof.invariant || proof.scale)
-      throw new UnsupportedError('a proof in terms has no other potential, invariant or scale');
+      throw new UnsupportedError('a proof in terms cannot have a second Lyapunov function, an invariant or a scale');
     this.lines = linesOf(theorem).lines;
     this.region = new LinesRegion(theorem, claim, { ...given, ...proof.region }, proof.largest);
     this.said = claimInTerms(theorem, claim, this.region);
@@ -75,22 +75,22 @@ export class ProofInTerms {
   expectShown(): void {
     const { ring } = this.region;
     if (this.said.kind.endsWith(' step') && (this.potential.size > 0 || this.proof.end))
-      throw new UnsupportedError('a claim about one step has no use for a potential, nor for an end');
+      throw new UnsupportedError('a claim about one step takes neither a Lyapunov function nor an `end` block');
     for (const name of BLOCKS[this.said.kind]) {
       const slack = this.slackOf(name);
       const { constant, values } = slack.linear;
       const [left] = values.values();
       if (left) throw new UnsupportedError(`in ${name} function values do not cancel: ${ring.written(left)} is left`);
-      if (!ring.isNonnegative(constant)) throw new UnsupportedError(`in ${name} a constant is left`);
+      if (!ring.isNonnegative(constant)) throw new UnsupportedError(`in ${name} a constant term does not cancel`);
       const why = indefinite(slack.matrix(), ring);
-      if (why) throw new UnsupportedError(`what is left in ${name} is not seen to be a sum of squares: ${why}`);
+      if (why) throw new UnsupportedError(`the remainder in ${name} could not be shown to be a sum of squares: ${why}`);
     }
     const found = differenceOfRuns(linesOf(this.theorem).method, this.region);
-    if (found) throw new UnsupportedError(`a run does not do what the proof's step does: ${found}`);
+    if (found) throw new UnsupportedError(`a numerical run differs from the step that the proof models: ${found}`);
     for (const denominator of ring.denominators)
       if (!ring.region.isPositive(denominator))
         throw new UnsupportedError(
-          `the denominator ${denominator.written(ring.region.names)} is not seen to be positive`,
+          `the denominator ${denominator.written(ring.region.names)} could not be shown to be positive`,
         );
   }
 
@@ -101,9 +101,9 @@ export class ProofInTerms {
     const values = new SymbolicValues(ring, facts);
     const steps = new SymbolicSteps(this.lines, values, letters);
     if (steps.isRandom && this.claim.quantifier.kind === 'every-run')
-      throw new UnsupportedError('the claim is about every run, and the method draws');
+      throw new UnsupportedError('the claim is about every run, but the method is randomized');
     if (steps.hasFirst && kind !== 'sum')
-      throw new UnsupportedError('the first step is another one, and the claim is no sum');
+      throw new UnsupportedError('the first step differs from the others, and the claim is not about a sum');
     const one = ring.constant(ONE);
     const slack = new SymbolicForm(ring);
     const add = (factor: RationalFunction, terms: WeightedTerms, names: NamedRows): void => {
@@ -134,7 +134,7 @@ export class ProofInTerms {
     for (const [key, formula] of Object.entries<Formula>(this.proof[name] ?? {})) {
       const weight = this.region.value(formula);
       if (!ring.isNonnegative(weight))
-        throw new UnsupportedError(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
+        throw new UnsupportedError(`the multiplier of "${key}" in ${name} could not be shown to be >= 0`);
       for (const outcome of outcomes)
         slack.add(ring.mul(weight, outcome.chance), this.inequality(key, outcome, values));
     }
@@ -151,11 +151,11 @@ export class ProofInTerms {
   private expectAlways(state: NamedRows, values: SymbolicValues, block: BlockName): void {
     for (const [name, text] of Object.entries(this.proof.always ?? {}))
       if (!values.tables.same(this.alwaysOf(name, state, values), state.get(name)!))
-        throw new UnsupportedError(`after the ${block} ${name} is not seen to be ${text}`);
+        throw new UnsupportedError(`after the ${block} ${name} could not be shown to be ${text}`);
   }
 
   private alwaysOf(name: string, names: NamedRows, values: SymbolicValues): Row {
-    if (!names.has(name)) throw new UnsupportedError(`the method does not keep ${name}`);
+    if (!names.has(name)) throw new UnsupportedError(`the method has no state variable ${name}`);
     const running = name.includes('_') ? 'i' : undefined;
     return values.row(read(this.proof.always![name]), { names, letters: this.region.letters, running });
   }
@@ -166,7 +166,7 @@ export class ProofInTerms {
     const [, factor, term] = SQUARE.exec(key) ?? [];
     if (factor) {
       const tree = read(this.textOf(term));
-      if (!isMeanSquare(tree)) refuse(tree, 'is no square');
+      if (!isMeanSquare(tree)) refuse(tree, 'is not a square');
       const room = factor === 'square' ? ring.constant(ONE) : this.region.beyond(factor);
       return new SymbolicForm(ring).add(ring.neg(room), values.form(tree, { names, letters }));
     }

@@ -65,7 +65,7 @@ export class CellSearch {
     const endless = basesOf(theorem, claim).find(({ symbol }) =>
       symbols.some(({ name, kind }) => name === symbol && kind === 'ray'),
     );
-    if (endless) throw new UnsupportedError(`${endless.name} may be as large as one likes`);
+    if (endless) throw new UnsupportedError(`the range of ${endless.name} is unbounded`);
     this.whole = new Map(
       symbols.flatMap(({ name, kind, open = [] }) =>
         kind === 'unit' ? [[name, [open.includes(0) ? EDGE : ZERO, open.includes(1) ? minus(ONE, EDGE) : ONE]]] : [],
@@ -144,7 +144,8 @@ export class CellSearch {
       const top = rounded(terms[0]);
       if (top.isZero) continue;
       const factor = unitFactor(name, statement);
-      if (factor === undefined) throw new UnsupportedError(`the unit of ${key} is made of none of the constants`);
+      if (factor === undefined)
+        throw new UnsupportedError(`the unit of ${key} cannot be expressed in the constants of the theorem`);
       const text = ring.written({ top, below: [] }, meanings);
       // '1/L' is '/L' behind a formula, and '1' nothing.
       const unit = factor.startsWith('1') ? factor.slice(1) : `*${factor}`;

@@ -40,7 +40,7 @@ export function coverPart(
 ): Covering {
   const search = new CellSearch(theorem, claim);
   const { whole } = search;
-  if (whole.size === 0) throw new UnsupportedError('nothing in it has a range');
+  if (whole.size === 0) throw new UnsupportedError('no parameter has a range to subdivide');
   const proofs: Proof[] = [];
   const left: RegionCell[] = [];
   // The largest cells come first.

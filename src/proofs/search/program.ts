@@ -47,12 +47,12 @@ export function searchProgram(theorem: Theorem, claim: Claim, fixed: Fixed, shap
   const statement = statementOf(theorem, claim, given, largest, fixed);
   const { ring } = statement;
   if (statement.known.size > 0)
-    throw new UnsupportedError('no search is made where bounds speak of how far from the start x* may be');
+    throw new UnsupportedError('the search does not support bounds that use an upper bound on |x_0 - x*|');
   const { said } = statement;
   if (said.kind === 'from start' && said.start.quantities.size === 0)
-    throw new UnsupportedError('no search is made for a bound that is a number: it needs an invariant');
+    throw new UnsupportedError('the search does not support a constant bound, which needs an invariant');
   if (said.kind === 'from start' && said.least)
-    throw new UnsupportedError('no search is made for bounds on the least value that are no means');
+    throw new UnsupportedError('the search supports bounds on the best iterate only if they follow from an average');
   const blocks = new Blocks(theorem, statement, scope).all();
   const chosen = statement.chosen();
   const searched = chosen?.by === SEARCH ? chosen : undefined;
@@ -238,7 +238,7 @@ function byPowers(p: Polynomial, symbol: number): number[] {
   const powers: number[] = [];
   for (const term of p) {
     if (term.powers.some((power, i) => i !== symbol && power > 0))
-      throw new UnsupportedError('the search does not know a number for every symbol');
+      throw new UnsupportedError('the search needs a numerical value for every symbol');
     powers[term.powers[symbol] ?? 0] = toNumber(term.weight);
   }
   return Array.from(powers, (value) => value ?? 0);

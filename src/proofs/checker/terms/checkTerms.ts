@@ -45,7 +45,7 @@ export class TermsCheck {
     for (const [letter, formula] of Object.entries(roots)) {
       const [index, square] = [this.letters.size, this.value(formula, `roots.${letter}`)];
       if (numbers.isZero(square) || !numbers.isNonnegative(square))
-        throw new NotShown(`the square of ${letter} is not seen to be above 0`);
+        throw new NotShown(`the square of ${letter} could not be shown to be above 0`);
       if (numbers.isPositive(square)) intervals[index] = INTERVALS['(0, inf)'];
       numbers.isRootOf(index, square);
       name(letter, numbers.symbol(index));
@@ -55,7 +55,8 @@ export class TermsCheck {
       if (!Object.hasOwn(FACTS, fact) || ![0, FACTS[fact].length].includes(formulas.length))
         this.malformed('assumes', `has ${JSON.stringify(fact)} with ${formulas.length} constants`);
       const constants = formulas.map((formula) => this.value(formula, `assumes.${fact}`));
-      if (!constants.every(numbers.isNonnegative)) throw new NotShown(`a constant of ${fact} is not seen to be >= 0`);
+      if (!constants.every(numbers.isNonnegative))
+        throw new NotShown(`a constant of ${fact} could not be shown to be >= 0`);
       this.facts.set(fact, constants);
     }
   }
@@ -81,7 +82,7 @@ export class TermsCheck {
     const isSum = kind === 'sum';
     if (method.hasFirst && !isSum) this.malformed('lines', 'ask for k = 0, and the claim is no sum');
     const fading = this.value(rate, 'claim.rate');
-    if (!numbers.isNonnegative(fading)) throw new NotShown('the rate is not seen to be >= 0');
+    if (!numbers.isNonnegative(fading)) throw new NotShown('the rate could not be shown to be >= 0');
 
     const left = new CheckerForm(numbers);
     const add = (factor: CheckerFraction, terms: ByName<WrittenFormula>, vectors: CheckerState): void => {
@@ -116,12 +117,12 @@ export class TermsCheck {
       add(numbers.times(minus, chance), part.potential, after);
       for (const kept of Object.keys(part.always))
         if (!meanings.tables.same(madeOf(kept, after), after.get(kept)!))
-          throw new NotShown(`after the ${name} ${kept} is not seen to be ${part.always[kept]}`);
+          throw new NotShown(`after the ${name} ${kept} could not be shown to be ${part.always[kept]}`);
     }
     for (const [key, formula] of Object.entries(part.multipliers[name])) {
       const weight = this.value(formula, `multipliers.${name}.${key}`);
       if (!numbers.isNonnegative(weight))
-        throw new NotShown(`the multiplier of "${key}" in ${name} is not seen to be >= 0`);
+        throw new NotShown(`the multiplier of "${key}" in ${name} could not be shown to be >= 0`);
       for (const outcome of outcomes)
         left.plus(numbers.times(weight, outcome.chance), this.inequality(key, outcome, meanings));
     }
@@ -193,16 +194,18 @@ function saysOf({ region, roots, letters, provided, assumes, lines, claim }: Par
   ];
   const start = total(claim.start);
   const said: ByName<string> = {
-    rate: `after k steps ${bounded} is at most (${claim.rate})^k times ${start} at the start`,
-    sum: `the sum over the steps j < k of ${bounded} is at most ${start} at the start`,
-    'one step': `after k steps ${bounded} is at most ${start} one step before`,
-    'first step': `if k = 1, after k steps ${bounded} is at most ${start} at the start`,
+    rate: `after k steps ${bounded} is at most (${claim.rate})^k times ${start} at the initial point`,
+    sum: `the sum over the steps j < k of ${bounded} is at most ${start} at the initial point`,
+    'one step': `after k steps ${bounded} is at most ${start} at the previous step`,
+    'first step': `if k = 1, after k steps ${bounded} is at most ${start} at the initial point`,
   };
-  const facts = Object.entries(assumes).map(([fact, constants]) => [fact, ...constants].join(' '));
+  const facts = Object.entries(assumes).map(([fact, constants]) =>
+    constants.length > 0 ? `${fact}(${constants.join(', ')})` : fact,
+  );
   return [
-    `${said[claim.kind]}, in the mean`,
+    `${said[claim.kind]}, in expectation`,
     `for every k >= ${Number(claim.kind !== 'rate')}, ${where.join(', ')}`,
-    `for the method with the lines ${lines.map((line) => `"${line}"`).join(', ')}`,
-    `for all f with ${facts.join(', ')}`,
+    `for the update rule ${lines.map((line) => `"${line}"`).join(', ')}`,
+    `for all f satisfying ${facts.join(', ')}`,
   ].join('; ');
 }

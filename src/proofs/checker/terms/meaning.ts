@@ -84,7 +84,8 @@ export class CheckerMeanings {
         return this.scaled(this.meant(b, known), this.number(a, known));
       case '/': {
         const below = this.number(b, known);
-        if (!numbers.isPositive(below)) throw new NotShown('there is a division by what is not seen to be above 0');
+        if (!numbers.isPositive(below))
+          throw new NotShown('there is a division by what could not be shown to be above 0');
         return this.scaled(this.meant(a, known), numbers.over1(below));
       }
       case '^': {
@@ -190,7 +191,8 @@ export class CheckerMeanings {
     if (!/^[*/]$/.test(is) || of.name !== 'f_i' || of.index![0] !== known.each || !this.facts.has('smooth@each'))
       this.wrong('a proximal step of what is no smooth component');
     const factor = this.number(by, known);
-    if (!numbers.isPositive(factor)) throw new NotShown('the length of a proximal step is not seen to be above 0');
+    if (!numbers.isPositive(factor))
+      throw new NotShown('the length of a proximal step could not be shown to be above 0');
     const gradients = tables.unknown('cs');
     const back = tables.plus(new Map(), gradients, is === '*' ? factor : numbers.over1(factor));
     const at = tables.minus(tables.fixed(from), back);

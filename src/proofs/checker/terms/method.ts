@@ -70,7 +70,8 @@ export class CheckerMethod {
     const one = numbers.number(1n);
     if (!coin) return [this.outcome(state, one, [['k = 0', isFirst]])];
     const sides = this.meanings.number(coin.value, { vectors: new Map(), letters });
-    if (!numbers.isNonnegative(numbers.minus(sides, one))) throw new NotShown('a coin is not seen to have a side');
+    if (!numbers.isNonnegative(numbers.minus(sides, one)))
+      throw new NotShown('a coin could not be shown to have a side');
     const chance = numbers.over1(sides);
     return [true, false].map((isOne) =>
       this.outcome(state, isOne ? chance : numbers.minus(one, chance), [
