@@ -106,7 +106,7 @@ function constantOf(
   places: AskedPlaces,
   meanings: readonly ComputedLetter[],
 ): ReturnType<typeof leastConstant> {
-  return meanings.length > 0 ? { why: 'it depends on what the method does' } : leastConstant(tree, places);
+  return meanings.length > 0 ? { why: 'it depends on the iterates of the method' } : leastConstant(tree, places);
 }
 
 /** Words for letters of ours that a formula speaks of. */

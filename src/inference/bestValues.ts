@@ -21,7 +21,7 @@ export const bestValues = (question: Question, kept: KeptWork): ValueSource =>
 
 function bestValue({ about, claim, parameter = '' }: Question, symbols: Symbols, k: number): AskedValue | string {
   const { best, worst, edge } = minimize(about, { horizon: k, claim, symbols }, parameter, RESOLUTION);
-  if (edge) return `the best ${parameter} lies at the ${edge} end of what was tried`;
+  if (edge) return `the best ${parameter} lies at the ${edge} end of the search range`;
   return worst.status === 'solved' ? { k, at: symbols, value: best } : (worst.reason ?? worst.status);
 }
 

@@ -114,7 +114,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
     const outcome = prove(theorem, claim, { report });
     return outcome.status === 'proved'
       ? { ...found, status: 'proved', proof: outcome.proof, region: outcome.region }
-      : { ...found, unproved: outcome.why ?? 'only a part of its region is covered' };
+      : { ...found, unproved: outcome.why ?? 'the proof covers only part of the parameter region' };
   } catch (error) {
     if (error instanceof UnsupportedError) return { ...found, unproved: error.reason };
     // What a run computes, such as the sum of its steps, is no letter of a proof.
@@ -126,7 +126,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
 
 const withoutProof = (found: Answer, letter: string): Answer => ({
   ...found,
-  unproved: `proofs do not know ${letter.startsWith('‹') ? spoken(letter) : `the symbol ${letter}`}`,
+  unproved: `the prover does not support ${letter.startsWith('‹') ? spoken(letter) : `the symbol ${letter}`}`,
 });
 
 /** The theorem with the found bound, and parameters where it was asked. */

@@ -34,9 +34,9 @@ export function leastConstant(formula: Tree, places: AskedPlaces): { readonly tr
     );
     const [last, before] = [all.at(-1)!, all.at(-2)!];
     if (!(Math.abs(last - before) <= SETTLED * Math.abs(last)) && last > before)
-      return { why: 'no constant is enough for every k' };
+      return { why: 'no constant makes the bound hold for every k' };
     values.push(Math.max(...all.filter(Number.isFinite)));
   }
   const found = new FormulaFinder({ letters, points, values }).formula();
-  return found ? { tree: found.tree } : { why: 'the least constant has no simple formula' };
+  return found ? { tree: found.tree } : { why: 'the smallest constant has no simple formula' };
 }

@@ -70,19 +70,27 @@ export function* meaningsOf(question: Question, places: AskedPlaces): Generator<
   // A gap of the mean of the points, or the mean gap, falls less far than the last point gets.
   const isMean = measured && measured.symbol !== 'gap' && sameDimension(dimension(measured.dimension), dimension('F'));
   const far = isMean
-    ? own(['s', 'S'], `how far ${measured.symbol} falls on a slope of 1`, (at, k) => 1 - end(slope, at, k, measured))
-    : own(['s', 'S'], 'how far the method gets on a slope of 1', (at, k) => 1 - end(slope, at, k));
+    ? own(
+        ['s', 'S'],
+        `the decrease of ${measured.symbol} on a linear function with slope 1`,
+        (at, k) => 1 - end(slope, at, k, measured),
+      )
+    : own(
+        ['s', 'S'],
+        'the distance that the method travels on a linear function with slope 1',
+        (at, k) => 1 - end(slope, at, k),
+      );
   yield [far];
   if (!('L' in symbols)) {
     const says =
-      'the larger of 1 and what its steps e there bridge: from 0, last step first, m becomes (max(m, e) + e)^2/max(m, e)';
+      'max(1, m), where m starts at 0 and becomes (max(m, e) + e)^2/max(m, e) for each step length e on that function, last step first';
     yield [far, own(['m', 'R'], says, (at, k) => Math.max(1, bridged(ranOn(question, slope, place, at, k, upTo(k)))))];
     return;
   }
-  const left = own(['p', 'P'], 'what the method leaves of 1 on a parabola of curvature L', (at, k) =>
+  const left = own(['p', 'P'], 'the iterate on the quadratic with curvature L, started at 1', (at, k) =>
     end(parabola(at.L), at, k),
   );
-  const low = own(['q', 'Q'], 'what it leaves of 1 on a parabola of curvature mu', (at, k) =>
+  const low = own(['q', 'Q'], 'the iterate on the quadratic with curvature mu, started at 1', (at, k) =>
     end(parabola(at.mu), at, k),
   );
   // The worst case is often the larger of what a steep function leaves and what a flat one does.
@@ -91,7 +99,7 @@ export function* meaningsOf(question: Question, places: AskedPlaces): Generator<
 
   const { symbol } = measured;
   if (read.needs.some(({ property }) => property === 'quadratic')) {
-    const curvature = own(['c', 'C'], `the curvature of the parabola on which ${symbol} is largest`, (at, k) =>
+    const curvature = own(['c', 'C'], `the curvature of the quadratic on which ${symbol} is largest`, (at, k) =>
       largestAt((c) => end(started(c, at), at, k, measured), at.mu ?? FLAT * at.L, at.L),
     );
     yield [{ ...curvature, isSearched: true }];
@@ -108,7 +116,7 @@ export function* meaningsOf(question: Question, places: AskedPlaces): Generator<
   const quiet = own(['u', 'U'], `${symbol} on the quadratic with curvature L without noise`, (at, k) =>
     end(started(at.L, at), at, k, measured),
   );
-  const noisy = own(['v', 'V'], 'what noise of variance 1 adds to it in expectation', (at, k) =>
+  const noisy = own(['v', 'V'], 'the expected increase of that value under noise of variance 1', (at, k) =>
     end({ ...parabola(at.L), start: 0, variance: 1 }, at, k, measured),
   );
   yield [quiet, noisy].map((one) => ({ ...one, isOpaque: true }));

@@ -53,7 +53,7 @@ export function questionOf(asked: Subject, index: number): Question {
     try {
       const { value, status } = worstCase(about, { horizon: 2, claim: index });
       if (status === 'solved' && Number.isFinite(value)) return { about, claim: index, right: claim.right };
-      why ??= new UnsupportedError('nothing bounds the worst case');
+      why ??= new UnsupportedError('the worst case is unbounded');
     } catch (error) {
       if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
       why ??= error;

@@ -35,7 +35,11 @@ export function* scheduled(
 ): Generator<AskedValue, Answer> {
   const { is } = question.about.theorem.claims[question.claim];
   if (is === '>=')
-    return { ...told(question, places, []), status: 'none', why: 'steps are the best for a claim that says "at most"' };
+    return {
+      ...told(question, places, []),
+      status: 'none',
+      why: 'step sizes can be optimized only for an upper bound',
+    };
   const all: PlacedChoice[] = [];
   const usual: PlacedChoice[] = [];
   const ask = function* (at: Symbols, T: number): Generator<AskedValue, PlacedChoice | undefined> {
@@ -83,7 +87,7 @@ export function* scheduled(
     formula: formulas[0][1],
     formulas: Object.fromEntries(formulas),
     where: validWhere({ found: found[0].found, meanings: [] }, [], places),
-    symbols: hasLength ? { T: 'how many steps there are' } : {},
+    symbols: hasLength ? { T: 'the number of steps' } : {},
     points: all.reduce((count, { values }) => count + values[0].length, 0),
     tests: Math.min(...found.map(({ tests }) => tests)),
   };

@@ -49,7 +49,7 @@ export function* surveyed(values: ValueSource, places: AskedPlaces): Generator<A
       if (missing === 0) return;
       // Where all places are one, a value that is there already tests nothing.
       if (isAlone && [...rows, ...tests].some((one) => one.k === k)) continue;
-      if (SELDOM.includes(k) && !ks.includes(k) && !values.failure?.includes('does not speak')) return;
+      if (SELDOM.includes(k) && !ks.includes(k) && !values.failure?.includes('the claim does not apply')) return;
       const found = k > (values.mostSteps ?? k) ? undefined : yield* values.at(place!, k);
       if (found) into.push(found);
       if (found) missing--;

@@ -45,21 +45,21 @@ const has = (tree: Tree): boolean => parts(tree).some(isUnknown);
  * @throws DefinitionError where it stands several times, or where no operation leads back to it
  */
 export function unknownIn(formula: Formula, value: number, scope: Scope<number>): number {
-  const refuse = (received: string): never => {
+  const refuse = (problem: string): never => {
     throw new DefinitionError({
       where: `"${formula}"`,
-      expected: 'one ?, in sums, products, quotients, powers and roots',
-      received,
+      problem,
+      advice: 'Write ? once, and only inside sums, products, quotients, powers and square roots.',
     });
   };
   const numberOf = (tree: Tree): number => compile(textOf(tree), float64)(scope);
   const back = (tree: Tree, target: number): number => {
     if (isUnknown(tree)) return target;
     const [a, b] = tree.args;
-    if (tree.args.filter(has).length > 1) return refuse('several');
+    if (tree.args.filter(has).length > 1) return refuse('the formula has more than one ?');
     if (tree.is === 'negative') return back(a, -target);
     if (tree.is === 'call' && tree.name === 'sqrt') return back(a, target * target);
-    if (!b) return refuse(`one in ${textOf(tree)}`);
+    if (!b) return refuse(`cannot solve for ? in ${textOf(tree)}`);
     const isFirst = has(a);
     const [inside, other] = isFirst ? [a, numberOf(b)] : [b, numberOf(a)];
     switch (tree.is) {
@@ -74,7 +74,7 @@ export function unknownIn(formula: Formula, value: number, scope: Scope<number>)
       case '^':
         return back(inside, isFirst ? target ** (1 / other) : Math.log(target) / Math.log(other));
       default:
-        return refuse(`one in ${textOf(tree)}`);
+        return refuse(`cannot solve for ? in ${textOf(tree)}`);
     }
   };
   return back(treeOf(formula), value);

@@ -29,7 +29,8 @@ const MOST_IN_ALL = 600;
 /** Refuses a program of more conditions than some. */
 export const refusingBeyond = (most: number): SolvingWatch => ({
   posed({ constraints }) {
-    if (constraints.length > most) throw new UnsupportedError(`at most ${most} conditions are solved for a question`);
+    if (constraints.length > most)
+      throw new UnsupportedError(`a query solves only PEPs with at most ${most} interpolation conditions`);
   },
   iterated() {},
 });
@@ -103,10 +104,10 @@ export function worstValue(
     { watch: refusingBeyond(MOST_IN_ALL) },
   );
   if (worst.status !== 'solved') return worst.reason ?? worst.status;
-  if (posed.measuredRight === 'difference') return 'both sides of the claim are measured';
+  if (posed.measuredRight === 'difference') return 'both sides of the claim depend on the run';
   // Where the right side is measured, the worst case is by how much it must be multiplied.
   const isRatio = posed.measuredRight === 'ratio';
-  if (isRatio && right === '?') return 'the right side is measured, and ? is no factor of it';
+  if (isRatio && right === '?') return 'the right side depends on the run, and ? is not a factor of it';
   const value = isRatio ? worst.value : unknownIn(right, worst.value, { ...worst.symbols, k });
   const { relaxationReason, boundOverWorst: slack } = worst;
   const excess = worst.least ? worst.bound - worst.value : worst.value - worst.bound;

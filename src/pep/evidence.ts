@@ -60,7 +60,7 @@ function refutedInSilence(about: Subject, claim: number): ExactFinding | undefin
     for (const found of answers) {
       const { verdict, witness } = witnessed(about, found);
       if (verdict === 'violated')
-        return { verdict, worst: [], reason: `without noise already, ${reasonOf(found.worst, verdict)}`, witness };
+        return { verdict, worst: [], reason: `even without noise, ${reasonOf(found.worst, verdict)}`, witness };
     }
     if (answers.length > 0) return undefined;
   }
@@ -145,7 +145,7 @@ function judged(about: Subject, claim: number, level: Level): ExactFinding | { w
   const worst = answers.map((found) => found.worst);
   const [loosest] = worst.filter(isLoose).sort((a, b) => a.boundOverWorst - b.boundOverWorst);
   if (loosest && !(loosest.boundOverWorst > 0))
-    return { why: `no upper limit of the worst case is found: ${loosest.relaxationReason}` };
+    return { why: `no upper bound on the worst case was found: ${loosest.relaxationReason}` };
   if (loosest) {
     const upTo = `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} times the bound`;
     return {
@@ -217,8 +217,7 @@ function outside(about: Subject, claim: number): string | undefined {
   for (const horizon of spokenHorizons(about, claim, POINTS.default.horizons)) {
     const tried = take(attempts(about, claim, horizon), RUNS);
     const found = tried.find(({ fault }) => fault);
-    if (found)
-      return `a run of ${horizon} steps on ${found.place} is not among those of the program: ${found.fault!.what}`;
+    if (found) return `a run of ${horizon} steps on ${found.place} is not feasible for the PEP: ${found.fault!.what}`;
     if (tried.length > 0) return undefined;
   }
   return undefined;
@@ -264,7 +263,7 @@ function setAside(
   all: readonly SolvedWorstCase[],
   kept: readonly SolvedWorstCase[],
 ): string {
-  return `${all.length - kept.length} of ${all.length} worst cases are set aside: after ${steps(horizon)} ${reason}`;
+  return `${all.length - kept.length} of ${all.length} worst cases were discarded: after ${steps(horizon)} ${reason}`;
 }
 
 /**
@@ -291,8 +290,7 @@ function worse(verdict: ExactFinding['verdict']): ExactFinding['verdict'] {
 
 /** Upper bounds of worst cases verified in exact arithmetic; those that are not above the bound prove it there. */
 function certificates(about: Subject, answers: readonly SolvedWorstCase[], level: Level): CertifiedFinding {
-  if (level === 'default')
-    return { tried: 0, records: [], reason: 'certificates are asked for with --level full only' };
+  if (level === 'default') return { tried: 0, records: [], reason: 'certificates are computed only with --level full' };
   let reason: string | undefined;
   const records = answers.flatMap((found) => {
     const { claim, horizon, symbols, bound } = found.worst;

@@ -21,7 +21,7 @@ export const extremePoints: ExtremeEngine = (about, extreme, level) => {
   return [...new Set(horizons)].map((steps) => {
     const found = solved(about, extreme, steps);
     if (found.worst.relaxationReason)
-      throw new UnsupportedError(`the worst case is only known from above: ${found.worst.relaxationReason}`);
+      throw new UnsupportedError(`only an upper bound on the worst case is known: ${found.worst.relaxationReason}`);
     if (found.worst.status !== 'solved')
       throw new UnsupportedError(`the worst case after ${steps} steps was not found`);
     const scope = { ...found.worst.symbols, T: steps, k: steps };

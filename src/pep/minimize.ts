@@ -101,22 +101,19 @@ function freeParameter({ theorem, id }: Subject, asked: string, given: Symbols):
   const rule = theorem.parameters[asked];
   const from = rule?.kind === 'formula' ? freeSymbols(rule.formula).filter((symbol) => free.includes(symbol)) : [asked];
   const [parameter] = from;
-  const fail = (expected: string, received: string, advice = ''): never => {
-    throw new InstanceError({ where: `--minimize of ${id}`, expected, received, advice });
+  const fail = (problem: string, advice = ''): never => {
+    throw new InstanceError({ where: `--minimize of ${id}`, problem, advice });
   };
   if (from.length !== 1 || !free.includes(parameter)) {
-    const expected =
-      free.length > 0
-        ? `a parameter that can be chosen: ${free.join(', ')}`
-        : 'a theorem with a parameter that can be chosen';
     return fail(
-      expected,
-      rule?.kind === 'formula' ? `${asked} = ${rule.formula}` : `"${asked}"`,
-      didYouMean(asked, free).trim(),
+      `${rule?.kind === 'formula' ? `${asked} = ${rule.formula}` : `"${asked}"`} is not a free parameter`,
+      didYouMean(asked, free).trim() || `The free parameters are: ${free.join(', ') || 'none'}.`,
     );
   }
   const set = [asked, parameter].find((name) => name in given);
-  return set === undefined ? parameter : fail(`${parameter} to be left open`, `${set} = ${given[set]}`);
+  return set === undefined
+    ? parameter
+    : fail(`cannot minimize over ${parameter}, because ${set} is set to ${given[set]}`, `Do not set ${set}.`);
 }
 
 /** What is tried first: all values of a choice, points spread over a range otherwise. */

@@ -150,7 +150,7 @@ function pointsOf(posed: Posed, solution: Solution): WorstCase['lowDimension'] {
 
 /** @returns  or why not */
 function madeOf<Made extends object>({ status }: Solution, make: () => Made): Made | string {
-  if (status !== 'solved') return 'the program is not solved';
+  if (status !== 'solved') return 'the SDP was not solved';
   try {
     return make();
   } catch (error) {

@@ -49,10 +49,10 @@ describe('answering', () => {
     }
   });
 
-  it('says that no constant is enough where the worst case falls more slowly than the rate', () => {
+  it('says that no constant makes the bound hold where the worst case falls more slowly than the rate', () => {
     const stated = theorem({ ...smooth, parameters: { eta: '1/L' }, claim: 'gap <= ?*L*D^2/k^2' });
     const answer = answerTo(questionOf(subject('mine', stated, library), 0));
-    expect(answer).toMatchObject({ status: 'none', why: expect.stringContaining('no constant is enough') });
+    expect(answer).toMatchObject({ status: 'none', why: expect.stringContaining('no constant makes the bound hold') });
   });
 
   it('ends a formula that falls like r^k with the steps that were asked, where nothing is strongly convex', () => {

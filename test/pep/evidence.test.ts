@@ -92,7 +92,7 @@ describe('the stage of exact worst cases', () => {
       subject('x', library.theorems['mirror/exponentiated-gradient'], library),
       'default',
     );
-    expect(finding).toEqual({ why: expect.stringMatching(/^it speaks of the dimension/) });
+    expect(finding).toEqual({ why: expect.stringMatching(/^it uses the dimension/) });
   });
 });
 

@@ -73,20 +73,20 @@ describe('what is refused', () => {
         };
       },
     });
-    expect(refused({ ...base, method: decayed })).toMatch(/where the origin is/);
+    expect(refused({ ...base, method: decayed })).toMatch(/not invariant under translation/);
   });
 
   it('an assumption without an interpolation condition, naming the classes that have one', () => {
     const assumes = [...base.assumes, 'hessian-lipschitz(M)'];
     expect(refused({ ...base, assumes, method: gradientDescent })).toMatch(
-      /hessian-lipschitz together have no known interpolation condition. Those that have one are .*convex \+ smooth, /,
+      /hessian-lipschitz together have no known interpolation condition. Interpolation conditions are available for .*convex \+ smooth, /,
     );
   });
 
   it('a lower bound on a mean of functions, none of which need have one', () => {
     const assumes = ['finite-sum(n)', 'smooth(L)@each', 'bounded-below'];
     const claim = 'gradSquared <= 2*L*Delta';
-    expect(refused({ ...base, assumes, claim, method: gradientDescent })).toMatch(/a mean of functions from below/);
+    expect(refused({ ...base, assumes, claim, method: gradientDescent })).toMatch(/an average of functions from below/);
   });
 
   it('a bound that speaks of no start', () => {
@@ -101,14 +101,15 @@ describe('what is refused', () => {
 
   it('a horizon that is no number of steps, or beyond memory', () => {
     const about = handbook('gd/convex-last-iterate-exact');
-    for (const horizon of [0, -1, 1.5, Number.NaN]) expect(() => pose(about, { horizon })).toThrow(/at least 1, got/);
+    for (const horizon of [0, -1, 1.5, Number.NaN])
+      expect(() => pose(about, { horizon })).toThrow(/a positive integer, not/);
     expect(() => pose(about, { horizon: 1e6 })).toThrow(/GB/);
   });
 
   it('symbols that the theorem does not have, and values outside its region', () => {
     const about = handbook('gd/convex-last-iterate-exact');
-    expect(() => pose(about, { horizon: 2, symbols: { mu: 1 } })).toThrow(/symbols among L, D, h, eta/);
-    expect(() => pose(about, { horizon: 2, symbols: { h: 1.5 } })).toThrow(/h in \(0, 1\]/);
+    expect(() => pose(about, { horizon: 2, symbols: { mu: 1 } })).toThrow(/can be set are L, D, h, eta/);
+    expect(() => pose(about, { horizon: 2, symbols: { h: 1.5 } })).toThrow(/h = 1.5 is outside its range \(0, 1\]/);
   });
 });
 
@@ -116,7 +117,7 @@ describe('a Polyak step', () => {
   const about = handbook('gd/polyak-step-doubled');
 
   it('is refused where its length is not given, and the claim does not speak of it', () => {
-    expect(() => pose(about, { horizon: 1, claim: 0 })).toThrow(/can be given as taken/);
+    expect(() => pose(about, { horizon: 1, claim: 0 })).toThrow(/set it as taken/);
   });
 
   it('has a length within those of its class where the claim speaks of it', () => {
@@ -126,11 +127,11 @@ describe('a Polyak step', () => {
   });
 
   it('is the only one of its run', () => {
-    expect(() => pose(about, { horizon: 2, claim: 0, symbols: { taken: 1.5 } })).toThrow(/one step can be analysed/);
+    expect(() => pose(about, { horizon: 2, claim: 0, symbols: { taken: 1.5 } })).toThrow(/one step can be analyzed/);
   });
 
   it('is not given to a method that takes none', () => {
     const other = handbook('gd/strongly-convex-distance');
-    expect(() => pose(other, { horizon: 1, symbols: { taken: 1 } })).toThrow(/symbols among .*got "taken"/);
+    expect(() => pose(other, { horizon: 1, symbols: { taken: 1 } })).toThrow(/cannot set "taken"/);
   });
 });

@@ -70,10 +70,8 @@ describe('minimize', () => {
   });
 
   it('names the parameters that can be chosen', () => {
-    expect(() => minimize(allSteps, { horizon: 1 }, 'H')).toThrow(
-      /a parameter that can be chosen: h, got "H"\. Did you mean "h"/,
-    );
-    expect(() => minimize(allSteps, { horizon: 1 }, 'L')).toThrow(/can be chosen: h, got "L"/);
-    expect(() => minimize(allSteps, { horizon: 1, symbols: { h: 1 } }, 'eta')).toThrow(/h to be left open, got h = 1/);
+    expect(() => minimize(allSteps, { horizon: 1 }, 'H')).toThrow(/"H" is not a free parameter\. Did you mean "h"/);
+    expect(() => minimize(allSteps, { horizon: 1 }, 'L')).toThrow(/"L" is not a free parameter/);
+    expect(() => minimize(allSteps, { horizon: 1, symbols: { h: 1 } }, 'eta')).toThrow(/because h is set to 1/);
   });
 });

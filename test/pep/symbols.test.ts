@@ -32,8 +32,8 @@ describe('a linear map', () => {
   });
 
   it('is refused where no conditions are known', () => {
-    expect(() => worst(through(distance, skew))).toThrow(/nothing bounds the linear map M/);
-    expect(() => worst(through(distance, bounded, '<M*x, x> >= m*|x|^2'))).toThrow(/known for a symmetric map/);
+    expect(() => worst(through(distance, skew))).toThrow(/the linear map M has no norm bound/);
+    expect(() => worst(through(distance, bounded, '<M*x, x> >= m*|x|^2'))).toThrow(/only for a symmetric map/);
   });
 });
 
@@ -51,7 +51,7 @@ describe('functions with letters of their own', () => {
       const { value, relaxationReason, whyNoFunction } = worst(text, 2);
       expect(close(value, 1 / 2)).toBe(true);
       expect(relaxationReason).toBeUndefined();
-      expect(whyNoFunction).toMatch(/beside f and h/);
+      expect(whyNoFunction).toMatch(/other than f and h/);
     }
   });
 
@@ -83,7 +83,7 @@ describe('functions with letters of their own', () => {
 
   it('have no least value of their own', () => {
     const text = { ...mirror, assumes: [...mirror.assumes, 'pl(mu)@r'] };
-    expect(() => worst(text)).toThrow(/about f alone/);
+    expect(() => worst(text)).toThrow(/refer to f alone/);
   });
 
   it('are not known of themselves', () => {
@@ -95,12 +95,12 @@ describe('functions with letters of their own', () => {
 
   it('have another letter than the proximal part', () => {
     const text = JSON.parse(JSON.stringify(mirror).replaceAll('@r', '@h').replaceAll('r(', 'h('));
-    expect(() => worst(text)).toThrow(/h is the proximal part/);
+    expect(() => worst(text)).toThrow(/h is reserved for the proximal term/);
   });
 
   it('are made of others by sums alone', () => {
     const text = { ...mirror, where: { 'r(x)': 'p(x)*p(x)' }, assumes: ['convex', 'convex@p', 'minimizer'] };
-    expect(() => worst(text)).toThrow(/no sum of functions/);
+    expect(() => worst(text)).toThrow(/not a linear combination of functions/);
   });
 });
 

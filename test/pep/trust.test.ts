@@ -123,7 +123,7 @@ describe('what a program takes from its theorem', () => {
   it('is refused where an iterate is decayed, by however little', () => {
     for (const lambda of [1e-2, 5e-10, 1e-15, 1e-30])
       expect(() => worstCase(descent({ method: decayed(lambda) }), { horizon: 2 }), String(lambda)).toThrow(
-        /origin|x\* may be anywhere/,
+        /translation/,
       );
   });
 
@@ -157,8 +157,8 @@ describe('symbols', () => {
   it.each([
     ['fw/frank-wolfe', { diam: -1 }, 'diam >= 0'],
     ['gd/convex-last-iterate-exact', { D: -1 }, 'D >= 0'],
-    ['gd/convex-last-iterate-exact', { D: 1e-320 }, 'D of a size between'],
-    ['vr/saga-potential', { n: 2.5 }, 'a whole number n >= 1'],
+    ['gd/convex-last-iterate-exact', { D: 1e-320 }, 'D with a magnitude between'],
+    ['vr/saga-potential', { n: 2.5 }, 'an integer n >= 1'],
   ])('of %s are refused where they mean nothing: %j', (id, symbols, expected) => {
     expect(() => worstCase(handbook(id), { horizon: 1, symbols })).toThrow(expected);
   });

@@ -93,7 +93,7 @@ describe('what an oracle is not asked for', () => {
         assumes: ['online-losses', 'lipschitz-losses(L)', 'box(Dinf)'],
         claim: 'regret <= L*D^2',
       },
-      /assumes box of losses or decisions/,
+      /assumption box on the losses or decisions/,
     ],
   ])('%s', (_what, text, why) => {
     expect(() => posed(text)).toThrow(why);
@@ -107,6 +107,6 @@ describe('what an oracle is not asked for', () => {
     };
     const assumes = ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'];
     const text = { assumes, parameters: { eta: 'diam/G' }, measures: [twice], claim: 'regret <= G*diam' };
-    expect(() => posed({ ...text, method: onlineGradientDescent })).toThrow(/a best decision of its own/);
+    expect(() => posed({ ...text, method: onlineGradientDescent })).toThrow(/depends on the number of rounds/);
   });
 });

@@ -127,7 +127,7 @@ export function readCertificate(text: string): { certificate: Certificate; progr
   try {
     data = JSON.parse(text);
   } catch (error) {
-    malformed(`it is no JSON (${(error as Error).message})`);
+    malformed(`it is not valid JSON (${(error as Error).message})`);
   }
   const all = record(data, 'the file');
   if (all.schema !== CERTIFICATE_SCHEMA) malformed(`its schema is not ${CERTIFICATE_SCHEMA}`);
@@ -162,7 +162,7 @@ function expectWritten(text: string, expected: string): void {
   let same = 0;
   while (found[same] === expected[same]) same++;
   const place = JSON.stringify(found.slice(Math.max(0, same - 20), same + 20));
-  malformed(`something is there twice, unknown, out of order or written otherwise, near ${place}`);
+  malformed(`an entry is repeated, unknown, out of order or not in canonical form, near ${place}`);
 }
 
 const READINGS: readonly ProgramValue[] = ['left', 'left squared', 'minus left'];
@@ -171,7 +171,7 @@ function readStatement(all: Readonly<Record<string, unknown>>): CertificateState
   const bounds = READINGS.find((reading) => reading === all.bounds);
   const symbols = Object.entries(record(all.symbols, 'symbols')).map(([name, value]): [string, number] => {
     if (!/^[A-Za-z]\w*$/.test(name) || name in {}) malformed(`symbols has the name ${JSON.stringify(name)}`);
-    if (typeof value !== 'number') malformed(`symbols.${name} is no number`);
+    if (typeof value !== 'number') malformed(`symbols.${name} is not a number`);
     return [name, value];
   });
   const horizon = count(all.horizon, 'horizon');
@@ -198,7 +198,7 @@ function readForm(item: unknown, sizes: { order: number; free: number }, where: 
   };
   const seen = new Set<string>();
   const once = (name: string, place: string): void => {
-    if (seen.has(name)) malformed(`${place} is about an unknown that was there before`);
+    if (seen.has(name)) malformed(`${place} repeats an earlier unknown`);
     seen.add(name);
   };
   return {
@@ -224,27 +224,27 @@ function readForm(item: unknown, sizes: { order: number; free: number }, where: 
 function record(value: unknown, where: string): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Record<string, unknown>)
-    : malformed(`${where} is missing or no object`);
+    : malformed(`${where} is missing or not an object`);
 }
 
 function list(value: unknown, where: string, most = Number.POSITIVE_INFINITY): readonly unknown[] {
-  if (!Array.isArray(value)) malformed(`${where} is missing or no list`);
+  if (!Array.isArray(value)) malformed(`${where} is missing or not a list`);
   return value.length <= most ? value : malformed(`${where} has ${value.length} entries, more than ${most}`);
 }
 
 /** A line of text. */
 function string(value: unknown, where: string): string {
-  if (typeof value !== 'string') malformed(`${where} is missing or no text`);
+  if (typeof value !== 'string') malformed(`${where} is missing or not a string`);
   return /[\p{C}\p{Zl}\p{Zp}]/u.test(value) ? malformed(`${where} has line breaks or hidden characters`) : value;
 }
 
 function count(value: unknown, where: string, most = Number.MAX_SAFE_INTEGER): number {
-  if (!Number.isSafeInteger(value) || (value as number) < 0) malformed(`${where} is missing or no whole number`);
+  if (!Number.isSafeInteger(value) || (value as number) < 0) malformed(`${where} is missing or not an integer`);
   return (value as number) <= most ? (value as number) : malformed(`${where} is ${value}, more than ${most}`);
 }
 
 function rational(value: unknown, where: string): Rational {
   if (typeof value === 'string' && value.length > LIMITS.digits)
     malformed(`${where} has more than ${LIMITS.digits} digits`);
-  return read(value) ?? malformed(`${where} is missing or no rational such as "1/2"`);
+  return read(value) ?? malformed(`${where} is missing or not a rational such as "1/2"`);
 }

@@ -50,7 +50,7 @@ export function prove(sdp: Sdp, solution: Solution): ProvedProgram | { readonly 
   const { status, reason } = solution;
   if (status === 'inconclusive' && !Number.isFinite(solution.value))
     return { why: `the solver's answer is inconclusive: ${reason}` };
-  if (!Number.isFinite(solution.value)) return { why: `the program is ${status}` };
+  if (!Number.isFinite(solution.value)) return { why: `the SDP is ${status}` };
   const whole = proved(sdp, solution);
   if ('proof' in whole && isClose(whole.proof, solution)) return whole;
   const thin = withoutIdle(sdp, solution);
@@ -105,7 +105,7 @@ function proved(sdp: Sdp, solution: Solution): ProvedProgram | { readonly why: s
     return restored(rounded, face.equations, weight);
   };
   const proofOf = (multipliers: readonly Rational[] | undefined, tolerance: Rational): DualProof | string => {
-    if (!multipliers) return 'the equalities of the dual can not be met exactly';
+    if (!multipliers) return 'the dual equality constraints cannot be satisfied exactly';
     const proof = { multipliers, upper: roundedUp(upperOf(program, multipliers, tolerance), DIGITS), tolerance };
     const verification: DualVerification = verify(program, proof);
     return verification.verified ? proof : verification.why;

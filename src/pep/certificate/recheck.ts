@@ -37,7 +37,7 @@ export function recheck(text: string, library: Library): VerificationResult {
   const known = Object.hasOwn(library.theorems, certificate.id);
   // With spaces, what reads as the id could be a sentence.
   if (!known && /\s/.test(certificate.id))
-    throw new MalformedCertificate('id has spaces, and is no theorem known here');
+    throw new MalformedCertificate('id contains spaces, and is not the id of a known theorem');
   const { id, claim, horizon, symbols, says: stated, upper, tolerance } = certificate;
   const about = { statement: stated, id, upper, tolerance };
   const no = (why: string): VerificationResult => ({ status: 'not verified', why, ...about });

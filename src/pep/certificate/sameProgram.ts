@@ -9,7 +9,7 @@ export function difference(certified: ExactProgram, known: ExactProgram, toleran
   if (certified.free !== known.free) return `there are ${certified.free} function values, not ${known.free}`;
   if (certified.constraints.length !== known.constraints.length)
     return `there are ${certified.constraints.length} constraints, not ${known.constraints.length}`;
-  if (!covers(certified.objective, known.objective, tolerance)) return 'what is maximized differs';
+  if (!covers(certified.objective, known.objective, tolerance)) return 'the objective differs';
   const k = certified.constraints.findIndex(({ form, is }, i) => {
     const twin = known.constraints[i];
     return is !== twin.is || !covers(form, twin.form, tolerance);

@@ -54,7 +54,7 @@ export function verify(program: ExactProgram, { multipliers, upper, tolerance }:
   for (const { form, weight } of weighted)
     for (const [index, value] of form.free) left[index] = plus(left[index], times(weight, value));
   const unbalanced = left.findIndex((rest) => !isZero(rest));
-  if (unbalanced >= 0) return no(`the multipliers leave a part of the function value ${unbalanced} over`);
+  if (unbalanced >= 0) return no(`the multipliers do not cancel the function value ${unbalanced}`);
 
   const proved = boundOf(weighted, tolerance);
   if (compared(proved, upper) > 0) return no('the multipliers prove a larger upper bound than the one stated');

@@ -6,6 +6,6 @@ export const cocoerciveStronglyMonotone: FunctionClass = {
   needs: ['strongly-monotone', 'cocoercive'],
   operators: true,
   source: 'both definitions, at the points',
-  relaxed: 'more than two points that satisfy the conditions of both need not belong to one operator that has both',
+  relaxed: 'the conditions of the two classes are necessary, but not sufficient for more than two points',
   of: ([mu], [beta]) => ({ between: (a, b) => [coercivity(a, b, mu), coercivity(a, b, 0, beta)] }),
 };

@@ -112,7 +112,10 @@ export function classOf(
   if (closest && declared.length > 0) return joined(closest.one, facts, closest.rest, own);
   const words = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
   const known = among.map(({ needs }) => needs.join(' + ')).join(', ');
-  throw new UnsupportedError(`${words} no known interpolation condition`, `Those that have one are ${known}`);
+  throw new UnsupportedError(
+    `${words} no known interpolation condition`,
+    `Interpolation conditions are available for ${known}`,
+  );
 }
 
 /** A class with what other assumptions say beside it. */

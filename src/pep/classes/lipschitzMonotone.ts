@@ -6,6 +6,6 @@ export const lipschitzMonotone: FunctionClass = {
   needs: ['monotone', 'lipschitz-operator'],
   operators: true,
   source: 'both definitions, at the points',
-  relaxed: 'more than two points that satisfy the conditions of both need not belong to one operator that has both',
+  relaxed: 'the conditions of the two classes are necessary, but not sufficient for more than two points',
   of: (_monotone, [L]) => ({ between: (a, b) => [coercivity(a, b, 0), steepness(a, b, L)] }),
 };

@@ -6,7 +6,7 @@ export const lipschitzStronglyMonotone: FunctionClass = {
   needs: ['strongly-monotone', 'lipschitz-operator'],
   operators: true,
   source: 'both definitions, at the points',
-  relaxed: 'more than two points that satisfy the conditions of both need not belong to one operator that has both',
+  relaxed: 'the conditions of the two classes are necessary, but not sufficient for more than two points',
   of: ([mu], [L]) =>
     mu > L / 2
       ? {

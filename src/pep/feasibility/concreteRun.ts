@@ -31,7 +31,7 @@ export class Reality {
   ) {
     const { noise } = world;
     const problem = world.objective!;
-    if (problem.losses) throw new UnsupportedError('the best decision of a sequence of losses is not known as a point');
+    if (problem.losses) throw new UnsupportedError('the best decision in hindsight is not available as a point');
     const random = stream(plan.seed, 'origin');
     const far = Math.max(...problem.start.map((x, i) => Math.abs(x - (problem.minimizer?.[i] ?? 0)))) || 1;
     const origin = problem.start.map(() => A.of(far * units.length * (1 + random.uniform())));

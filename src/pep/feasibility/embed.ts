@@ -141,7 +141,7 @@ function evaluated(
   // The root of a mean is at least the mean of roots.
   const off = posed.relaxed && posed.squared ? b - a : Math.abs(a - b);
   const by = off / Math.max(size, Math.abs(b), NOTHING);
-  const what = `the program says ${said} of a run that measures ${seen}`;
+  const what = `the SDP gives ${said} for a run whose value is ${seen}`;
   return { fault: worse(fault, { what, by: Number.isNaN(by) ? 1 : by }), said, measured: seen };
 }
 
@@ -176,7 +176,7 @@ function symbolsOf(about: Subject, trial: Trial, index: number, { A, world, unit
   const scope = scopeOf(speaking, trial, everywhere(A, world), A);
   const { needs, spoken } = readClaim(about, claimNumber(about, index));
   const missing = needs.find(({ fact }) => !(`@${fact}` in scope));
-  if (missing) throw new UnsupportedError(`the claim assumes ${missing.fact}, which the instance does not have`);
+  if (missing) throw new UnsupportedError(`the claim assumes ${missing.fact}, which the instance does not satisfy`);
   const { parameters } = about.theorem;
   const names = [
     ...needs.flatMap(({ symbols }) => symbols),

@@ -60,7 +60,7 @@ export class Evaluation {
         free.flatMap(([m]) => (this.values.has(m) ? [] : [m])),
       ),
     );
-    if (more.length > 0) return { what: `${more.length + 1} function values are not known of the run`, by: 1 };
+    if (more.length > 0) return { what: `${more.length + 1} function values of the run are unknown`, by: 1 };
     if (open !== undefined) {
       this.values.set(open, 0);
       const above = sdp.constraints.filter(({ form }) => form.free.some(([m]) => m === open));

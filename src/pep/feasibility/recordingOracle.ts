@@ -22,7 +22,8 @@ export function listener(unknowns: LearntUnknowns): Listener {
   const at = (x: Vector): Real => {
     if (!unknowns.place(rowOf(x))) unknowns.separate({ functions: asked });
     const place = unknowns.place(rowOf(x));
-    if (!place) throw new UnsupportedError('a vector of the run is made of answers that no instance tells apart');
+    if (!place)
+      throw new UnsupportedError('a vector of the run combines oracle outputs that the instance cannot separate');
     return place;
   };
 

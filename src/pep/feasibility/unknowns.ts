@@ -81,7 +81,7 @@ export class LearntUnknowns {
         const at = this.isKnown(point.g) ? undefined : this.place([1, ...point.x]);
         // Of a kink at x*, one subgradient balances those of the other functions, and the oracle may give another.
         if (at && point.of.chosen.conditions.setValued && point.name === `${point.of.letter}*`)
-          throw new UnsupportedError('an instance does not tell which subgradient makes x* a minimizer');
+          throw new UnsupportedError('the instance does not determine the subgradient that makes x* a minimizer');
         if (at && this.solve(point.g, this.reality.gradient(point.of, at))) {
           more = true;
           break;
@@ -141,7 +141,7 @@ export class LearntUnknowns {
       if (!this.isKnown(rest)) continue;
       const size = this.extent(rest) + lengthOf(A, is) + Math.abs(row[0] ?? 0) * lengthOf(A, reference);
       const by = lengthOf(A, plus(A, this.relative(row, is), A.of(-1), this.along(rest))) / (size || 1);
-      if (by > worst.by) worst = { what: `${what} is another vector than its row`, by };
+      if (by > worst.by) worst = { what: `${what} differs from its row of the Gram factor`, by };
     }
     return worst;
   }

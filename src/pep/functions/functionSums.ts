@@ -25,7 +25,7 @@ export function sumsOfLetters(
   for (const [letter, text] of Object.entries(made)) {
     const where = `${letter}(x) = ${text}`;
     const refuse = (): never => {
-      throw new UnsupportedError(`${where} is no sum of functions of which something is assumed, each times a number`);
+      throw new UnsupportedError(`${where} is not a linear combination of functions that have assumptions`);
     };
     const number = (one: Tree): number => (isOfX(one) ? refuse() : valueIn(textOf(one), symbols, where));
     const termsIn = (tree: Tree, by: number): readonly Summand[] => {

@@ -137,7 +137,7 @@ function proximalClass(premises: Premises, constrained: boolean): Chosen | undef
   if (premises.states('composite')) return ofPart ? premises.classOf(ofPart) : chosen(PROXIMAL, {});
   if (ofPart)
     throw new UnsupportedError(
-      'h is the proximal part of f + h, and it assumes no such problem: another function has another letter',
+      'h is reserved for the proximal term of f + h, but the theorem does not assume a composite problem; use another name for this function',
     );
   return undefined;
 }

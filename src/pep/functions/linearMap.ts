@@ -39,12 +39,12 @@ export class LinearMap {
     private readonly space: GramSpace,
   ) {
     if (bounded === undefined)
-      throw new UnsupportedError(`nothing bounds the linear map ${letter}, as |${letter}*x| <= s*|x| would`);
+      throw new UnsupportedError(`the linear map ${letter} has no norm bound, such as |${letter}*x| <= s*|x|`);
     if (skew && symmetric)
-      throw new UnsupportedError(`the linear map ${letter} is symmetric and skew-symmetric, which is 0`);
+      throw new UnsupportedError(`the linear map ${letter} is both symmetric and skew-symmetric, so it is 0`);
     if (above !== undefined && !(symmetric && above < bounded))
       throw new UnsupportedError(
-        `<${letter}*x, x> is bounded below, which is known for a symmetric map with a larger norm only`,
+        `a lower bound on <${letter}*x, x> is supported only for a symmetric map with a larger norm bound`,
       );
     this.transposed = skew || symmetric ? this.images : new Map();
     this.sign = skew ? -1 : 1;

@@ -49,7 +49,8 @@ export function minimize(functions: Functions, space: GramSpace, interpolation: 
 
 /** mean ||g_i||^2 <= sigma2 for the gradients of the components at x*, which are their first answers. */
 export function varianceAtMinimizer({ components }: Functions, sigma2: number): Condition {
-  if (components.length === 0) throw new UnsupportedError('a variance at x* is assumed, but nothing of the components');
+  if (components.length === 0)
+    throw new UnsupportedError('the theorem bounds the variance at x*, but assumes nothing about the components');
   const form = new Affine(-sigma2);
   for (const { points } of components) form.plusInner(1 / components.length, points[0].g, points[0].g);
   return { form, is: '<=', name: 'variance at x*' };

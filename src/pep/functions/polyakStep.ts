@@ -36,7 +36,7 @@ export class PolyakStep {
     if (this.taken) {
       if (sameVector(this.taken.from, from)) return this.taken.length;
       throw new UnsupportedError(
-        'the lengths of several Polyak steps depend on each other in no linear way: one step can be analysed',
+        'several Polyak step sizes depend on each other nonlinearly, so only one step can be analyzed',
       );
     }
     const length = this.given ?? this.chosen(factor, curvature);
@@ -50,7 +50,7 @@ export class PolyakStep {
   private chosen(factor: number, [mu, L]: readonly [number, number] = [0, 1]): number {
     if (!this.spokenOf)
       throw new UnsupportedError(
-        `the length of a Polyak step depends on the function, and the worst case is taken at one length: it can be given as ${TAKEN}`,
+        `the Polyak step size depends on the function, but the PEP needs a fixed value; set it as ${TAKEN}`,
       );
     const [shortest, longest] = [factor / (2 * L), mu > 0 ? factor / (2 * mu) : (4 * factor) / (2 * L)];
     return shortest * (longest / shortest) ** this.within;

@@ -31,7 +31,7 @@ export class UnknownLosses {
   static from(facts: Facts, declared: readonly string[], space: GramSpace): UnknownLosses {
     const strange = declared.find((property) => !KNOWN.has(property));
     if (strange)
-      throw new UnsupportedError(`it assumes ${strange} of losses or decisions, for which no condition is known`);
+      throw new UnsupportedError(`the assumption ${strange} on the losses or decisions has no interpolation condition`);
     const { 'lipschitz-losses': lipschitz } = facts;
     return new UnknownLosses(
       space,
@@ -53,7 +53,7 @@ export class UnknownLosses {
   /** The loss of the best fixed decision in the first rounds. */
   best(rounds: number): Affine {
     if (rounds > 0 && (this.compared ?? rounds) !== rounds)
-      throw new UnsupportedError('each number of rounds has a best decision of its own');
+      throw new UnsupportedError('the best decision in hindsight depends on the number of rounds');
     if (rounds > 0) this.compared = rounds;
     return new Affine();
   }

@@ -125,7 +125,7 @@ const outside = (a: GramScalar): Scalar => a as unknown as Scalar;
 const isKnown = (a: GramScalar): a is number => typeof a === 'number';
 
 function refuse(what: string): never {
-  throw new UnsupportedError(`it needs ${what} an inner product or function value, which the worst case chooses`);
+  throw new UnsupportedError(`it needs ${what} an inner product or function value, which is a variable of the PEP`);
 }
 
 /** Two sides of a condition as forms: lengths are compared by their squares. */
@@ -135,7 +135,7 @@ export function comparable(a: GramScalar, b: GramScalar): readonly [Affine, Affi
     if (typeof side === 'number') return new Affine(isLength ? side * Math.abs(side) : side);
     if (side instanceof Root) return side.square;
     if (side instanceof Affine && !isLength) return side;
-    throw new UnsupportedError('a condition compares lengths with something else than lengths');
+    throw new UnsupportedError('a condition compares a norm with a quantity that is not a norm');
   };
   return [form(a), form(b)];
 }
@@ -150,9 +150,9 @@ function affine(a: GramScalar, use: string): Affine {
   if (isKnown(a)) return new Affine(a);
   if (a instanceof Affine) return a;
   if (a instanceof LineStep)
-    throw new UnsupportedError('a step of an exact line search is used otherwise than along its line');
+    throw new UnsupportedError('the step of an exact line search is used outside its search line');
   throw new UnsupportedError(
-    `${use} ${a instanceof Root ? 'a distance or norm' : 'a minimum'}: only its own worst case is taken`,
+    `${use} ${a instanceof Root ? 'a distance or norm' : 'a minimum'}, which a PEP supports only as its objective`,
   );
 }
 
@@ -211,7 +211,7 @@ export const gramField: Field = {
   pow: (a, b) => outside(power(inside(a), inside(b))),
   sqrt: (a) => {
     const value = inside(a);
-    return outside(isKnown(value) ? Math.sqrt(value) : new Root(affine(value, 'the root of')));
+    return outside(isKnown(value) ? Math.sqrt(value) : new Root(affine(value, 'the square root of')));
   },
   abs: number('the absolute value of', Math.abs),
   exp: number('the exponential of', Math.exp),

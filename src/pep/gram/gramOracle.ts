@@ -65,7 +65,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   const stepping = (letter: string): readonly Summand[] => {
     const sum = named(letter);
     if (sum.some(({ map }) => map))
-      throw new UnsupportedError(`it takes a proximal step of ${letter}, which is made with a linear map`);
+      throw new UnsupportedError(`it takes a proximal step of ${letter}, which is composed with a linear map`);
     return sum;
   };
   const named = (letter: string): readonly Summand[] => {
@@ -83,7 +83,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     }
     const sum = [...weights].flatMap(([part, weight]) => (weight === 0 ? [] : { part, weight }));
     if (sum.some(({ part, weight }) => weight < 0 || part.chosen.conditions.nonConvex))
-      relaxations.add('a minimizer of a sum that need not be convex is known here by being stationary only');
+      relaxations.add('the minimizer of a possibly nonconvex sum is modeled only as a stationary point');
     return sum;
   };
   const sharing = (letter: string, index: number | undefined): readonly Summand[] => {
@@ -99,7 +99,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   };
 
   space.onLineStep = (from, to, along) => {
-    relaxations.add('an exact line search is known here by f being stationary along it only');
+    relaxations.add('an exact line search is modeled only by its first-order optimality condition');
     stationary(to, [along.slice(1), minus(to, from).slice(1)], 'exact line search');
   };
 
@@ -147,7 +147,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     },
     argmin({ shares, slope, center, pull }: SumToMinimize, out) {
       const sum = summandsIn(shares);
-      if (sum.length === 0) throw new UnsupportedError('it minimizes a sum in which there is no function');
+      if (sum.length === 0) throw new UnsupportedError('it minimizes a sum that contains no function');
       if (!center) return put(out, steps.balance(slope ? rowOf(slope) : [], sum));
       const strength = known(pull!, 'a proximal step that depends on');
       const from = [...rowOf(center)];
@@ -197,7 +197,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
       return space.scalar.of(functions.polyak.length(rowOf(x), from, imposed));
     },
     stationaryPoint(x, directions, out) {
-      relaxations.add('a search over a subspace is known here by f being stationary along it only');
+      relaxations.add('a subspace search is modeled only by its first-order optimality condition');
       const end = space.freshPoint();
       const along = directions.map((u) => direction(rowOf(u), 'a direction of a search'));
       stationary(end, [...along, minus(end, rowOf(x)).slice(1)], 'search over a subspace');

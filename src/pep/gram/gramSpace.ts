@@ -52,13 +52,13 @@ export interface GramSpace extends Space {
 
 /** The coefficients of a direction over the basis, without that of x*. */
 export function direction(x: GramRow, use: string): GramRow {
-  if (x[0]) throw new UnsupportedError(`${use} depends on where the origin is`);
+  if (x[0]) throw new UnsupportedError(`${use} is not invariant under translation`);
   return x.slice(1);
 }
 
 /** The coefficients of a point relative to x*. */
 export function point(x: GramRow, use: string): GramRow {
-  if (x[0] !== 1) throw new UnsupportedError(`${use} depends on where the origin is`);
+  if (x[0] !== 1) throw new UnsupportedError(`${use} is not invariant under translation`);
   return x.slice(1);
 }
 
@@ -89,7 +89,7 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
     const lost = Math.min(Math.abs(p), Math.abs(q));
     if (lost > 0 && lost <= doubt)
       throw new UnsupportedError(
-        'an iterate is added with a coefficient that is not told from rounding, and x* may be anywhere',
+        'the coefficient of an iterate is too small to distinguish from rounding error, so translation invariance cannot be checked',
       );
     for (let i = 1; i < Math.max(x.length, y.length); i++) x[i] = sumOf(a * (x[i] ?? 0), b * (y[i] ?? 0));
     const whole = [0, 1].find((other) => Math.abs(p + q - other) <= doubt);
@@ -104,7 +104,7 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
     }
     const from = rowOf(x).slice();
     if (step.sign * sign !== -1 || !sameVector(step.from, from) || !sameVector(step.direction, rowOf(y)))
-      throw new UnsupportedError('a step of an exact line search is used otherwise than along its line');
+      throw new UnsupportedError('the step of an exact line search is used outside its search line');
     const end = space.freshPoint();
     rowOf(x).splice(0, from.length, ...end);
     space.onLineStep(from, end, step.direction);

@@ -19,8 +19,7 @@ export function expectHorizon(id: string, horizon: number): void {
   if (!Number.isInteger(horizon) || horizon < 1)
     throw new InstanceError({
       where: `worst case of ${id}`,
-      expected: 'a whole number of steps, at least 1',
-      received: String(horizon),
+      problem: `the number of steps must be a positive integer, not ${horizon}`,
     });
   const pairs = horizon ** 2;
   expectMemory(id, horizon, pairs, PER_COEFFICIENT * LEAST_COEFFICIENTS * pairs, 'at least');
@@ -66,8 +65,7 @@ function expectMemory(id: string, horizon: number, pairs: number, bytes: number,
   const gigabytes = (size: number): string => `${Number((size / 1e9).toPrecision(2))} GB`;
   throw new InstanceError({
     where: `worst case of ${id}`,
-    expected: `a program that fits into ${gigabytes(BYTES)} of memory`,
-    received: `${horizon} steps: ${about} ${pairs} conditions on pairs of points, which take ${about} ${gigabytes(bytes)}`,
-    advice: 'Take fewer steps.',
+    problem: `the PEP for ${horizon} steps has ${about} ${pairs} interpolation conditions and needs ${about} ${gigabytes(bytes)} of memory, more than the limit of ${gigabytes(BYTES)}`,
+    advice: 'Use fewer steps.',
   });
 }

@@ -40,7 +40,7 @@ export function sidesOf(
     .flatMap((text) => freeSymbols(text))
     .find((symbol) => STARTS.some((one) => one === symbol) && !(symbol in symbols));
   if (beside)
-    throw new UnsupportedError(`it speaks of ${beside} beside its bound, which worst cases are measured against`);
+    throw new UnsupportedError(`the claim uses ${beside} outside its bound, but a PEP is normalized by the bound`);
   const parameters = methodParameters(method!, read.with, scope, A);
   const plan = { method: method!, parameters, measures, at: [symbols.T], horizon: symbols.T, previous, floors: false };
   const [left, right] = [claim.left, claim.right].map((text) => compile(text, A, where));
@@ -50,9 +50,7 @@ export function sidesOf(
     if (last.length !== 1) throw new UnsupportedError('the claim is about each entry of a list, such as coordinates');
     const all = { ...scope, ...start, ...initial, ...last[0], k: A.of(symbols.T) } as Record<string, Scalar>;
     if (when && A.toNumber(when(all)) === 0)
-      throw new UnsupportedError(
-        `the claim does not speak of this point: "${claim.when}" is false at k = ${symbols.T}`,
-      );
+      throw new UnsupportedError(`the claim does not apply here: "${claim.when}" is false at k = ${symbols.T}`);
     return { left: left(all), right: right(all) };
   };
   let total: ClaimSides | undefined;
@@ -68,7 +66,7 @@ export function sidesOf(
       if (!path) return;
       if (probability === 1) total = path;
       else if (claim.quantifier.kind !== 'in-expectation')
-        throw new UnsupportedError('the claim is about every one of several sample paths');
+        throw new UnsupportedError('the claim is about each of several sample paths');
       else
         total = {
           left: added(total?.left, probability, path.left),

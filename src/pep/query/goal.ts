@@ -38,9 +38,9 @@ export function goalOf(is: Claim['is'], sides: ClaimSides, isSize: IsSize, space
   if (typeof right === 'number' && !isSign) return { ...aimed(is, left, space), bound: right, measuredRight: 'none' };
   if (!isSign && is !== '>=' && (isSize('right') || (isSize('left') && typeof left !== 'number'))) {
     const goal = aimed(is, left, space);
-    if (right instanceof Least) throw new UnsupportedError('a bound that is a minimum of what the worst case chooses');
+    if (right instanceof Least) throw new UnsupportedError('the bound is a minimum of variables of the PEP');
     if (right instanceof Root !== goal.squared)
-      throw new UnsupportedError('a norm is compared with what is measured and no norm, and they do not scale alike');
+      throw new UnsupportedError('a norm is compared with a quantity that is not a norm and scales differently');
     return {
       ...goal,
       bound: 1,
@@ -70,12 +70,13 @@ function aimed(
     const objective = new Affine().plus(least ? -1 : 1, left instanceof Affine ? left : new Affine(left));
     return { objective, left: least ? (x) => -x : identity, least, squared: false, extra: [] };
   }
-  if (least) throw new UnsupportedError('the least value of a norm or of a minimum is no convex problem');
+  if (least) throw new UnsupportedError('minimizing a norm or a minimum is not a convex problem');
   const root = (optimum: number): number => Math.sqrt(Math.max(0, optimum));
   if (left instanceof Root) return { objective: left.square, left: root, least, squared: true, extra: [] };
   if (!(left instanceof Least)) throw new UnsupportedError('the claim is about a step of a line search');
   const roots = left.among.filter((one) => one instanceof Root).length;
-  if (roots > 0 && roots < left.among.length) throw new UnsupportedError('a minimum of norms and other numbers');
+  if (roots > 0 && roots < left.among.length)
+    throw new UnsupportedError('the claim takes the minimum of norms and other quantities');
   const lowest = space.freshValue();
   const extra = left.among.map((one, i): Condition => {
     const form = new Affine().plus(1, lowest);

@@ -107,7 +107,7 @@ export class Premises {
     }
     if (this.components > 0 && this.states('bounded-below') && !this.implies('minimizer'))
       throw new UnsupportedError(
-        'it bounds a mean of functions from below, which no conditions between points express',
+        'it bounds an average of functions from below, which interpolation conditions cannot express',
       );
   }
 
@@ -115,9 +115,9 @@ export class Premises {
   private expectMinimizer(need: Requirement): void {
     const speaks = (this.assumption(need).holds ?? []).some(({ tree }) => parts(tree).some(({ mark }) => mark === '*'));
     if (speaks && isOwnLetter(need.subject))
-      throw new UnsupportedError(`it assumes ${need.fact}, and x* and f* are about f alone`);
+      throw new UnsupportedError(`it assumes ${need.fact}, but x* and f* refer to f alone`);
     if (speaks && isCondition(need.property) && !['minimizer', 'composite'].some((fact) => this.implies(fact)))
-      throw new UnsupportedError(`it assumes ${need.fact}, and no minimizer`);
+      throw new UnsupportedError(`it assumes ${need.fact}, but not that a minimizer exists`);
   }
 
   /** Whether a property is assumed of something, in these words. */

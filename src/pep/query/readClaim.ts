@@ -121,10 +121,10 @@ export function withoutNoise({ library, needs, assumptionOf }: ReadClaim, declar
   if (declared === undefined) return { needs, constants: {} };
   const isNoise = (need: Requirement): boolean => assumptionOf(need).axis === 'noise';
   const ofNoise = needs.filter(isNoise);
-  if (ofNoise.length === 0) throw new UnsupportedError('it speaks of no noise');
+  if (ofNoise.length === 0) throw new UnsupportedError('the theorem has no noise');
   const none = library.scenarios[NO_NOISE];
   const other = ofNoise.find(({ fact }) => !none || !satisfiesAll(library, none, [fact]));
-  if (other) throw new UnsupportedError(`it assumes ${other.fact}, and no noise is not of that kind`);
+  if (other) throw new UnsupportedError(`it assumes ${other.fact}, which exact gradients do not satisfy`);
   // What is said of the length of stochastic gradients is said of gradients then.
   const lengths = ofNoise.filter(({ property }) => GRADIENT_LENGTHS.includes(property));
   const own = ofNoise.filter((need) => !lengths.includes(need)).flatMap(({ symbols }) => symbols);

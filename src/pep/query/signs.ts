@@ -40,7 +40,7 @@ const hull = (ends: readonly number[]): Scalar => scalar({ low: Math.min(...ends
 
 function known(a: Scalar): number {
   const { low, high } = range(a);
-  if (low !== high) throw new UnsupportedError('the sign is not followed through this');
+  if (low !== high) throw new UnsupportedError('the sign of this expression cannot be determined');
   return low;
 }
 

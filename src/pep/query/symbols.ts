@@ -84,8 +84,7 @@ export function completed(read: ReadClaim, horizon: number, given: Symbols, draw
         : didYouMean(unknown, settable).trim();
     throw new InstanceError({
       where,
-      expected: `symbols among ${settable.join(', ')}`,
-      received: `"${unknown}"`,
+      problem: `cannot set "${unknown}"; the symbols that can be set are ${settable.join(', ')}`,
       advice,
     });
   }
@@ -95,9 +94,9 @@ export function completed(read: ReadClaim, horizon: number, given: Symbols, draw
       (symbol in given &&
         value !== 0 &&
         isExtreme(value) &&
-        `${symbol} of a size between ${1 / LARGEST} and ${LARGEST}`) ||
+        `${symbol} with a magnitude between ${1 / LARGEST} and ${LARGEST}`) ||
       (sizes.has(symbol) && value < 0 && `${symbol} >= 0`) ||
-      (counts.has(symbol) && !(Number.isInteger(value) && value >= 1) && `a whole number ${symbol} >= 1`);
+      (counts.has(symbol) && !(Number.isInteger(value) && value >= 1) && `an integer ${symbol} >= 1`);
     if (expected) throw new InstanceError({ where, expected, received: String(value) });
   }
   expectInside(read, symbols);
@@ -125,8 +124,7 @@ function defaultOf(
 
 export function valueIn(formula: Formula, symbols: Symbols, where: string): number {
   const missing = freeSymbols(formula, where).find((symbol) => !(symbol in symbols));
-  if (missing === 'd')
-    throw new UnsupportedError('it speaks of the dimension, and the worst case is over functions of any');
+  if (missing === 'd') throw new UnsupportedError('it uses the dimension d, but a PEP covers all dimensions');
   if (missing !== undefined)
     throw new UnsupportedError(`it uses ${missing}, which is not a constant of the function class`);
   return compile(formula, floatField, where)(symbols as unknown as Record<string, Scalar>) as unknown as number;
@@ -150,14 +148,15 @@ function outsideRule(name: string, rule: ParameterRule, value: number, symbols: 
 function expectInside({ where, parameters, conditions }: ReadClaim, symbols: Symbols): void {
   for (const [name, rule] of Object.entries(parameters)) {
     const expected = outsideRule(name, hypothesisOf(rule), symbols[name], symbols);
-    if (expected) throw new InstanceError({ where, expected: `${name} in ${expected}`, received: `${symbols[name]}` });
+    if (expected)
+      throw new InstanceError({ where, problem: `${name} = ${symbols[name]} is outside its range ${expected}` });
   }
   for (const condition of conditions) {
     const names = freeSymbols(condition, where);
     const free = STARTS.some((symbol) => names.includes(symbol) && !(symbol in symbols));
     if (free || valueIn(condition, symbols, where) !== 0) continue;
     const received = names.map((symbol) => `${symbol} = ${symbols[symbol]}`).join(', ');
-    throw new InstanceError({ where, expected: condition, received });
+    throw new InstanceError({ where, problem: `the hypothesis ${condition} does not hold for ${received}` });
   }
 }
 

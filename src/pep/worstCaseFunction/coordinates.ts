@@ -69,9 +69,9 @@ export interface WorstPoints {
 /** @throws Refusal  where the inner products are not those of one run, or no instance attains them */
 export function worstPoints(posed: Posed, solution: Solution): WorstPoints {
   const { functions, blocks } = posed;
-  if (blocks > 1) throw new UnsupportedError('points whose coordinates matter are not constructed');
+  if (blocks > 1) throw new UnsupportedError('points cannot be constructed for a coordinate-dependent problem');
   if (functions.noise instanceof NoisyGradient)
-    throw new UnsupportedError('noise that is known by its moments only has no points');
+    throw new UnsupportedError('points cannot be constructed for noise that is modeled only by its moments');
   const { place, found } = coordinatesOf(posed, solution);
   const all = everyOne(functions).flatMap((one) => found(one).map((point) => ({ one, ...point })));
   // Vectors that only stand for a matrix inequality need no room.
@@ -91,8 +91,7 @@ function unscaled({ scale, heights }: Posed, { gram, free: found }: Solution): P
   if (scale === undefined) return { gram, free };
   const t = free[scale];
   const size = Math.max(...gram.map(Math.abs));
-  if (!(t > FAR * size))
-    throw new UnsupportedError('the worst case is approached by ever larger instances, and attained by none');
+  if (!(t > FAR * size)) throw new UnsupportedError('the worst case is a supremum that no instance attains');
   return { gram: gram.map((inner) => inner / t), free: free.map((value) => value / t) };
 }
 

@@ -54,7 +54,9 @@ export function interpolantOf(
     if (mu === 0) return at('composite-convex-interpolant', all);
     return at('composite-strongly-convex-interpolant', { mu, ...all });
   }
-  throw new UnsupportedError(`there is no scenario of ${f.chosen.of.title} with ${constrained ? 'a set' : 'a kink'}`);
+  throw new UnsupportedError(
+    `there is no scenario of ${f.chosen.of.title} with ${constrained ? 'a feasible set' : 'a nonsmooth term'}`,
+  );
 }
 
 function at(name: string, instance: object): Located {
@@ -63,7 +65,7 @@ function at(name: string, instance: object): Located {
 
 function conditionsOf({ chosen: { of, conditions } }: UnknownFunction): UnknownFunction['chosen']['conditions'] {
   if (conditions.unbuilt || (of.relaxed && !conditions.curvature && !conditions.quadratic))
-    throw new UnsupportedError(`${of.title}: no function through the points is known`);
+    throw new UnsupportedError(`${of.title}: no interpolating function is implemented`);
   return conditions;
 }
 
@@ -90,8 +92,7 @@ function alone(
 
 /** In the directions of its curvatures, with the minimizer at 0. */
 function quadraticOf([mu, L]: readonly [number, number], points: readonly FoundPoint[], start: Vector): Located {
-  if (!points.some(isMinimizer))
-    throw new UnsupportedError('a quadratic through the points is known relative to a minimizer only');
+  if (!points.some(isMinimizer)) throw new UnsupportedError('an interpolating quadratic requires a minimizer');
   const { spectrum, directions } = quadraticInterpolant(points, mu, L);
   const turned = { spectrum, start: directions.map((direction) => dot(direction, start)) };
   if (mu === 0) return at('convex-quadratic', { L, ...turned });

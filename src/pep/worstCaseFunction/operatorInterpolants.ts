@@ -15,10 +15,10 @@ export function operatorInterpolantOf(
   start: readonly number[],
 ): Located {
   const [asked, second] = Object.values(operators);
-  if (second) throw new UnsupportedError('two operators through their points are not constructed');
+  if (second) throw new UnsupportedError('interpolation of two operators is not implemented');
   const { of, conditions } = asked.chosen;
   const { nonexpansive } = conditions;
-  if (!nonexpansive) throw new UnsupportedError(`${of.title}: no explicit one through the points is known here`);
+  if (!nonexpansive) throw new UnsupportedError(`${of.title}: no interpolating operator is implemented`);
   const { scenario, constant, image } = nonexpansive;
   const points = found(asked).filter(({ x }) => x.some((xj) => xj !== 0));
   return {

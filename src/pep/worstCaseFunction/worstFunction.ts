@@ -70,14 +70,14 @@ export function worstFunction(
   const { value } = solution;
   const { functions } = posed;
   const { noise, losses, operators, inexact, stored } = functions;
-  if (losses) throw new UnsupportedError('losses that change from round to round are not constructed yet');
+  if (losses) throw new UnsupportedError('worst-case online losses are not implemented');
   if (Object.keys(functions.letters).length > 0)
-    throw new UnsupportedError('functions beside f and h are not constructed');
+    throw new UnsupportedError('worst-case functions other than f and h are not implemented');
   const isOverSet = functions.h && Object.keys(operators).length > 0 && !Object.values(operators).includes(functions.h);
-  if (isOverSet) throw new UnsupportedError('operators over a feasible set are not constructed');
-  if (posed.blocks > 1) throw new UnsupportedError('functions whose coordinates matter are not constructed');
+  if (isOverSet) throw new UnsupportedError('worst-case operators on a feasible set are not implemented');
+  if (posed.blocks > 1) throw new UnsupportedError('coordinate-dependent worst-case functions are not implemented');
   if (noise instanceof NoisyGradient)
-    throw new UnsupportedError('noise that is known by its moments only has no worst function');
+    throw new UnsupportedError('there is no worst-case function for noise that is modeled only by its moments');
   const { place, found } = coordinatesOf(posed, solution);
   const located = Object.keys(operators).length > 0 ? operatorInterpolantOf : interpolantOf;
   const objective = located(functions, found, place(posed.start.slice(1)));
@@ -104,14 +104,13 @@ export function worstFunction(
     inFloats && (posed.least ? -1 : 1) * (measured(posed, inFloats) - wanted) > 2 * LOSS * Math.abs(wanted);
   const seen = (isBeyond && simulated(subject, posed, trial, 'precise')) || inFloats;
   if (seen === undefined && functions.sum)
-    throw new UnsupportedError('the components that were found have a sum that is not of its class');
+    throw new UnsupportedError('the sum of the constructed components is not in its function class');
   // Constants beyond what a scenario takes: the method is run all the same, without a trial to tell of.
   if (seen === undefined) return beyondScenarios(subject, posed, objective, place);
   if (!Number.isFinite(seen.left))
-    throw new UnsupportedError('the method leaves the set that was found, by more than rounding');
+    throw new UnsupportedError('the method leaves the constructed feasible set by more than rounding error');
   const attained = measured(posed, seen);
-  if (Number.isNaN(attained))
-    throw new UnsupportedError('on the function that was found both sides of the claim are 0');
+  if (Number.isNaN(attained)) throw new UnsupportedError('both sides of the claim are 0 on the constructed function');
   const { start } = small as { start: readonly number[] };
   const outside = ruledOut(subject, trial) !== undefined;
   return {

@@ -90,7 +90,7 @@ describe('certify', () => {
     const found = answer(long, { horizon: 1 });
     expect(certify(long, found)).toMatchObject({
       status: 'not verified',
-      why: expect.stringMatching(/the program is unbounded|the solver's answer is inconclusive/),
+      why: expect.stringMatching(/the SDP is unbounded|the solver's answer is inconclusive/),
     });
   });
 
@@ -182,7 +182,7 @@ describe('readCertificate', () => {
   });
 
   it('says where the JSON ends', () => {
-    expect(() => readCertificate('{"schema":')).toThrow(/no JSON/);
+    expect(() => readCertificate('{"schema":')).toThrow(/not valid JSON/);
   });
 });
 
@@ -201,6 +201,6 @@ describe('difference', () => {
     expect(difference(one, program({ horizon: 2, symbols: { h: 0.999 } }), tolerance)).toMatch(
       /the constraint ".*" differs/,
     );
-    expect(difference(one, program({ horizon: 2, symbols: { D: 2 } }), tolerance)).toMatch(/what is maximized differs/);
+    expect(difference(one, program({ horizon: 2, symbols: { D: 2 } }), tolerance)).toMatch(/the objective differs/);
   });
 });

@@ -114,14 +114,14 @@ describe('recheck on forged files', () => {
     [
       'an entry of G that is there twice',
       JSON.stringify({ ...certificate, ...withGram([entry, entry]) }),
-      /there before/,
+      /repeats an earlier/,
     ],
     [
       'a field that is there twice',
       original.replace('{"schema"', '{"upper":"0","schema"'),
-      /twice, unknown, out of order/,
+      /repeated, unknown, out of order/,
     ],
-    ['an unknown field', JSON.stringify({ ...certificate, note: 1 }), /twice, unknown/],
+    ['an unknown field', JSON.stringify({ ...certificate, note: 1 }), /repeated, unknown/],
     [
       'fields in another order',
       JSON.stringify(Object.fromEntries(Object.entries(certificate).reverse())),
@@ -130,12 +130,12 @@ describe('recheck on forged files', () => {
     [
       'a fraction that is not in lowest terms',
       JSON.stringify({ ...certificate, tolerance: '2/4' }),
-      /written otherwise/,
+      /not in canonical form/,
     ],
-    ['an id with a space', JSON.stringify({ ...certificate, id: `${GD} x` }), /id has spaces/],
+    ['an id with a space', JSON.stringify({ ...certificate, id: `${GD} x` }), /id contains spaces/],
     ['an id with a line break', JSON.stringify({ ...certificate, id: `${GD}\nverified` }), /line breaks/],
     ['another horizon among the symbols', original.replace('"T":1', '"T":50'), /symbols.T is not the horizon/],
-    ['a number beyond all', original.replace('"L":1', '"L":1e999'), /written otherwise/],
+    ['a number beyond all', original.replace('"L":1', '"L":1e999'), /not in canonical form/],
     ['a symbol of the language', original.replace('"symbols":{', '"symbols":{"constructor":1,'), /"constructor"/],
     [
       'a matrix of huge order',

@@ -23,13 +23,13 @@ describe('expectHorizon', () => {
 
   it.each([0, -3, 2.5, Number.NaN, Number.POSITIVE_INFINITY])('refuses %s', (horizon) => {
     expect(() => expectHorizon('mine', horizon)).toThrow(
-      /^worst case of mine: expected a whole number of steps, at least 1, got/,
+      /^worst case of mine: the number of steps must be a positive integer, not/,
     );
   });
 
   it('refuses a horizon whose pairs of points do not fit into memory, with an estimate', () => {
     expect(() => expectHorizon('mine', 1000)).toThrow(
-      'worst case of mine: expected a program that fits into 1 GB of memory, got 1000 steps: at least 1000000 conditions on pairs of points, which take at least 1.4 GB. Take fewer steps.',
+      'worst case of mine: the PEP for 1000 steps has at least 1000000 interpolation conditions and needs at least 1.4 GB of memory, more than the limit of 1 GB. Use fewer steps.',
     );
   });
 });
@@ -41,12 +41,12 @@ describe('withinMemory', () => {
 
   it('stops at more coefficients than fit, with an estimate of all of them', () => {
     // 10^4 times 300 coefficients of 450 bytes each.
-    expect(() => taken(10_000, 298, 2)).toThrow(/about 10000 conditions on pairs of points, which take about 1.4 GB/);
+    expect(() => taken(10_000, 298, 2)).toThrow(/about 10000 interpolation conditions and needs about 1.4 GB/);
   });
 
   it('counts the Newton matrix of conditions that the solver starts with', () => {
     // 24 bytes times 10^8, and 10^4 times 10 coefficients of 450 bytes each.
-    expect(() => taken(10_000, 10, 0)).toThrow(/which take about 2.4 GB/);
+    expect(() => taken(10_000, 10, 0)).toThrow(/needs about 2.4 GB/);
     expect(taken(10_000, 8, 2)).toBe(10_000);
   });
 

@@ -35,7 +35,7 @@ describe('the worst function', () => {
   );
 
   it.each([
-    ['Lipschitz strongly monotone operator', /no explicit one/],
+    ['Lipschitz strongly monotone operator', /no interpolating operator/],
     ['strongly monotone A and a cocoercive B', /two operators/],
   ])('says why there is none: %s', (name, why) => {
     const { about, symbols } = OPERATOR_CASES.find((given) => given.name.includes(name))!;
