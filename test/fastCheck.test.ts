@@ -39,9 +39,7 @@ describe('problems for fast-check', () => {
   });
 
   it('are functions: others are refused', () => {
-    expect(() => arbitrary('noise/gaussian')).toThrow(
-      'arbitrary: expected a scenario whose problems are functions, got noise',
-    );
+    expect(() => arbitrary('noise/gaussian')).toThrow('generates the noise, not the objective');
     expect(() => arbitrary('convex/hubber')).toThrow(/convex\/huber/);
   });
 });

@@ -58,6 +58,6 @@ describe('the matchers', () => {
   });
 
   it('name an id that the handbook does not have', async () => {
-    await expect(expect('gd/convex').toHold()).rejects.toThrow(/the id of one in the handbook, got "gd\/convex"/);
+    await expect(expect('gd/convex').toHold()).rejects.toThrow(/has no theorem with the id "gd\/convex"/);
   });
 });

@@ -58,8 +58,8 @@ export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: C
   if (steps !== undefined && !hasChoice(query))
     throw new InstanceError({
       where: '--steps',
-      expected: 'a query for a schedule (?_k) or for several parameters',
-      received: `"${about.id}"`,
+      problem: `this flag applies only to a query for a schedule (?_k) or for several parameters, and ${about.id} is neither`,
+      advice: 'Remove the flag, or write ?_k for the step size.',
     });
   const answered = answerQuestions(subject(about.id, query, about.library), {
     claim: claimIndex,
@@ -102,9 +102,8 @@ function withUnknownParameters(theorem: Theorem, id: string, set: NonNullable<As
   if (missing !== undefined)
     throw new InstanceError({
       where: `theorem ${id}`,
-      expected: `a parameter: ${names.join(', ') || 'it has none'}`,
-      received: `"${missing}"`,
-      advice: didYouMean(missing, names),
+      problem: `the theorem has no parameter "${missing}"`,
+      advice: didYouMean(missing, names).trim() || `Its parameters are: ${names.join(', ') || 'none'}.`,
     });
   const unknowns = Object.fromEntries(requested.map((name) => [name, { kind: 'formula', formula: '?' } as const]));
   return requested.length > 0 ? { ...theorem, parameters: { ...theorem.parameters, ...unknowns } } : theorem;

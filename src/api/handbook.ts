@@ -96,8 +96,7 @@ function fromHandbook(id: string, library: Library): LoadedTheorem {
   if (theorem) return { id, theorem, library, called: id, isUserTheorem: false };
   throw new DefinitionError({
     where: 'boundlab',
-    expected: 'a theorem, or the id of one in the handbook',
-    received: `"${id}"`,
+    problem: `the handbook has no theorem with the id "${id}"`,
     advice: didYouMean(id, Object.keys(theorems)),
   });
 }

@@ -81,7 +81,11 @@ const PROVENANCE =
  */
 export function listSurvey({ surveys, theorems }: HandbookIndex, name: string): SurveyOutline {
   if (!Object.hasOwn(surveys, name))
-    throw new InstanceError({ where: '--survey', expected: Object.keys(surveys).join(' or '), received: `"${name}"` });
+    throw new InstanceError({
+      where: '--survey',
+      problem: `unknown survey "${name}"`,
+      advice: `Choose ${Object.keys(surveys).join(' or ')}.`,
+    });
   const evidence = new Map(theorems.map((entry) => [entry.id, strongestEvidence(entry)]));
   const chapters = Object.entries(surveys[name].chapters).map(([title, results]) => ({
     title,

@@ -99,8 +99,7 @@ export function validateOptions(options: object, names: readonly string[]): void
   if (old !== undefined)
     throw new DefinitionError({
       where: 'options',
-      expected: `fields among ${names.join(', ')}`,
-      received: `"${old}"`,
+      problem: `unknown field "${old}"`,
       advice: `Did you mean "${RENAMED[old]}"?`,
     });
   const fields = Object.fromEntries(names.map((name) => [name, OPTION_FIELDS[name]]));

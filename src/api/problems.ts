@@ -38,8 +38,8 @@ export function arbitrary(scenario: string | Scenario): fc.Arbitrary<GeneratedPr
   if (found.axis !== 'objective')
     throw new DefinitionError({
       where: 'arbitrary',
-      expected: 'a scenario whose problems are functions',
-      received: `${name}, a ${found.axis}`,
+      problem: `the scenario ${name} generates the ${found.axis}, not the objective`,
+      advice: 'Choose a scenario that generates objective functions.',
     });
   return found.instance
     .draw({})

@@ -146,12 +146,13 @@ const AXIS_FIELDS: Readonly<Record<keyof ScanAxis, Check>> = {
 function lineOf(axis: ScanAxis): ScanLine {
   checkDefinition(axis, AXIS_FIELDS, ['symbol', 'from', 'to', 'points'], 'axis of a scan');
   const { symbol, from, to, points, scale = 'linear' } = axis;
-  const reject = (expected: string, received: unknown): never => {
-    throw new InstanceError({ where: `scan, ${symbol}`, expected, received: String(received) });
+  const reject = (problem: string): never => {
+    throw new InstanceError({ where: `scan, ${symbol}`, problem });
   };
-  if (!Number.isInteger(points) || points < 2 || points > MOST_POINTS) reject(`2 to ${MOST_POINTS} points`, points);
-  if (!(from < to)) reject('a range from a smaller value to a larger one', `${from} to ${to}`);
-  if (scale === 'log' && !(from > 0)) reject('positive values on a log scale', from);
+  if (!Number.isInteger(points) || points < 2 || points > MOST_POINTS)
+    reject(`the number of points must be an integer from 2 to ${MOST_POINTS}, not ${points}`);
+  if (!(from < to)) reject(`the range from ${from} to ${to} is empty`);
+  if (scale === 'log' && !(from > 0)) reject(`a log scale requires positive values, but the range starts at ${from}`);
   const values = Array.from({ length: points }, (_, i) => {
     const share = i / (points - 1);
     return scale === 'log' ? from * (to / from) ** share : from + (to - from) * share;

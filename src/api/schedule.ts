@@ -105,9 +105,8 @@ function builtinRates(name: string, options: ScheduleOptions): Float64Array {
   if (!SCHEDULE_NAMES.includes(name))
     throw new InstanceError({
       where,
-      expected: `one of ${SCHEDULE_NAMES.join(', ')}`,
-      received: `"${name}"`,
-      advice: didYouMean(name, SCHEDULE_NAMES).trim(),
+      problem: `unknown schedule "${name}"`,
+      advice: didYouMean(name, SCHEDULE_NAMES).trim() || `The schedules are ${SCHEDULE_NAMES.join(', ')}.`,
     });
   const accepted = SHAPES[name].takes.map((option) => (option === 'floor' ? 'finalLrFraction' : option));
   expectOnly(options, accepted, where, 'with this schedule');
@@ -115,8 +114,8 @@ function builtinRates(name: string, options: ScheduleOptions): Float64Array {
   if (name === 'wsd' && (warmup ?? 0) + (cooldown ?? 0.2) > 1)
     throw new InstanceError({
       where,
-      expected: 'warmup + cooldown <= 1',
-      received: `${warmup ?? 0} + ${cooldown ?? 0.2}`,
+      problem: `warmup (${warmup ?? 0}) and cooldown (${cooldown ?? 0.2}) add up to more than 1`,
+      advice: 'Both are fractions of the run. Reduce one of them.',
     });
   return learningRates(name, steps, { warmup, cooldown, floor, power });
 }
@@ -140,5 +139,9 @@ function expectOnly(
   const other = names.find((name) => options[name] !== undefined && !accepted.includes(name));
   if (other === undefined) return;
   const flags = ['--steps', ...accepted.map((name) => FLAGS[name])];
-  throw new InstanceError({ where, expected: `only ${flags.join(', ')} ${context}`, received: FLAGS[other] });
+  throw new InstanceError({
+    where,
+    problem: `${FLAGS[other]} cannot be used ${context}`,
+    advice: flags.length > 0 ? `The flags that apply are ${flags.join(', ')}.` : '',
+  });
 }

@@ -21,18 +21,18 @@ import { claimNumber, completedTrial, type UserPoint } from '../simulation/userT
 import { hallLower, hallUpper } from '../testing/statistics/limits.js';
 
 interface SeriesQuery extends UserPoint, SimulationOptions {
-  /** Index of the claim; 0 where missing. */
+  /** Index of the claim; defaults to 0. */
   readonly claim?: number;
-  /** Index of a counterexample: its change of the theorem, on its own case, instead of the theorem. */
+  /** Index of an ablation, to plot the changed theorem on its counterexample instead. */
   readonly counterexample?: number;
-  /** Most single runs that are kept beside the mean or the worst; 12 where missing. */
+  /** The largest number of individual runs to return besides the mean or the worst run; defaults to 12. */
   readonly faint?: number;
 }
 
 /**
- * Both sides of a claim along a run, as a plot wants them: plain data, one entry for each row the claim speaks of, ordered
- * by the index. Of several rows with one index the worst is taken. Values that are no positive number are kept as they
- * are; a log axis leaves them out.
+ * Both sides of a claim along a run, as plain data for a plot. There is one entry for each row to which the claim applies,
+ * ordered by the index. If several rows have the same index, the worst is used. Nonpositive and non-finite values are
+ * included; a log axis omits them.
  */
 export interface Series {
   readonly schema: 'boundlab/series@1';
@@ -49,35 +49,35 @@ export interface Series {
   readonly instance: unknown;
   readonly params: Readonly<Record<string, number>>;
   readonly constants: Readonly<Record<string, number>>;
-  /** Why nothing is claimed here, if nothing is. */
+  /** The reason why the claim does not apply to this run, if it does not. */
   readonly outside?: string;
   readonly seed: number;
-  /** The index that the rows run over: 'k' as a rule, 'row' where they have none. */
+  /** The name of the row index: usually 'k', or 'row' if the rows have no index. */
   readonly index: string;
   readonly at: readonly number[];
-  /** The right side; of a rate, the claimed power law through the first row. */
+  /** The right side. For a rate, the claimed power law through the first row. */
   readonly bound: readonly number[];
   /**
-   * The mean, the exact expectation, the worst run or the only one: `how` says which. Of a claim that may fail with
-   * probability delta, the run that only the share delta of all runs exceeds: the claim says that it is within the bound.
+   * The mean, the exact expectation, the worst run or the only run, as stated in `how`. For a claim that may fail with
+   * probability delta, the 1 - delta quantile of the runs.
    */
   readonly measured: {
     readonly how: string;
     readonly values: readonly number[];
-    /** A confidence band of a sampled mean, pointwise at level 0.95 (shown, never judged by). */
+    /** A confidence band of a sampled mean, pointwise at level 0.95 (for display only). */
     readonly lower?: readonly number[];
     readonly upper?: readonly number[];
   };
-  /** measured/bound where the claim says '<=', bound/measured where it says '>=', 1 plus the relative error of equalities. */
+  /** measured/bound for '<=', bound/measured for '>=', and 1 plus the relative error for an equality. */
   readonly ratio: readonly number[];
   /**
    * Rows in which the claim fails: as compared in float64, or with the band of a sampled mean beyond the bound. A rate that
    * fails does so in the last row.
    */
   readonly broken: readonly boolean[];
-  /** Of a claim that may fail: the share of runs beyond the bound in each row, and the share it allows. */
+  /** For a high-probability claim: the fraction of runs that violate the bound in each row, and the allowed fraction. */
   readonly failures?: { readonly share: readonly number[]; readonly allowed: readonly number[] };
-  /** Single runs, at most `faint` of them; none where there is only one. */
+  /** At most `faint` individual runs; empty if there is only one run. */
   readonly runs: readonly (readonly number[])[];
 }
 
@@ -92,7 +92,7 @@ export function seriesOf(id: string, theorem: Theorem, library: Library, options
   return { ...seriesFrom(seen, number, options.faint), claim: stated };
 }
 
-/** A claim along a run that is simulated already, with at most so many single runs. */
+/** Computes the plot data of a claim from a finished simulation. */
 export function seriesIn(simulation: Simulation, number: number, most?: number): Series {
   return seriesFrom({ simulation, ...shownRows(simulation, claimNumber(simulation.about, number)) }, number, most);
 }
@@ -148,7 +148,7 @@ interface Asked {
   readonly number: number;
   /** Index of the claim in the theorem as stated, before a counterexample changes it. */
   readonly stated: number;
-  /** Where to look, in this order, until the claim speaks of some row. */
+  /** The test cases to try, in order, until the claim applies to some row. */
   readonly trials: Iterable<Trial>;
 }
 
@@ -161,8 +161,8 @@ function asked(about: Subject, options: SeriesQuery): Asked {
   if (!example)
     throw new InstanceError({
       where: 'ablation',
-      expected: `an index below ${theorem.ablations.length}, the ablations of ${id}`,
-      received: String(counterexample),
+      problem: `${id} has no ablation with index ${counterexample}`,
+      advice: `Indices start at 0, and the number of ablations is ${theorem.ablations.length}.`,
     });
   const places: readonly TestCase[] = [example.on].flat();
   const trials = places.map((place) => trialOf(library, place));
@@ -173,10 +173,10 @@ function asked(about: Subject, options: SeriesQuery): Asked {
   return { ...first, number: 0, trials };
 }
 
-/** Draws tried for a claim that is silent where the theorem is attained. */
+/** The number of test cases to sample if the claim does not apply on those that attain the bound. */
 const DRAWS = 20;
 
-/** The point a person gives; with none given the tight cases, and draws of the longest horizon that fit the claim. */
+/** Uses the given test case, or else the tight cases, followed by sampled cases with the longest horizon. */
 function* trialsFor(about: Subject, number: number, options: SeriesQuery): Generator<Trial> {
   const { id, theorem, library } = about;
   const { seed = 1, instance, scenario, params, horizon } = options;
@@ -192,7 +192,7 @@ function* trialsFor(about: Subject, number: number, options: SeriesQuery): Gener
     yield drawTrial(narrower, places[draw % places.length], seed, draw, [longest, longest]);
 }
 
-/** The first trial in which the claim speaks of a row; the first of all where it never does. */
+/** Finds the first test case in which the claim applies to some row, and falls back to the first test case. */
 function firstToSpeak(about: Subject, claim: Claim, trials: Iterable<Trial>, options: SeriesQuery): Simulated {
   let silent: Simulated | undefined;
   for (const trial of trials) {
@@ -234,7 +234,7 @@ function shownRows(simulation: Simulation, claim: Claim): { how: string; rows: B
   }
   const { how, rows } = simulation.worst(claim);
   if (kind !== 'rate') return { how, rows: rows.map((seen) => seen && shownOf(seen)) };
-  // A row says nothing of a slope, which is fitted to all of them: it fails with the last.
+  // A rate is fitted to all rows, so a violation is reported in the last row.
   const fails = simulation.slope(claim).some((fitted) => fitted?.comparison.outcome === 'violated');
   const last = rows.findLastIndex((seen) => seen !== undefined);
   return { how, rows: rows.map((seen, index) => seen && { ...shownOf(seen), broken: fails && index === last }) };
@@ -253,7 +253,7 @@ function meanOf(claim: Claim, seen: readonly ComparedRow[]): Shown {
   return { at: seen[0].at, ...sides, band, broken };
 }
 
-/** The run that at most the share `allowed` of all runs exceeds. */
+/** Returns the 1 - `allowed` quantile of the runs. */
 function quantileOf(seen: readonly ComparedRow[], allowed: number, runs: number): Shown {
   const excused = Math.min(seen.length - 1, Math.floor(allowed * runs));
   const beyond = seen.filter(({ comparison }) => comparison.outcome === 'violated').length;
@@ -266,7 +266,7 @@ function powerLaw(shown: readonly Shown[]): number[] {
   return shown.map(({ at, right }) => first.left * (at.k / first.at.k) ** right);
 }
 
-/** The index that tells most rows apart, and the positions of the rows in its order, one for each value of it. */
+/** Chooses the index that distinguishes the most rows, and returns one row position for each of its values, in order. */
 function ordered(rows: ByRow<Shown>): { index: string; positions: number[] } {
   const spoken = [...rows.keys()].filter((position) => rows[position] !== undefined);
   const valuesOf = (symbol: string): Set<number> => new Set(spoken.map((position) => rows[position]!.at[symbol]));

@@ -86,8 +86,8 @@ export function verify(file: string | Certificate, options: VerifyOptions = {}, 
     const proof = 'a proof from `boundlab prove --out`';
     throw new InstanceError({
       where: options.path ?? 'verify',
-      expected: isProof ? proof : `a certificate from \`boundlab worst-case --certify\` or ${proof}`,
-      received: `a malformed file: ${error.message}`,
+      problem: `the file is malformed: ${error.message}`,
+      advice: `Pass ${isProof ? proof : `a certificate from \`boundlab worst-case --certify\` or ${proof}`}.`,
     });
   }
 }

@@ -121,19 +121,19 @@ const ADVICE = '`boundlab check` saves NAME.counterexample.json when it finds a 
 
 /** @throws FileError if the file cannot be read or is not a saved counterexample */
 export function readCounterexample(path: string): CounterexampleFile {
-  const invalid = (expected: string, received: string): FileError =>
-    new FileError({ where: path, expected, received, advice: ADVICE });
+  const invalid = (problem: string): FileError => new FileError({ where: path, problem, advice: ADVICE });
   let content: Record<string, unknown>;
   try {
     content = JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    throw invalid('a saved counterexample', error instanceof SyntaxError ? 'invalid JSON' : systemReason(error));
+    throw invalid(
+      error instanceof SyntaxError ? 'the file is not valid JSON' : `cannot read the file: ${systemReason(error)}`,
+    );
   }
-  if (record(content)) throw invalid('a saved counterexample', 'JSON that is not an object');
+  if (record(content)) throw invalid('the file is not a saved counterexample');
   for (const [name, check] of Object.entries(FIELDS)) {
     const expected = check(content[name]);
-    if (expected)
-      throw invalid(`${expected} in the field "${name}"`, name in content ? 'another value' : 'no such field');
+    if (expected) throw invalid(`the field "${name}" ${name in content ? `must be ${expected}` : 'is missing'}`);
   }
   return content as unknown as CounterexampleFile;
 }

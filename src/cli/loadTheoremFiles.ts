@@ -142,7 +142,11 @@ function fromFile(
   const ids = opened.from.get(path) ?? [];
   if (one === undefined) return ids;
   if (ids.includes(one)) return [one];
-  throw new UsageError({ where: argument, expected: `one of ${ids.join(', ')}`, received: `"${one}"` });
+  throw new UsageError({
+    where: argument,
+    problem: `the file exports no theorem "${one}"`,
+    advice: `Its theorems are: ${ids.join(', ') || 'none'}.`,
+  });
 }
 
 /** The one theorem that an argument names, where every file beside it can be read. */
@@ -153,8 +157,7 @@ export function selectOne(opened: OpenedLibrary, argument: string): { id: string
   if (ids.length !== 1)
     throw new UsageError({
       where: argument,
-      expected: 'one theorem',
-      received: ids.length > 1 ? `${ids.length}, among them ${ids.slice(0, 3).join(', ')}` : 'none',
+      problem: `this command takes one theorem, but ${ids.length > 1 ? `${ids.length} match, including ${ids.slice(0, 3).join(', ')}` : 'the file exports none'}`,
       advice: ids.length > 1 && opened.from.has(argument) ? `Write ${opened.calls.get(id)} for one of them.` : '',
     });
   return { id, theorem: opened.library.theorems[id] };

@@ -23,7 +23,7 @@ function whole(flag: string, least: number, most = Number.MAX_SAFE_INTEGER): (te
     const value = Number(text);
     if (/^\d/.test(text) && Number.isInteger(value) && value >= least && value <= most) return value;
     const range = most < Number.MAX_SAFE_INTEGER ? `from ${least} to ${most}` : `>= ${least}`;
-    throw rejected(flag, `a whole number ${range}`, shown(text));
+    throw rejected(flag, `an integer ${range}`, shown(text));
   };
 }
 
@@ -45,7 +45,7 @@ function fraction(flag: string): (text: string) => number {
 
 function level(text: string): Level {
   if (isLevel(text)) return text;
-  throw rejected('--level', LEVEL_NAMES.join(', '), shown(text), renameHint(`--level ${text}`));
+  throw rejected('--level', `one of ${LEVEL_NAMES.join(', ')}`, shown(text), renameHint(`--level ${text}`));
 }
 
 function shard(text: string): Shard {
@@ -80,7 +80,8 @@ function assignments<T>(
     const [, name, written = ''] = /^(\p{L}[\p{L}\p{N}_]*)\s*=(.+)$/u.exec(text) ?? [];
     const value = written.trim() ? read(written.trim()) : undefined;
     if (value === undefined) throw rejected(flag, expected, shown(text));
-    if (Object.hasOwn(all, name)) throw rejected(flag, `one value of ${name}`, `${all[name]} and ${written}`);
+    if (Object.hasOwn(all, name))
+      throw new UsageError({ where: flag, problem: `${name} was given twice, as ${all[name]} and ${written}` });
     all[name] = value;
     return all;
   };

@@ -19,8 +19,8 @@ export function plotFormat(file: string): PlotFormat {
   if (!format)
     throw new UsageError({
       where: '--plot',
-      expected: `a file that ends in ${FORMATS.map((known) => `.${known}`).join(', ')}`,
-      received: `"${file}"`,
+      problem: `cannot tell the image format from the name "${file}"`,
+      advice: `Use one of the extensions ${FORMATS.map((known) => `.${known}`).join(', ')}.`,
     });
   expectWritable(file);
   return format;

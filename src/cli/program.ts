@@ -92,7 +92,11 @@ function refuseRepeated(command: Command): void {
     let first: string | undefined;
     command.on(`option:${option.name()}`, (value: string) => {
       if (first !== undefined)
-        throw new UsageError({ where: `${option.long}`, expected: 'one value', received: `${first} and ${value}` });
+        throw new UsageError({
+          where: `${option.long}`,
+          problem: `this flag was given twice, with ${first} and ${value}`,
+          advice: 'Give it once.',
+        });
       first = value;
     });
   }

@@ -54,7 +54,7 @@ export class Results<T extends KeptResult> {
     const record = join(folder, RECORD);
     const content = `${JSON.stringify({ schema: SCHEMA, ...conditions })}\n`;
     if (existsSync(folder) && !statSync(folder).isDirectory())
-      throw new UsageError({ where: `--out ${folder}`, expected: 'a folder', received: 'a file' });
+      throw new UsageError({ where: `--out ${folder}`, problem: 'this is a file, not a folder' });
     if (existsSync(record)) expectSame(folder, readConditions(folder), conditions);
     else if (existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.json')))
       throw new UsageError({
@@ -167,9 +167,8 @@ function expectSame(where: string, found: WorkPlan, wanted: WorkPlan): void {
     if (JSON.stringify(found[name]) !== JSON.stringify(wanted[name]))
       throw new UsageError({
         where,
-        expected: `results for ${said(name, wanted)}`,
-        received: `results for ${said(name, found)}`,
-        advice: 'Repeat the options it was made with, or choose another folder.',
+        problem: `the folder has results for ${said(name, found)}, not for ${said(name, wanted)}`,
+        advice: 'Repeat the original options, or choose another folder.',
       });
 }
 
@@ -177,12 +176,21 @@ function readConditions(folder: string): WorkPlan {
   if (!existsSync(join(folder, RECORD)))
     throw new FileError({
       where: folder,
-      expected: 'a folder that `boundlab check --out` wrote',
-      received: !existsSync(folder) ? 'no such folder' : statSync(folder).isDirectory() ? 'another folder' : 'a file',
+      problem: !existsSync(folder)
+        ? 'the folder does not exist'
+        : statSync(folder).isDirectory()
+          ? 'the folder has no results'
+          : 'this is a file, not a folder',
+      advice: 'Name a folder that `boundlab check --out` wrote.',
     });
   const where = join(folder, RECORD);
   const { schema, ...conditions } = readJson(where) as WorkPlan & { schema: string };
-  if (schema !== SCHEMA) throw new FileError({ where, expected: SCHEMA, received: shown(schema) });
+  if (schema !== SCHEMA)
+    throw new FileError({
+      where,
+      problem: `the results have the format ${shown(schema)}, but this version reads ${SCHEMA}`,
+      advice: 'Run the command again with another folder.',
+    });
   checkDefinition(conditions, CONDITIONS, ['seed', 'level', 'theorems'], where);
   return conditions;
 }
@@ -191,7 +199,11 @@ function readKept<T extends KeptResult>(path: string): T | undefined {
   if (!existsSync(path)) return undefined;
   const { sum, ...kept } = readJson(path) as T & { readonly sum?: string };
   if (!/^boundlab\/\w+@\d+$/.test(kept.schema))
-    throw new FileError({ where: path, expected: 'a result of boundlab', received: shown(kept.schema) });
+    throw new FileError({
+      where: path,
+      problem: `the file is not a boundlab result: its schema is ${shown(kept.schema)}`,
+      advice: 'Remove it from the folder.',
+    });
   if (sum === sumOf(kept)) return kept as unknown as T;
   throw new FileError({
     where: path,

@@ -13,13 +13,13 @@ export const EXIT = { asExpected: 0, wrong: 1, usage: 2, inconclusive: 3, SIGINT
 
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'no permission',
-  EEXIST: 'something that is there already',
-  EISDIR: 'a folder',
+  EEXIST: 'it already exists',
+  EISDIR: 'it is a folder',
   ENOENT: 'no such file or folder',
   ENOSPC: 'no space left on the disk',
-  ENOTDIR: 'a path that leads through a file',
+  ENOTDIR: 'a component of the path is not a folder',
   EPERM: 'no permission',
-  EROFS: 'a disk that can only be read',
+  EROFS: 'the file system is read-only',
 };
 
 /** Why a file operation failed, in words: 'no space left on the disk'. */

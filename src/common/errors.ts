@@ -107,7 +107,7 @@ function stringify(value: unknown): string {
     return JSON.stringify(value) ?? String(value);
   } catch {
     // BigInt values, cycles, and very deep nesting.
-    return typeof value === 'object' ? 'an object that can not be written down' : String(value);
+    return typeof value === 'object' ? 'an object that cannot be printed' : String(value);
   }
 }
 

@@ -10,15 +10,15 @@ export type Check = ((value: unknown) => string | undefined) & {
 const plain = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && Object.getPrototypeOf(value) !== null;
 
-export const text: Check = (value) => (typeof value === 'string' && value.trim() !== '' ? undefined : 'a text');
+export const text: Check = (value) => (typeof value === 'string' && value.trim() !== '' ? undefined : 'a string');
 export const number: Check = (value) =>
   typeof value === 'number' && Number.isFinite(value) ? undefined : 'a finite number';
 export const formula: Check = (value) => (text(value) && number(value) ? 'a formula' : undefined);
 export const code: Check = (value) =>
-  typeof value === 'function' || plain(value) ? undefined : 'one that boundlab exports, by its name without quotes';
+  typeof value === 'function' || plain(value) ? undefined : 'a value imported from boundlab, written without quotes';
 export const record: Check = (value) => (plain(value) ? undefined : 'an object with named entries');
 
-export const words: Check = (value) => (typeof value === 'string' ? undefined : 'words');
+export const words: Check = (value) => (typeof value === 'string' ? undefined : 'a string');
 export const flag: Check = (value) => (typeof value === 'boolean' ? undefined : 'true or false');
 export const calls: Check = (value) => (typeof value === 'function' ? undefined : 'a function');
 
@@ -94,9 +94,7 @@ export function checkFields(
       expected: entry.what,
       received: shown(item),
       advice:
-        Array.isArray(item) && item.every(Number.isFinite)
-          ? `In quotes it would be a text: '[${item.join(', ')}]'.`
-          : '',
+        Array.isArray(item) && item.every(Number.isFinite) ? `Write a range as a string: '[${item.join(', ')}]'.` : '',
     });
   }
 }

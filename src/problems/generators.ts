@@ -127,7 +127,7 @@ export function integer(min: number, max: number): InstanceGenerator<number> {
       fc.oneof({ weight: 3, arbitrary: fc.integer({ min, max }) }, { weight: 1, arbitrary: fc.constantFrom(min, max) }),
     check(value, path) {
       if (!Number.isInteger(value) || (value as number) < min || (value as number) > max)
-        misfit(path, `a whole number in [${min}, ${max}]`, shown(value));
+        misfit(path, `an integer in [${min}, ${max}]`, shown(value));
     },
     perturb: (x, stream, reach) =>
       clip(x + stream.sign() * Math.ceil(Math.abs(stream.normal()) * reach * (1 + max - min) * 0.5)),
@@ -307,7 +307,7 @@ export function drawnAs<T>(drawn: InstanceGenerator<T>, accepted: InstanceGenera
 export function sample<T>(shape: InstanceGenerator<T>, seed: number, sizes: Sizes = {}): T {
   const drawn: unknown = shape.draw(sizes);
   if (!(drawn instanceof fc.Arbitrary)) {
-    const expected = 'instances that are described by shapes such as record({ L: positive(0.1, 10) })';
+    const expected = 'an instance generator such as record({ L: positive(0.1, 10) })';
     throw new DefinitionError({ where: 'scenario, instance', expected, received: `a draw of ${shown(drawn)}` });
   }
   return fc.sample(drawn as fc.Arbitrary<T>, { seed, numRuns: 1 })[0]!;

@@ -39,7 +39,7 @@ for (const [name] of functions)
 const lacking: { readonly [I in keyof Interpretations]: (title: string) => string } = {
   coordinates: (title) => `the problem has no ${title}`,
   moments: (title) => `exact expectations have no ${title}`,
-  worstCase: (title) => `no class of functions says enough about what it asks for: ${title}`,
+  worstCase: (title) => `no function class models this oracle: ${title}`,
 };
 
 function refuse(as: keyof Interpretations, { title }: Ability): never {

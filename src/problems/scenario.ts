@@ -63,7 +63,7 @@ const isShape: Check = (value) =>
   typeof (value as InstanceGenerator<unknown> | null)?.check === 'function' &&
   typeof (value as InstanceGenerator<unknown>).draw === 'function'
     ? undefined
-    : 'a shape such as record({ L: positive(0.1, 10) })';
+    : 'an instance generator such as record({ L: positive(0.1, 10) })';
 
 const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
   title: text,

@@ -126,7 +126,11 @@ function compareMeans(
     const applies = test.applies(all);
     const onPath = (i: number): Record<string, Scalar> => scopes[i](paths[i].observed.rows[index]);
     if (claim.when && speaksOfRow(claim.when, row) && paths.some((_, i) => test.applies(onPath(i)) !== applies))
-      throw varying('a condition', claim.when, 'A mean is one over all runs: put the case into what is averaged.');
+      throw varying(
+        'a condition',
+        claim.when,
+        'An expectation is taken over all runs. Move the condition inside E[...].',
+      );
     if (!applies) return;
     let right = test.right(all);
     const rights = speaksOfRow(claim.right, row) ? paths.map((_, i) => test.right(onPath(i))) : [];

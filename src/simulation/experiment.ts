@@ -131,8 +131,7 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
     if (scenario.axis !== axis)
       throw new InstanceError({
         where: `theorem ${id}, ${axis}`,
-        expected: `a scenario of the ${axis} axis`,
-        received: `${located.scenario}, which is on the ${scenario.axis} axis`,
+        problem: `the scenario ${located.scenario} generates the ${scenario.axis}, not the ${axis}`,
       });
     if (axis === 'noise' && !problem)
       throw new InstanceError({
@@ -150,8 +149,7 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
   if (objective?.minimizer && objective.minimizer.length !== objective.start.length)
     throw new InstanceError({
       where: `theorem ${id}, objective`,
-      expected: `an initial point with ${objective.minimizer.length} coordinates`,
-      received: String(objective.start.length),
+      problem: `the initial point has ${objective.start.length} coordinates, but the minimizer has ${objective.minimizer.length}`,
     });
   if (located && objective) problems.set(located, { library, problem: objective });
   const network = part('network', objective) as Network | undefined;
@@ -161,8 +159,8 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
       () =>
         new Misfit({
           where: `theorem ${id}, network`,
-          expected: `one node for each of the ${workers} components`,
-          received: `${network.nodes} nodes`,
+          problem: `the network has ${network.nodes} nodes, but the objective has ${workers} components`,
+          advice: 'Use one node for each component.',
         }),
     );
   return {
@@ -383,9 +381,11 @@ function expectSteps({ theorem, id }: Subject, steps: number | undefined): void 
   if (!Number.isInteger(steps) || steps! < 0)
     throw new InstanceError({
       where,
-      expected: 'a horizon T >= 0 for each place',
-      received: steps === undefined ? 'none' : shown(steps),
-      advice: 'Name it after the instance: on(quadratic({ ... }), { T: 10 }).',
+      problem:
+        steps === undefined
+          ? 'the test case has no horizon T'
+          : `the horizon T must be a nonnegative integer, not ${shown(steps)}`,
+      advice: 'Give it after the instance: on(quadratic({ ... }), { T: 10 }).',
     });
   expectRoom(where, 1, steps!);
 }
@@ -413,7 +413,7 @@ function observeOwn(
   streams: Streams,
 ): Observed {
   if (mode.endsWith('moments'))
-    throw new UnsupportedError('the theorem brings its own experiment, which takes its own expectations');
+    throw new UnsupportedError('the theorem defines a custom experiment, which computes its own expectations');
   if (mode !== 'float64' && theorem.precision === 'float64')
     throw new UnsupportedError('the experiment computes in float64 only');
   const number = (symbol: string): number => {

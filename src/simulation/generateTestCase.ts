@@ -1,4 +1,4 @@
-import { DefinitionError, expectedly, InstanceError, shown } from '../common/errors.js';
+import { DefinitionError, expectedly, InstanceError } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
 import { compile, freeSymbols } from '../language/check/formula.js';
 import { endValue, isInfinite } from '../language/check/parameters.js';
@@ -266,7 +266,12 @@ function expectWithin(name: string, hypothesis: ParameterRule, scope: Record<str
   const value = (formula: string): number => compile(formula, floatField, where)(scope as never) as unknown as number;
   // A degenerate problem makes the ends undefined, and is rejected later.
   const broken = Number.isFinite(scope[name]) && brokenRule(name, hypothesis, scope[name], value);
-  if (broken) throw new DefinitionError({ where, expected: 'a range within the hypothesis', received: broken });
+  if (broken)
+    throw new DefinitionError({
+      where,
+      problem: `the test range is not contained in the hypothesis: ${broken}`,
+      advice: 'Narrow the range under `testRanges`.',
+    });
 }
 
 /** Whether a trial lies within the test ranges of the parameters and satisfies the `where` conditions. */
@@ -366,7 +371,11 @@ function drawOne(
   if (!(low <= high)) throw new OutsideRegion(`the range [${rule.low}, ${rule.high}] = [${low}, ${high}] is empty`);
   if (rule.whole) return drawWhole(Math.ceil(low), Math.floor(high), random);
   if (!Number.isFinite(low) || !Number.isFinite(high))
-    throw new DefinitionError({ where, expected: 'finite ends of a range', received: shown([low, high]) });
+    throw new DefinitionError({
+      where,
+      problem: `cannot sample from the unbounded range [${low}, ${high}]`,
+      advice: 'Give a bounded range under `testRanges`.',
+    });
   const inside = (u: number): number =>
     rule.scale === 'log' && low > 0 ? low * (high / low) ** u : low + u * (high - low);
   const edge = random.index(6);

@@ -151,8 +151,9 @@ export function expectParameters(
   const own = names.find((name) => parameters[name][1] === unknown);
   throw new DefinitionError({
     where: `method ${title}`,
-    expected: names.length > 0 ? `parameters among ${names.join(', ')}` : 'no parameters',
-    received: `"${unknown}"`,
-    advice: own ? `Did you mean "${own}"?` : didYouMean(unknown, names).trim(),
+    problem: `the method has no parameter "${unknown}"`,
+    advice: own
+      ? `Did you mean "${own}"?`
+      : didYouMean(unknown, names).trim() || `Its parameters are: ${names.join(', ') || 'none'}.`,
   });
 }

@@ -97,8 +97,8 @@ function lookedUp(library: Library, texts: readonly string[], where: string): re
     if (parsed.symbols.length > constants.length)
       throw new DefinitionError({
         where,
-        expected: `${parsed.property}(${constants.map((c) => c.symbol).join(', ')})`,
-        received: `"${text}"`,
+        problem: `"${text}" has too many constants`,
+        advice: `Write ${parsed.property}${constants.length > 0 ? `(${constants.map((c) => c.symbol).join(', ')})` : ''}.`,
       });
     return { requirement: parsed, assumption };
   });

@@ -103,7 +103,7 @@ export class TestRunner {
     return remember(this.exacts, this.nameOf(trial, precision, affine, at), () => {
       const moments = affine
         ? this.byMoments(trial, precision, at)
-        : new UnsupportedError('the claim is not affine in what is measured');
+        : new UnsupportedError('the claim is not affine in the measured quantities');
       return moments instanceof UnsupportedError ? this.byEnumeration(trial, precision, moments, at) : moments;
     });
   }

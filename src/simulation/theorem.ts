@@ -322,8 +322,8 @@ export function changed(theorem: Theorem, change: Change & { readonly on?: unkno
   if (!claim)
     throw new DefinitionError({
       where: `theorem "${theorem.title}"`,
-      expected: `a claim index below ${theorem.claims.length}`,
-      received: String(index),
+      problem: `there is no claim with index ${index}`,
+      advice: `The indices go from 0 to ${theorem.claims.length - 1}.`,
     });
   const { left, is, right, when, quantifier } = change;
   const less = claim.is === '>=' ? 1 / (change.factor ?? 1) : change.factor;

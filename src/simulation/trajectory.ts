@@ -99,8 +99,7 @@ export function trajectory(
   if (typeof step !== 'function')
     throw new DefinitionError({
       where: `method ${plan.method.title}`,
-      expected: 'init to return a step: a function of x and k',
-      received: shown(started),
+      problem: `init must return the step function (x, k) => ..., but it returned ${shown(started)}`,
     });
   const view: RunView = {
     space,
@@ -236,8 +235,7 @@ function observer(title: string, started: ReturnType<Measure['start']>): Observe
   if (typeof found?.read === 'function') return found;
   throw new DefinitionError({
     where: `measure "${title}"`,
-    expected: 'start to return a function',
-    received: shown(found),
+    problem: `start must return a function, but it returned ${shown(found)}`,
   });
 }
 

@@ -27,22 +27,19 @@ const numbers = recordOf(number, 'a number');
 /** The trial of a replay: nothing is drawn, so instance and parameters must be complete. */
 export function exactTrial(about: Subject, given: UserPoint): Trial {
   const instance = composedOf(about, given);
-  if (!instance)
-    throw new InstanceError({ where: 'instance', expected: 'an instance as JSON', received: 'none', advice: SEE });
+  if (!instance) throw new InstanceError({ where: 'instance', problem: 'no instance was given', advice: SEE });
   const missing = neededParts(about).find((part) => instance[part] === undefined);
   if (missing)
     throw new InstanceError({
       where: 'instance',
-      expected: `the part "${missing}", which ${about.id} needs`,
-      received: shown(instance),
+      problem: `the field "${missing}" is missing, and ${about.id} needs it`,
       advice: SEE,
     });
   const parameters = parametersOf(about, given);
   if (about.theorem.method && parameters.T === undefined)
     throw new InstanceError({
       where: 'params',
-      expected: 'a horizon T, the number of steps',
-      received: shown(parameters),
+      problem: 'the horizon T (the number of iterations) is missing',
       advice: 'Add T to the parameters.',
     });
   return inRegion(about, { instance, parameters }, given, ruledOut);
@@ -101,7 +98,7 @@ function longest(cases: readonly TestCase[]): TestCase | undefined {
   );
 }
 
-const SEE = 'Instances look like those of `boundlab show ID` and of a saved counterexample.';
+const SEE = '`boundlab show ID` and saved counterexamples have examples of instances.';
 
 function neededParts({ theorem, library, id }: Subject): (typeof PARTS)[number][] {
   const axes = candidates(library, theorem, `theorem ${id}`).map(({ axis }) => axis);
@@ -119,8 +116,7 @@ function composedOf(about: Subject, { instance, scenario }: UserPoint): Composed
   if (extra !== undefined)
     throw new InstanceError({
       where: 'instance',
-      expected: `the parts ${neededParts(about).join(', ')}`,
-      received: `"${extra}"`,
+      problem: `unknown field "${extra}"; the fields are ${neededParts(about).join(', ')}`,
       advice: SEE,
     });
   for (const name of ['slack', 'pretend'] as const) {
@@ -154,7 +150,11 @@ function admitted({ library }: Subject, axis: string, located: Located): Located
     throw new InstanceError({ where, expected: '{ "scenario": NAME, "instance": {...} }', received: shown(located) });
   const extra = Object.keys(located).find((key) => !['scenario', 'instance', 'beyond'].includes(key));
   if (extra !== undefined)
-    throw new InstanceError({ where, expected: 'the fields scenario and instance', received: `"${extra}"` });
+    throw new InstanceError({
+      where,
+      problem: `unknown field "${extra}"`,
+      advice: 'The fields are scenario and instance.',
+    });
   const { instance } = scenarioNamed(library, located.scenario, where);
   const check = (beyond: boolean): void =>
     instance.check(located.instance, `${where}, ${located.scenario}`, {}, beyond);
@@ -182,8 +182,8 @@ function parametersOf({ theorem, id }: Subject, { params, horizon }: UserPoint):
     if (!known.includes(name))
       throw new InstanceError({
         where,
-        expected: `parameters of ${id}: ${known.join(', ')}`,
-        received: `"${name}"`,
+        problem: `${id} has no parameter "${name}"`,
+        advice: `Its parameters are ${known.join(', ')}.`,
       });
     if (typeof value !== 'number')
       throw new InstanceError({ where, expected: `a number ${name}`, received: shown(value) });
@@ -202,9 +202,8 @@ function settingOf(about: Subject, { scenario, outside }: UserPoint, instance: C
   if (!outside && wanted.some((name) => !names.includes(name)))
     throw new InstanceError({
       where: 'scenario',
-      expected: `scenarios that satisfy what ${about.id} assumes: ${listed(names)}`,
-      received: wanted.join(' + '),
-      advice: 'Add --ignore-assumptions to run it where the theorem does not speak.',
+      problem: `${wanted.join(' + ')} does not satisfy the assumptions of ${about.id}`,
+      advice: `Use one of ${listed(names)}, or add --ignore-assumptions to run it anyway.`,
     });
   const replaced = wanted.map((name) => [name, scenarioNamed(about.library, name, 'scenario')] as const);
   const parts = all[0].parts.map(([axis, ...own]) => [
@@ -268,7 +267,7 @@ export function* everythingDropped(about: Subject, trial: Trial): Generator<stri
       if (told === undefined) continue;
       const is = assumption.constants?.[i]?.is;
       const wrong = is === 'upper' ? told < values[i] : is === 'lower' ? told > values[i] : told !== values[i];
-      if (wrong) yield `${textOf(requirement)}, with ${symbol} = ${told} told and ${values[i]} certified`;
+      if (wrong) yield `${textOf(requirement)}, with ${symbol} = ${told} given but ${values[i]} certified`;
     }
   }
   // Conditions speak of constants that nobody certified or told.
@@ -293,8 +292,8 @@ export function claimNumber({ theorem, id }: Subject, index: number): Claim {
   if (!claim)
     throw new InstanceError({
       where: 'claim',
-      expected: `0 to ${theorem.claims.length - 1}, the claims of ${id}`,
-      received: shown(index),
+      problem: `${id} has no claim with index ${shown(index)}`,
+      advice: `The indices go from 0 to ${theorem.claims.length - 1}.`,
     });
   return claim;
 }

@@ -150,13 +150,16 @@ export function refuted(
 function notANumber(problem: Problem | undefined): string | undefined {
   if (!problem) return undefined;
   const { dim, start, minimizer = [], minimum = 0, objective } = problem;
-  if ([...start, ...minimizer, minimum].some(Number.isNaN)) return 'a start, minimizer or minimum that is not a number';
+  if ([...start, ...minimizer, minimum].some(Number.isNaN))
+    return 'an initial point, minimizer or minimum that is not a number';
   if (!objective) return undefined;
   const { value, gradient } = objective.float64(plainKernels);
   const at = plainKernels.place(start);
   const g = new Float64Array(dim);
   gradient(at, g);
-  return [value(at), ...g].some(Number.isNaN) ? 'a value or gradient at the start that is not a number' : undefined;
+  return [value(at), ...g].some(Number.isNaN)
+    ? 'a value or gradient at the initial point that is not a number'
+    : undefined;
 }
 
 /** A problem for a noise, network or compressor to be built for: one that has what it needs. */

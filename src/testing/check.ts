@@ -285,7 +285,7 @@ function searchStage(
   const [why] = open.values();
   if (why !== undefined) return { outcome: 'inconclusive', why, ...found };
   if (effort.trials > 0) return { outcome: 'holds', ...found };
-  return { outcome: 'not-applicable', why: 'no trial could be evaluated without sampling', ...found };
+  return { outcome: 'not-applicable', why: 'no test case could be evaluated without sampling', ...found };
 }
 
 /** Of a violation that was met and the worst function: this one, where it shows after far fewer steps, or after as few and far more clearly. */

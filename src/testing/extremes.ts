@@ -39,9 +39,7 @@ export function judgeExtremes(
       expected: 'holds',
       flags: [],
     } as const;
-    const points = engine
-      ? refusable(() => engine(about, extreme, level))
-      : 'nothing that computes exact worst cases was given';
+    const points = engine ? refusable(() => engine(about, extreme, level)) : 'no PEP solver was provided';
     if (typeof points === 'string')
       return { ...header, verdict: 'inconclusive', tightness: null, testMethod: 'exact worst cases', reason: points };
     for (const [variant, why] of Object.entries(wrong)) {

@@ -81,7 +81,7 @@ function boundOf(about: Subject, claim: Claim, trial: Trial): ((k: number) => nu
     scopeOf(about, { ...trial, parameters: { ...trial.parameters, T } }, world, floatField);
   const fixed = scopeAt(trial.parameters.T);
   const unknown = freeSymbols(claim.right).find((symbol) => symbol !== 'k' && !(symbol in fixed));
-  if (unknown !== undefined) return `the bound speaks of ${unknown}, which is measured in each run`;
+  if (unknown !== undefined) return `the bound uses ${unknown}, which is measured in each run`;
   const horizon = speaksOfHorizon(about, claim);
   return (k) => floatField.toNumber(right({ ...(horizon ? scopeAt(k) : fixed), k: floatField.of(k) }));
 }

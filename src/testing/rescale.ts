@@ -23,10 +23,10 @@ const TWIN: Similarity = { value: 16, length: 4 };
  */
 export function checkRescaling(subject: Subject, trials: readonly Trial[]): string | undefined {
   const { theorem, id } = subject;
-  if (theorem.observe) return 'the rescaling twin needs an objective; the dimensions of the formulas were checked';
-  if (theorem.problem) return 'it is about one function, whose values and lengths are pure numbers';
+  if (theorem.observe) return 'the rescaling test needs an objective; the units of the formulas were checked';
+  if (theorem.problem) return 'the theorem is about one explicit function, which has no units';
   if (theorem.method?.outside)
-    return 'a program may have numbers of its own; the dimensions of the formulas were checked';
+    return 'an external program may have its own constants; the units of the formulas were checked';
   const symbols = symbolDimensions(subject);
   for (const trial of trials) {
     const { instance, parameters } = trial;

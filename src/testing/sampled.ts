@@ -144,7 +144,7 @@ function farthestOff(all: readonly (SampledMean | Tally)[]): string | undefined 
   if (!(errorsBeyond(farthest) > OFF)) return undefined;
   const { mean, runs } = farthest.assess(0);
   const percent = Number((100 * Math.abs(mean - 1)).toPrecision(2));
-  return `what was measured lies ${percent} % beyond the bound, in ${runs} runs: not enough to refute it beyond doubt`;
+  return `the estimate exceeds the bound by ${percent} % in ${runs} runs, which is not statistically significant`;
 }
 
 /** Means or frequencies beside their bounds in a few runs, each less one standard error, or several. */
@@ -176,11 +176,17 @@ function confirmViolation(
 ): Pick<Finding, 'verdict' | 'reason' | 'refuting'> {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated)
-    return { verdict: 'inconclusive', reason: 'fresh seeds do not confirm the violation: suspect the generator' };
+    return {
+      verdict: 'inconclusive',
+      reason: 'new seeds do not confirm the violation; check the random number generator',
+    };
   if (isNoise(runner, claim, cell)) return { verdict: 'holds' };
   // As in `reject`, float64 is enough for a claim that is expected to fail.
   if (claim.expected === 'holds' && !isConfirmedPrecisely(runner, claim, cell))
-    return { verdict: 'inconclusive', reason: 'the runs that exceed the bound in float64 do not with more digits' };
+    return {
+      verdict: 'inconclusive',
+      reason: 'the runs that exceed the bound in float64 satisfy it in higher precision',
+    };
   return { verdict: 'violated', refuting: refutingCell(repeated) };
 }
 
@@ -299,7 +305,11 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
   const faint = roundingOf(runner, entry.trial) * placeSize(runner.subject, claim, entry.trial);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
   if (claim.is === '<=>')
-    throw new DefinitionError({ where, expected: '<=, >= or = for an expectation', received: claim.is });
+    throw new DefinitionError({
+      where,
+      problem: `a claim about an expectation cannot use ${claim.is}`,
+      advice: 'Use <=, >= or =.',
+    });
   return ensemble.rows(0).flatMap((row, index) => {
     const all = rowScope(scope, row, A);
     if (!test.applies(all)) return [];
@@ -316,7 +326,11 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
       return runs.some((one) => !Object.is(of(one), of(all)));
     };
     if (claim.when && speaksOfRow(claim.when, row) && differs(test.applies))
-      throw varying('a condition', claim.when, 'A mean is one over all runs: put the case into what is averaged.');
+      throw varying(
+        'a condition',
+        claim.when,
+        'An expectation is taken over all runs. Move the condition inside E[...].',
+      );
     // Samples tell nothing of the difference of two means whose ranges nobody knows: noise may be too rare for the first runs to show it.
     if (averagedIn(claim).length > 1 && runner.isRandom(entry.trial)) return [];
     if (speaksOfRow(claim.right, row) && differs(test.right)) {

@@ -285,7 +285,9 @@ function isIdle({ subject: { library, id } }: TestRunner, { instance }: Trial): 
 
 /** Why a theorem has nothing to climb. */
 export function whyNoSearch({ claims }: Theorem): string {
-  if (claims.every(({ is }) => is === '=' || is === '<=>')) return 'equalities and equivalences have no ratio to climb';
-  if (claims.every(({ expected }) => expected === 'violated')) return 'an erratum is refuted by its instance';
-  return 'sampled means and probabilities are too noisy to climb; searched only where expectations are exact';
+  if (claims.every(({ is }) => is === '=' || is === '<=>'))
+    return 'equalities and equivalences have no ratio to maximize';
+  if (claims.every(({ expected }) => expected === 'violated'))
+    return 'a known false claim is refuted by its own counterexample';
+  return 'sampled expectations and probabilities are too noisy to maximize; the search needs exact expectations';
 }

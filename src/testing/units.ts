@@ -58,7 +58,7 @@ export function checkDimensions(subject: Subject): void {
       if (!(error instanceof FormulaError) || spoken.length === 0) throw error;
       throw new FormulaError({
         ...error,
-        advice: `${error.advice} ${spoken.join(', ')} ${spoken.length > 1 ? 'are' : 'is'} taken for a pure number; a unit stands in symbols: { ${spoken[0]}: 'words [X]' }.`,
+        advice: `${error.advice} ${spoken.join(', ')} ${spoken.length > 1 ? 'are' : 'is'} assumed to have no unit. Declare a unit with symbols: { ${spoken[0]}: 'description [X]' }.`,
       });
     }
 }
@@ -90,8 +90,7 @@ function expectDimension(formula: string, name: string, symbols: Record<string, 
   const unit = sameDimension(found, dimension('1')) ? '1' : showDimension(found);
   throw new FormulaError({
     where,
-    expected: `an end of dimension ${showDimension(wanted)}`,
-    received: `${showDimension(found)} for "${formula}"`,
-    advice: `Measure it in constants of the theorem, such as L or D, or give ${name} another unit: symbols: { ${name}: 'words [${unit}]' }.`,
+    problem: `the endpoint "${formula}" has the unit ${showDimension(found)}, but ${name} has the unit ${showDimension(wanted)}`,
+    advice: `Express it in constants of the theorem, such as L or D, or give ${name} another unit: symbols: { ${name}: 'description [${unit}]' }.`,
   });
 }

@@ -16,7 +16,7 @@ export function misnamed(about: Subject, example: Ablation): string | undefined 
     ...everythingDropped(own, trialOf(about.library, place)),
   ]);
   const changes = [method, formulas, observe, parameters, left, right, when].some((edit) => edit !== undefined);
-  if (dropped.length === 0 && !changes) return 'it drops nothing: the test case satisfies all assumptions';
+  if (dropped.length === 0 && !changes) return 'the ablation removes nothing: the test case satisfies all assumptions';
   // Another method may ask for noise where the theorem's own knows none.
   const known = method === undefined ? names : [...names, EXACT_GRADIENTS];
   const more = dropped.filter((one) => !known.some((name) => speaksOf(one, name)));

@@ -62,7 +62,7 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
     worst: [],
     certified: nothingCertified('no worst case was computed'),
   };
-  if (!engine) return { outcome: 'not-applicable', why: 'nothing that computes exact worst cases was given', ...none };
+  if (!engine) return { outcome: 'not-applicable', why: 'no PEP solver was provided', ...none };
   const { claims } = runner.subject.theorem;
   const answers = engine(runner.subject, level);
   const found = answers.flatMap((answer, claim) =>

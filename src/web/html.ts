@@ -57,7 +57,7 @@ const withoutScripts = (data: ReportData): string =>
   [
     '<noscript><main class="unscripted">',
     '<h1>Theorems of optimization, tested</h1>',
-    '<p>The figures of this page need its scripts, which it carries itself. Without them, this is what it knows:</p>',
+    '<p>The figures on this page need JavaScript. This is the text without them:</p>',
     plainList(data),
     '</main></noscript>',
   ].join('');

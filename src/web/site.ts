@@ -21,7 +21,11 @@ interface Site {
 
 /** The screens besides the theorems: file, title, and what they are for. */
 const SCREENS = [
-  ['ask', 'Ask', 'Write what you know of a method and ? where you don’t: a sharp bound, a theorem, or both.'],
+  [
+    'ask',
+    'Ask',
+    'State a method and its assumptions, and write ? for the bound: get a tight bound, a matching theorem, or both.',
+  ],
   ['known', 'What is known', 'The best known guarantee for each function class, from exact and from noisy gradients.'],
   [
     'schedules',
@@ -70,7 +74,7 @@ export function* siteFiles({
       body: `<h1>${title}</h1><p>${says}</p>${
         view === 'false'
           ? plainList(onlyRefuted(data), (id) => `theorem/${id}.html`)
-          : '<p>This page computes what it shows, and needs scripts for that.</p>'
+          : '<p>This page computes its results in the browser, and needs JavaScript.</p>'
       }`,
     })),
     ...stories.map(({ name, title, html }) => ({

@@ -39,11 +39,11 @@ describe('scan', () => {
   });
 
   it.each([
-    [{ from: 1, to: 1, points: 5 }, 'a range from a smaller value to a larger one'],
-    [{ from: 0, to: 1, points: 1 }, '2 to 1000 points'],
-    [{ from: 0, to: 1, points: 3, scale: 'log' as const }, 'positive values on a log scale'],
+    [{ from: 1, to: 1, points: 5 }, 'the range from 1 to 1 is empty'],
+    [{ from: 0, to: 1, points: 1 }, 'the number of points must be an integer from 2 to 1000'],
+    [{ from: 0, to: 1, points: 3, scale: 'log' as const }, 'a log scale requires positive values'],
   ])('refuses the axis %o', (range, expected) => {
     const y = { symbol: 'T', from: 1, to: 2, points: 2 };
-    expect(() => scan(GD, { x: { symbol: 'h', ...range }, y })).toThrow(`scan, h: expected ${expected}`);
+    expect(() => scan(GD, { x: { symbol: 'h', ...range }, y })).toThrow(`scan, h: ${expected}`);
   });
 });

@@ -86,6 +86,6 @@ describe('series', () => {
   });
 
   it('names the claims there are', () => {
-    expect(() => series(FIXED, { claimIndex: 7 })).toThrow(`expected 0 to 1, the claims of ${FIXED}, got 7`);
+    expect(() => series(FIXED, { claimIndex: 7 })).toThrow(`${FIXED} has no claim with index 7`);
   });
 });

@@ -34,7 +34,7 @@ describe('a theorem said on the command line', () => {
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],
     [
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
-      'the theorem has no PEP formulation: nothing bounds the worst case',
+      'the theorem has no PEP formulation: the worst case is unbounded',
     ],
     [['prove', STEP, '--claim', 'gap <= D', '--range', 'eta'], '--range: error: expected NAME=RANGE'],
   ])('%j is refused: %s', async (args, says) => {

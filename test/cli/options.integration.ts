@@ -8,11 +8,11 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ['show', "boundlab: error: missing required argument 'theorem'\n  hint: See boundlab --help."],
   ['check --shard 0/0', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "0/0"'],
   ['check --shard 3/2', '--shard: error: expected I/N with 1 <= I <= N, such as 1/4, got "3/2"'],
-  ['check --workers 0', '--workers: error: expected a whole number >= 1, got "0"'],
-  ['check --seed x', '--seed: error: expected a whole number >= 0, got "x"'],
-  ['check --runs 1.5', '--runs: error: expected a whole number >= 1, got "1.5"'],
-  ['schedule cosine --steps 1e12', '--steps: error: expected a whole number from 1 to 10000000, got "1e12"'],
-  ['check --level heavy', '--level: error: expected default, full, deep, got "heavy"'],
+  ['check --workers 0', '--workers: error: expected an integer >= 1, got "0"'],
+  ['check --seed x', '--seed: error: expected an integer >= 0, got "x"'],
+  ['check --runs 1.5', '--runs: error: expected an integer >= 1, got "1.5"'],
+  ['schedule cosine --steps 1e12', '--steps: error: expected an integer from 1 to 10000000, got "1e12"'],
+  ['check --level heavy', '--level: error: expected one of default, full, deep, got "heavy"'],
   ['check --alpha 2', '--alpha: error: expected a number between 0 and 1, got "2"'],
   [
     'check gd/convex-last-iterat',
@@ -26,17 +26,20 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ['list nothing/*', 'nothing/*: error: no theorem matches this pattern\n  hint: boundlab list shows all.'],
   [
     'worst-case gd/pl-linear --steps 0',
-    'worst case of gd/pl-linear: error: expected a whole number of steps, at least 1, got 0',
+    'worst case of gd/pl-linear: error: the number of steps must be a positive integer, not 0',
   ],
-  ['run gd/pl-linear --claim-index 9', 'claim: error: expected 0 to 1, the claims of gd/pl-linear, got 9'],
+  [
+    'run gd/pl-linear --claim-index 9',
+    'claim: error: gd/pl-linear has no claim with index 9\n  hint: The indices go from 0 to 1.',
+  ],
   [
     'check gd/pl-linear --evaluations 900 --shard 3/3',
-    '--shard: error: expected at most 2 parts, the rounds of 900 evaluations, got part 3 of 3\n  hint: Ask for more --evaluations, or a --budget.',
+    '--shard: error: 900 evaluations can be split into at most 2 shards, not 3\n  hint: Ask for more --evaluations, or a --budget.',
   ],
   ['worst-case gd/pl-linear --set L', '--set: error: expected NAME=VALUE with a number, such as eta=0.5, got "L"'],
   [
     'new theorem My_Bound',
-    'boundlab new theorem: error: expected a name in lower case such as my-bound or mine/my-bound, got "My_Bound"',
+    'boundlab new theorem: error: "My_Bound" is not a valid name\n  hint: Use a name in lower case, such as my-bound or mine/my-bound.',
   ],
 ];
 

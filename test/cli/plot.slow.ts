@@ -53,8 +53,14 @@ describe('boundlab run --plot', () => {
   });
 
   it.each([
-    ['plot.pdf', '--plot: error: expected a file that ends in .html, .png, .svg, got "plot.pdf"\n'],
-    ['plot', '--plot: error: expected a file that ends in .html, .png, .svg, got "plot"\n'],
+    [
+      'plot.pdf',
+      '--plot: error: cannot tell the image format from the name "plot.pdf"\n  hint: Use one of the extensions .html, .png, .svg.\n',
+    ],
+    [
+      'plot',
+      '--plot: error: cannot tell the image format from the name "plot"\n  hint: Use one of the extensions .html, .png, .svg.\n',
+    ],
   ])('refuses %s', async (file, said) => {
     const { status, stderr } = await boundlab(['run', GD, '--plot', file], emptyFolder());
     expect({ status, stderr }).toEqual({ status: 2, stderr: said });

@@ -34,12 +34,12 @@ describe('boundlab check --out', () => {
     const other = await boundlab(['check', IDS[2], '--out', 'results', '--seed', '2'], folder);
     expect(other.status).toBe(2);
     expect(other.stderr).toBe(
-      'results: error: expected results for seed 2, got results for seed 1\n  hint: Repeat the options it was made with, or choose another folder.\n',
+      'results: error: the folder has results for seed 1, not for seed 2\n  hint: Repeat the original options, or choose another folder.\n',
     );
     writeFileSync(join(folder, 'file'), '');
     expect(await boundlab(['check', IDS[2], '--out', 'file'], folder)).toMatchObject({
       status: 2,
-      stderr: '--out file: error: expected a folder, got a file\n',
+      stderr: '--out file: error: this is a file, not a folder\n',
     });
   });
 
@@ -60,7 +60,7 @@ describe('boundlab check --out', () => {
     const { status, stdout, stderr } = await boundlab(['check', IDS[2], '--out', out], folder);
     expect(status).toBe(2);
     expect(stdout).toContain('1 passed (seed 1, ');
-    expect(stderr).toContain('quantization--stochastic-rounding.json: error: cannot write the file: a folder');
+    expect(stderr).toContain('quantization--stochastic-rounding.json: error: cannot write the file: it is a folder');
     expect(readdirSync(out).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 
@@ -100,7 +100,7 @@ describe('boundlab check --shard and boundlab cluster merge', () => {
 
     const half = await boundlab(['cluster', 'merge', 's1'], folder);
     expect(half.status).toBe(2);
-    expect(half.stderr).toContain('expected 3 results, got 2. Missing: gd/convex-last-iterate-exact.');
+    expect(half.stderr).toContain('only 2 of 3 results are present. Missing: gd/convex-last-iterate-exact.');
   });
 
   it('does not join results of different options, or folders of something else', async () => {
@@ -108,9 +108,7 @@ describe('boundlab check --shard and boundlab cluster merge', () => {
     await Promise.all(
       ['1', '2'].map((seed) => boundlab(['check', IDS[2], '--seed', seed, '--out', `s${seed}`], folder)),
     );
-    expect((await boundlab(['cluster', 'merge', 's1', 's2'], folder)).stderr).toContain(
-      'expected results for seed 1, got',
-    );
+    expect((await boundlab(['cluster', 'merge', 's1', 's2'], folder)).stderr).toContain('not for seed 1');
     expect((await boundlab(['cluster', 'merge', '.'], folder)).stderr).toContain(
       'a folder that `boundlab check --out` wrote',
     );

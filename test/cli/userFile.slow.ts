@@ -228,7 +228,7 @@ describe('several theorems in a file', () => {
     expect(await boundlab(['show', path], folder)).toMatchObject({
       status: 2,
       stderr:
-        './two.ts: error: expected one theorem, got 2, among them claim-a, claim-b\n  hint: Write ./two.ts#claim-a for one of them.\n',
+        './two.ts: error: this command takes one theorem, but 2 match, including claim-a, claim-b\n  hint: Write ./two.ts#claim-a for one of them.\n',
     });
   });
 });

@@ -73,7 +73,7 @@ describe('record', () => {
     [{ ...good, spectrum: [1] }, 'spectrum', 'a list of length d = 2'],
     [{ ...good, rows: [[0, 0], [1]] }, 'rows[1]', 'a list of length d = 2'],
     [{ ...good, kind: 'c' }, 'kind', 'one of "a", "b"'],
-    [{ ...good, count: 1.5 }, 'count', 'a whole number'],
+    [{ ...good, count: 1.5 }, 'count', 'an integer'],
     [{ ...good, extra: 1 }, 'instance', 'the field "extra"'],
     [{ L: 1 }, 'instance', 'no field "start"'],
     [[1], 'instance', 'an object'],

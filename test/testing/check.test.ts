@@ -111,10 +111,7 @@ describe('check', () => {
     [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /the right side is (NaN|-?Infinity)/],
     [{ claim: 'gap <= -L*D^2' }, /is never negative/],
     [{ claim: 'gap <= L*D^2/(0*k)' }, /a non-zero divisor/],
-    [
-      { method: { method: gradientDescent, with: { etta: '100/L' } } },
-      /parameters among eta, got "etta". Did you mean "eta"/,
-    ],
+    [{ method: { method: gradientDescent, with: { etta: '100/L' } } }, /has no parameter "etta". Did you mean "eta"/],
     [{ assumes: ['convexx', 'smooth(L)', 'minimizer'] }, /unknown assumption/],
     [{ assumes: ['convex', 'smooth(L, M)', 'minimizer'] }, /smooth\(L\)/],
     [{ parameters: { gap: '[0, 1]', h: '[0.1, 1]', eta: 'h/L' } }, /"gap".*built-in|built in.*"gap"/],
@@ -178,7 +175,7 @@ describe('checkRescaling', () => {
 
   it('says which unit an end of a range has, and how to give the letter that unit', () => {
     const inLengths = { parameters: { eta: '[0.1*D, D]' }, claim: 'gap <= L*D^2' };
-    expect(() => judged(inLengths)).toThrow(/got X for "0.1\*D".* symbols: { eta: 'words \[X\]' }/);
+    expect(() => judged(inLengths)).toThrow(/"0.1\*D" has the unit X.* symbols: { eta: 'description \[X\]' }/);
   });
 
   it('finds a measure that is not what its dimension says', () => {

@@ -162,7 +162,7 @@ export function warnings(verdict: Verdict): string[] {
     ),
     ...verdict.mutants.flatMap(({ claim, killingTests }) =>
       killingTests
-        ? `only ${formatCount(killingTests)} of the random instances killed the mutant "${claim}", so it may survive with another seed; give it a test case with \`fails\``
+        ? `only ${formatCount(killingTests)} of the random instances killed the mutant "${claim}", so it may survive with another seed; give it a test case with \`counterexample\``
         : [],
     ),
   ];

@@ -69,7 +69,7 @@ const short = (x: number, digits = 4): string => String(Number(x.toPrecision(dig
 /** Formats two numbers with the fewest digits that distinguish them. */
 function distinguish(a?: number, b?: number): readonly [string, string] {
   if (a === undefined || b === undefined)
-    return [a, b].map((x) => (x === undefined ? 'no number' : short(x))) as [string, string];
+    return [a, b].map((x) => (x === undefined ? 'NaN' : short(x))) as [string, string];
   let digits = 3;
   while (digits < 17 && short(a, digits) === short(b, digits)) digits++;
   return [short(a, digits), short(b, digits)];
@@ -82,9 +82,9 @@ export function smallestText(
 ): string {
   const several = gradients.length > 1;
   const [own, its] = distinguish(actual, expected);
-  const step = several ? `step ${gradients.length}` : 'its step';
-  const longer = Math.abs(ratio - 1) > 0.01 ? `: ${step} is ${short(ratio, 3)} times as long` : '';
-  return `from x = ${start} with gradient${several ? 's' : ''} ${gradients.join(', ')} it comes to ${own}, ${should} to ${its}${longer}`;
+  const step = several ? `step ${gradients.length}` : 'the step';
+  const longer = Math.abs(ratio - 1) > 0.01 ? ` (${step} is ${short(ratio, 3)} times as long)` : '';
+  return `from x = ${start} with gradient${several ? 's' : ''} ${gradients.join(', ')}, it gives x = ${own}, but ${should} gives x = ${its}${longer}`;
 }
 
 function explanation({ changes, title }: OptimizerVerdict): string {

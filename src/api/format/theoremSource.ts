@@ -22,30 +22,31 @@ const ASKED = /\?(?:_k|_\{k\})?/;
 export function insertAnswer(path: string, text: string, answer: AskResult): string {
   const { result, formula, formulas = {}, bound, schedules, where, symbols = {} } = answer;
   const isBound = bound !== undefined;
-  const fail = (expected: string, received: string, advice = 'Edit the file by hand'): never => {
-    throw new InstanceError({ where: path, expected, received, advice: `${advice}: ${result}` });
+  const fail = (problem: string, advice = 'Edit the file by hand'): never => {
+    throw new InstanceError({ where: path, problem, advice: `${advice}: ${result}` });
   };
   if (where)
     fail(
-      'an answer for all parameter values of the theorem',
-      `one for some values of ${Object.keys(where).join(' and ')}`,
+      `the answer holds only for some values of ${Object.keys(where).join(' and ')}`,
       'Restrict the theorem to these values, or edit the file by hand',
     );
   if (isBound && Object.keys(symbols).length > 0)
     fail(
-      'a bound in the symbols of the theorem',
-      `one that uses ${Object.keys(symbols).join(' and ')}`,
+      `the bound uses ${Object.keys(symbols).join(' and ')}, which the theorem does not define`,
       'Define them under `where`, and edit the file by hand',
     );
-  if (Object.keys(formulas).length > 1) fail('one parameter with a ?', Object.keys(formulas).join(' and '));
+  if (Object.keys(formulas).length > 1)
+    fail(`only one parameter can be written, but the answer has ${Object.keys(formulas).join(' and ')}`);
   const matches = [...text.matchAll(OPEN)].filter(([, , inside]) => isClaim(inside) === isBound);
   if (matches.length !== 1)
-    fail(`exactly one ? in a ${isBound ? 'claim' : 'parameter or update rule'}`, String(matches.length));
+    fail(
+      `the file must have exactly one ? in a ${isBound ? 'claim' : 'parameter or update rule'}, but it has ${matches.length}`,
+    );
   const [match] = matches;
   const [literal, quote, inside] = match;
   const isParameter = inside.trim().replace(ASKED, '') === '';
   // A parameter cannot depend on k.
-  if (isParameter && schedules) fail('?_k in the update rule', 'a parameter');
+  if (isParameter && schedules) fail('a parameter cannot depend on k, so ?_k must be in the update rule');
   const when = / when .*$/.exec(inside)?.[0] ?? '';
   const filled = isBound ? `${result}${when}` : isParameter ? formula : inside.replace(ASKED, () => `(${formula})`);
   return `${text.slice(0, match.index)}${quote}${filled}${quote}${text.slice(match.index + literal.length)}`;
@@ -72,8 +73,7 @@ export function insertProof(
   if (matches.length !== 1)
     throw new InstanceError({
       where: path,
-      expected: 'the text of the claim once',
-      received: `${matches.length} times`,
+      problem: `cannot insert the proof, because the text of the claim occurs ${matches.length} times in the file`,
       advice: `Add the proof by hand: proof: ${field}`,
     });
   const [match] = matches;

@@ -46,11 +46,10 @@ export function askedText(text: string): AskedText {
       : [];
   });
   const method = set.filter((line) => !values.some((one) => one.line === line));
-  if (method.length === 0) refuse('a line for the method', 'none', 'Write one, such as x+ = x - 1/L*∇f(x).');
+  if (method.length === 0) refuse('the query has no update rule', 'Write one, such as x+ = x - 1/L*∇f(x).');
   if (claims.length !== 1)
     refuse(
-      'one line that says what is at most what',
-      claims.length === 0 ? 'none' : `${claims.length}`,
+      claims.length === 0 ? 'the query has no claim' : `the query has ${claims.length} claims, but only one is allowed`,
       'Write f(x) - f* <= ?.',
     );
   return {
@@ -63,8 +62,8 @@ export function askedText(text: string): AskedText {
 
 const GREEK: Readonly<Record<string, string>> = { η: 'eta', β: 'beta' };
 
-const refuse = (expected: string, received: string, advice: string): never => {
-  throw new BoundlabError({ where: 'question', expected, received, advice });
+const refuse = (problem: string, advice: string): never => {
+  throw new BoundlabError({ where: 'question', problem, advice });
 };
 
 /** Of LaTeX the formulas, and all words around them as one more; else each line. */
@@ -89,6 +88,6 @@ function kindsIn(words: string): string[] {
     return [assumes];
   });
   const [strange] = left.replaceAll(SILENT, ' ').match(/[\p{L}-]{3,}/u) ?? [];
-  if (strange) refuse('a kind of function', `“${strange}”`, `“${strange}” is not known here. ${KNOWN}`);
+  if (strange) refuse(`unknown function class “${strange}”`, KNOWN);
   return found.length > 0 ? found : ['convex', 'smooth(L)'];
 }

@@ -197,7 +197,7 @@ export class Session {
 
   private subjectOf(id: string): Subject {
     const theorem = this.library.theorems[id];
-    if (!theorem) throw new BoundlabError({ where: 'live page', expected: 'a theorem', received: `"${id}"` });
+    if (!theorem) throw new BoundlabError({ where: 'live page', problem: `unknown theorem "${id}"` });
     return subject(id, theorem, this.library);
   }
 }

@@ -18,7 +18,8 @@ const program = (): string => process.env.BOUNDLAB_LEAN || 'lean';
 export function whyNoLean(): string | undefined {
   const { stdout: about, error } = spawnSync(program(), ['--version'], { encoding: 'utf8' });
   const [, version] = /version (\d+\.\d+)/.exec(about ?? '') ?? [];
-  if (error || !version) return program() === 'lean' ? 'no lean on the PATH' : `${program()} is no lean that answers`;
+  if (error || !version)
+    return program() === 'lean' ? 'no lean on the PATH' : `${program()} does not respond like Lean`;
   return version === LEAN ? undefined : `needs Lean ${LEAN}, found ${version}`;
 }
 
@@ -30,7 +31,7 @@ interface LeanPrinted {
 
 function printedBy(args: readonly string[], options: { input?: string; env?: NodeJS.ProcessEnv } = {}): LeanPrinted {
   const { status, stdout } = spawnSync(program(), args, { ...options, encoding: 'utf8', maxBuffer: 2 ** 28 });
-  const why = status === 0 ? strangeAxioms(stdout) : (/: error.*/.exec(stdout)?.[0].slice(2) ?? 'it did not end');
+  const why = status === 0 ? strangeAxioms(stdout) : (/: error.*/.exec(stdout)?.[0].slice(2) ?? 'it did not finish');
   return { printed: stdout, why };
 }
 
@@ -74,7 +75,7 @@ function strangeAxioms(output: string): string | undefined {
   const axioms = named?.split(/,\s*/) ?? [];
   if (axioms.length === 0 && !output.includes('does not depend on any axioms')) return 'it names no axioms';
   const strange = axioms.filter((one) => !AXIOMS.includes(one));
-  return strange.length > 0 ? `it rests on ${strange.join(', ')}` : undefined;
+  return strange.length > 0 ? `it depends on ${strange.join(', ')}` : undefined;
 }
 
 /** 'checked by Lean 4.33 in 30 s' */

@@ -43,7 +43,10 @@ function frameOf(h: number, library: Library): Frame {
   const worst = seriesAt(EXACT, trial).bound;
   const picture = pictureOf(about, trial, 1, false);
   if (picture?.kind !== 'curve')
-    throw new DefinitionError({ where: THEOREM, expected: 'a function of one variable', received: `${picture?.kind}` });
+    throw new DefinitionError({
+      where: THEOREM,
+      problem: 'the figure on the front page requires a function of one variable',
+    });
   const survives = worst.every((value, k) => value <= bound[k] * (1 + 1e-9));
   return {
     h,

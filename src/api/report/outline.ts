@@ -52,8 +52,8 @@ const CALLED: Readonly<Record<string, string>> = {
   pl: 'the PL inequality',
   'quadratic-growth': 'quadratic growth',
   'quasar-convex': 'quasar convexity',
-  lipschitz: 'the bound on slopes',
-  'lipschitz-losses': 'the bound on slopes',
+  lipschitz: 'the bound on the gradients',
+  'lipschitz-losses': 'the bound on the gradients',
   'bounded-below': 'the lower bound on $f$',
   'bounded-set': 'the size of the set',
   composite: 'the proximal step',
@@ -63,13 +63,13 @@ const CALLED: Readonly<Record<string, string>> = {
   'bounded-variance': 'the bound on the variance',
   'additive-noise': 'the variance of the noise',
   'variance-at-minimizer': 'the variance at $x^\\star$',
-  'bounded-second-moment': 'the bound on the mean square',
+  'bounded-second-moment': 'the bound on the second moment',
   'strong-growth': 'strong growth',
   isotropic: 'the equal curvatures',
   falling: 'the curvature of the saddle',
-  'mean-squared-smooth': 'smoothness in the mean square',
+  'mean-squared-smooth': 'mean-square smoothness',
   'unbiased-compressor': 'the variance of the compressor',
-  contraction: 'what the compressor leaves',
+  contraction: 'the compression error',
   mixing: 'the rate of the network',
 };
 
@@ -147,7 +147,7 @@ export function outlineOf(theorem: Theorem, claim: Claim, proofs: readonly Proof
         one.name === 'start' ? 'how it begins' : difference.length > 1 ? 'what it bounds' : 'it is never negative',
         used,
       );
-    return line(latex, claim.quantifier.kind === 'in-expectation' ? 'one step in the mean' : 'one step', [
+    return line(latex, claim.quantifier.kind === 'in-expectation' ? 'one step in expectation' : 'one step', [
       ...used,
       ...OF_STEPS,
     ]);

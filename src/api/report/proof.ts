@@ -26,7 +26,7 @@ export function shownProof(...proved: Parameters<typeof proofLatex>): Omit<Proof
 
 /** The squares that are left fill pages: they stand in the LaTeX only. */
 const shortened = (line: string): string =>
-  line.startsWith('What is left is') ? 'What is left is minus a sum of squares, written out in the LaTeX.' : line;
+  line.startsWith('What is left is') ? 'The remainder is minus a sum of squares, written out in the LaTeX.' : line;
 
 /** HTML of a sentence of LaTeX, or of a formula that has a line of its own. */
 function typesetSentence(text: string): string {

@@ -12,7 +12,7 @@ export function kubectlCreate(jobs: Jobs): string {
   if (stderr?.includes('AlreadyExists'))
     return (
       `${kubectl(['get', 'jobs', ...names]).stdout}\n` +
-      `To submit what is missing, first run: kubectl delete job ${names.join(' ')}\nWhat has been judged is kept.\n`
+      `To submit the missing shards, first run: kubectl delete job ${names.join(' ')}\nFinished results are kept.\n`
     );
   throw new UsageError({
     where: '--kubernetes',

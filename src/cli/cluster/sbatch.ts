@@ -74,9 +74,9 @@ function refusal(said: string): UsageError {
     const names = [...new Set(known.filter(Boolean))];
     return new UsageError({
       where: '--partition',
-      expected: names.length > 0 ? `one of ${names.join(', ')}` : 'a partition of this cluster',
-      received: `"${partition}"`,
-      advice: didYouMean(partition, names).trim(),
+      problem: `the cluster has no partition "${partition}"`,
+      advice:
+        didYouMean(partition, names).trim() || (names.length > 0 ? `Its partitions are ${names.join(', ')}.` : ''),
     });
   }
   const full = /sleeping and retrying/.test(said);

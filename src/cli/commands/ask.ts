@@ -34,8 +34,8 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
   if (write && !(selected.path && hasUnknowns(selected.theorem, set)))
     throw new UsageError({
       where: '--write',
-      expected: 'the path of a theorem file that contains a ?',
-      received: `"${argument}"`,
+      problem: `"${argument}" is not a theorem file`,
+      advice: 'Pass the path of a theorem file that contains a ?, or remove --write.',
     });
   const cache = out === undefined ? undefined : new KeptFile(out, [sourceOf(opened.files), selected.id, set]);
   if (cache?.size && !quiet) stderr().write(`Resuming: ${cache.size} results are in ${out}.\n`);

@@ -32,8 +32,7 @@ export async function merge(args: string[], options: Options): Promise<number> {
   const some = missing.slice(0, 5).map(nameOf).join(', ');
   const { message } = new UsageError({
     where: 'boundlab cluster merge',
-    expected: `${count} results`,
-    received: `${count - missing.length}`,
+    problem: `only ${count - missing.length} of ${count} results are present`,
     advice: `Missing: ${some}${missing.length > 5 ? ', ...' : ''}. Finish their shards first.`,
   });
   stderr().write(`${message}\n`);

@@ -11,18 +11,18 @@ export async function create([kind, name, given]: string[]): Promise<number> {
   if (!KINDS.includes(kind))
     throw new UsageError({
       where: 'boundlab new',
-      expected: `new ${KINDS.join(' NAME, new ')} NAME`,
-      received: `"new ${kind}"`,
+      problem: `cannot create a "${kind}"`,
+      advice: `Write new ${KINDS.join(' NAME, new ')} NAME.`,
     });
   if (!/^[a-z][a-z0-9-]*(\/[a-z][a-z0-9-]*)*$/.test(name))
     throw new UsageError({
       where: `boundlab new ${kind}`,
-      expected: 'a name in lower case such as my-bound or mine/my-bound',
-      received: `"${name}"`,
+      problem: `"${name}" is not a valid name`,
+      advice: 'Use a name in lower case, such as my-bound or mine/my-bound.',
     });
   const path = given ?? placeOf(kind, name);
   if (!/\.[mc]?[jt]s$/.test(path))
-    throw new UsageError({ where: `boundlab new ${kind}`, expected: 'a path that ends in .ts', received: `"${path}"` });
+    throw new UsageError({ where: `boundlab new ${kind}`, problem: `the path "${path}" does not end in .ts` });
   const template = readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');
   const stem = basename(name);
   const camel = stem.replace(/-([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());

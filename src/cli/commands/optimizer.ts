@@ -39,9 +39,11 @@ export async function optimizer([expression]: string[], options: Options): Promi
   if (given.length !== 1)
     throw new UsageError({
       where: 'boundlab optimizer',
-      expected: 'an expression such as "torch.optim.Adam(params, lr=lr)", or --program or --from-recording',
-      received: given.join(' and ') || 'none of them',
-      advice: schedule === undefined ? '' : `To evaluate a scheduler alone, run: boundlab schedule "${schedule}"`,
+      problem: given.length > 0 ? `${given.join(' and ')} cannot be combined` : 'no optimizer was given',
+      advice:
+        schedule === undefined
+          ? 'Give one expression such as "torch.optim.Adam(params, lr=lr)", or --program, or --from-recording.'
+          : `To evaluate a scheduler alone, run: boundlab schedule "${schedule}"`,
     });
   const verdicts =
     recorded === undefined
@@ -86,7 +88,11 @@ function replayed(path: string): OptimizerVerdict[] {
   try {
     text = readFileSync(path, 'utf8');
   } catch (error) {
-    throw new FileError({ where: path, expected: 'a file that --record wrote', received: systemReason(error) });
+    throw new FileError({
+      where: path,
+      problem: `cannot read the recording: ${systemReason(error)}`,
+      advice: 'Create one with --record FILE.',
+    });
   }
   const lines = text.split('\n').filter(Boolean);
   return lines.map((line) => testRecording(recordingOf(line, path)));
@@ -99,7 +105,11 @@ function recordingOf(line: string, path: string): OptimizerRecording {
   } catch {
     // Invalid JSON gets the same error as any other wrong content.
   }
-  throw new FileError({ where: path, expected: 'lines that --record wrote', received: shown(line) });
+  throw new FileError({
+    where: path,
+    problem: `the line ${shown(line)} is not part of a recording`,
+    advice: 'Create a recording with --record FILE.',
+  });
 }
 
 function theoremsText({ theorems, weightsVariable }: OptimizerResult): string {

@@ -64,8 +64,8 @@ function proveOne(selected: SelectedTheorem, options: Options): number {
   if (write && !selected.path)
     throw new UsageError({
       where: '--write',
-      expected: 'the path of a theorem file',
-      received: `"${selected.style.name}"`,
+      problem: `"${selected.style.name}" is not a theorem file`,
+      advice: 'Pass the path of a theorem file, or save the proof with --out FILE.',
     });
   const request = { claimIndex, latex: latex && !json, lean: lean !== undefined, proofFile: out !== undefined };
   const { files = {}, ...result } = proveClaim(selected, request, progressLines(options));
@@ -101,8 +101,7 @@ function writeProof({ path, theorem }: SelectedTheorem, { claim, proof, boxes }:
   if (boxes)
     throw new UsageError({
       where: '--write',
-      expected: 'a proof with formulas as coefficients',
-      received: `one with numeric coefficients on ${boxes} boxes`,
+      problem: `the proof has numeric coefficients on ${boxes} boxes, so it cannot be written into the theorem file`,
       advice: 'Save it with --out FILE.',
     });
   writeWhole(path!, insertProof(path!, readFileSync(path!, 'utf8'), theorem.claims[claim], proof!));

@@ -62,7 +62,11 @@ export async function report(args: string[], options: Options): Promise<number> 
   const { out, site, quiet = false } = options;
   const url = options.url === undefined ? undefined : addressOfSite(options.url, site);
   if (site === undefined && isFolder(out))
-    throw new UsageError({ where: `--out ${out}`, expected: 'a file such as handbook.html', received: 'a folder' });
+    throw new UsageError({
+      where: `--out ${out}`,
+      problem: 'this is a folder, not a file',
+      advice: 'Name a file such as handbook.html.',
+    });
   expectWritable(site === undefined ? out : join(site, 'index.html'));
   const parts = pageParts();
   const opened = await open(args);
@@ -140,8 +144,8 @@ function addressOfSite(url: string, site: string | undefined): string {
   if (!isAddress || site === undefined)
     throw new UsageError({
       where: `--url ${url}`,
-      expected: isAddress ? '--site with it' : 'an address such as https://example.org/boundlab',
-      received: isAddress ? 'one file' : `"${url}"`,
+      problem: isAddress ? 'this flag requires --site' : `"${url}" is not a web address`,
+      advice: isAddress ? '' : 'Write an address such as https://example.org/boundlab.',
     });
   return url.replace(/\/*$/, '/');
 }
@@ -178,8 +182,11 @@ function judgedBefore(folder: string, { library }: OpenedLibrary, quiet: boolean
   if (work !== undefined || seeds !== undefined)
     throw new UsageError({
       where: folder,
-      expected: 'verdicts of one seed',
-      received: work === undefined ? `those of ${seeds} seeds` : `results of boundlab ${work}`,
+      problem:
+        work === undefined
+          ? `the folder has the verdicts of ${seeds} seeds, but a report uses one seed`
+          : `the folder has results of boundlab ${work}, not verdicts`,
+      advice: 'Use a folder from `boundlab check --out` with a single seed.',
     });
   const ids = theorems.filter((id) => library.theorems[id] !== undefined);
   const strange = theorems.filter((id) => !ids.includes(id));
@@ -200,8 +207,7 @@ function pageParts(): Parts {
     } catch (error) {
       throw new FileError({
         where: fileURLToPath(url),
-        expected: 'a part of the page that the build makes',
-        received: systemReason(error),
+        problem: `cannot read this file of the page: ${systemReason(error)}`,
         advice: 'Run `npm run build`.',
       });
     }

@@ -30,7 +30,11 @@ export async function schedule([argument]: string[], options: Options): Promise<
   const { plot, json } = options;
   if (argument === undefined) {
     if (plot !== undefined)
-      throw new UsageError({ where: '--plot', expected: 'the name of a schedule, or a file', received: 'none' });
+      throw new UsageError({
+        where: '--plot',
+        problem: 'there is no schedule to plot',
+        advice: 'Name a schedule, or a file with learning rates.',
+      });
     const results = compareSchedules(options);
     stdout().write(`${json ? results.map((result) => JSON.stringify(result)).join('\n') : comparison(results)}\n`);
     return 0;
@@ -57,9 +61,8 @@ async function readInput(name: string, options: Options): Promise<ScheduleInput>
   } catch (error) {
     throw new FileError({
       where: `boundlab schedule ${name}`,
-      expected: `one of ${SCHEDULE_NAMES.join(', ')}, or a file with learning rates`,
-      received: systemReason(error),
-      advice: didYouMean(name, SCHEDULE_NAMES).trim(),
+      problem: `"${name}" is neither a built-in schedule nor a readable file (${systemReason(error)})`,
+      advice: didYouMean(name, SCHEDULE_NAMES).trim() || `The schedules are ${SCHEDULE_NAMES.join(', ')}.`,
     });
   }
 }

@@ -43,8 +43,7 @@ export async function planSearch(
   if (argument === undefined || !files.every(isCodeFile))
     throw new UsageError({
       where: '--evaluations',
-      expected: 'exactly one theorem',
-      received: argument === undefined ? 'none' : 'several',
+      problem: `this flag requires exactly one theorem, but ${argument === undefined ? 'none was' : 'several were'} given`,
     });
   const opened = await open([argument, ...files], said);
   const { id } = selectOne(opened, argument);
@@ -62,8 +61,7 @@ export async function search(args: string[], options: Options): Promise<number> 
   if (own.length === 0)
     throw new UsageError({
       where: '--shard',
-      expected: `at most ${Math.ceil(runs / ROUND)} parts, the rounds of ${runs} evaluations`,
-      received: `part ${shard?.index} of ${shard?.count}`,
+      problem: `${runs} evaluations can be split into at most ${Math.ceil(runs / ROUND)} shards, not ${shard?.count}`,
       advice: 'Ask for more --evaluations, or a --budget.',
     });
   const results = out ? Results.open<Exploration>(out, conditions, sourceOf(opened.files)) : undefined;

@@ -69,7 +69,12 @@ function page(s: TheoremDescription, verbose = false): string {
     section('Examples that attain the bound', tightLines(s)),
     section(
       'Mutants (false variants that the tests must refute)',
-      s.mutants.map(({ claim, text, reason }) => `${many(s) ? `claim ${claim}: ` : ''}${text}  (${reason})`),
+      // Each test case that attains the bound contributes the same mutant.
+      [
+        ...new Set(
+          s.mutants.map(({ claim, text, reason }) => `${many(s) ? `claim ${claim}: ` : ''}${text}  (${reason})`),
+        ),
+      ],
     ),
     section(
       'Ablations (the claim fails without each of these)',

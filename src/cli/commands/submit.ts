@@ -66,9 +66,9 @@ export async function submit([name, ...args]: string[], options: Options): Promi
   if (!Object.hasOwn(WORK, name))
     throw new UsageError({
       where: 'boundlab cluster submit',
-      expected: Object.keys(WORK).join(', '),
-      received: `"${name}"`,
-      advice: name === 'search' ? 'Did you mean check --evaluations N?' : '',
+      problem: `cannot submit "${name}"`,
+      advice:
+        name === 'search' ? 'Did you mean check --evaluations N?' : `Choose one of ${Object.keys(WORK).join(', ')}.`,
     });
   const work = name === 'check' && options.evaluations !== undefined ? SEARCH : WORK[name];
   const command = [name, ...args, ...passedOn(name, work, options)];
@@ -104,8 +104,8 @@ function passedOn(name: string, { takes }: Work, options: Options): string[] {
   if (wrong)
     throw new UsageError({
       where: `boundlab cluster submit ${name}`,
-      expected: `only ${takes.map(flag).join(', ')}`,
-      received: flag(wrong),
+      problem: `${flag(wrong)} does not apply to this command`,
+      advice: `The flags that apply are ${takes.map(flag).join(', ')}.`,
     });
   return given.flatMap((option) => [flag(option), String(options[option])]);
 }
@@ -114,8 +114,9 @@ async function toKubernetes(job: ClusterJob, { image, volume, dryRun }: Options)
   if (image === undefined || volume === undefined)
     throw new UsageError({
       where: '--kubernetes',
-      expected: '--image, with boundlab in its path, and --volume, the claim that holds your files',
-      received: image === undefined ? 'no --image' : 'no --volume',
+      problem: `this flag requires ${image === undefined ? '--image' : '--volume'}`,
+      advice:
+        '--image names an image with boundlab on its PATH, and --volume the persistent volume claim with your files.',
     });
   const jobs = kubernetesJobs({ ...job, program: ['boundlab'], place: MOUNT, image, claim: volume });
   stdout().write(dryRun ? `${JSON.stringify(jobs, null, 2)}\n` : kubectlCreate(jobs));

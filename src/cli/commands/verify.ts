@@ -22,6 +22,10 @@ function readFile(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
-    throw new FileError({ where: path, expected: 'a certificate or a proof file', received: systemReason(error) });
+    throw new FileError({
+      where: path,
+      problem: `cannot read the file: ${systemReason(error)}`,
+      advice: 'Pass a certificate or a proof file.',
+    });
   }
 }

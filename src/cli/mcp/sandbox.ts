@@ -17,7 +17,8 @@ const LONGEST = 50_000;
 
 function say(line: ProcessLine): void {
   const text = JSON.stringify(line);
-  if (text.length > LONGEST) say({ error: `expected an answer of at most ${LONGEST} characters, got ${text.length}` });
+  if (text.length > LONGEST)
+    say({ error: `the answer has ${text.length} characters, more than the limit of ${LONGEST}` });
   else writeSync(STDOUT, `${text}\n`);
 }
 

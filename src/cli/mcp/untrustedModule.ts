@@ -45,9 +45,8 @@ function requireModule(specifier: string): object {
   if (!module)
     throw new DefinitionError({
       where: 'import',
-      expected: `one of the modules ${[...PURE_MODULES.keys()].join(', ')}`,
-      received: `"${specifier}"`,
-      advice: 'A theorem sent to the server cannot read files or load other code.',
+      problem: `cannot import "${specifier}"`,
+      advice: `A theorem sent to the server cannot read files or load other code. It can import ${[...PURE_MODULES.keys()].join(', ')}.`,
     });
   // As in an ES module, using a name that is not exported is an error rather than `undefined`.
   return new Proxy(

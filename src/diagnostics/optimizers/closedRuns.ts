@@ -91,8 +91,7 @@ export class ClosedRuns implements OutsideMethod {
     if (coarse)
       throw new OutsideError({
         where: this.name,
-        expected: 'weights of seven digits or more',
-        received: `fewer; ${coarse}`,
+        problem: `the weights need at least seven significant digits, but ${coarse}`,
       });
     if (one.join() === again.join()) return { ask, spacing: spacingOf(one.flat()) };
     throw new OutsideError({

@@ -23,16 +23,16 @@ const shortened = (g: string): string => `min(1, limit/(|${g}| + 0.000001))`;
 const SCALE = 2 ** 16;
 
 const TREATMENTS: readonly Treatment[] = [
-  treatment(`${SCALE}*g(x)`, 'the loss is scaled, and nobody unscales its gradients'),
-  treatment('batches*g(x)', 'gradients of several batches are added, and not divided', { batches: 4 }),
-  treatment('sum_{j<=k} g(x_j)', 'nobody sets gradients to 0'),
-  treatment(`g(x)*${shortened('g(x)')}`, 'gradients are clipped to a length', { limit: 1 }),
+  treatment(`${SCALE}*g(x)`, 'the loss is scaled, but the gradients are never unscaled'),
+  treatment('batches*g(x)', 'gradients of several batches are summed, not averaged', { batches: 4 }),
+  treatment('sum_{j<=k} g(x_j)', 'gradients are never reset to 0'),
+  treatment(`g(x)*${shortened('g(x)')}`, 'gradients are clipped by norm', { limit: 1 }),
   treatment('max(-limit, min(limit, g(x)))', 'each entry of a gradient is clipped', { limit: 1 }),
-  treatment('g(x) + penalty*x', 'weight decay is a part of the gradient', { penalty: 0.01 }),
+  treatment('g(x) + penalty*x', 'weight decay is added to the gradient', { penalty: 0.01 }),
   treatment(`g(x)*${shortened(`${SCALE}*g(x)`)}`, 'gradients are clipped before they are unscaled', { limit: 1 }),
   treatment(
     `batches*g(x)*${shortened('batches*g(x)')}`,
-    'gradients of several batches are added, not divided, and then clipped',
+    'gradients of several batches are summed, not averaged, and then clipped',
     {
       batches: 4,
       limit: 1,

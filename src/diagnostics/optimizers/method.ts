@@ -43,7 +43,9 @@ export function program(
   );
   const init: Method['init'] = (context, given) => {
     if (refusable(() => context.space.name) !== 'float64')
-      throw new UnsupportedError('a program can only be run; boundlab optimizer tells which method it is');
+      throw new UnsupportedError(
+        'an external program can only be simulated; `boundlab optimizer` identifies its update rule',
+      );
     return runs.alone(context, given);
   };
   const latex = `\\texttt{${code.replace(/[\\^~]/g, ' ').replace(/[_{}$%&#]/g, '\\$&')}}`;

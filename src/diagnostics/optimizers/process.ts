@@ -57,8 +57,10 @@ export class AnsweringProcess {
     child.stderr.setEncoding('utf8').on('data', (chunk: string) => this.prints(chunk));
     // What is written to a program that has ended is told by its end.
     child.stdin.on('error', () => {});
-    child.on('error', (error) => this.end(`one that can't be started: ${error.message}`));
-    child.on('close', (status, signal) => this.end(`an end with ${signal ?? `status ${status}`}`));
+    child.on('error', (error) => this.end(`the program cannot be started: ${error.message}`));
+    child.on('close', (status, signal) =>
+      this.end(`the program ended with ${signal ?? `status ${status}`} before it returned the weights`),
+    );
   }
 
   /**
@@ -71,7 +73,7 @@ export class AnsweringProcess {
     this.child.stdin.write(lines.map((line) => `${line}\n`).join(''));
     const { seconds } = this.options;
     const late = setTimeout(() => {
-      this.end(`none within ${seconds} s`);
+      this.end(`the program returned no weights within ${seconds} s`);
       this.close();
     }, 1000 * seconds);
     try {
@@ -87,12 +89,11 @@ export class AnsweringProcess {
     return this.answers.splice(0, lines.length);
   }
 
-  failure(received: string): OutsideError {
+  failure(problem: string): OutsideError {
     const printed = this.printed.trim();
     return new OutsideError({
       where: this.options.where,
-      expected: 'a line of weights for each line',
-      received,
+      problem,
       advice: printed && `It printed: ${printed.slice(-QUOTED)}`,
     });
   }

@@ -204,8 +204,7 @@ function weightsOf(answer: string, size: number, line: string, where: string): n
   if (weights.length === size) return weights;
   throw new OutsideError({
     where,
-    expected: `${size} weights in answer to ${shown(line)}`,
-    received: weights.join(' '),
+    problem: `the program must answer ${shown(line)} with ${size} weights, but it printed "${weights.join(' ').slice(0, 200)}"`,
   });
 }
 

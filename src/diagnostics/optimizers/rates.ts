@@ -74,6 +74,9 @@ export function changeOfRates(rates: readonly number[], should: readonly number[
   const factor = Math.max(...rates) / Math.max(...schedule.slice(0, rates.length));
   if (off((k) => k, factor) <= NEAR)
     return [{ paper, implementation: here(`${Number(factor.toPrecision(4))}*${called}`) }];
-  const cause = typeof should === 'number' ? 'its rate changes: --schedule says how it should' : 'its rates are others';
+  const cause =
+    typeof should === 'number'
+      ? 'its learning rate changes; give the intended schedule with --schedule'
+      : 'its learning rates differ from the schedule';
   return [{ paper, implementation: here('lr_k'), cause }];
 }

@@ -28,7 +28,7 @@ export function coarseness(weights: readonly number[]): string[] {
   return [
     format && format !== FORMATS.float32
       ? `its weights are kept in ${format.name}, where steps shorter than 1/${2 ** (format.bits + 2)} of a weight are lost: mixed precision keeps a copy of them in float32`
-      : `it answers with ${Math.round(1 - Math.log10(spacing))} digits: print all of them, as %.17g does`,
+      : `it prints only ${Math.round(1 - Math.log10(spacing))} digits: print all of them, as %.17g does`,
   ];
 }
 
@@ -38,7 +38,7 @@ export async function moods(program: OutsideProgram): Promise<string[]> {
   const [again] = await program.run([RUN]);
   if (one.flat().some(Number.isNaN))
     return ['weights become NaN after plain gradients: perhaps it keeps the gradient instead of a copy'];
-  if (apart(again, one) > 0) return ['the same run gives other weights the second time'];
+  if (apart(again, one) > 0) return ['repeating a run gives different weights'];
   if (!program.adapter) return [];
   const { ask, next } = program.adapter;
   const beside = RUN.gradients.map((g) => g.map((gi) => 5 - gi));
@@ -51,7 +51,7 @@ export async function moods(program: OutsideProgram): Promise<string[]> {
     ]),
   );
   const own = mixed.filter((_, i) => i % 2 === 0).flat();
-  return apart(own, one) > 0 ? ['two runs side by side disturb each other'] : [];
+  return apart(own, one) > 0 ? ['two simultaneous runs interfere with each other'] : [];
 }
 
 /** What holds for any optimizer, and doesn't for this one: each a sentence. */
@@ -71,20 +71,21 @@ export async function misbehaviour(program: OutsideProgram, text: OptimizerText)
   };
   const run = async (more: Partial<AdapterRequest>): Promise<RunWeights> =>
     (await adapter.ask([{ run: adapter.next(), ...RUN, ...more }]))[0];
-  await trial('saved, loaded and continued, it goes another way', () => isLost(adapter, whole));
-  if (hearsRates(text)) await trial('it does not hear a changed rate', () => isDeaf(adapter, text.settings.lr));
+  await trial('resuming from a saved state gives different weights', () => isLost(adapter, whole));
+  if (hearsRates(text))
+    await trial('it ignores a change of the learning rate', () => isDeaf(adapter, text.settings.lr));
   // A length is that of each tensor.
   if (!text.lines.some(({ value }) => parts(value).some(({ is }) => is === 'length')))
     await trial(
-      'weights in two tensors go another way than in one',
+      'splitting the weights into two tensors changes the result',
       async () => apart(await run({ shapes: [[1], [1]] }), whole) > 1e-12,
     );
   await trial(
-    'weights in a matrix go another way than in a vector',
+    'storing the weights as a matrix instead of a vector changes the result',
     async () => apart(await run({ shapes: [[1, 2]] }), whole) > 1e-12,
   );
   await trial(
-    'in single precision it goes another way',
+    'single precision changes the result',
     async () => !(apart(await run({ precision: 'float32' }), whole, 1e-6) < 1e-3),
   );
   const extremes = [
@@ -93,7 +94,7 @@ export async function misbehaviour(program: OutsideProgram, text: OptimizerText)
     [1e30, 1],
     [0, 0],
   ];
-  await trial('gradients of 1e-30, 0 and 1e30 give weights that are no numbers', async () =>
+  await trial('gradients of 1e-30, 0 and 1e30 give non-finite weights', async () =>
     (await run({ gradients: extremes })).flat().some((xi) => !Number.isFinite(xi)),
   );
   return found;

@@ -28,6 +28,6 @@ async function answerTo(pieces: readonly RunPiece[]): Promise<ThreadAnswer> {
     return { weights: await program.follow(pieces) };
   } catch (error) {
     if (error instanceof BoundlabError) return { failure: { ...error } };
-    return { failure: { where: nameOf(source), expected: 'weights', received: String(error) } };
+    return { failure: { where: nameOf(source), problem: `the optimizer failed: ${String(error)}` } };
   }
 }

@@ -69,18 +69,18 @@ export function mistuningCost(by: number): number {
 }
 
 function checked(rates: ArrayLike<number>): number {
-  const refuse = (expected: string, received: string): never => {
-    throw new InstanceError({ where: 'schedule', expected, received });
+  const refuse = (problem: string): never => {
+    throw new InstanceError({ where: 'schedule', problem });
   };
-  if (rates.length === 0) refuse('at least one learning rate', 'none');
+  if (rates.length === 0) refuse('the schedule has no learning rates');
   let peak = 0;
   for (let k = 0; k < rates.length; k++) {
     const rate = rates[k];
     if (!(rate >= 0 && rate < Number.POSITIVE_INFINITY))
-      refuse('learning rates that are finite and at least 0', `${rate} at step ${k}`);
+      refuse(`learning rates must be finite and nonnegative, but step ${k} has ${rate}`);
     peak = Math.max(peak, rate);
   }
-  if (peak === 0) refuse('a learning rate above 0', `${rates.length} zeros`);
+  if (peak === 0) refuse(`all ${rates.length} learning rates are 0`);
   return peak;
 }
 

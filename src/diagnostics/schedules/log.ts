@@ -51,9 +51,8 @@ export function parseScheduleLog(
   if (text.includes('\0'))
     throw new InstanceError({
       where,
-      expected: 'text',
-      received: 'a binary file',
-      advice: 'TensorBoard and Weights & Biases write curves as CSV, too.',
+      problem: 'this is a binary file, not a text log',
+      advice: 'Export the learning rate as CSV from TensorBoard or Weights & Biases.',
     });
   const column = columnOf(text.replace(/^\uFEFF/, ''), where, wanted);
   const count = countOf(column);
@@ -62,8 +61,7 @@ export function parseScheduleLog(
   if (points.length < 2)
     throw new InstanceError({
       where,
-      expected: 'learning rates at two steps or more',
-      received: `${points.length === 0 ? 'none' : 'one'}, which is no schedule`,
+      problem: `a schedule needs learning rates for at least two steps, but the log has ${points.length === 0 ? 'none' : 'only one'}`,
     });
   if (points.every(({ rate }) => rate === 0))
     throw new InstanceError({ where, problem: 'no learning rate is above 0' });
@@ -77,9 +75,8 @@ export function parseScheduleLog(
   if (run.steps > MOST)
     throw new InstanceError({
       where,
-      expected: `at most ${MOST} steps`,
-      received: String(run.steps),
-      advice: 'If it counts something else, --steps says how many steps the run had.',
+      problem: `the run has ${run.steps} steps, more than the limit of ${MOST}`,
+      advice: 'If the log counts something other than steps, give the number of steps with --steps.',
     });
   return {
     rates: alongSteps(
@@ -92,7 +89,7 @@ export function parseScheduleLog(
     notes: [
       `${points.length} rates called ${shown(column.name)}, ${count.name ? `placed by ${shown(count.name)}` : 'evenly spaced'}.`,
       ...(column.others.length > 0
-        ? [`The log also has ${listed(column.others.map(shown))}: --column says which is judged.`]
+        ? [`The log also has ${listed(column.others.map(shown))}; select a column with --column.`]
         : []),
       ...again,
       ...run.notes,
@@ -111,5 +108,8 @@ function withoutRepeats(logged: readonly Point[]): { points: Point[]; again: str
     }
     points.push(point);
   }
-  return { points, again: from < to ? [`It goes back from ${to} to ${from}: the later lines count.`] : [] };
+  return {
+    points,
+    again: from < to ? [`The step count goes back from ${to} to ${from}; the later lines are used.`] : [],
+  };
 }

@@ -52,7 +52,7 @@ export const SHAPES: Readonly<Record<string, Shape>> = {
     formula: ({ power = 2, ...ends }) => polynomialDecay('1', power, ends),
   },
   constant: {
-    says: 'one rate for all steps',
+    says: 'a constant learning rate',
     word: 'constantRate',
     takes: ['warmup'],
     formula: (options) => constantRate('1', options),

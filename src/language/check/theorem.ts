@@ -681,7 +681,10 @@ class Reader {
 
   /** Places where a bound smaller by a factor must be refuted. */
   private nearly(evidence: TestCases<Rules> | undefined, factor: number, where: string, of: Partial<Mutant>): Mutant[] {
-    const why = factor === ATTAINED ? 'attained there' : `measured/bound is at least ${factor} there`;
+    const why =
+      factor === ATTAINED
+        ? 'the bound is attained on a test case'
+        : `measured/bound is at least ${factor} on a test case`;
     return this.cases(evidence, where).map((on) => ({ ...of, factor, on, why }));
   }
 

@@ -52,10 +52,8 @@ export function scaleOf({ is, bound, margin, floor, known }: MeanClaim): MeanSca
   if (!Number.isFinite(bound) || !Number.isFinite(unit) || (signed && unit === 0)) {
     throw new DefinitionError({
       where: 'claim of an expectation',
-      expected: 'a finite bound, and a measure with a least value or a positive variance',
-      received: `bound ${bound} for a measure in [${least}, ${most}]`,
-      advice:
-        'Declare a range or a variance; for a measure bounded from above only, claim the opposite of its negative.',
+      problem: `cannot test the bound ${bound} for a quantity with values in [${least}, ${most}]: the bound must be finite, and the quantity needs a lower bound or a positive variance`,
+      advice: 'Declare a range or a variance. If the quantity is only bounded above, negate both sides of the claim.',
     });
   }
   return {

@@ -27,9 +27,8 @@ export class Tally implements SampledClaim {
     if (!(delta > 0)) {
       throw new DefinitionError({
         where: 'claim of a probability',
-        expected: 'delta > 0',
-        received: String(delta),
-        advice: 'An event that never happens is a claim for every run.',
+        problem: `the failure probability delta must be positive, not ${delta}`,
+        advice: 'For an event that never happens, state a claim about every run.',
       });
     }
   }

@@ -45,10 +45,9 @@ export class SampledMean implements SampledClaim {
     if (!(x >= least - this.claim.floor && x <= most + this.claim.floor)) {
       throw new BrokenMeasurement({
         where: 'measured value',
-        expected: `a number in [${least}, ${most}]`,
-        received: String(x),
+        problem: `the value ${x} is outside the declared range [${least}, ${most}]`,
         advice:
-          "Means are judged by the range of what is averaged: say it beside the claim, as in given: '0 <= loss <= B'.",
+          "Testing an expectation requires the range of the random quantity. Declare it next to the claim, as in samplingBound: '0 <= loss <= B'.",
       });
     }
     const value = Math.min(Math.max(x, least), most);

@@ -30,7 +30,7 @@ export interface Demands {
  */
 export function monitor(cells: readonly SampledClaim[]): { logE: number; cell: number } {
   if (cells.length === 0) {
-    throw new DefinitionError({ where: 'judge', expected: 'at least one cell', received: 'none' });
+    throw new DefinitionError({ where: 'judge', problem: 'there is no comparison to test' });
   }
   const logs = cells.map((cell) => cell.logE());
   return { logE: averageLogE(logs), cell: indexOfLargest(logs) };

@@ -34,8 +34,8 @@ describe('askedText', () => {
   });
 
   it('says which word it does not know, and what is missing', () => {
-    expect(() => askedText('f bumpy\nx+ = x - 1/L*∇f(x)\nf(x) - f* <= ?')).toThrow(/“bumpy” is not known here/);
-    expect(() => askedText('f(x) - f* <= ?')).toThrow(/a line for the method/);
+    expect(() => askedText('f bumpy\nx+ = x - 1/L*∇f(x)\nf(x) - f* <= ?')).toThrow(/unknown function class “bumpy”/);
+    expect(() => askedText('f(x) - f* <= ?')).toThrow(/has no update rule/);
   });
 
   it('leaves words and formulas to the search', () => {

@@ -31,7 +31,7 @@ describe('boundlab cluster submit, on a real Slurm', () => {
   it('says in a sentence that there is no such partition, or no room', async () => {
     expect(await boundlab(`cluster submit check ${CHEAP} --shards 2 --partition mian --out none`)).toMatchObject({
       status: 2,
-      stderr: '--partition: expected one of main, got "mian".\n',
+      stderr: '--partition: error: the cluster has no partition "mian"\n  hint: Did you mean "main"?\n',
     });
     const held = ask('sbatch', '--parsable', '--hold', '--array=1-140', '--wrap=true').trim();
     const refused = await boundlab(`cluster submit check ${CHEAP} --seeds 20 --shards 20 --out none-2`);

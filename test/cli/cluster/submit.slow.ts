@@ -98,7 +98,7 @@ describe('boundlab cluster submit', () => {
     expect(readFileSync(join(folder, 'boundlab-check', 'report.txt'), 'utf8')).toMatch(
       /measured\/bound .*100 evaluations \(seed 1\)/s,
     );
-    expect(shell(folder, line).stderr).toMatch(/^--kubernetes: error: expected --image, .*, got no --image\n$/);
+    expect(shell(folder, line).stderr).toMatch(/^--kubernetes: error: this flag requires --image\n {2}hint: .*\n$/);
   }, 120_000);
 
   // What Slurm 22.05 answers.
@@ -106,7 +106,7 @@ describe('boundlab cluster submit', () => {
     [
       'a partition that there is not',
       'echo "sbatch: error: invalid partition specified: mian" >&2; exit 1',
-      '--partition: error: expected one of main, gpu, got "mian"\n  hint: Did you mean "main"?',
+      '--partition: error: the cluster has no partition "mian"\n  hint: Did you mean "main"?',
     ],
     [
       'a full queue, without waiting for it',
@@ -136,7 +136,7 @@ describe('boundlab cluster submit', () => {
     });
     const other = shell(folder, 'boundlab cluster submit prove "gd/*" --level deep --shards 2');
     expect(other.stderr).toBe(
-      'boundlab cluster submit prove: error: expected only --claim-index, --subdivide, got --level\n',
+      'boundlab cluster submit prove: error: --level does not apply to this command\n  hint: The flags that apply are --claim-index, --subdivide.\n',
     );
   });
 });

@@ -57,7 +57,7 @@ describe('boundlab ask', () => {
     );
     const { status, stderr } = await boundlab([...asked, 'et=?']);
     expect(status).toBe(2);
-    expect(stderr).toContain('expected a parameter: eta, got "et"\n  hint: Did you mean "eta"?');
+    expect(stderr).toContain('the theorem has no parameter "et"\n  hint: Did you mean "eta"?');
   });
 
   it('resumes from the worst cases that a folder keeps, also where the last is cut off', async () => {

@@ -43,7 +43,7 @@ describe('boundlab new', () => {
     writeText(folder, 'my-own.ts', text.replace('|∇f(x) - ∇f(y)|^2/(2*M)', '|∇f(x) - ∇f(y)|^2/M'));
     const { status, stdout } = await boundlab(['check', './my-own.ts'], folder);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
-      /^CHECK FAILED .* the PEP does not model the theorem correctly.*: a run of 1 steps on .* is not among those of the program/,
+      /^CHECK FAILED .* the PEP does not model the theorem correctly.*: a run of 1 steps on .* is not feasible for the PEP/,
     );
     expect(status).toBe(1);
   });

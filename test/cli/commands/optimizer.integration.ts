@@ -38,7 +38,7 @@ describe('boundlab optimizer', () => {
       '--set',
       'lr=0.002',
     ]);
-    expect(stdout).toContain('is not LaProp, but Adam\n  from x = 0 with gradients 1, 0 it comes to');
+    expect(stdout).toContain('is not LaProp, but Adam\n  from x = 0 with gradients 1, 0, it gives x =');
     expect(status).toBe(1);
   });
 
@@ -93,13 +93,13 @@ describe('boundlab optimizer', () => {
   });
 
   it.each([
-    [[], /expected an expression such as .*, got none of them/],
+    [[], /no optimizer was given/],
     [['--schedule', 'a.b(T)'], /boundlab schedule "a\.b\(T\)"/],
-    [['a.b(lr)', '--program', './c'], /got expression and --program/],
+    [['a.b(lr)', '--program', './c'], /expression and --program cannot be combined/],
     [['a.b(lr)', '--as', 'adm'], /unknown optimizer "adm"\n {2}hint: Did you mean "adam"/],
-    [['--program', plain('dies')], /got an end with status 1\n {2}hint: It printed/],
-    [['--from-recording', 'nothing.jsonl'], /expected a file that --record wrote, got no such file/],
-    [['a.b(lr)', '--python', './no-python'], /can't be started/],
+    [['--program', plain('dies')], /ended with status 1 before it returned the weights\n {2}hint: It printed/],
+    [['--from-recording', 'nothing.jsonl'], /cannot read the recording: no such file/],
+    [['a.b(lr)', '--python', './no-python'], /cannot be started/],
   ])('refuses %j', async (args, sentence) => {
     const { status, stderr } = await boundlab(['optimizer', ...args], emptyFolder());
     expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(sentence) });

@@ -45,7 +45,7 @@ describe('boundlab prove --out', () => {
     const half = await verify('half.json', text.slice(0, text.length / 2));
     expect(half).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/half\.json: error: expected a proof .*no JSON/),
+      stderr: expect.stringMatching(/half\.json: error: the file is malformed: .*no JSON/),
     });
   });
 });

@@ -159,11 +159,11 @@ describe('boundlab replay of a handbook theorem', () => {
   });
 
   it.each([
-    ['', 'got invalid JSON'],
-    ['{', 'got invalid JSON'],
-    ['null', 'got JSON that is not an object'],
-    ['[]', 'got JSON that is not an object'],
-    ['{}', 'expected "boundlab/counterexample@1" in the field "schema", got no such field'],
+    ['', 'is not valid JSON'],
+    ['{', 'is not valid JSON'],
+    ['null', 'is not a saved counterexample'],
+    ['[]', 'is not a saved counterexample'],
+    ['{}', 'the field "schema" is missing'],
   ])('refuses the content %j with exit status 2', async (content, message) => {
     expect(await replayText(content)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
   });
@@ -172,20 +172,23 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ id: 'gd/none' }, /no theorem has this id/],
     [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
     [{ inline: { method: 1 } }, /in the field "inline"/],
-    [{ level: 'constructor' }, /expected default or full or deep in the field "level"/],
-    [{ run: -1 }, /expected an integer >= 0 in the field "run"/],
-    [{ instance: undefined }, /in the field "instance", got no such field/],
-    [{ instance: [] }, /in the field "instance", got another value/],
-    [{ instance: { noise: { scenario: 'noise/gaussian', instance: { sigma2: 1 } } } }, /expected the part "objective"/],
+    [{ level: 'constructor' }, /"level" must be default or full or deep/],
+    [{ run: -1 }, /"run" must be an integer >= 0/],
+    [{ instance: undefined }, /the field "instance" is missing/],
+    [{ instance: [] }, /the field "instance" must be/],
+    [
+      { instance: { noise: { scenario: 'noise/gaussian', instance: { sigma2: 1 } } } },
+      /the field "objective" is missing/,
+    ],
     [{ instance: huber(HUBER, 'convex/hubr') }, /unknown scenario "convex\/hubr"/],
     [{ instance: huber({ LL: 1, kink: 1, start: 1 }) }, /expected fields L, kink, start, got the field "LL"/],
     [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: error: expected a positive number in \[.*\], got -1/],
-    [{ params: { gamma: 1, T: 3 } }, /params: error: expected parameters of .*: h, eta, T, got "gamma"/],
-    [{ params: { h: 1 } }, /params: error: expected a horizon T/],
+    [{ params: { gamma: 1, T: 3 } }, /params: error: .* has no parameter "gamma"\n.*h, eta, T/],
+    [{ params: { h: 1 } }, /params: error: the horizon T .* is missing/],
     [{ params: { T: 3 } }, /no value for the parameter h/],
     [{ params: { h: 3, T: 3 } }, /do not hold: h = 3, not in \(0, 1\]\n {2}hint: If the theorem has changed/],
     [{ at: { k: 9 } }, /at: error: the claim does not apply at \{"k":9\}/],
-    [{ claim: 4 }, /claim: error: expected 0 to \d+, the claims of/],
+    [{ claim: 4 }, /claim: error: .* has no claim with index 4/],
   ])('refuses a file with %j with exit status 2', async (changes, message) => {
     const { status, stdout, stderr } = await replayWith(changes);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -61,7 +61,7 @@ describe('boundlab report', () => {
     ['a folder that is none', ['nowhere'], /no theorem has this id\n {2}hint: .*A folder of results/],
     ['a folder of something else', ['.'], /another folder/],
     ['a place that can not be written', ['--out', '/proc/handbook.html'], /cannot write the file/],
-    ['a folder to write to', ['--out', 'there'], /expected a file such as handbook.html, got a folder/],
+    ['a folder to write to', ['--out', 'there'], /this is a folder, not a file/],
   ])('refuses %s with one error, with status 2, and leaves nothing behind', async (_, args, says) => {
     const folder = emptyFolder();
     mkdirSync(join(folder, 'there'));

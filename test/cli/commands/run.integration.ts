@@ -68,7 +68,7 @@ describe('boundlab run', () => {
     const { status, stderr } = await boundlab(['run', GD, '--scenario', 'non-convex/gaussian-dip']);
     expect(status).toBe(2);
     expect(stderr).toMatch(
-      /^scenario: error: expected scenarios that satisfy what .* assumes: .*got non-convex\/gaussian-dip\n {2}hint: Add --ignore-assumptions/,
+      /^scenario: error: non-convex\/gaussian-dip does not satisfy the assumptions of .*\n {2}hint: Use one of .*, or add --ignore-assumptions/,
     );
   });
 });

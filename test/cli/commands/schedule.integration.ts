@@ -28,11 +28,14 @@ describe('boundlab schedule, with the log of a run', () => {
   });
 
   it.each([
-    ['train.log --warmup 0.1', /expected only --steps, --column with a training log, got --warmup/],
-    ['train.log --column loss-of-mine', /expected a column of numbers by that name, got "loss-of-mine"/],
-    ['cosine --column lr', /only --steps, --warmup, --final-lr-fraction with this schedule, got --column/],
-    ['--column lr', /only --steps without the name of a schedule, got --column/],
-    ['one.json', /one\.json: error: expected learning rates at two steps or more, got one, which is no schedule/],
+    ['train.log --warmup 0.1', /--warmup cannot be used with a training log\n.* are --steps, --column\./],
+    ['train.log --column loss-of-mine', /no numeric column "loss-of-mine"/],
+    [
+      'cosine --column lr',
+      /--column cannot be used with this schedule\n.* are --steps, --warmup, --final-lr-fraction\./,
+    ],
+    ['--column lr', /--column cannot be used without the name of a schedule/],
+    ['one.json', /one\.json: error: a schedule needs .* the log has only one/],
   ])('refuses %s', async (line, sentence) => {
     const folder = emptyFolder();
     writeText(folder, 'train.log', log);

@@ -92,35 +92,35 @@ describe('boundlab worst-case', () => {
   });
 
   it.each([
-    ['no step', [GD, '--steps', '0'], /expected a whole number of steps, at least 1, got 0\n/],
-    ['a negative horizon', [GD, '--steps', '-3'], /--steps: error: expected a whole number/],
-    ['half a step', [GD, '--steps', '1.5'], /--steps: error: expected a whole number/],
+    ['no step', [GD, '--steps', '0'], /must be a positive integer, not 0\n/],
+    ['a negative horizon', [GD, '--steps', '-3'], /--steps: error: expected an integer/],
+    ['half a step', [GD, '--steps', '1.5'], /--steps: error: expected an integer/],
     [
       'more steps than memory holds',
       [GD, '--steps', '100000'],
-      /100000 steps: at least \d+ conditions .* at least \d+ GB\n {2}hint: Take fewer/,
+      /100000 steps has at least \d+ interpolation conditions .* at least \d+ GB .*\n {2}hint: Use fewer/,
     ],
-    ['a claim that there is not', [GD, '--claim-index', '9'], /expected 0 to 1, the claims of .*, got 9\n/],
+    ['a claim that there is not', [GD, '--claim-index', '9'], /has no claim with index 9\n/],
     [
       'a mistyped symbol',
       [GD, '--set', 'et=1'],
-      /symbols among L, D, h, eta, got "et"\n {2}hint: Did you mean "eta"\?/,
+      /cannot set "et"; .* are L, D, h, eta\n {2}hint: Did you mean "eta"\?/,
     ],
-    ['a value outside of the region', [GD, '--set', 'h=3'], /expected h in \(0, 1\], got 3\n/],
+    ['a value outside of the region', [GD, '--set', 'h=3'], /h = 3 is outside its range \(0, 1\]\n/],
     [
       'a place that is no folder',
       [GD, '--export', '/dev/null/p.dat-s'],
-      /cannot write the file: a path that leads through a file/,
+      /cannot write the file: a component of the path is not a folder/,
     ],
     [
       'a certificate in such a place',
       [GD, '--certify', '/dev/null/c.json'],
-      /cannot write the file: a path that leads through a file/,
+      /cannot write the file: a component of the path is not a folder/,
     ],
     [
       'an assumption without interpolation condition',
       ['gd/armijo-backtracking'],
-      /no PEP formulation: .* has no known interpolation condition. Those that have one are .*convex \+ smooth, /,
+      /no PEP formulation: .* has no known interpolation condition. Interpolation conditions are available for .*convex \+ smooth, /,
     ],
   ])('refuses %s with one error', async (_, args, message) => {
     const { status, stdout, stderr } = await boundlab(['worst-case', ...args]);
@@ -160,7 +160,7 @@ describe('boundlab verify', () => {
       [{ upper: '1/11' }, /prove a larger upper bound than the one stated/],
       [
         { multipliers: [multipliers[0], '1/2', ...multipliers.slice(2)] },
-        /leave a part of the function value|not positive semidefinite/,
+        /do not cancel the function value|not positive semidefinite/,
       ],
       [{ says: says.replace('smooth convex', 'convex') }, /its statement does not match its numbers/],
       [
@@ -193,9 +193,11 @@ describe('boundlab verify', () => {
     for (const text of texts) {
       const { status, stderr } = await boundlab(['verify', writeText(folder, 'c.json', text)], folder);
       expect(status).toBe(2);
-      expect(stderr).toMatch(/^\.\/c\.json: error: expected a certificate .*, got a malformed file: /);
+      expect(stderr).toMatch(/^\.\/c\.json: error: the file is malformed: /);
     }
-    expect((await boundlab(['verify', 'none.json'], folder)).stderr).toMatch(/got no such file or folder/);
+    expect((await boundlab(['verify', 'none.json'], folder)).stderr).toMatch(
+      /cannot read the file: no such file or folder/,
+    );
     expect(existsSync(join(folder, 'none.json'))).toBe(false);
   });
 

@@ -19,12 +19,14 @@ describe('a theorem on a program', () => {
   });
 
   it('has no proof', async () => {
-    expect((await asked(['prove'], descent(), TIGHT)).stdout).toMatch(/^NOT PROVED .*a program can only be run/s);
+    expect((await asked(['prove'], descent(), TIGHT)).stdout).toMatch(
+      /^NOT PROVED .*an external program can only be simulated/s,
+    );
   });
 
   it.each([
     [descent('drifts'), /different weights for the same gradients/],
-    [descent('short'), /it answers with 3 digits/],
+    [descent('short'), /it prints only 3 digits/],
     ['torch.optim.SGD(params, lr=0.1)', /does not use the hyperparameter "lr"/],
     ['./no-such-program', /status 127/],
   ])('is refused for %s', async (code, sentence) => {

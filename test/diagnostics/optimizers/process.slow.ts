@@ -32,7 +32,7 @@ describe('a program that hangs', () => {
       ['run', writeText(folder, 'hangs.ts', theorem('{ seconds: 1 }'))],
       folder,
     );
-    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('got none within 1 s') });
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('no weights within 1 s') });
     const pid = await untilWritten(join(folder, 'pid'));
     await expect.poll(() => isRunning(pid), { timeout: 30_000 }).toBe(false);
   });

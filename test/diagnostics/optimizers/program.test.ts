@@ -40,19 +40,19 @@ describe('a program in any language', () => {
   });
 
   it('that prints six digits is told to print all', async () => {
-    expect((await asked('short')).diagnostics).toEqual([expect.stringContaining('it answers with 6 digits')]);
+    expect((await asked('short')).diagnostics).toEqual([expect.stringContaining('it prints only 6 digits')]);
   });
 
   it('that is not the same twice is held against nothing', async () => {
     const verdict = await asked('drifts');
-    expect(verdict).toMatchObject({ verdict: 'differs', diagnostics: [expect.stringContaining('second time')] });
+    expect(verdict).toMatchObject({ verdict: 'differs', diagnostics: [expect.stringContaining('repeating a run')] });
     expect(verdict.identifiedAs).toBeUndefined();
   });
 
   it.each([
-    ['dies', /got an end with status 1\. It printed: .*no memory left for moments/],
-    ['hangs', /got none within 2 s/],
-    ['forgets', /expected 2 weights in answer to "start 1 -2", got -2/],
+    ['dies', /ended with status 1 before it returned the weights\. It printed: .*no memory left for moments/],
+    ['hangs', /no weights within 2 s/],
+    ['forgets', /must answer "start 1 -2" with 2 weights, but it printed "-2"/],
   ])('that %s ends with a sentence', async (also, sentence) => {
     await expect(asked(also, 2)).rejects.toThrow(sentence);
   });

@@ -81,7 +81,7 @@ describe('ratesOfLog', () => {
   it.each(Object.entries(WITHOUT_STEPS))('needs no steps in the log of %s', (_, text) => {
     const { rates, notes } = parseScheduleLog(text, 'run.log');
     expect(Math.abs(scheduleCost(rates).factor - truth)).toBeLessThan(2e-3);
-    expect(notes.join()).toContain('does not say how many steps the run had: taken for 1000');
+    expect(notes.join()).toContain('does not give the length of the run; assuming 1000');
     expect(learningRatesFromLog(text, 'run.log', { steps: 700 })).toHaveLength(700);
   });
 
@@ -103,15 +103,15 @@ describe('ratesOfLog', () => {
     const line = (step: number) => `iteration ${step}/1000 | lr ${linear(step, 1000)}`;
     const half = parseScheduleLog([50, 100, 150].map(line).join('\n'), 'run.log');
     expect(half.rates).toHaveLength(150);
-    expect(half.notes).toContain('It breaks off at 150 of 1000: judged up to there.');
+    expect(half.notes).toContain('The log ends at 150 of 1000; later steps are not evaluated.');
     const late = parseScheduleLog([900, 950, 1000].map(line).join('\n'), 'run.log');
     expect(late.rates).toHaveLength(150);
-    expect(late.notes).toContain('It begins at 851: judged from there.');
+    expect(late.notes).toContain('The log begins at 851; earlier steps are not evaluated.');
   });
 
   it('is told how long a run was where its log does not say it', () => {
     const log = 'step,lr\n300,0.7\n600,0.4\n900,0.1';
-    expect(parseScheduleLog(log, 'run.log').notes.join()).toContain('does not say how long the run was');
+    expect(parseScheduleLog(log, 'run.log').notes.join()).toContain('assuming that the run ends with the log');
     expect(read(log, { steps: 1000 })).toHaveLength(1000);
     expect(read(log, { steps: 1000 })[999]).toBeCloseTo(0.1 / 101, 12);
     // So far behind the last line only if the log counts something else.
@@ -124,7 +124,7 @@ describe('ratesOfLog', () => {
     const { rates, column, notes } = parseScheduleLog(log, 'run.csv');
     expect([...rates]).toEqual([3, 2]);
     expect(column).toBe('calm-sea-3 - train/lr');
-    expect(notes[1]).toContain('also has "warm-hill-4 - train/lr": --column says');
+    expect(notes[1]).toContain('also has "warm-hill-4 - train/lr"; select a column with --column');
     expect(read(log, { column: 'Hill' })).toEqual([1, 1]);
     expect(() => read(log, { column: 'warm-hil-4 - train/lr' })).toThrow('Did you mean "warm-hill-4 - train/lr"');
   });
@@ -142,14 +142,14 @@ describe('ratesOfLog', () => {
     ['lr\n0.1\nfast', 'run.log, line 3: expected a learning rate of at least 0, got "fast".'],
     ['[0.1, -0.2]', 'run.log, entry 1: expected a learning rate of at least 0, got -0.2.'],
     ['[0.1, ', 'run.log: the JSON is incomplete.'],
-    ['loss,time\n1,2', 'run.log: expected a column called lr or learning_rate, got "loss", "time".'],
+    ['loss,time\n1,2', 'run.log: the log has no column lr or learning_rate, only "loss", "time".'],
     ['', 'run.log: no learning rates were found.'],
     ['[null]', 'run.log: no learning rates were found.'],
     ['lr\n0\n0', 'run.log: no learning rate is above 0.'],
-    ['step,lr\n0,0.1\n900000000,0.2', /expected at most 20000000 steps/],
-    ['{"max_steps": 12, "log_history": [{"step": 10, "learning_rate": 0.1}]}', /got one, which is no schedule/],
-    ['Name,State,learning_rate\na,finished,0.1\nb,finished,0.2', /got one, which is no schedule/],
-    ['\0\0\u0001', /expected text, got a binary file/],
+    ['step,lr\n0,0.1\n900000000,0.2', /more than the limit of 20000000/],
+    ['{"max_steps": 12, "log_history": [{"step": 10, "learning_rate": 0.1}]}', /the log has only one/],
+    ['Name,State,learning_rate\na,finished,0.1\nb,finished,0.2', /the log has only one/],
+    ['\0\0\u0001', /this is a binary file/],
   ])('says where %j goes wrong', (text, message) => {
     expect(() => read(text)).toThrow(message);
   });

@@ -71,7 +71,7 @@ describe('a test range', () => {
         parameters: { h, T: 1 },
       },
     });
-    expect(misnamed(about, ablationAt(1.5))).toMatch('drops nothing');
+    expect(misnamed(about, ablationAt(1.5))).toMatch('removes nothing');
     expect(misnamed(about, ablationAt(3))).toBeUndefined();
   });
 

@@ -62,8 +62,8 @@ describe('Tally', () => {
     expect(tally.against(0.05).logE()).toBe(new Tally(0.05, 1000, 57).logE());
   });
 
-  it('refuses delta = 0, which is a claim for every run', () => {
-    expect(() => new Tally(0)).toThrow('claim for every run');
+  it('refuses delta = 0, which is a claim about every run', () => {
+    expect(() => new Tally(0)).toThrow('claim about every run');
   });
 });
 

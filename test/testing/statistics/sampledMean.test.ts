@@ -99,7 +99,7 @@ describe('Cell', () => {
     ['a negative value below the rounding floor', -1e-9, { floor: 1e-12 }],
     ['a value above its declared range', 1.01, { known: { range: [0, 1] } }],
   ] satisfies [string, number, Partial<MeanClaim>][])('is broken by %s', (_name, x, claim) => {
-    expect(() => new SampledMean(claim).add(x)).toThrow('measured value: expected a number in');
+    expect(() => new SampledMean(claim).add(x)).toThrow('is outside the declared range');
   });
 
   it('takes what rounding puts outside the range as its edge', () => {
@@ -110,7 +110,7 @@ describe('Cell', () => {
   });
 
   it('refuses a measure that is unbounded on both sides and of unknown variance', () => {
-    expect(() => new SampledMean({ known: { range: [-Infinity, Infinity] } })).toThrow('least value');
+    expect(() => new SampledMean({ known: { range: [-Infinity, Infinity] } })).toThrow('needs a lower bound');
   });
 
   it('finds proven limits on both sides of the mean when the measure is bounded', () => {

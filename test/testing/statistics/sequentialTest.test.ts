@@ -207,7 +207,7 @@ describe('judgeExpectation', () => {
   });
 
   it('needs something to judge', () => {
-    expect(() => judgeExpectation([])).toThrow('at least one cell');
+    expect(() => judgeExpectation([])).toThrow('no comparison to test');
   });
 });
 

@@ -12,8 +12,7 @@ export async function named({ id, source }: NamedTheorem): Promise<{ theorem: Th
   if (theorems.size !== 1)
     throw new InstanceError({
       where: TEXT,
-      expected: 'one theorem',
-      received: String(theorems.size),
+      problem: `the source must export exactly one theorem, but it exports ${theorems.size}`,
       advice: 'Write `export default theorem({ ... })` once.',
     });
   const [theorem] = theorems.values();

@@ -59,15 +59,13 @@ function refused(names: readonly string[], where: string, wanted?: string): neve
   if (wanted !== undefined)
     throw new InstanceError({
       where,
-      expected: 'a column of numbers by that name',
-      received: shown(wanted),
+      problem: `the log has no numeric column ${shown(wanted)}`,
       advice: known(wanted, names),
     });
   throw new InstanceError({
     where,
-    expected: 'a column called lr or learning_rate',
-    received: listed(names.map(shown)),
-    advice: 'If it has another name, say --column NAME.',
+    problem: `the log has no column lr or learning_rate, only ${listed(names.map(shown))}`,
+    advice: 'Select the column with --column NAME.',
   });
 }
 

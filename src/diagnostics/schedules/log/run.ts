@@ -27,7 +27,7 @@ export function runOf(at: readonly number[], count: LogCount, isOver: boolean, s
   const steps = said ?? count.steps ?? Math.max(ASSUMED, at.length);
   const notes: string[] = [];
   if (!isSteps && said === undefined && count.steps === undefined)
-    notes.push(`It does not say how many steps the run had: taken for ${steps}, else say --steps.`);
+    notes.push(`The log does not give the length of the run; assuming ${steps}. Set it with --steps.`);
   if (count.unit === 'times') {
     const each = steps / epochsOf(at, count);
     const stepped = { ...count, unit: 'steps', total: steps, reached: 0 } as const;
@@ -43,15 +43,17 @@ export function runOf(at: readonly number[], count: LogCount, isOver: boolean, s
   const { start, from, end, isKnown } = spanOf(at, [isSteps && said ? said : 0, total], reached, isOver);
   const run = { at: at.map((one) => one - from), length: end - from, notes };
   const breaksOff = start + total > end;
-  if (from > start) notes.push(`It begins at ${from}: judged from there.`);
-  if (breaksOff) notes.push(`It breaks off at ${end - 1} of ${total}: judged up to there.`);
+  if (from > start) notes.push(`The log begins at ${from}; earlier steps are not evaluated.`);
+  if (breaksOff) notes.push(`The log ends at ${end - 1} of ${total}; later steps are not evaluated.`);
   if (!isSteps) return { ...run, steps };
   if (said !== undefined && said !== end - start && said !== total) {
     notes.push(`Its ${counted(run.length)} are spread over ${said}.`);
     return { ...run, steps: said };
   }
   if (!isKnown && !breaksOff && run.length > at.length)
-    notes.push('It does not say how long the run was: taken to end with it, else say --steps.');
+    notes.push(
+      'The log does not give the length of the run; assuming that the run ends with the log. Set it with --steps.',
+    );
   return { ...run, steps: Math.round(run.length) };
 }
 

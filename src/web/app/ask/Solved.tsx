@@ -78,7 +78,7 @@ export function Result({ text, now, use }: Props) {
         <div>
           <Worst found={found} />
           <p class="small">
-            {found.attaining && `The worst function for ${stepsText(found.attaining.k)}, and the`}
+            {found.attaining && `The worst-case function for ${stepsText(found.attaining.k)}, and the`}
             {found.attaining ? '' : 'The'} exact worst case after each number of steps
             {found.place && `, for ${found.place}`}.
           </p>

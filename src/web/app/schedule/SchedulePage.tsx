@@ -128,7 +128,7 @@ export function SchedulePage({ data: { theorems }, query }: Props) {
         <aside>
           <div class={own && own.price > 2 ? 'price broken' : 'price'} role="status">
             <b>{own ? priceText(own.price) : '–'}</b>
-            <p>{own ? meaning(own.price) : 'Without a learning rate nothing moves.'}</p>
+            <p>{own ? meaning(own.price) : 'All learning rates are zero, so the iterate does not move.'}</p>
           </div>
           <ol class="league">
             {all.map((entry) => (

@@ -124,7 +124,7 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
   if (claim.verdict !== 'holds')
     return (
       <Answer question="Is it true?" answer="Undecided">
-        {claim.reason ?? `${places} did not settle it.`}
+        {claim.reason ?? `Testing in ${places} was inconclusive.`}
       </Answer>
     );
   const isProved = claim.proof?.region !== undefined;
@@ -166,14 +166,17 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
       <Answer question="Is it tight?" answer="Exact">
         {claim.is === '='
           ? 'It is an equality: both sides are the same.'
-          : 'Each side is true exactly where the other is.'}{' '}
+          : 'Each side is true if and only if the other is.'}{' '}
         {seen}
       </Answer>
     );
   if (tightness === null) return <Answer question="Is it tight?" answer="Unknown" />;
   if (claim.quantifier.kind === 'with-probability')
     return (
-      <Answer question="Is it tight?" answer={tightness === 0 ? 'It never failed' : 'It fails as rarely as it says'}>
+      <Answer
+        question="Is it tight?"
+        answer={tightness === 0 ? 'It never failed' : 'The failure rate is within the claimed probability'}
+      >
         {tightness === 0
           ? 'A small fraction of runs may exceed it, and none did.'
           : `Runs exceed it ${numberText(tightness, 2)} times as often as it allows, at most.`}{' '}
@@ -257,7 +260,7 @@ function HowLong({ reach: { what, from, reached }, turn }: HowLongProps) {
   return (
     <Answer question={question} answer={steps === undefined ? 'It stays above' : stepsText(steps)}>
       {steps === undefined
-        ? 'No step size brings the bound there.'
+        ? 'No step size attains the bound.'
         : `${letters.map(({ label, value }) => `With ${label} = ${numberText(value, 3)}, from`).join() || 'From'} ${what} of ${numberText(from, 3)}.`}{' '}
       {steps !== undefined && steps <= MOST_SHOWN && (
         <button type="button" class="link noprint" onClick={() => turn(turns)}>
