@@ -182,8 +182,7 @@ function parametersOf({ theorem, id }: Subject, { params, horizon }: UserPoint):
     if (!known.includes(name))
       throw new InstanceError({
         where,
-        problem: `${id} has no parameter "${name}"`,
-        advice: `Its parameters are ${known.join(', ')}.`,
+        problem: `${id} has no parameter "${name}"; its parameters are ${known.join(', ')}`,
       });
     if (typeof value !== 'number')
       throw new InstanceError({ where, expected: `a number ${name}`, received: shown(value) });

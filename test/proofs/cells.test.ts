@@ -60,7 +60,7 @@ describe('a proof on cells', () => {
       'a cell of what is no symbol',
       [moved({ ...first, region: whole }, "beta'", '0', '1')],
       whole,
-      /range|not a parameter|claimed/,
+      /closed interval|not a parameter|claimed/,
     ],
     ['a cell that the numbers are not made for', [{ ...others[0], region: whole }], whole, /sum of squares|multiplier/],
   ])('is refused for %s', (_, parts, region, why) => {

@@ -171,7 +171,7 @@ describe('boundlab replay of a handbook theorem', () => {
   it.each<readonly [object, RegExp]>([
     [{ id: 'gd/none' }, /no theorem has this id/],
     [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
-    [{ inline: { method: 1 } }, /in the field "inline"/],
+    [{ inline: { method: 1 } }, /the field "inline" must be/],
     [{ level: 'constructor' }, /"level" must be default or full or deep/],
     [{ run: -1 }, /"run" must be an integer >= 0/],
     [{ instance: undefined }, /the field "instance" is missing/],
@@ -183,7 +183,7 @@ describe('boundlab replay of a handbook theorem', () => {
     [{ instance: huber(HUBER, 'convex/hubr') }, /unknown scenario "convex\/hubr"/],
     [{ instance: huber({ LL: 1, kink: 1, start: 1 }) }, /expected fields L, kink, start, got the field "LL"/],
     [{ instance: huber({ ...HUBER, L: -1 }) }, /convex\/huber\.L: error: expected a positive number in \[.*\], got -1/],
-    [{ params: { gamma: 1, T: 3 } }, /params: error: .* has no parameter "gamma"\n.*h, eta, T/],
+    [{ params: { gamma: 1, T: 3 } }, /params: error: .* has no parameter "gamma"; .* h, eta, T/],
     [{ params: { h: 1 } }, /params: error: the horizon T .* is missing/],
     [{ params: { T: 3 } }, /no value for the parameter h/],
     [{ params: { h: 3, T: 3 } }, /do not hold: h = 3, not in \(0, 1\]\n {2}hint: If the theorem has changed/],
