@@ -207,7 +207,7 @@ describe('verify', () => {
     };
     expect(first({ ...short, method: decaying as never }, contraction)).toMatchObject({
       status: 'refused',
-      why: expect.stringMatching(/origin/),
+      why: expect.stringMatching(/translation/),
     });
   });
 });
