@@ -19,6 +19,8 @@ export interface InstanceGenerator<T> {
    * beyond the range they are drawn from, on the same side of 0, and lists may be longer.
    */
   check(value: unknown, path: string, sizes: Record<string, number>, beyond?: boolean): void;
+  /** For data with test ranges: returns the generator of the hypotheses, which is wider and is only used to validate. */
+  readonly hypothesis?: () => InstanceGenerator<T>;
   /** A nearby value of the same shape. */
   perturb(value: T, stream: Stream, reach: number): T;
   /** Simpler values of the same shape, simplest first. */
@@ -44,6 +46,20 @@ export type ShapeForm =
 
 export type Sizes = Readonly<Record<string, number>>;
 export type Data<S> = S extends InstanceGenerator<infer T> ? T : never;
+
+/**
+ * Validates data against the test ranges and, if they lie outside those, against the hypotheses.
+ *
+ * @throws {@link InstanceError} with the path of the first value that satisfies neither.
+ */
+export function checkHypotheses<T>(generator: InstanceGenerator<T>, value: unknown, path: string): void {
+  try {
+    generator.check(value, path, {});
+  } catch (error) {
+    if (!(error instanceof InstanceError) || !generator.hypothesis) throw error;
+    generator.hypothesis().check(value, path, {});
+  }
+}
 
 function misfit(path: string, expected: string, received: string): never {
   throw new InstanceError({ where: path, expected, received });

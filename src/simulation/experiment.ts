@@ -10,6 +10,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import type { Axis } from '../problems/assumption.js';
 import { AXES, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
+import { checkHypotheses } from '../problems/generators.js';
 import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
 import type { World } from '../problems/problemSetup.js';
@@ -139,10 +140,11 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
         where: `theorem ${id}, noise`,
         problem: `the noise ${located.scenario} needs an objective`,
       });
-    scenario.instance.check(located.instance, located.scenario, {}, located.beyond);
+    if (located.beyond) scenario.instance.check(located.instance, located.scenario, {}, true);
+    else checkHypotheses(scenario.instance, located.instance, located.scenario);
     return scenario.build(located.instance, problem) as never;
   };
-  theorem.instance?.check(instance.own, `theorem ${id}`, {});
+  if (theorem.instance) checkHypotheses(theorem.instance, instance.own, `theorem ${id}`);
   const { objective: located } = instance;
   const before = located && problems.get(located);
   const objective = before?.library === library ? before.problem : (part('objective') as Problem | undefined);

@@ -2,6 +2,7 @@ import { InstanceError, shown } from '../common/errors.js';
 import { listed } from '../common/suggestions.js';
 import { number, recordOf } from '../common/validateFields.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
+import { checkHypotheses } from '../problems/generators.js';
 import { buildWorld, type Composed, factsOf, type Located, type Subject, type Trial, trialOf } from './experiment.js';
 import { brokenConditions, drawTrial, NeverFits, type Setting, settings } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf } from './hypotheses.js';
@@ -132,7 +133,7 @@ function composedOf(about: Subject, { instance, scenario }: UserPoint): Composed
   );
   const whole: Composed = { ...composed, ...Object.fromEntries(located) };
   if (about.theorem.instance && composed.own !== undefined)
-    about.theorem.instance.check(composed.own, 'instance, own', {});
+    checkHypotheses(about.theorem.instance, composed.own, 'instance, own');
   if (located.some(([, { beyond }]) => beyond)) auditTrial(about, { instance: whole, parameters: {} });
   return whole;
 }
@@ -156,14 +157,13 @@ function admitted({ library }: Subject, axis: string, located: Located): Located
   if (extra !== undefined)
     throw new InstanceError({ where, expected: 'the fields scenario and instance', received: `"${extra}"` });
   const { instance } = scenarioNamed(library, located.scenario, where);
-  const check = (beyond: boolean): void =>
-    instance.check(located.instance, `${where}, ${located.scenario}`, {}, beyond);
+  const path = `${where}, ${located.scenario}`;
   try {
-    check(false);
+    checkHypotheses(instance, located.instance, path);
     return located;
   } catch (error) {
     if (!(error instanceof InstanceError)) throw error;
-    check(true);
+    instance.check(located.instance, path, {}, true);
     return { ...located, beyond: true };
   }
 }

@@ -15,7 +15,7 @@ import { type Line, parts, replaced, type Tree } from '../syntax/tree.js';
 import type { OfCoordinates } from './coordinateMeasure.js';
 import { compile, freeSymbols } from './formula.js';
 import { type FunctionText, functionText } from './functionText.js';
-import { listed, ruleOf, tableOf, wholeRange } from './parameters.js';
+import { endValue, listed, ruleOf, tableOf, wholeRange } from './parameters.js';
 import { symbolOf } from './scalarExpression.js';
 import { between } from './shapes.js';
 import type { Letter } from './symbolTable.js';
@@ -49,12 +49,14 @@ export class OwnFunction {
    * @param rules  ranges of letters; what the function does not speak of is left to others
    * @param at     where a field stands, for errors
    * @param short  what other names of `where` stand for
+   * @param hypotheses  the ranges for which the theorem is claimed; `rules` has the ranges that tests draw from
    */
   constructor(
     private readonly said: Said,
     private readonly rules: Readonly<Record<string, string | number>>,
     private readonly at: (field: string) => string,
     short: Readonly<Record<string, string>> = {},
+    hypotheses = rules,
   ) {
     const where = at("where['f(x)']");
     const { 'f(x)': f = NONE } = said;
@@ -86,7 +88,7 @@ export class OwnFunction {
       return [name, this.isList(name) ? list('d', one) : one] as const;
     });
     const size = this.rangeOf('d', dim === undefined ? SIZES : `${dim}..${dim}`);
-    const [low, high] = size.kind === 'range' ? [Number(size.low), Number(size.high)] : [dim ?? 1, dim ?? 1];
+    const [low, high] = size.kind === 'range' ? [Number(size.low), endValue(size.high, Number)] : [dim ?? 1, dim ?? 1];
     if (low < this.text.largestCoordinate)
       throw new DefinitionError({
         where: at('parameters.d'),
@@ -97,10 +99,10 @@ export class OwnFunction {
     this.scenario = scenario<Data>({
       title: said['f(x)'] === undefined ? 'a start' : `f(x) = ${f}`,
       satisfies: said['x*'] === undefined ? '' : 'minimizer',
-      instance: record(
-        Object.fromEntries(fields),
-        dim === 1 ? {} : { d: [low, high] },
-      ) as unknown as InstanceGenerator<Data>,
+      instance: {
+        ...record(Object.fromEntries(fields), dim === 1 ? {} : { d: [low, high] }),
+        hypothesis: () => new OwnFunction(said, hypotheses, at, short).scenario.instance,
+      } as unknown as InstanceGenerator<Data>,
       build: (data) => this.problem(data),
     }) as unknown as Scenario;
   }
@@ -275,7 +277,7 @@ export class OwnFunction {
     };
     if (rule.kind === 'formula') return choice(number(rule.formula));
     if (rule.kind === 'choice') return choice(...rule.values);
-    const [low, high] = [number(rule.low), number(rule.high)];
+    const [low, high] = [endValue(rule.low, number), endValue(rule.high, number)];
     if (rule.whole) return integer(low, high);
     return between(low, high, rule.open);
   }

@@ -14,6 +14,7 @@ import { letter, made, number } from '../syntax/astBuilders.js';
 import { BIG, COMPARISONS, ENTRYWISE, LISTED, parts, TRANSPOSED, type Tree } from '../syntax/tree.js';
 import { functions } from './functions.js';
 import { tableOf } from './parameters.js';
+import { shapeOf } from './shapes.js';
 import type { Letter } from './symbolTable.js';
 import type { Place } from './testCase.js';
 import type { Rules } from './theoremSpec.js';
@@ -51,12 +52,14 @@ export class GivenData {
    * @param told        letters that are made of others: { p_i: 'exp(z_i)/sum_j exp(z_j)' }
    * @param conditions  on the data
    * @param at          where a field stands, for errors
+   * @param hypotheses  the ranges for which the theorem is claimed; `parameters` has the ranges that tests draw from
    */
   constructor(
     private readonly parameters: Rules,
     private readonly told: Texts,
     private readonly conditions: readonly string[],
     private readonly at: (field: string) => string,
+    hypotheses: Rules = parameters,
   ) {
     const texts = Object.entries(parameters).map(([name, range]) => [name, String(range)] as const);
     this.shapes = new Map(
@@ -80,12 +83,15 @@ export class GivenData {
     this.where = textsOf((tree) => !this.isOfData(tree));
     this.when = textsOf((tree) => this.isOfData(tree) && !this.isOfInstance(tree));
     const only = textsOf((tree) => this.isOfData(tree) && this.isOfInstance(tree)).map((one) => [one, this.test(one)]);
-    this.experiment = experiment({
+    const tested = experiment({
       ...(Object.keys(this.fields).length > 0 && { instance: this.fields }),
       only: Object.fromEntries(only) as never,
       precision: 'any',
       run: (own, { A, constants, streams }) => this.row(own as Own, A, constants, streams),
     }) as unknown as Experiment<never, never>;
+    const claimed = Object.fromEntries(Object.keys(this.fields).map((name) => [name, String(hypotheses[name])]));
+    const hypothesis = () => shapeOf(claimed, Object.fromEntries(only));
+    this.experiment = Object.assign(tested, tested.shape && { shape: { ...tested.shape, hypothesis } });
   }
 
   /** The same data and claims, where some letters are made in another way. */

@@ -9,7 +9,7 @@ import {
   real,
   record,
 } from '../../problems/generators.js';
-import { listed, numberOf, tableOf } from './parameters.js';
+import { endValue, listed, numberOf, tableOf } from './parameters.js';
 
 type Item<L extends string> = L extends `${infer First}, ${infer Rest}`
   ? Item<First> | Item<Rest>
@@ -45,15 +45,19 @@ export function shapeOf<F extends Fields>(
     ]);
   const ranges = [...sizes].map((size) => {
     const [, low, high] =
-      /^(\d+)\.\.(\d+)$/.exec(fields[size] ?? (/^\d+$/.test(size) ? `${size}..${size}` : '')) ??
+      /^(\d+)\.\.(\d+|inf|∞)$/.exec(fields[size] ?? (/^\d+$/.test(size) ? `${size}..${size}` : '')) ??
       misread(size, "a length such as '1..4'", fields[size]);
-    return [size, [Number(low), Number(high)]];
+    return [size, [Number(low), endOf(high, size)]];
   });
   const whole = record(Object.fromEntries(data), Object.fromEntries(ranges)) as unknown as InstanceGenerator<
     Instance<F>
   >;
   return Object.entries(only).reduce((shape, [words, test]) => filter(shape, words, test), whole);
 }
+
+/** The end of a range, which may be infinite in a hypothesis. */
+const endOf = (text: string, name: string): number =>
+  endValue(text.trim().replace(/^\+/, '').replace('∞', 'inf'), (formula) => numberOf(formula, `instance.${name}`));
 
 function itemOf(text: string, name: string): InstanceGenerator<never> | InstanceGenerator<number> {
   const number = (one: string): number => numberOf(one, `instance.${name}`);
@@ -63,12 +67,12 @@ function itemOf(text: string, name: string): InstanceGenerator<never> | Instance
     const isOfNumbers = all.every((one) => one.split('/').every((part) => !Number.isNaN(Number(part))));
     return choice(...((isOfNumbers ? all.map(number) : all) as never[]));
   }
-  const [, first, last] = /^(-?\d+)\.\.(-?\d+)$/.exec(text) ?? [];
-  if (first) return integer(Number(first), Number(last));
+  const [, first, last] = /^(-?\d+)\.\.(-?\d+|inf|∞)$/.exec(text) ?? [];
+  if (first) return integer(Number(first), endOf(last, name));
   const [, from, ends = '', to] = /^([[(])(.*)([\])])$/.exec(text) ?? [];
   const [low, high] = listed(ends);
   if (high === undefined) misread(name, "'[-1, 1]', '1..3' or '{a, b}'", text);
-  return between(number(low), number(high), { low: from === '(', high: to === ')' });
+  return between(endOf(low, name), endOf(high, name), { low: from === '(', high: to === ')' });
 }
 
 /** A number of an interval; of positive ones over more than a factor 10 its logarithm is drawn evenly. */

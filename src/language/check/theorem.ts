@@ -195,7 +195,7 @@ class Reader {
     this.valued = new Set([where, parameters].flatMap((names) => Object.keys(names)));
     expectDeclarable({ ...text, where }, (field) => this.at(field));
     if (ofFunction['f(x)'] !== undefined || (text.method && parameters.x0 !== undefined))
-      this.function = new OwnFunction(ofFunction, parameters, (field) => this.at(field), where);
+      this.function = new OwnFunction(ofFunction, parameters, (field) => this.at(field), where, hypotheses);
     const { lines = [] } = text.method ? (this.tuned(text.method).method as Method) : {};
     this.coordinates = this.function?.coordinates(lines);
     // Words about a vector of the method make no number of it.
@@ -213,7 +213,7 @@ class Reader {
     if (isOfData) {
       expectData(parameters, this.at(''));
       const conditions = [text.when ?? []].flat();
-      this.data = new GivenData(parameters, where, conditions, (field) => this.at(field));
+      this.data = new GivenData(parameters, where, conditions, (field) => this.at(field), hypotheses);
     }
     const sequences = Object.keys(where).filter((name) => isSequence(name, where[name]));
     for (const [name, meaning] of this.data ? [] : Object.entries(where))
