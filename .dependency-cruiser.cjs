@@ -40,9 +40,6 @@ const layerOrder = (later, from, allowed = []) =>
 /** Entry points that only re-export a catalogue. */
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
 
-/** Front-end files that still call an engine directly. Move their logic to src/api, and do not add to this list. */
-const NOT_YET_THROUGH_API = ['index.ts', 'web/app/schedule/(rates.ts|SchedulePage.tsx)', 'web/app/theorem/Folds.tsx'];
-
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
@@ -59,7 +56,7 @@ module.exports = {
       'The command line, the page and the entry points import code only from api and common. Types may come from anywhere.',
       {
         path: '^src/(cli|web)/|^src/[^/]+$',
-        pathNot: oneOf([...CATALOGUES.map((name) => `${name}.ts`), ...NOT_YET_THROUGH_API]),
+        pathNot: oneOf(CATALOGUES.map((name) => `${name}.ts`)),
       },
       { path: `${folders(before('api').slice(1))}|^(theorems|scenarios)/`, dependencyTypesNot: ['type-only'] },
     ),

@@ -1,2 +1,4 @@
-/** `boundlab/external`: runs an optimizer from another program as the method of a theorem. It needs Node. */
+/** `boundlab/external`: tests an optimizer from another program, or runs it as the method of a theorem. It needs Node. */
+
+export { type OptimizerOptions, optimizer } from './api/optimizer.js';
 export * from './diagnostics/optimizers/method.js';

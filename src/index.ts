@@ -2,29 +2,39 @@
 
 export { type AskOptions, type AskResult, ask } from './api/ask.js';
 export { type BestRateOptions, type BestRateResult, bestRate } from './api/bestRate.js';
+export { type Builtin, builtins } from './api/builtins.js';
 export { type CheckOptions, check } from './api/check.js';
 export * from './api/definers.js';
 export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './api/format/explain.js';
+export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
 export { library, type UserDefinitions } from './api/handbook.js';
+export type { ListResult } from './api/list.js';
+export { list } from './api/listHandbook.js';
 export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
 export { type RunOptions, type RunTable, run } from './api/run.js';
 export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
-export { type Series, type SeriesOptions, series } from './api/series.js';
-export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
-export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
-export { BoundlabError, DefinitionError, InstanceError, ScenarioError, UnsupportedError } from './common/errors.js';
-export { mistuningCost, type ScheduleCost, type SchedulePart, scheduleCost } from './diagnostics/schedules/cost.js';
 export {
   type LoggedSchedule,
   type LogOptions,
+  learningRates,
   learningRatesFromLog,
+  mistuningCost,
   parseScheduleLog,
-} from './diagnostics/schedules/log.js';
-export { learningRates, type ShapeOptions } from './diagnostics/schedules/shapes.js';
-export { freeSymbols } from './language/check/formula.js';
-export { unitsOf } from './language/check/units.js';
-export { toLatex } from './language/print/latex.js';
+  type ScheduleCost,
+  type ScheduleInput,
+  type ScheduleOptions,
+  type SchedulePart,
+  type ScheduleResult,
+  type ShapeOptions,
+  schedule,
+  scheduleCost,
+} from './api/schedule.js';
+export { type Series, type SeriesOptions, series } from './api/series.js';
+export { show, type TheoremDescription } from './api/show.js';
+export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
+export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
+export { BoundlabError, DefinitionError, InstanceError, ScenarioError, UnsupportedError } from './common/errors.js';
 export type { Field, Scalar, Space, Vector } from './numerics/spaces/space.js';
 export type { Certificate } from './pep/certificate/certificate.js';
 export type { Compressor, Network, Noise, Objective, Problem } from './problems/problem.js';

@@ -7,6 +7,18 @@ import { type LoggedSchedule, parseScheduleLog } from '../diagnostics/schedules/
 import { learningRates, SHAPES } from '../diagnostics/schedules/shapes.js';
 import { type Control, reporter } from './control.js';
 
+export { type LogOptions, learningRatesFromLog } from '../diagnostics/schedules/log.js';
+export type { ShapeOptions } from '../diagnostics/schedules/shapes.js';
+export {
+  type LoggedSchedule,
+  learningRates,
+  mistuningCost,
+  parseScheduleLog,
+  type ScheduleCost,
+  type SchedulePart,
+  scheduleCost,
+};
+
 /** The name of a built-in schedule, the text of a training log, or one learning rate per iteration. */
 export type ScheduleInput =
   | string

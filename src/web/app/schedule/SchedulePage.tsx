@@ -1,7 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ReportData } from '../../../api/report/data.js';
-import { learningRatesFromLog } from '../../../diagnostics/schedules/log.js';
-import { learningRates, SHAPES } from '../../../diagnostics/schedules/shapes.js';
+import { learningRates, learningRatesFromLog, SHAPES, scheduleCurve } from '../../../api/scheduleCurve.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';
 import { numberText } from '../figure/scale.js';
@@ -9,7 +8,7 @@ import { hashOf, linkHere, type Query, remember } from '../route.js';
 import { Slider } from '../Slider.js';
 import { Editor } from './Editor.js';
 import { FEWEST_STEPS, Lengths, MOST_STEPS, type RunLengths } from './Lengths.js';
-import { KNOTS, knotsOf, priced, ratesThrough, resampled } from './rates.js';
+import { KNOTS, knotsOf, ratesThrough, resampled } from './rates.js';
 import { Stopped } from './Stopped.js';
 
 const THEOREM = 'schedule/any-schedule-last-iterate-exact';
@@ -60,14 +59,14 @@ export function SchedulePage({ data: { theorems }, query }: Props) {
   const figures = useRef<HTMLDivElement>(null);
   const { name, lengths, rates, knots, height } = drawn;
   const { steps } = lengths;
-  const presets = useMemo(() => PRESETS.map((one) => priced(preset(one, usual(one, steps)).rates, 1)!), [steps]);
+  const presets = useMemo(() => PRESETS.map((one) => scheduleCurve(preset(one, usual(one, steps)).rates, 1)!), [steps]);
   const [best] = presets;
   const league = presets.map(({ price }, i) => ({ name: NAMES[PRESETS[i]], price }));
   const resize = (some: Partial<RunLengths>): void => {
     const next = { ...lengths, ...some };
     draw(name === 'own' ? { lengths: next, rates: ratesThrough(knots, next.steps) } : preset(name, next));
   };
-  const own = useMemo(() => priced(rates, 2 ** height), [rates, height]);
+  const own = useMemo(() => scheduleCurve(rates, 2 ** height), [rates, height]);
   const isPreset = PRESETS.includes(name) && height === 0 && changedIn(drawn).length === 0;
   const all = [
     ...league.map((entry) => ({ ...entry, isYours: isPreset && entry.name === NAMES[name] })),

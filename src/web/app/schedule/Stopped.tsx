@@ -1,11 +1,11 @@
+import type { ScheduleCurve } from '../../../api/scheduleCurve.js';
 import { lineThrough, type PixelPoint } from '../figure/paths.js';
 import { linear } from '../figure/scale.js';
 import { useWidth } from '../figure/useWidth.js';
-import type { Priced } from './rates.js';
 
 interface Props {
-  readonly own?: Priced;
-  readonly best: Priced;
+  readonly own?: ScheduleCurve;
+  readonly best: ScheduleCurve;
   readonly says: string;
 }
 
@@ -18,7 +18,7 @@ export function Stopped({ own, best, says }: Props) {
   const height = width < 520 ? 190 : Math.min(280, innerHeight * 0.31);
   const x = linear({ from: 0, to: 100, low: LEFT, high: width - RIGHT }, 4);
   const y = linear({ from: 0, to: MOST, low: height - 36, high: 14 }, 3);
-  const points = ({ stopped }: Priced): (PixelPoint | undefined)[] =>
+  const points = ({ stopped }: ScheduleCurve): (PixelPoint | undefined)[] =>
     stopped.map(([step, worst]) => (worst > MOST ? undefined : [x(step), y(worst)]));
   const end = own?.stopped.at(-1);
   return (

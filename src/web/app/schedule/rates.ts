@@ -1,5 +1,3 @@
-import { bestScale, worstAfter } from '../../../diagnostics/schedules/worst.js';
-
 /** Points that are drawn, evenly spaced over the run; what lies between is a line. */
 export const KNOTS = 11;
 
@@ -22,29 +20,6 @@ export function ratesThrough(knots: readonly number[], steps: number): number[] 
     const base = Math.min(KNOTS - 2, Math.floor(position));
     return Math.max(0, knots[base] + (knots[base + 1] - knots[base]) * (position - base));
   });
-}
-
-export interface Priced {
-  /** Worst last gap over that of linear decay, the best there is. */
-  readonly price: number;
-  /** What one could be sure of if one stopped after each percent of the run, in the same unit. */
-  readonly stopped: readonly (readonly [percent: number, worst: number])[];
-}
-
-/** Percents of the run at which it is stopped: the curve bends at its ends. */
-const STOPS = Array.from({ length: 100 }, (_, i) => i + 1).filter((n) => n < 20 || n > 75 || n % 3 === 0);
-
-/** What a shape guarantees at so many times its best height; undefined for rates that are all 0. */
-export function priced(rates: readonly number[], height: number): Priced | undefined {
-  if (!rates.some((rate) => rate > 0)) return undefined;
-  const scale = bestScale(rates) * height;
-  const scaled = rates.map((rate) => rate * scale);
-  // The worst last gap of the best schedule, linear decay, for D = G = 1.
-  const unit = 1 / Math.sqrt(rates.length + 1);
-  return {
-    price: worstAfter(scaled) / unit,
-    stopped: STOPS.map((n) => [n, worstAfter(scaled, Math.ceil((n * rates.length) / 100)) / unit] as const),
-  };
 }
 
 /** Rates of any length as a shape of so many steps, its peak being 1. */

@@ -1,5 +1,5 @@
 import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../../api/report/data.js';
-import { STAGES, type Stage } from '../../../simulation/theorem.js';
+import { STAGES, type Stage } from '../../../api/stages.js';
 import { CopyButton } from '../CopyButton.js';
 import { Fold } from '../Fold.js';
 import { numberText } from '../figure/scale.js';
