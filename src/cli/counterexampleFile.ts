@@ -4,13 +4,13 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { replayCommand } from '../api/format/explain.js';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
+import { taskFileName } from '../api/tasks.js';
 import { BoundlabError } from '../common/errors.js';
 import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import type { Counterexample } from '../testing/verdict.js';
 import { writeWhole } from './files.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
-import { fileOf } from './tasks.js';
 import { FileError, isCodeFile, systemReason } from './usage.js';
 import type { InlineTheorem } from './userFile.js';
 
@@ -37,7 +37,7 @@ export interface CounterexampleFile extends ReplayInputs {
 }
 
 export const counterexamplePath = (folder: string, id: string): string =>
-  join(folder, `${fileOf({ id })}.counterexample.json`);
+  join(folder, `${taskFileName({ id })}.counterexample.json`);
 
 /** Points a counterexample to the file that it is saved in. */
 export const withFile = (counterexample: Counterexample, file: string): Counterexample => ({

@@ -3,16 +3,11 @@
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
+import type { Shard } from '../api/tasks.js';
 import { shown } from '../common/errors.js';
 import type { Level } from '../simulation/effort.js';
 import { renameHint } from './renamed.js';
 import { UsageError } from './usage.js';
-
-/** One part of several, counted from 1. */
-export interface Shard {
-  readonly index: number;
-  readonly count: number;
-}
 
 function rejected(flag: string, expected: string, received: string, advice = ''): UsageError {
   return new UsageError({ where: flag, expected, received, advice });

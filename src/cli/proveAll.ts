@@ -1,15 +1,15 @@
 import { joinSubregions, type ProveResult, type SubregionResult } from '../api/prove.js';
+import type { Shard } from '../api/tasks.js';
+import { listTasks, selectShard, type Task, type WorkPlan } from '../api/tasks.js';
 import { formatError } from '../common/errors.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { InlineOptions } from './inlineTheorem.js';
 import { type OpenedLibrary, open, select } from './loadTheoremFiles.js';
-import type { Shard } from './options.js';
 import { Results, sourceOf, unfinished } from './results.js';
 import { faultText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
 import { bold, columns } from './table.js';
 import { workThrough } from './taskRunner.js';
-import { ownPart, type Piece, piecesOf, type WorkPlan } from './tasks.js';
 import { EXIT } from './usage.js';
 
 export interface ProvePlanOptions {
@@ -52,9 +52,9 @@ export async function proveAll(args: string[], options: Options): Promise<number
     ? Results.open<ProveResult | SubregionResult>(out, conditions, sourceOf(opened.files))
     : undefined;
   const found = new Map<string, ProveResult | SubregionResult>();
-  const nameOf = ({ id, claim, cell }: Piece): string =>
+  const nameOf = ({ id, claim, cell }: Task): string =>
     `${id}, claim ${claim}${cell === undefined ? '' : `, part ${cell + 1}`}`;
-  const own = ownPart(piecesOf(conditions), shard);
+  const own = selectShard(listTasks(conditions), shard);
   const waiting = unfinished(own, results, (piece, before) => found.set(nameOf(piece), before));
   const faults: string[] = [];
   const { signal, failure } = await workThrough({

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { listTasks, type Task, taskFileName, type WorkPlan } from '../api/tasks.js';
 import { shown } from '../common/errors.js';
 import { type Check, checkDefinition, flag, listOf, number, text } from '../common/validateFields.js';
 import { expectWritable, writeWhole } from './files.js';
-import { fileOf, type Piece, piecesOf, type WorkPlan } from './tasks.js';
 import { FileError, systemReason, UsageError } from './usage.js';
 import type { UserFile } from './userFile.js';
 
@@ -68,7 +68,7 @@ export class Results<T extends KeptResult> {
   }
 
   /** The result of an earlier run, if it can be read and was made by the same program from the same files. */
-  find(piece: Piece): T | undefined {
+  find(piece: Task): T | undefined {
     try {
       const { source, ...kept } = readKept<Sourced<T>>(this.path(piece))!;
       return source === this.source && kept.id === piece.id ? (kept as unknown as T) : undefined;
@@ -77,22 +77,22 @@ export class Results<T extends KeptResult> {
     }
   }
 
-  keep(piece: Piece, result: T): void {
+  keep(piece: Task, result: T): void {
     const kept: Sourced<T> = { ...result, source: this.source };
     writeWhole(this.path(piece), `${JSON.stringify({ ...kept, sum: sumOf(kept) })}\n`);
   }
 
-  private path(piece: Piece): string {
-    return join(this.folder, `${fileOf(piece)}.json`);
+  private path(piece: Task): string {
+    return join(this.folder, `${taskFileName(piece)}.json`);
   }
 }
 
 /** The pieces that are still to be done; what a folder holds of the others is handed to `take`. */
 export function unfinished<T extends KeptResult>(
-  pieces: readonly Piece[],
+  pieces: readonly Task[],
   results: Results<T> | undefined,
-  take: (piece: Piece, result: T) => void,
-): Piece[] {
+  take: (piece: Task, result: T) => void,
+): Task[] {
   return pieces.filter((piece) => {
     const before = results?.find(piece);
     if (before) take(piece, before);
@@ -110,8 +110,8 @@ export function sourceOf(files: readonly UserFile[]): string {
 /** Folders of shards, read as one. */
 export interface Joined<T> {
   readonly conditions: WorkPlan;
-  /** Piece by piece, in the order of reports; undefined where it is not finished. */
-  results(): Generator<readonly [Piece, T | undefined]>;
+  /** Task by piece, in the order of reports; undefined where it is not finished. */
+  results(): Generator<readonly [Task, T | undefined]>;
 }
 
 /** @throws UsageError where the folders are no parts of one piece of work, done by one program */
@@ -123,10 +123,10 @@ export function joined<T extends KeptResult>(folders: readonly string[]): Joined
     conditions,
     *results() {
       let first: { folder: string; source: string } | undefined;
-      for (const piece of piecesOf(conditions)) {
+      for (const piece of listTasks(conditions)) {
         let result: T | undefined;
         for (const folder of folders) {
-          const kept = readKept<Sourced<T>>(join(folder, `${fileOf(piece)}.json`));
+          const kept = readKept<Sourced<T>>(join(folder, `${taskFileName(piece)}.json`));
           if (!kept) continue;
           const { source, ...own } = kept;
           first ??= { folder, source };

@@ -1,6 +1,4 @@
-import { reportData, searchTexts } from '../api/report/assemble.js';
-import type { TheoremEntry } from '../api/report/data.js';
-import type { ReportInput } from '../api/report/input.js';
+import type { ReportContent } from '../api/report.js';
 import { type PageParts, reportHtml } from './html.js';
 import { BUNDLE, byFields, textOfBytes } from './packing.js';
 
@@ -8,18 +6,12 @@ interface BuiltParts extends Omit<PageParts, 'packed'> {
   readonly engine: string;
 }
 
-/**
- * The handbook as one file with everything in it.
- *
- * @param entries  in the order of the lists
- */
+/** The handbook as one file with everything in it. */
 export function onePage(
-  input: ReportInput,
-  entries: readonly TheoremEntry[],
+  { data, search, entries, stories, lean }: ReportContent,
   { engine, script, styles }: BuiltParts,
   gzip: (text: string) => Uint8Array,
 ): string {
-  const data = reportData(input);
   // What the lists say of a theorem is not said again.
   const rest = entries.map((entry, i) =>
     Object.fromEntries(Object.entries(entry).filter(([field]) => !Object.hasOwn(data.theorems[i], field))),
@@ -31,9 +23,9 @@ export function onePage(
   const texts = [
     ['lists', JSON.stringify({ ...data, front: undefined })],
     ...bundles,
-    ['search', JSON.stringify(searchTexts(input))],
-    ['stories', JSON.stringify(Object.fromEntries((input.stories ?? []).map(({ name, html }) => [name, html])))],
-    ['lean', JSON.stringify(input.lean ?? null)],
+    ['search', JSON.stringify(search)],
+    ['stories', JSON.stringify(Object.fromEntries(stories.map(({ name, html }) => [name, html])))],
+    ['lean', JSON.stringify(lean ?? null)],
     ['engine', engine],
   ];
   const packed = Object.fromEntries(texts.map(([name, text]) => [name, textOfBytes(gzip(text))]));

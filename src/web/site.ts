@@ -1,15 +1,10 @@
-import type { Findable } from '../api/catalog/findable.js';
-import type { LeanFiles, ReportData, Story, TheoremEntry } from '../api/report/data.js';
+import type { ReportData } from '../api/report/data.js';
 import { escaped } from '../api/report/escaped.js';
+import type { ReportContent } from '../api/report.js';
 import { HEAD, type PageParts } from './html.js';
 import { plainList, plainTheorem, summaryOf } from './plain.js';
 
-interface Site {
-  readonly data: ReportData;
-  readonly search: readonly Findable[];
-  readonly entries: readonly TheoremEntry[];
-  readonly stories: readonly Story[];
-  readonly lean?: LeanFiles;
+interface Site extends ReportContent {
   readonly parts: Pick<PageParts, 'script' | 'styles'> & {
     readonly engine: string;
     /** PNG that previews of links show, 1200 x 630. */

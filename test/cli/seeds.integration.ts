@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
-import { findingsOf } from '../../src/cli/seeds.js';
+import { seedProblems } from '../../src/api/seeds.js';
 import { on } from '../../src/language/check/testCase.js';
 import { theorem } from '../../src/language/check/theorem.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
@@ -18,7 +18,7 @@ const judged = (bound: string, wrong: string) => {
     claim: `gap <= ${bound}`,
     mutants: { [wrong]: { reason: 'a test', counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 3 }) } },
   });
-  return findingsOf('test', 7, { value: check('test', text, library, { seed: 7 }) });
+  return seedProblems('test', 7, check('test', text, library, { seed: 7 }));
 };
 
 describe('boundlab check --random-seeds', () => {

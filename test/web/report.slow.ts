@@ -183,7 +183,8 @@ describe('the whole handbook', () => {
     const notebooks = readdirSync(new URL('../../notebooks', import.meta.url)).filter((name) => /ipynb$/.test(name));
     const stories = notebooks.map((name) => storyOf(name, JSON.parse(part(`notebooks/${name}`)), ids));
     const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
-    const html = onePage({ ...input, ids, stories }, entries, parts, packedPart);
+    const all = { ...input, ids, stories };
+    const html = onePage({ data: reportData(all), search: searchTexts(all), entries, stories }, parts, packedPart);
     // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
     expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
   });

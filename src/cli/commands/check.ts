@@ -1,6 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { hasPlaceholders } from '../../api/check.js';
 import { checkScenario } from '../../api/checkScenario.js';
+import type { Shard } from '../../api/tasks.js';
+import { listTasks, selectShard, type WorkPlan } from '../../api/tasks.js';
 import { formatError } from '../../common/errors.js';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
@@ -12,12 +14,10 @@ import { saveCounterexample } from '../counterexampleFile.js';
 import { expectWritable } from '../files.js';
 import { type InlineOptions, printInferred } from '../inlineTheorem.js';
 import { loadedTheorem, type OpenedLibrary, open, select } from '../loadTheoremFiles.js';
-import type { Shard } from '../options.js';
 import { Results, sourceOf } from '../results.js';
-import { judgeSeeds } from '../seeds.js';
+import { checkSeeds } from '../seeds.js';
 import { selectTheorem } from '../singleTheorem.js';
 import { stderr, stdout } from '../streams.js';
-import { ownPart, piecesOf, type WorkPlan } from '../tasks.js';
 import { EXIT } from '../usage.js';
 import { printAnswers } from './ask.js';
 import { search, searchFurther } from './search.js';
@@ -53,12 +53,12 @@ export async function check(args: string[], options: Options): Promise<number> {
   const started = performance.now();
   if (options.junit) expectWritable(options.junit);
   const { opened, conditions } = await planCheck(args, options);
-  const pieces = ownPart(piecesOf(conditions), options.shard);
+  const pieces = selectShard(listTasks(conditions), options.shard);
   const results = options.out ? Results.open<Verdict>(options.out, conditions, sourceOf(opened.files)) : undefined;
   if (conditions.seeds !== undefined) {
-    const seeds = { first: conditions.seed, count: conditions.seeds, drawn: options.randomSeeds !== undefined };
+    const seeds = { first: conditions.seed, count: conditions.seeds, isRandom: options.randomSeeds !== undefined };
     printInferred(options.said);
-    return judgeSeeds(pieces, seeds, opened, options, results);
+    return checkSeeds(pieces, seeds, opened, options, results);
   }
   const all = pieces.map(({ id }) => id);
   const questions = all.filter((id) => opened.calls.has(id) && hasPlaceholders(loadedTheorem(opened, id)));

@@ -1,16 +1,16 @@
+/** The command `cluster merge`. */
+
 import { existsSync } from 'node:fs';
-import type { ProveResult, SubregionResult } from '../../api/prove.js';
-import type { Exploration } from '../../testing/explore.js';
+import { expectComplete, type MergedResults, mergeResults } from '../../api/cluster.js';
+import type { WorkPlan } from '../../api/tasks.js';
 import type { Counterexample, Verdict } from '../../testing/verdict.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
 import { counterexamplePath, withFile } from '../counterexampleFile.js';
 import { type OpenedLibrary, open } from '../loadTheoremFiles.js';
 import { proveReport } from '../proveAll.js';
-import { type Joined, joined, type KeptResult } from '../results.js';
-import { Findings } from '../seeds.js';
-import { stderr, stdout } from '../streams.js';
-import { type Piece, piecesOf } from '../tasks.js';
-import { EXIT, UsageError } from '../usage.js';
+import { joined, type KeptResult } from '../results.js';
+import { formatSeedSummary, seedExitStatus } from '../seeds.js';
+import { stdout } from '../streams.js';
 import { searchReport } from './search.js';
 
 interface Options {
@@ -20,73 +20,47 @@ interface Options {
   readonly verbose?: boolean;
 }
 
-/** Joins folders of `--out`, and reports as one run of the command would have; with the files that it was about. */
+/** Reports on the result folders of shards as a single run would. Other arguments are the user's theorem files. */
 export async function merge(args: string[], options: Options): Promise<number> {
   const opened = await open(args);
   const folders = args.filter((path) => !opened.files.some((file) => file.path === path));
-  const all = joined<KeptResult>(folders);
-  const missing: Piece[] = [];
-  const status = reported(all, { opened, folders }, (piece) => missing.push(piece), options);
-  if (missing.length === 0) return status;
-  const count = piecesOf(all.conditions).length;
-  const some = missing.slice(0, 5).map(nameOf).join(', ');
-  const { message } = new UsageError({
-    where: 'boundlab cluster merge',
-    expected: `${count} results`,
-    received: `${count - missing.length}`,
-    advice: `Missing: ${some}${missing.length > 5 ? ', ...' : ''}. Finish their shards first.`,
-  });
-  stderr().write(`${message}\n`);
-  return EXIT.usage;
+  const { conditions: plan, results } = joined<KeptResult>(folders);
+  const printJson = (verdict: Verdict): void =>
+    writeReports([{ id: verdict.id, verdict }], { ...options, junit: undefined }, () => '');
+  const merged = mergeResults(plan, results(), options.json ? printJson : undefined);
+  const status = printMerged(merged, { plan, opened, folders }, options);
+  expectComplete(plan, merged);
+  return status;
 }
 
-/** Prints what is there, by what was done; returns the exit status. */
-function reported(
-  { conditions, results }: Joined<KeptResult>,
-  { opened, folders }: { readonly opened: OpenedLibrary; readonly folders: readonly string[] },
-  miss: (piece: Piece) => void,
-  options: Options,
-): number {
-  const { work, seed, seeds, level } = conditions;
+interface Sources {
+  readonly plan: WorkPlan;
+  readonly opened: OpenedLibrary;
+  readonly folders: readonly string[];
+}
+
+/** Prints the finished results and returns their exit status. */
+function printMerged(merged: MergedResults, { plan, opened, folders }: Sources, options: Options): number {
+  const { seed, level, theorems } = plan;
   // The shard that found a counterexample saved it next to its results.
   const locate = (counterexample: Counterexample, { id }: { readonly id: string }): Counterexample => {
     const file = folders.map((folder) => counterexamplePath(folder, id)).find((path) => existsSync(path));
     return file === undefined ? counterexample : withFile(counterexample, file);
   };
-  function* there<T>(): Generator<readonly [Piece, T]> {
-    for (const [piece, result] of results())
-      if (result) yield [piece, result as T];
-      else miss(piece);
+  switch (merged.kind) {
+    case 'search':
+      return searchReport(merged.rounds, { seed, json: options.json, opened, save: locate });
+    case 'prove':
+      return proveReport(merged.proofs, { ...options, theorems: opened.library.theorems });
+    case 'check': {
+      const reports = merged.verdicts.map((verdict) => mapViolation({ id: verdict.id, verdict }, locate));
+      writeReports(reports, options, () =>
+        checkReport(reports, { ...options, opened, seed, level, seconds: merged.seconds, total: theorems.length }),
+      );
+      return statusOf(reports);
+    }
+    case 'seeds':
+      if (!options.json) stdout().write(`${formatSeedSummary(merged.summary)}\n`);
+      return seedExitStatus(merged.summary);
   }
-  if (work === 'search')
-    return searchReport(
-      [...there<Exploration>()].map(([, round]) => round),
-      { seed, json: options.json, opened, save: locate },
-    );
-  if (work === 'prove')
-    return proveReport(
-      [...there<ProveResult | SubregionResult>()].map(([, one]) => one),
-      { ...options, theorems: opened.library.theorems },
-    );
-  if (seeds === undefined) {
-    const reports = [...there<Verdict>()].map(([{ id }, verdict]) => mapViolation({ id, verdict }, locate));
-    const seconds = reports.reduce((sum, report) => sum + ('verdict' in report ? report.verdict.seconds : 0), 0);
-    writeReports(reports, options, () =>
-      checkReport(reports, { ...options, opened, seed, level, seconds, total: conditions.theorems.length }),
-    );
-    return statusOf(reports);
-  }
-  const findings = new Findings({ first: seed, count: seeds, drawn: false });
-  for (const [piece, verdict] of there<Verdict>()) {
-    findings.take(piece, { value: verdict });
-    if (options.json) writeReports([{ id: piece.id, verdict }], { ...options, junit: undefined }, () => '');
-  }
-  if (!options.json) stdout().write(`${findings.report()}\n`);
-  return findings.status();
 }
-
-const nameOf = ({ id, seed, claim, round, cell }: Piece): string =>
-  [
-    id,
-    ...Object.entries({ seed, claim, round, cell }).flatMap(([name, n]) => (n === undefined ? [] : `${name} ${n}`)),
-  ].join(' ');

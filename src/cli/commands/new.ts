@@ -1,39 +1,18 @@
+/** The command `new`. */
+
 import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { newFile } from '../../api/newFile.js';
 import { writeNew } from '../files.js';
 import { stdout } from '../streams.js';
-import { UsageError } from '../usage.js';
+import { EXIT } from '../usage.js';
 
-const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
+const readTemplate = (kind: string): string =>
+  readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');
 
-/** Writes a commented template that passes `check`. It never overwrites a file. */
-export async function create([kind, name, given]: string[]): Promise<number> {
-  if (!KINDS.includes(kind))
-    throw new UsageError({
-      where: 'boundlab new',
-      expected: `new ${KINDS.join(' NAME, new ')} NAME`,
-      received: `"new ${kind}"`,
-    });
-  if (!/^[a-z][a-z0-9-]*(\/[a-z][a-z0-9-]*)*$/.test(name))
-    throw new UsageError({
-      where: `boundlab new ${kind}`,
-      expected: 'a name in lower case such as my-bound or mine/my-bound',
-      received: `"${name}"`,
-    });
-  const path = given ?? placeOf(kind, name);
-  if (!/\.[mc]?[jt]s$/.test(path))
-    throw new UsageError({ where: `boundlab new ${kind}`, expected: 'a path that ends in .ts', received: `"${path}"` });
-  const template = readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');
-  const stem = basename(name);
-  const camel = stem.replace(/-([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
-  const text = template.replaceAll('my-bound', stem).replaceAll('my-assumption', stem);
-  writeNew(path, text.replaceAll(/\bmy(Scenario|Method|Assumption)\b/g, camel));
-  stdout().write(`Wrote ${path}. Next: boundlab check ${path}\n`);
-  return 0;
-}
-
-/** In a checkout of the handbook the place that the id names, else a folder beside, or the file alone. */
-function placeOf(kind: string, name: string): string {
-  const folder = `${kind}s`;
-  return name.includes('/') && existsSync(folder) ? `./${folder}/${name}.ts` : `./${name}.ts`;
+/** Writes a starter file. It never overwrites a file. */
+export async function create([kind, name, path]: string[]): Promise<number> {
+  const file = newFile({ kind, name, path }, { readTemplate, exists: existsSync });
+  writeNew(file.path, file.text);
+  stdout().write(`Wrote ${file.path}. Next: boundlab check ${file.path}\n`);
+  return EXIT.asExpected;
 }

@@ -1,13 +1,14 @@
+/** The command `report`. */
+
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readingOrders } from '../../api/handbook.js';
-import { reportData, searchTexts, theoremEntries } from '../../api/report/assemble.js';
-import type { Story, TheoremEntry } from '../../api/report/data.js';
-import type { ReportInput } from '../../api/report/input.js';
-import { leanFiles } from '../../api/report/leanFiles.js';
-import { storyOf } from '../../api/report/notebook.js';
-import { reasonsIn } from '../../api/report/reasons.js';
+import {
+  report as computeReport,
+  type ReportAssets,
+  type ReportContent,
+  selectSavedTheorems,
+} from '../../api/report.js';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { PageParts } from '../../web/html.js';
@@ -15,6 +16,7 @@ import { onePage } from '../../web/onePage.js';
 import { siteFiles } from '../../web/site.js';
 import { statusOf } from '../checkReport.js';
 import { judgeAll } from '../checkRunner.js';
+import { verdictsOf } from '../checkSummary.js';
 import { packed } from '../compress.js';
 import { expectWritable, writeWhole } from '../files.js';
 import type { Report } from '../junit.js';
@@ -30,9 +32,9 @@ declare const BOUNDLAB_VERSION: string;
 
 interface Options {
   readonly out: string;
-  /** A folder for many pages, in the place of one file. */
+  /** A folder for many pages, instead of one file. */
   readonly site?: string;
-  /** Where that folder will stand. */
+  /** The public address of that folder. */
   readonly url?: string;
   readonly seed: number;
   readonly level: Level;
@@ -40,17 +42,13 @@ interface Options {
   readonly quiet?: boolean;
 }
 
-type Parts = Omit<PageParts, 'packed'> & {
-  readonly engine: string;
-  readonly preview: Uint8Array;
-  /** What Lean said of each proof, and the definitions that its files begin with. */
-  readonly leanTable: string;
-  readonly prelude: string;
-  /** Settings and reasons in words. */
-  readonly reasons: string;
-};
+type Parts = Omit<PageParts, 'packed'> &
+  ReportAssets & {
+    readonly engine: string;
+    readonly preview: Uint8Array;
+  };
 
-interface Judged {
+interface Checked {
   readonly seed: number;
   readonly level: string;
   readonly ids: readonly string[];
@@ -72,62 +70,36 @@ export async function report(args: string[], options: Options): Promise<number> 
       where: `boundlab report ${folder}`,
       problem: '--level and --seed cannot be changed for saved results',
     });
-  const judged = folder === undefined ? await judgedNow(args, opened, options) : judgedBefore(folder, opened, quiet);
-  if ('signal' in judged) {
-    stderr().write(`${judged.signal}: no report was written.\n`);
-    return EXIT[judged.signal];
+  const checked = folder === undefined ? await checkNow(args, opened, options) : readVerdicts(folder, opened, quiet);
+  if ('signal' in checked) {
+    stderr().write(`${checked.signal}: no report was written.\n`);
+    return EXIT[checked.signal];
   }
-  const { seed, level, reports } = judged;
-  const ids = judged.ids.filter((id) => !opened.unreadable[id]);
+  const { seed, level, reports } = checked;
+  const ids = checked.ids.filter((id) => !opened.unreadable[id]);
   for (const one of reports) if ('fault' in one) stderr().write(`${faultText(one.id, one.fault)}\n`);
-  const found = reports.flatMap((one): Verdict[] => ('verdict' in one ? [one.verdict] : []));
-  const drawing = showProgress(ids.length, quiet);
-  const verdicts = new Map(found.map((verdict) => [verdict.id, verdict]));
-  const input = {
-    version: BOUNDLAB_VERSION,
-    seed,
-    level,
-    library: opened.library,
-    orders: readingOrders,
-    ids,
-    verdicts,
-    lean: leanFiles({ ids, library: opened.library, verdicts }, parts.leanTable, parts.prelude),
-    stories: storiesOf(ids),
-    reasons: reasonsIn(parts.reasons),
-    progress: (id: string) => drawing.done(`${id}: drawn`),
-  };
-  const entries = theoremEntries(input);
-  drawing.stop();
-  const size =
-    site === undefined ? writePage(out, input, entries, parts) : writeSite(site, input, entries, { parts, url });
+  const progress = showProgress(ids.length, quiet);
+  const content = computeReport({ library: opened.library, ids, seed, level, verdicts: verdictsOf(reports) }, parts, {
+    onProgress: ({ message }) => progress.done(message),
+  });
+  progress.stop();
+  const size = site === undefined ? writePage(out, content, parts) : writeSite(site, { ...content, parts, url });
   stdout().write(
     `${site ?? out}: ${ids.length} theorem${ids.length === 1 ? '' : 's'}, ${(size / 1e6).toFixed(1)} MB\n`,
   );
   return statusOf(reports);
 }
 
-/** One file with everything in it; returns its size in bytes. */
-function writePage(out: string, input: ReportInput, entries: readonly TheoremEntry[], parts: Parts): number {
-  const page = onePage(input, entries, parts, packed);
+/** Writes the report as one file, and returns its size in bytes. */
+function writePage(out: string, content: ReportContent, parts: Parts): number {
+  const page = onePage(content, parts, packed);
   writeWhole(out, page);
   return Buffer.byteLength(page);
 }
 
-function writeSite(
-  folder: string,
-  input: ReportInput,
-  entries: readonly TheoremEntry[],
-  made: { readonly parts: Parts; readonly url?: string },
-): number {
+function writeSite(folder: string, site: Parameters<typeof siteFiles>[0]): number {
   let size = 0;
-  for (const [path, content] of siteFiles({
-    data: reportData(input),
-    search: searchTexts(input),
-    entries,
-    stories: input.stories ?? [],
-    lean: input.lean,
-    ...made,
-  })) {
+  for (const [path, content] of siteFiles(site)) {
     writeWhole(join(folder, path), content);
     size += content.length;
   }
@@ -148,17 +120,17 @@ function addressOfSite(url: string, site: string | undefined): string {
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
-async function judgedNow(
+async function checkNow(
   args: readonly string[],
   opened: OpenedLibrary,
   { seed, level, workers, quiet }: Options,
-): Promise<Judged | { signal: Ending }> {
+): Promise<Checked | { signal: Ending }> {
   const ids = chosen(opened, args);
   const { reports, signal } = await judgeAll(ids, opened, { seed, level, workers, quiet }, undefined);
   return signal ? { signal } : { seed, level, ids, reports };
 }
 
-/** The theorems named; what names none may have been meant for a folder. */
+/** Selects theorems. An argument that matches none may be a misspelled folder. */
 function chosen(opened: OpenedLibrary, args: readonly string[]): string[] {
   try {
     return select(opened, args);
@@ -171,20 +143,13 @@ function chosen(opened: OpenedLibrary, args: readonly string[]): string[] {
   }
 }
 
-/** What a folder holds; theorems without a verdict are shown as not judged. */
-function judgedBefore(folder: string, { library }: OpenedLibrary, quiet: boolean): Judged {
+/** Reads the verdicts in a folder of results. */
+function readVerdicts(folder: string, { library }: OpenedLibrary, quiet: boolean): Checked {
   const { conditions, results } = joined<Verdict>([folder]);
-  const { seed, level, theorems, work, seeds } = conditions;
-  if (work !== undefined || seeds !== undefined)
-    throw new UsageError({
-      where: folder,
-      expected: 'verdicts of one seed',
-      received: work === undefined ? `those of ${seeds} seeds` : `results of boundlab ${work}`,
-    });
-  const ids = theorems.filter((id) => library.theorems[id] !== undefined);
-  const strange = theorems.filter((id) => !ids.includes(id));
-  if (strange.length > 0 && !quiet)
-    stderr().write(`Skipped theorems that are not in this handbook: ${strange.join(', ')}.\n`);
+  const { seed, level } = conditions;
+  const { ids, unknownIds } = selectSavedTheorems(folder, conditions, library);
+  if (unknownIds.length > 0 && !quiet)
+    stderr().write(`Skipped theorems that are not in this handbook: ${unknownIds.join(', ')}.\n`);
   const reports = [...results()].flatMap(([{ id }, verdict]): Report[] =>
     verdict && ids.includes(id) ? [{ id, verdict }] : [],
   );
@@ -210,17 +175,19 @@ function pageParts(): Parts {
   return {
     ...{ script: text('page.js'), styles: text('page.css'), engine: text('worker.js') },
     ...{ leanTable: text('proofs.md'), prelude: text('../lean/Prelude.lean') },
+    version: BOUNDLAB_VERSION,
     reasons: text('reasons.md'),
+    notebooks: readNotebooks(),
     preview: part('preview.png'),
   };
 }
 
-/** The notebooks that came with the build, as stories. */
-function storiesOf(ids: readonly string[]): Story[] {
+/** Reads the notebooks that the build copied. */
+function readNotebooks(): ReportAssets['notebooks'] {
   const folder = fileURLToPath(new URL('../report/notebooks', import.meta.url));
   if (!existsSync(folder)) return [];
   return readdirSync(folder)
     .filter((name) => name.endsWith('.ipynb'))
     .sort()
-    .map((name) => storyOf(basename(name, '.ipynb'), JSON.parse(readFileSync(join(folder, name), 'utf8')), ids));
+    .map((name) => [basename(name, '.ipynb'), JSON.parse(readFileSync(join(folder, name), 'utf8'))]);
 }

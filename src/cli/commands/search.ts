@@ -4,6 +4,8 @@ import { atText, counterexampleLines, testCaseRows } from '../../api/format/coun
 import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
 import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
 import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
+import type { Shard } from '../../api/tasks.js';
+import { listTasks, ROUND_EVALUATIONS, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
 import { formatError } from '../../common/errors.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
@@ -12,13 +14,11 @@ import type { JudgedTheorems } from '../checkRunner.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { type InlineOptions, printInferred } from '../inlineTheorem.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
-import type { Shard } from '../options.js';
 import { Results, sourceOf, unfinished } from '../results.js';
 import { faultText, type WorkerFault } from '../serializeError.js';
 import { stderr, stdout } from '../streams.js';
 import { shortNumber } from '../table.js';
 import { workThrough } from '../taskRunner.js';
-import { ownPart, type Piece, piecesOf, ROUND, type WorkPlan } from '../tasks.js';
 import { EXIT, isCodeFile, UsageError } from '../usage.js';
 
 export interface SearchPlanOptions {
@@ -58,11 +58,11 @@ export async function search(args: string[], options: Options): Promise<number> 
   printInferred(options.said);
   const { runs = 0, theorems } = conditions;
   const [id] = theorems;
-  const own = ownPart(piecesOf(conditions), shard);
+  const own = selectShard(listTasks(conditions), shard);
   if (own.length === 0)
     throw new UsageError({
       where: '--shard',
-      expected: `at most ${Math.ceil(runs / ROUND)} parts, the rounds of ${runs} evaluations`,
+      expected: `at most ${Math.ceil(runs / ROUND_EVALUATIONS)} parts, the rounds of ${runs} evaluations`,
       received: `part ${shard?.index} of ${shard?.count}`,
       advice: 'Ask for more --evaluations, or a --budget.',
     });
@@ -70,13 +70,13 @@ export async function search(args: string[], options: Options): Promise<number> 
   const found: Exploration[] = [];
   const waiting = unfinished(own, results, (_, before) => found.push(before));
   let fault: WorkerFault | undefined;
-  const { signal, failure } = await workThrough<Piece, Exploration>({
+  const { signal, failure } = await workThrough<Task, Exploration>({
     pieces: until(waiting, () => fault !== undefined),
     total: waiting.length,
     workers,
     quiet,
     do(pool, { round = 0 }) {
-      const evaluations = Math.min(ROUND, runs - round * ROUND);
+      const evaluations = Math.min(ROUND_EVALUATIONS, runs - round * ROUND_EVALUATIONS);
       return pool.search({ id, files: opened.files, options: { seed, round, evaluations } });
     },
     take(_, outcome) {

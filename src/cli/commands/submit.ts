@@ -1,8 +1,11 @@
+/** The command `cluster submit`. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { Level } from '../../simulation/effort.js';
+import { planShards, type ShardOptions, shardCommand } from '../../api/cluster.js';
+import { listTasks, type Task, type WorkPlan } from '../../api/tasks.js';
 import type { ClusterJob, Needs } from '../cluster/job.js';
 import { kubectlCreate } from '../cluster/kubectl.js';
 import { kubernetesJobs } from '../cluster/kubernetes.js';
@@ -13,13 +16,12 @@ import type { OpenedLibrary } from '../loadTheoremFiles.js';
 import { planProve } from '../proveAll.js';
 import { type KeptResult, Results, sourceOf } from '../results.js';
 import { stderr, stdout } from '../streams.js';
-import { type Piece, piecesOf, type WorkPlan } from '../tasks.js';
 import { EXIT, UsageError } from '../usage.js';
 import { planCheck } from './check.js';
 import { merge } from './merge.js';
 import { planSearch } from './search.js';
 
-interface Options extends Omit<Needs, 'atOnce'> {
+interface Options extends Omit<Needs, 'atOnce'>, ShardOptions {
   readonly shards: number;
   readonly out?: string;
   readonly partition?: string;
@@ -29,31 +31,11 @@ interface Options extends Omit<Needs, 'atOnce'> {
   readonly kubernetes?: boolean;
   readonly image?: string;
   readonly volume?: string;
-  readonly level: Level;
-  readonly seed: number;
-  readonly seeds?: number;
-  readonly runs?: number;
-  readonly alpha?: number;
-  readonly evaluations?: number;
   readonly maxParallel?: number;
-  readonly claimIndex?: number;
-  readonly subdivide?: number;
 }
 
-interface Work {
-  readonly plan: (args: string[], options: Options) => Promise<{ opened: OpenedLibrary; conditions: WorkPlan }>;
-  /** The options that the command has. */
-  readonly takes: readonly (keyof Options)[];
-}
-
-const WORK: Readonly<Record<string, Work>> = {
-  check: { plan: planCheck, takes: ['level', 'seed', 'seeds', 'runs', 'alpha'] },
-  prove: { plan: planProve, takes: ['claimIndex', 'subdivide'] },
-};
-/** `check --evaluations` runs only the adversarial search. */
-const SEARCH: Work = { plan: planSearch, takes: ['seed', 'evaluations'] };
-const OWN = [...new Set([...Object.values(WORK), SEARCH].flatMap(({ takes }) => takes))];
-const USUAL: Partial<Options> = { level: 'default', seed: 1 };
+type Planner = (args: string[], options: Options) => Promise<{ opened: OpenedLibrary; conditions: WorkPlan }>;
+const PLANNERS = { check: planCheck, prove: planProve, search: planSearch } satisfies Record<string, Planner>;
 
 /** Where pods see the user's files. */
 const MOUNT = '/work';
@@ -63,19 +45,11 @@ const MOUNT = '/work';
  * far it is, submits what failed, and in the end reports.
  */
 export async function submit([name, ...args]: string[], options: Options): Promise<number> {
-  if (!Object.hasOwn(WORK, name))
-    throw new UsageError({
-      where: 'boundlab cluster submit',
-      expected: Object.keys(WORK).join(', '),
-      received: `"${name}"`,
-      advice: name === 'search' ? 'Did you mean check --evaluations N?' : '',
-    });
-  const work = name === 'check' && options.evaluations !== undefined ? SEARCH : WORK[name];
-  const command = [name, ...args, ...passedOn(name, work, options)];
-  const { opened, conditions } = await work.plan(args, options);
-  const pieces = piecesOf(conditions);
+  const { work, command } = shardCommand([name, ...args], options);
+  const { opened, conditions } = await PLANNERS[work](args, options);
+  const tasks = listTasks(conditions);
   const { shards, out = `boundlab-${name}`, cpus, memory, maxParallel: atOnce, partition, time } = options;
-  const parts = Math.min(shards, pieces.length);
+  const { count: parts, pending: waiting } = planShards(tasks, shards);
   const job: ClusterJob = {
     name: `boundlab-${name}`,
     program: [process.execPath, fileURLToPath(new URL('../cli/main.js', import.meta.url))],
@@ -84,7 +58,7 @@ export async function submit([name, ...args]: string[], options: Options): Promi
     place: process.cwd(),
     results: out,
     parts,
-    waiting: Array.from({ length: parts }, (_, i) => i + 1),
+    waiting,
     needs: { cpus, memory, atOnce },
   };
   if (options.kubernetes) return toKubernetes(job, options);
@@ -93,21 +67,7 @@ export async function submit([name, ...args]: string[], options: Options): Promi
     stdout().write(submission(slurm));
     return EXIT.asExpected;
   }
-  return new Submission(slurm, pieces, Results.open(out, conditions, sourceOf(opened.files))).proceed(options.wait);
-}
-
-/** The options of the command that were given; those of other commands are refused. */
-function passedOn(name: string, { takes }: Work, options: Options): string[] {
-  const given = OWN.filter((option) => options[option] !== undefined && options[option] !== USUAL[option]);
-  const flag = (option: string): string => `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-  const wrong = given.find((option) => !takes.includes(option));
-  if (wrong)
-    throw new UsageError({
-      where: `boundlab cluster submit ${name}`,
-      expected: `only ${takes.map(flag).join(', ')}`,
-      received: flag(wrong),
-    });
-  return given.flatMap((option) => [flag(option), String(options[option])]);
+  return new Submission(slurm, tasks, Results.open(out, conditions, sourceOf(opened.files))).proceed(options.wait);
 }
 
 async function toKubernetes(job: ClusterJob, { image, volume, dryRun }: Options): Promise<number> {
@@ -127,31 +87,31 @@ const PATIENCE = 5;
 
 /** Work on a Slurm cluster, as its folder of results and the queue show it. */
 class Submission {
-  private missing: readonly Piece[];
+  private missing: readonly Task[];
   private readonly record: string;
   private told = '';
 
   constructor(
     private readonly job: SlurmJob,
-    private readonly pieces: readonly Piece[],
+    private readonly tasks: readonly Task[],
     private readonly results: Results<KeptResult>,
   ) {
-    this.missing = pieces;
+    this.missing = tasks;
     this.record = join(job.results, '.submitted');
   }
 
   async proceed(wait = false): Promise<number> {
     this.look();
     let jobs = this.submitted();
-    let tasks = queued(jobs);
-    if (tasks.length === 0) {
+    let queue = queued(jobs);
+    if (queue.length === 0) {
       if (this.missing.length === 0) return merge([this.job.results, ...this.job.files], {});
       jobs = await this.send();
-    } else this.tell(tasks, jobs);
+    } else this.tell(queue, jobs);
     if (!wait) return EXIT.asExpected;
-    while ((tasks = queued(jobs)).length > 0) {
+    while ((queue = queued(jobs)).length > 0) {
       this.look();
-      this.tell(tasks, jobs);
+      this.tell(queue, jobs);
       await setTimeout(1000 * PATIENCE);
     }
     return merge([this.job.results, ...this.job.files], {});
@@ -159,7 +119,7 @@ class Submission {
 
   /** Takes off what has been finished. */
   private look(): void {
-    this.missing = this.missing.filter((piece) => !this.results.find(piece));
+    this.missing = this.missing.filter((task) => !this.results.find(task));
   }
 
   /** The job array and the job behind it, as the last submission left them. */
@@ -168,13 +128,13 @@ class Submission {
   }
 
   /** Says how far the parts are, where that has changed. */
-  private tell(tasks: readonly QueuedTask[], [array]: readonly string[]): void {
-    const parts = tasks.filter(({ job }) => job === array);
+  private tell(queue: readonly QueuedTask[], [array]: readonly string[]): void {
+    const parts = queue.filter(({ job }) => job === array);
     const waiting = parts.filter(({ runs }) => !runs);
     const reason = waiting.map((task) => task.reason).find((word) => word !== 'None');
-    const done = this.pieces.length - this.missing.length;
+    const done = this.tasks.length - this.missing.length;
     const line =
-      `${done} of ${this.pieces.length} results are finished. Shards running: ${parts.length - waiting.length}, ` +
+      `${done} of ${this.tasks.length} results are finished. Shards running: ${parts.length - waiting.length}, ` +
       `waiting: ${waiting.length}${reason ? ` (${reason})` : ''}.\n`;
     if (line !== this.told) stderr().write(line);
     this.told = line;
@@ -183,10 +143,7 @@ class Submission {
   /** Submits the parts that miss something, and the job that joins all. */
   private async send(): Promise<string[]> {
     const { results, parts } = this.job;
-    const unfinished = new Set(this.missing);
-    const waiting = [
-      ...new Set(this.pieces.flatMap((piece, i) => (unfinished.has(piece) ? [(i % parts) + 1] : []))),
-    ].sort((a, b) => a - b);
+    const { pending: waiting } = planShards(this.tasks, parts, this.missing);
     makeFolder(resolve(results, 'logs'));
     const array = await sbatch(arrayScript({ ...this.job, waiting }));
     let last: string;
@@ -198,7 +155,7 @@ class Submission {
     }
     writeWhole(this.record, JSON.stringify([array, last]));
     stderr().write(
-      `${this.missing.length} of ${this.pieces.length} results remain; submitted ${waiting.length} of ${parts} shards as job ${array}.\n` +
+      `${this.missing.length} of ${this.tasks.length} results remain; submitted ${waiting.length} of ${parts} shards as job ${array}.\n` +
         `Job ${last} will then write ${results}/report.txt and results.jsonl.\n` +
         'Repeat this command to see the progress and to resubmit failed shards.\n',
     );

@@ -3,10 +3,10 @@ import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { listTasks, selectShard } from '../../../src/api/tasks.js';
 import { shellLine } from '../../../src/cli/cluster/job.js';
 import type { kubernetesJobs } from '../../../src/cli/cluster/kubernetes.js';
 import { ranges } from '../../../src/cli/cluster/slurm.js';
-import { ownPart, piecesOf } from '../../../src/cli/tasks.js';
 import { type Ended, emptyFolder, MAIN } from '../boundlab.js';
 
 /** Does at once what Slurm does in time: runs a script, or each task of its array. `npm run slurm` asks a real one. */
@@ -152,8 +152,8 @@ describe('parts of a piece of work', () => {
   it('hold each piece once, whatever their number', () => {
     fc.assert(
       fc.property(conditions, fc.integer({ min: 1, max: 30 }), (asked, count) => {
-        const pieces = piecesOf(asked);
-        const parts = Array.from({ length: count }, (_, i) => ownPart(pieces, { index: i + 1, count }));
+        const pieces = listTasks(asked);
+        const parts = Array.from({ length: count }, (_, i) => selectShard(pieces, { index: i + 1, count }));
         expect(parts.flat()).toHaveLength(pieces.length);
         expect(new Set(parts.flat().map((piece) => JSON.stringify(piece))).size).toBe(pieces.length);
       }),

@@ -1,0 +1,144 @@
+/** The use cases `cluster submit` and `cluster merge`: which command the shards run, and how their results combine. */
+
+import { InstanceError } from '../common/errors.js';
+import type { Level } from '../simulation/effort.js';
+import type { Verdict } from '../testing/verdict.js';
+import type { ProveResult, SubregionResult } from './prove.js';
+import type { SearchRound } from './search.js';
+import { type SeedProblem, type SeedSummary, seedProblems, summarizeSeeds } from './seeds.js';
+import { listTasks, type Task, type WorkPlan } from './tasks.js';
+
+/** The options that `cluster submit` passes on to the command of each shard. */
+export interface ShardOptions {
+  readonly level: Level;
+  readonly seed: number;
+  readonly seeds?: number;
+  readonly runs?: number;
+  readonly alpha?: number;
+  readonly evaluations?: number;
+  readonly claimIndex?: number;
+  readonly subdivide?: number;
+}
+
+const COMMANDS = ['check', 'prove'];
+
+/** The options that each kind of work accepts. `check --evaluations` runs only the adversarial search. */
+const ACCEPTED: Readonly<Record<'check' | 'prove' | 'search', readonly (keyof ShardOptions)[]>> = {
+  check: ['level', 'seed', 'seeds', 'runs', 'alpha'],
+  prove: ['claimIndex', 'subdivide'],
+  search: ['seed', 'evaluations'],
+};
+const OPTION_NAMES = [...new Set(Object.values(ACCEPTED).flat())];
+const DEFAULTS: Partial<ShardOptions> = { level: 'default', seed: 1 };
+
+const toFlag = (option: string): string => `--${option.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`;
+
+/**
+ * Determines the kind of work of a submission, and the arguments that all its shards have in common.
+ *
+ * @throws {@link InstanceError} if the command cannot run in shards, or an option belongs to another command.
+ * @example
+ * shardCommand(['check', 'gd/*'], { level: 'deep', seed: 1 }).command; // ['check', 'gd/*', '--level', 'deep']
+ */
+export function shardCommand(
+  [name, ...args]: readonly string[],
+  options: ShardOptions,
+): { work: keyof typeof ACCEPTED; command: string[] } {
+  if (!COMMANDS.includes(name))
+    throw new InstanceError({
+      where: 'boundlab cluster submit',
+      expected: COMMANDS.join(', '),
+      received: `"${name}"`,
+      advice: name === 'search' ? 'Did you mean check --evaluations N?' : '',
+    });
+  const work = name === 'prove' ? 'prove' : options.evaluations === undefined ? 'check' : 'search';
+  const given = OPTION_NAMES.filter((option) => options[option] !== undefined && options[option] !== DEFAULTS[option]);
+  const unexpected = given.find((option) => !ACCEPTED[work].includes(option));
+  if (unexpected)
+    throw new InstanceError({
+      where: `boundlab cluster submit ${name}`,
+      expected: `only ${ACCEPTED[work].map(toFlag).join(', ')}`,
+      received: toFlag(unexpected),
+    });
+  return { work, command: [name, ...args, ...given.flatMap((option) => [toFlag(option), String(options[option])])] };
+}
+
+/**
+ * Divides tasks into at most `requested` shards, none of them empty.
+ *
+ * @param unfinished - The elements of `tasks` that have no result yet. Default: all.
+ * @returns The number of shards, and the numbers (from 1) of those that have to run.
+ */
+export function planShards(
+  tasks: readonly Task[],
+  requested: number,
+  unfinished: readonly Task[] = tasks,
+): { count: number; pending: number[] } {
+  const count = Math.min(requested, tasks.length);
+  const remaining = new Set(unfinished);
+  const pending = new Set(tasks.flatMap((task, i) => (remaining.has(task) ? [(i % count) + 1] : [])));
+  return { count, pending: [...pending].sort((a, b) => a - b) };
+}
+
+export type MergedResults = { readonly missing: readonly Task[] } & (
+  | { readonly kind: 'search'; readonly rounds: readonly SearchRound[] }
+  | { readonly kind: 'prove'; readonly proofs: readonly (ProveResult | SubregionResult)[] }
+  | { readonly kind: 'check'; readonly verdicts: readonly Verdict[]; readonly seconds: number }
+  | { readonly kind: 'seeds'; readonly summary: SeedSummary }
+);
+
+/**
+ * Combines the results of shards into those of a single run of the command.
+ *
+ * @param results - Each task of the plan with its result, or with undefined if it is not finished.
+ * @param onVerdict - Receives each verdict of a run with many seeds, because the summary does not retain them.
+ */
+export function mergeResults(
+  plan: WorkPlan,
+  results: Iterable<readonly [Task, unknown]>,
+  onVerdict?: (verdict: Verdict) => void,
+): MergedResults {
+  const missing: Task[] = [];
+  function* finished<T>(): Generator<readonly [Task, T]> {
+    for (const [task, result] of results)
+      if (result) yield [task, result as T];
+      else missing.push(task);
+  }
+  const collect = <T>(): T[] => Array.from(finished<T>(), ([, result]) => result);
+  if (plan.work === 'search') return { kind: 'search', rounds: collect(), missing };
+  if (plan.work === 'prove') return { kind: 'prove', proofs: collect(), missing };
+  if (plan.seeds === undefined) {
+    const verdicts = collect<Verdict>();
+    return { kind: 'check', verdicts, seconds: verdicts.reduce((sum, { seconds }) => sum + seconds, 0), missing };
+  }
+  const problems: SeedProblem[] = [];
+  let count = 0;
+  for (const [{ id, seed = 0 }, verdict] of finished<Verdict>()) {
+    count++;
+    problems.push(...seedProblems(id, seed, verdict));
+    onVerdict?.(verdict);
+  }
+  const seeds = { first: plan.seed, count: plan.seeds, isRandom: false };
+  return { kind: 'seeds', summary: summarizeSeeds(seeds, count, problems), missing };
+}
+
+const MAX_LISTED = 5;
+
+/** @throws {@link InstanceError} that names the first missing results, if there are any. */
+export function expectComplete(plan: WorkPlan, { missing }: MergedResults): void {
+  if (missing.length === 0) return;
+  const count = listTasks(plan).length;
+  const names = missing.slice(0, MAX_LISTED).map(taskName).join(', ');
+  throw new InstanceError({
+    where: 'boundlab cluster merge',
+    expected: `${count} results`,
+    received: `${count - missing.length}`,
+    advice: `Missing: ${names}${missing.length > MAX_LISTED ? ', ...' : ''}. Finish their shards first.`,
+  });
+}
+
+const taskName = ({ id, seed, claim, round, cell }: Task): string =>
+  [
+    id,
+    ...Object.entries({ seed, claim, round, cell }).flatMap(([name, n]) => (n === undefined ? [] : `${name} ${n}`)),
+  ].join(' ');

@@ -1,0 +1,89 @@
+/** The use case `report`: the data of the handbook page. */
+
+import { InstanceError } from '../common/errors.js';
+import type { Library } from '../simulation/registry.js';
+import type { Verdict } from '../testing/verdict.js';
+import type { Findable } from './catalog/findable.js';
+import { type Control, reporter } from './control.js';
+import { readingOrders } from './handbook.js';
+import { reportData, searchTexts, theoremEntries } from './report/assemble.js';
+import type { LeanFiles, ReportData, Story, TheoremEntry } from './report/data.js';
+import type { ReportInput } from './report/input.js';
+import { leanFiles } from './report/leanFiles.js';
+import { type Notebook, storyOf } from './report/notebook.js';
+import { reasonsIn } from './report/reasons.js';
+import type { WorkPlan } from './tasks.js';
+
+/** The theorems of a report, and the results of checking them. */
+export interface CheckedTheorems {
+  readonly library: Library;
+  readonly ids: readonly string[];
+  readonly seed: number;
+  readonly level: string;
+  /** A theorem without a verdict appears as not checked. */
+  readonly verdicts: readonly Verdict[];
+}
+
+/** The files of the build that a report includes. */
+export interface ReportAssets {
+  readonly version: string;
+  /** The text of docs/proofs.md, which records the proofs that Lean accepted. */
+  readonly leanTable: string;
+  /** The text of Prelude.lean. */
+  readonly prelude: string;
+  /** The text of reasons.md, which explains the setting and the argument of each theorem. */
+  readonly reasons: string;
+  /** Parsed notebooks by name, in reading order. */
+  readonly notebooks: readonly (readonly [name: string, notebook: Notebook])[];
+}
+
+/** The data of the page. src/web turns it into one HTML file or into a website. */
+export interface ReportContent {
+  readonly data: ReportData;
+  readonly search: readonly Findable[];
+  /** In the order of `data.theorems`. */
+  readonly entries: readonly TheoremEntry[];
+  readonly stories: readonly Story[];
+  readonly lean?: LeanFiles;
+}
+
+/**
+ * Computes the statements, figures and search index of the handbook page. It reports progress after each theorem.
+ *
+ * @example
+ * report({ library, ids: [id], seed: 1, level: 'default', verdicts: [check(id)] }, assets).entries[0].title;
+ */
+export function report(checked: CheckedTheorems, assets: ReportAssets, control?: Control): ReportContent {
+  const { library, ids, seed, level } = checked;
+  const verdicts = new Map(checked.verdicts.map((verdict) => [verdict.id, verdict]));
+  const lean = leanFiles({ ids, library, verdicts }, assets.leanTable, assets.prelude);
+  const stories = assets.notebooks.map(([name, notebook]) => storyOf(name, notebook, ids));
+  const input: ReportInput = {
+    ...{ version: assets.version, seed, level, library, ids, verdicts, lean, stories },
+    orders: readingOrders,
+    reasons: reasonsIn(assets.reasons),
+    progress: (id) => reporter(control)(`${id}: drawn`),
+  };
+  const entries = theoremEntries(input);
+  return { data: reportData(input), search: searchTexts(input), entries, stories, lean };
+}
+
+/**
+ * Splits the theorems of a folder of saved results into those that a report can show and those that the library lacks.
+ *
+ * @throws {@link InstanceError} unless the folder holds the verdicts of one seed.
+ */
+export function selectSavedTheorems(
+  folder: string,
+  { theorems, work, seeds }: WorkPlan,
+  library: Library,
+): { ids: string[]; unknownIds: string[] } {
+  if (work !== undefined || seeds !== undefined)
+    throw new InstanceError({
+      where: folder,
+      expected: 'verdicts of one seed',
+      received: work === undefined ? `those of ${seeds} seeds` : `results of boundlab ${work}`,
+    });
+  const isInLibrary = (id: string): boolean => library.theorems[id] !== undefined;
+  return { ids: theorems.filter(isInLibrary), unknownIds: theorems.filter((id) => !isInLibrary(id)) };
+}

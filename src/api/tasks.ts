@@ -1,0 +1,64 @@
+/** Divides `check` and `prove` into independent tasks, which threads or the shards of a cluster job can share. */
+
+/** One of `count` parts of the tasks, counted from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** A command with all options that its results depend on. */
+export interface WorkPlan {
+  /** The kind of work. It is missing for an ordinary check. */
+  readonly work?: 'search' | 'prove';
+  readonly seed: number;
+  /** The number of consecutive seeds, starting at `seed`. */
+  readonly seeds?: number;
+  readonly level: string;
+  readonly runs?: number;
+  readonly alpha?: number;
+  readonly quick?: boolean;
+  /** The ids of the theorems of all shards. */
+  readonly theorems: readonly string[];
+  /** For each theorem the claims to be proved. */
+  readonly claims?: readonly (readonly number[])[];
+  /** The number of subregions of each claim, with `--subdivide`. */
+  readonly cells?: number;
+}
+
+/** The smallest unit of work, with one result file: the check of a theorem, the proof of a claim, or a search round. */
+export interface Task {
+  readonly id: string;
+  readonly seed?: number;
+  readonly claim?: number;
+  readonly round?: number;
+  /** The index of the subregion, from 0. */
+  readonly cell?: number;
+}
+
+/** Evaluations of one round of a search. */
+export const ROUND_EVALUATIONS = 500;
+
+/** All tasks, in the order of reports. */
+export function listTasks({ work, seed, seeds, runs = 0, theorems, claims = [], cells }: WorkPlan): Task[] {
+  const count = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
+  if (work === 'search') return count(Math.ceil(runs / ROUND_EVALUATIONS)).map((round) => ({ id: theorems[0], round }));
+  if (work === 'prove') {
+    const all = theorems.flatMap((id, i) => claims[i].map((claim) => ({ id, claim })));
+    return cells === undefined ? all : all.flatMap((task) => count(cells).map((cell) => ({ ...task, cell })));
+  }
+  if (seeds === undefined) return theorems.map((id) => ({ id }));
+  return count(seeds).flatMap((i) => theorems.map((id) => ({ id, seed: seed + i })));
+}
+
+/** Assigns tasks round-robin, which spreads the expensive ones over the shards. */
+export function selectShard(tasks: readonly Task[], { index, count }: Shard = { index: 1, count: 1 }): Task[] {
+  return tasks.filter((_, i) => i % count === index - 1);
+}
+
+/** The path of the result of a task, without its extension. Each seed has a folder. */
+export function taskFileName({ id, seed, claim, round, cell }: Task): string {
+  const name = id.replaceAll('/', '--');
+  if (seed !== undefined) return `seed-${seed}/${name}`;
+  if (claim !== undefined) return `${name}--claim-${claim}${cell === undefined ? '' : `--cell-${cell}`}`;
+  return round === undefined ? name : `${name}--round-${round}`;
+}
