@@ -4,4 +4,4 @@ import { assumptions } from '../library/assumptions/index.generated.js';
 import type { Library } from '../simulation/registry.js';
 
 /** The handbook for who only computes, as the engine of the page does: without the bibliography, which the page has already. */
-export const leaves: Library = { theorems, scenarios, assumptions, works: {} };
+export const builtinRegistry: Library = { theorems, scenarios, assumptions, works: {} };

@@ -80,8 +80,8 @@ function allBuiltins(): Builtin[] {
       if (axis && satisfies) return [{ kind: 'scenarios', name, description: `${title}: ${satisfies.join(', ')}` }];
       if (symbol && dimension) return [{ kind: 'measures', name: symbol, description: title, unit: dimension }];
       if (!init || !parameters) return [];
-      const takes = Object.entries(parameters).map(([parameter, [, symbol]]) => `${parameter} = ${symbol}`);
-      const heading = takes.length > 0 ? `${title}: ${takes.join(', ')}` : title;
+      const bindings = Object.entries(parameters).map(([parameter, [, symbol]]) => `${parameter} = ${symbol}`);
+      const heading = bindings.length > 0 ? `${title}: ${bindings.join(', ')}` : title;
       return [{ kind: 'methods', name, description: rule ? `${heading}\n${rule}` : heading }];
     },
   );
@@ -90,10 +90,10 @@ function allBuiltins(): Builtin[] {
     return { kind: 'symbols', name, description, unit };
   });
   const schedules = Object.values(SHAPES).map(
-    ({ word, says }): Builtin => ({ kind: 'schedules', name: word, description: says }),
+    (shape): Builtin => ({ kind: 'schedules', name: shape.word, description: shape.says }),
   );
-  const callable = Object.entries({ ...functions, ...matrixWords }).map(
+  const formulaFunctions = Object.entries({ ...functions, ...matrixWords }).map(
     ([name, { means }]): Builtin => ({ kind: 'functions', name, description: means }),
   );
-  return [...assumptions, ...exported, ...schedules, ...symbols, ...callable];
+  return [...assumptions, ...exported, ...schedules, ...symbols, ...formulaFunctions];
 }

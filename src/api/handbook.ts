@@ -14,24 +14,24 @@ import type { Scenario } from '../problems/scenario.js';
 import type { ReadingOrder } from '../simulation/readingOrder.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
-import { leaves } from './builtinRegistry.js';
+import { builtinRegistry } from './builtinRegistry.js';
 import { validateOptions } from './optionFields.js';
 
 /** The built-in theorems, scenarios and assumptions, with the bibliography. */
-export const library: Library = { ...leaves, works, book };
+export const library: Library = { ...builtinRegistry, works, book };
 
 /** The reading order of the handbook, and those of the surveys by citation key. */
 export const readingOrders: Readonly<Record<string, ReadingOrder>> = { book, ...surveys };
 
 /** The definitions that come with a user's theorem. */
 export interface UserDefinitions {
-  /** Its file, such as './my-bound.ts': then suggested commands name it, and runs are those of `boundlab check` on it. */
+  /** The theorem's file, such as './my-bound.ts'. Suggested commands name it, and the random runs match `boundlab check FILE`. */
   readonly file?: string;
   readonly scenarios?: Readonly<Record<string, Scenario>>;
   readonly assumptions?: Readonly<Record<string, Assumption>>;
 }
 
-/** A theorem that the caller has already placed in a library, as the command line does with the user's files. */
+/** A theorem that the caller has already added to a library, as the command line does with the user's files. */
 export interface LoadedTheorem {
   readonly id: string;
   readonly theorem: Theorem;
@@ -109,8 +109,8 @@ const titleId = (title: string): string =>
     .match(/[a-z0-9]+/g)
     ?.join('-') ?? 'theorem';
 
-/** 'my-bound' of './mine/my-bound.ts', 'other' of './my-bound.ts#other': the id the command line gives. */
+/** Derives an id as the command line does: './mine/my-bound.ts' becomes 'my-bound', and './my-bound.ts#other' becomes 'other'. */
 function fileId(file: string): string {
-  const [path, one] = file.split('#');
-  return one ?? path.replace(/^.*\//, '').replace(/\.\w+$/, '');
+  const [path, exportName] = file.split('#');
+  return exportName ?? path.replace(/^.*\//, '').replace(/\.\w+$/, '');
 }

@@ -1,3 +1,5 @@
+/** Validates the options of the use cases at run time. */
+
 import { DefinitionError } from '../common/errors.js';
 import {
   type Check,
@@ -14,9 +16,9 @@ import {
 import { LEVELS } from '../simulation/effort.js';
 
 const integer =
-  (least: number): Check =>
+  (minimum: number): Check =>
   (value) =>
-    Number.isSafeInteger(value) && (value as number) >= least ? undefined : `a whole number >= ${least}`;
+    Number.isSafeInteger(value) && (value as number) >= minimum ? undefined : `a whole number >= ${minimum}`;
 const oneOf =
   (...allowed: readonly unknown[]): Check =>
   (value) =>
@@ -95,13 +97,13 @@ const RENAMED: Readonly<Record<string, string>> = {
  * @throws {@link DefinitionError} otherwise; an old name gets a hint with its replacement.
  */
 export function validateOptions(options: object, names: readonly string[]): void {
-  const old = Object.keys(options ?? {}).find((name) => !names.includes(name) && names.includes(RENAMED[name]));
-  if (old !== undefined)
+  const oldName = Object.keys(options ?? {}).find((name) => !names.includes(name) && names.includes(RENAMED[name]));
+  if (oldName !== undefined)
     throw new DefinitionError({
       where: 'options',
       expected: `fields among ${names.join(', ')}`,
-      received: `"${old}"`,
-      advice: `Did you mean "${RENAMED[old]}"?`,
+      received: `"${oldName}"`,
+      advice: `Did you mean "${RENAMED[oldName]}"?`,
     });
   const fields = Object.fromEntries(names.map((name) => [name, OPTION_FIELDS[name]]));
   checkFields(options, fields, 'options', 'an object of options');

@@ -8,24 +8,24 @@ import { stderr } from './streams.js';
 import { type Worked, workThrough } from './taskRunner.js';
 
 /** What the verdicts depend on, and what they don't. */
-export interface Judging extends Pick<CheckOptions, 'level' | 'quick' | 'runs' | 'alpha'> {
+export interface CheckRunOptions extends Pick<CheckOptions, 'level' | 'quick' | 'runs' | 'alpha'> {
   readonly seed: number;
   readonly workers: number;
   readonly quiet?: boolean;
 }
 
-export interface JudgedTheorems extends Worked {
+export interface CheckedReports extends Worked {
   /** In the order of the ids; after a signal or a failure, those that finished. */
   readonly reports: readonly Report[];
 }
 
 /** Judges theorems on worker threads; each verdict is kept as soon as it is there, and those of an earlier run are taken over. */
-export async function judgeAll(
+export async function checkAll(
   ids: readonly string[],
   opened: OpenedLibrary,
-  { workers, quiet = false, ...options }: Judging,
+  { workers, quiet = false, ...options }: CheckRunOptions,
   results: Results<Verdict> | undefined,
-): Promise<JudgedTheorems> {
+): Promise<CheckedReports> {
   const finished = new Map<string, Report>();
   for (const id of ids) {
     const verdict = results?.find({ id });

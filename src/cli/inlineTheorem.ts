@@ -1,3 +1,5 @@
+/** Turns a theorem that is stated with command-line flags into a virtual file. */
+
 import { builtinMethodNames, inlineTheorem } from '../api/inlineTheorem.js';
 import { shellWord } from '../common/shell.js';
 import { didYouMean } from '../common/suggestions.js';
@@ -17,7 +19,7 @@ export interface InlineFlags {
 /** What a command receives instead of those flags. */
 export interface InlineOptions {
   /** The theorem as a virtual file, whose path is among the arguments. */
-  readonly said?: UserFile;
+  readonly inlineFile?: UserFile;
 }
 
 /** The path of the virtual file. */
@@ -40,12 +42,12 @@ export async function withInlineTheorem<T extends InlineFlags>(
       where: assume ? '--assume' : '--range',
       problem: 'this flag requires --claim',
     });
-  const method = methodAmong(args);
+  const method = findMethodArgument(args);
   const { spec, source, inferred } = inlineTheorem({ assumes: assume, method, parameters, claim }, others.set);
   const inline = { method, assumes: spec.assumes, parameters: spec.parameters, claim } as InlineTheorem;
-  const said = { ...(await bundleText(PATH, source)), called: lineOf(inline), inline, inferred };
-  if (!reportsInferred) printInferred(said);
-  return { args: args.map((arg) => (arg === method ? PATH : arg)), options: { ...others, said } };
+  const inlineFile = { ...(await bundleText(PATH, source)), called: formatArguments(inline), inline, inferred };
+  if (!reportsInferred) printInferred(inlineFile);
+  return { args: args.map((arg) => (arg === method ? PATH : arg)), options: { ...others, inlineFile } };
 }
 
 /** Prints the assumptions that were inferred for a one-line theorem on stderr. */
@@ -53,8 +55,8 @@ export function printInferred({ inferred = [] }: Pick<UserFile, 'inferred'> = {}
   if (inferred.length > 0) stderr().write(`Inferred assumptions: ${inferred.join(', ')}\n`);
 }
 
-/** The one argument that is no file of scenarios or assumptions. */
-function methodAmong(args: readonly string[]): string {
+/** Returns the only argument that is not a file of scenarios or assumptions. */
+function findMethodArgument(args: readonly string[]): string {
   const others = args.filter((arg) => !isCodeFile(arg));
   const [method] = others;
   if (others.length === 1 && (method.includes('=') || builtinMethodNames().includes(method))) return method;
@@ -74,15 +76,15 @@ function methodAmong(args: readonly string[]): string {
 }
 
 /** Formats a theorem as command-line arguments. */
-function lineOf({ assumes = [], method, parameters = {}, claim }: InlineSpec): string {
+function formatArguments({ assumes = [], method, parameters = {}, claim }: InlineSpec): string {
   const rules = Object.entries(parameters).map(([symbol, rule]) => `${symbol}=${rule}`);
   return [
-    quoted(method),
-    ...(assumes.length > 0 ? ['--assume', ...assumes.map(quoted)] : []),
-    ...(rules.length > 0 ? ['--range', ...rules.map(quoted)] : []),
+    quote(method),
+    ...(assumes.length > 0 ? ['--assume', ...assumes.map(quote)] : []),
+    ...(rules.length > 0 ? ['--range', ...rules.map(quote)] : []),
     '--claim',
-    quoted(claim),
+    quote(claim),
   ].join(' ');
 }
 
-const quoted = (text: string): string => (/^[\w-]+$/.test(text) ? text : shellWord(text));
+const quote = (text: string): string => (/^[\w-]+$/.test(text) ? text : shellWord(text));

@@ -27,11 +27,11 @@ export interface OpenedLibrary {
 /**
  * Loads the files among the arguments. One that can't be read is named where it is asked for, and the others go on.
  *
- * @param said  one that is there already
+ * @param inlineFile - The virtual file of a theorem that is stated on the command line.
  */
-export async function open(args: readonly string[], said?: UserFile): Promise<OpenedLibrary> {
+export async function open(args: readonly string[], inlineFile?: UserFile): Promise<OpenedLibrary> {
   const paths = [...new Set(args.flatMap((argument) => fileOf(argument)?.path ?? []))];
-  return join(await Promise.all(paths.map((path) => (path === said?.path ? said : bundleAlone(path)))));
+  return join(await Promise.all(paths.map((path) => (path === inlineFile?.path ? inlineFile : bundleAlone(path)))));
 }
 
 /** Puts the leaves of bundled files beside those of the handbook; workers do the same. */

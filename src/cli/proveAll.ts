@@ -31,30 +31,28 @@ interface Options extends ProvePlanOptions, InlineOptions {
 /** What is to be proved: the claims of the theorems that the first argument names. */
 export async function planProve(
   [argument, ...files]: string[],
-  { claimIndex: claim, subdivide: cells, said }: ProvePlanOptions & InlineOptions,
-): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
-  const opened = await open([argument, ...files], said);
+  { claimIndex: claim, subdivide: cells, inlineFile }: ProvePlanOptions & InlineOptions,
+): Promise<{ opened: OpenedLibrary; plan: WorkPlan }> {
+  const opened = await open([argument, ...files], inlineFile);
   const theorems = select(opened, [argument]);
   const chosen = ({ claims }: Theorem): number[] =>
     claims.flatMap(({ expected }, i) => ((claim === undefined ? expected === 'holds' : claim === i) ? [i] : []));
   const claims = theorems.map((id) => (opened.unreadable[id] ? [claim ?? 0] : chosen(opened.library.theorems[id])));
   return {
     opened,
-    conditions: { work: 'prove', seed: 0, level: 'default', theorems, claims, ...(cells && { cells }) },
+    plan: { work: 'prove', seed: 0, level: 'default', theorems, claims, ...(cells && { cells }) },
   };
 }
 
 /** Looks for proofs of many claims on worker threads. */
 export async function proveAll(args: string[], options: Options): Promise<number> {
   const { workers, shard, out, json, quiet = false } = options;
-  const { opened, conditions } = await planProve(args, options);
-  const results = out
-    ? Results.open<ProveResult | SubregionResult>(out, conditions, sourceOf(opened.files))
-    : undefined;
+  const { opened, plan } = await planProve(args, options);
+  const results = out ? Results.open<ProveResult | SubregionResult>(out, plan, sourceOf(opened.files)) : undefined;
   const found = new Map<string, ProveResult | SubregionResult>();
   const nameOf = ({ id, claim, cell }: Task): string =>
     `${id}, claim ${claim}${cell === undefined ? '' : `, part ${cell + 1}`}`;
-  const own = selectShard(listTasks(conditions), shard);
+  const own = selectShard(listTasks(plan), shard);
   const waiting = unfinished(own, results, (piece, before) => found.set(nameOf(piece), before));
   const faults: string[] = [];
   const { signal, failure } = await workThrough({

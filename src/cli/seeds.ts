@@ -4,7 +4,7 @@ import { type SeedProblem, type SeedRange, type SeedSummary, seedProblems, summa
 import type { Task } from '../api/tasks.js';
 import { formatError } from '../common/errors.js';
 import type { Verdict } from '../testing/verdict.js';
-import type { Judging } from './checkRunner.js';
+import type { CheckRunOptions } from './checkRunner.js';
 import type { OpenedLibrary } from './loadTheoremFiles.js';
 import { type Results, unfinished } from './results.js';
 import { stderr, stdout } from './streams.js';
@@ -22,7 +22,7 @@ export async function checkSeeds(
   tasks: readonly Task[],
   seeds: SeedRange,
   { files, calls }: OpenedLibrary,
-  { workers, quiet = false, ...options }: Judging,
+  { workers, quiet = false, ...options }: CheckRunOptions,
   results: Results<Verdict> | undefined,
 ): Promise<number> {
   const problems: SeedProblem[] = [];

@@ -26,13 +26,13 @@ export class BoundlabError extends Error {
 
   constructor(facts: ErrorFacts) {
     const { location, where, source, advice = '' } = facts;
-    const problem = inLine(
+    const problem = toSingleLine(
       'problem' in facts
         ? abridge(facts.problem, MAX_PROBLEM)
         : `expected ${facts.expected}, got ${abridge(facts.received)}`,
     );
     const context = [location ?? [], abridge(where)].flat().join(', ');
-    super(inLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${advice && ` ${advice}`}`));
+    super(toSingleLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${advice && ` ${advice}`}`));
     this.name = new.target.name;
     this.location = location;
     this.where = where;
@@ -47,28 +47,32 @@ export function formatError({ location, where, problem, source, advice }: Boundl
   const headline = location
     ? `${location}: error: ${abridge(where)}: ${problem}`
     : `${abridge(where)}: error: ${problem}`;
-  return [inLine(headline), source && `    ${inLine(abridge(source))}`, advice && `  hint: ${inLine(advice)}`]
+  return [
+    toSingleLine(headline),
+    source && `    ${toSingleLine(abridge(source))}`,
+    advice && `  hint: ${toSingleLine(advice)}`,
+  ]
     .filter(Boolean)
     .join('\n');
 }
 
-/** The most characters of the input that a message quotes. */
+/** The maximum length of input that a message quotes. */
 const MAX_QUOTED = 500;
 
-/** The most characters of the description of a problem, which may quote input of any length. */
+/** The maximum length of the description of a problem, which may quote input of any length. */
 const MAX_PROBLEM = 2000;
 
 const abridge = (text: string, limit = MAX_QUOTED): string =>
   text.length > limit ? `${text.slice(0, limit)}...` : text;
-const inLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
+const toSingleLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
 
 /** A theorem, scenario or method that is not well formed. */
 export class DefinitionError extends BoundlabError {}
 
-/** Instance or parameter data that does not fit its shape. */
+/** An instance, a parameter value or another input is invalid. */
 export class InstanceError extends BoundlabError {}
 
-/** A scenario whose certified constant its own audit refutes: the scenario is wrong, not the theorem tried on it. */
+/** A constant that a scenario declares fails validation. The error is in the scenario, not in the theorem under test. */
 export class ScenarioError extends BoundlabError {}
 
 /** A back end cannot express a method or claim. In a verdict, `reason` says why the stage does not apply. */
@@ -83,19 +87,19 @@ export class UnsupportedError extends Error {
   }
 }
 
-/** Makes an error that will be caught, thousands of times, without its stack: that takes longer than what failed. */
-export function expectedly<E extends Error>(make: () => E): E {
-  const limited = Error as { stackTraceLimit?: number };
-  const { stackTraceLimit } = limited;
-  limited.stackTraceLimit = 0;
+/** Creates an error without a stack trace. Use it for errors that are caught thousands of times, where the trace dominates the cost. */
+export function withoutStackTrace<E extends Error>(create: () => E): E {
+  const errorClass = Error as { stackTraceLimit?: number };
+  const { stackTraceLimit } = errorClass;
+  errorClass.stackTraceLimit = 0;
   try {
-    return make();
+    return create();
   } finally {
-    limited.stackTraceLimit = stackTraceLimit;
+    errorClass.stackTraceLimit = stackTraceLimit;
   }
 }
 
-/** Any value as a short piece of an error message. */
+/** Formats any value for an error message, in at most 120 characters. */
 export function shown(value: unknown): string {
   const text = stringify(value);
   return text.length > 120 ? `${text.slice(0, 117)}...` : text;
@@ -112,10 +116,10 @@ function stringify(value: unknown): string {
 }
 
 /** A problem lacks an oracle that the method or a measure needs, so the theorem is not tested on it. */
-export class Lacking extends UnsupportedError {}
+export class MissingOracleError extends UnsupportedError {}
 
 /** Returns a function that always throws, for an operation that a back end does not support. */
-export function refusing(reason: string): () => never {
+export function unsupportedOperation(reason: string): () => never {
   return () => {
     throw new UnsupportedError(reason);
   };

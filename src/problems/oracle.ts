@@ -1,4 +1,4 @@
-import { Lacking, UnsupportedError } from '../common/errors.js';
+import { MissingOracleError, UnsupportedError } from '../common/errors.js';
 import { type Ability, answerOf, type Interpretations } from './oracleDefinition.js';
 import * as abilities from './oracles/index.generated.js';
 
@@ -43,7 +43,7 @@ const lacking: { readonly [I in keyof Interpretations]: (title: string) => strin
 };
 
 function refuse(as: keyof Interpretations, { title }: Ability): never {
-  throw new (as === 'coordinates' ? Lacking : UnsupportedError)(lacking[as](title));
+  throw new (as === 'coordinates' ? MissingOracleError : UnsupportedError)(lacking[as](title));
 }
 
 const refusing = (as: keyof Interpretations) =>

@@ -1,4 +1,4 @@
-import { expectedly, UnsupportedError } from '../common/errors.js';
+import { UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import type { Stream, Streams } from '../numerics/random.js';
 
 /** Random paths that tell how many there are, and by what factor their estimate must exceed the limit. */
@@ -52,7 +52,7 @@ function product(wheels: readonly Wheel[]): number {
 }
 
 function tooMany(limit: number): UnsupportedError {
-  return expectedly(() => new UnsupportedError(`there are more than ${limit} sample paths`));
+  return withoutStackTrace(() => new UnsupportedError(`there are more than ${limit} sample paths`));
 }
 
 /**
@@ -95,7 +95,7 @@ class Odometer implements Streams {
       return this.wheels[positions[at]].choice;
     };
     const refuse = (what: string) => (): never => {
-      throw expectedly(() => new UnsupportedError(`sample paths can't be enumerated: ${what} is drawn`));
+      throw withoutStackTrace(() => new UnsupportedError(`sample paths can't be enumerated: ${what} is drawn`));
     };
     return {
       index: choose,

@@ -1,4 +1,4 @@
-import { DefinitionError, expectedly, InstanceError, shown, UnsupportedError } from '../common/errors.js';
+import { DefinitionError, InstanceError, shown, UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import { sharedArena } from '../numerics/arena.js';
 import { decimals, precise } from '../numerics/arithmetic.js';
@@ -159,7 +159,7 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
   const network = part('network', objective) as Network | undefined;
   const workers = objective?.components?.length;
   if (network && workers !== undefined && network.nodes !== workers)
-    throw expectedly(
+    throw withoutStackTrace(
       () =>
         new Misfit({
           where: `theorem ${id}, network`,

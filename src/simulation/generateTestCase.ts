@@ -1,4 +1,4 @@
-import { DefinitionError, expectedly, InstanceError, shown } from '../common/errors.js';
+import { DefinitionError, InstanceError, shown, withoutStackTrace } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
 import { compile, freeSymbols } from '../language/check/formula.js';
 import { endValue, isInfinite } from '../language/check/parameters.js';
@@ -257,7 +257,7 @@ function drawParameters(
   }
   const free = Object.keys(fixed).length === 0;
   const broken = free && brokenConditions(subject, { instance, parameters: drawn }, world).next().value;
-  if (broken) throw expectedly(() => new OutsideRegion(broken));
+  if (broken) throw withoutStackTrace(() => new OutsideRegion(broken));
   return drawn;
 }
 

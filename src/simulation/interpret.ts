@@ -1,4 +1,4 @@
-import { expectedly, UnsupportedError } from '../common/errors.js';
+import { UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import type { Arena } from '../numerics/arena.js';
 import { fieldSpace } from '../numerics/spaces/field.js';
 import { besideFloats, floatField, floatSpace, floatsOf, placeFloats } from '../numerics/spaces/float64.js';
@@ -22,7 +22,7 @@ export interface Interpretation {
 }
 
 function refuse(reason: string): never {
-  throw expectedly(() => new UnsupportedError(reason));
+  throw withoutStackTrace(() => new UnsupportedError(reason));
 }
 
 class Listed implements Components {

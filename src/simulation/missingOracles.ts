@@ -1,4 +1,4 @@
-import { BoundlabError, Lacking, UnsupportedError } from '../common/errors.js';
+import { BoundlabError, MissingOracleError, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';
 import type { Facts } from '../problems/facts.js';
 import type { World } from '../problems/problemSetup.js';
@@ -33,7 +33,7 @@ export function lackOf(subject: Subject, setting: string, draw: (T: number) => T
       } catch (error) {
         if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
         // The check itself reports an input error, with the test case. It says nothing of the other settings.
-        if (error instanceof Lacking) lacks.set(name, error.reason);
+        if (error instanceof MissingOracleError) lacks.set(name, error.reason);
         // An external program is not probed again for each setting, since each failure may take its full timeout.
         else if (!transform || method.outside) lacks.set(name, undefined);
       }

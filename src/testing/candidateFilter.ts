@@ -4,10 +4,10 @@ import { placeName, type Trial } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
-import type { Finding, Refuting } from './claimResult.js';
+import type { ClaimResult, Refuting } from './claimResult.js';
 import { samplesOf } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
-import { glimpse, judgeSampled } from './sampled.js';
+import { glimpse, testBySampling } from './sampled.js';
 
 /** Runs of the first look at a sampled place. */
 export const GLIMPSE = 32;
@@ -91,7 +91,7 @@ export class Sieve {
     return Math.max(-1, ...seen.flatMap(({ height, at }) => ((at.k ?? 0) > this.middle === late ? [height] : [])));
   }
 
-  private test(trial: Trial): Finding | undefined {
+  private test(trial: Trial): ClaimResult | undefined {
     const { subject, seed, effort } = this.runner;
     const { index, claim } = this.target;
     // What an exact expectation tells needs no test.
@@ -109,7 +109,7 @@ export class Sieve {
       reserve: runs,
       utmost: runs,
     });
-    return judgeSampled(fresh, claim, [entryOf(trial)], 1, true);
+    return testBySampling(fresh, claim, [entryOf(trial)], 1, true);
   }
 }
 

@@ -7,7 +7,7 @@ import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
-import type { Finding, Refuting } from './claimResult.js';
+import type { ClaimResult, Refuting } from './claimResult.js';
 import { refutation } from './counterexample.js';
 import { tameOnly } from './coverage.js';
 import { judgeSeedless, type SeedlessEngines } from './deterministicStages.js';
@@ -19,7 +19,7 @@ import { checkRescaling } from './rescale.js';
 import { type Searched, search, targets, whyNoSearch } from './search.js';
 import { shrink } from './shrink.js';
 import { finite, overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
-import { testClaim, whereMet } from './testClaim.js';
+import { retryUntilApplicable, testClaim } from './testClaim.js';
 import { checkDimensions } from './units.js';
 import { vacuity } from './vacuity.js';
 import { checkWellFormed } from './validation.js';
@@ -133,7 +133,7 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
   onStage?.('random tests');
   const runner = new TestRunner(about, seed, effort);
   const findings = theorem.claims.map((claim) => {
-    const finding = whereMet(runner, claim, testClaim(runner, claim, pool));
+    const finding = retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
     return claim.expected === 'violated' ? refutedByClimbing(runner, claim, finding) : finding;
   });
   const simulated = findings.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
@@ -240,7 +240,7 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
 
 function firstRate(
   about: Subject,
-  findings: readonly Finding[],
+  findings: readonly ClaimResult[],
   worst: Verdict['worstCases'],
 ): Pick<Verdict, 'rate' | 'whyNoRate'> {
   const reasons = new Set<string>();

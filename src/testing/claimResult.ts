@@ -6,7 +6,7 @@ import type { Outcome, SampledInterval } from './verdict.js';
 export const FLOAT_DIGITS = 16;
 
 /** What was seen at one place. */
-export interface PlaceTally {
+export interface ScenarioTally {
   instances: number;
   runs: number;
   comparisons: number;
@@ -14,7 +14,7 @@ export interface PlaceTally {
 }
 
 /** The judgement of one claim on a list of trials. */
-export interface Finding {
+export interface ClaimResult {
   readonly verdict: Outcome;
   readonly how: readonly string[];
   /** The largest ratio seen without sampling noise. */
@@ -30,7 +30,7 @@ export interface Finding {
   readonly unmet?: boolean;
   /** Whether a measured mean lies beyond its bound, where that is no chance and yet not beyond doubt. */
   readonly isOff?: boolean;
-  readonly places: ReadonlyMap<string, PlaceTally>;
+  readonly places: ReadonlyMap<string, ScenarioTally>;
   readonly sampled?: {
     readonly logE: number;
     readonly runs: number;
@@ -54,7 +54,7 @@ export const UNMET = {
   unmet: true,
 } as const;
 
-export function placeOf(places: Map<string, PlaceTally>, { place }: Entry): PlaceTally {
+export function tallyFor(places: Map<string, ScenarioTally>, { place }: Entry): ScenarioTally {
   let found = places.get(place);
   if (!found) {
     found = { instances: 0, runs: 0, comparisons: 0, maxRatio: 0 };

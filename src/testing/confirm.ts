@@ -12,7 +12,7 @@ import { refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
-import { placeSize } from './instanceScale.js';
+import { instanceScale } from './instanceScale.js';
 import { survivesJitter } from './jitter.js';
 
 /** Digits of the first high-precision run. */
@@ -22,42 +22,42 @@ export const PRECISE_DIGITS = 60;
  * The arithmetics in which a comparison is repeated. Any three in a row round in three ways: up, down, and to the nearest jump.
  * A value within rounding of a jump, or a term that is lost in a sum, therefore changes the result in one of them.
  */
-const LEVELS = [
+const ARITHMETICS = [
   { precision: '60 digits, snapped', digits: PRECISE_DIGITS, snaps: true },
   { precision: '90 digits, rounded up', digits: 90, snaps: false },
   { precision: '120 digits, rounded down', digits: 120, snaps: false },
   { precision: '180 digits, snapped', digits: 180, snaps: true },
   { precision: '240 digits, rounded up', digits: 240, snaps: false },
 ] as const satisfies readonly { precision: Precision; digits: number; snaps: boolean }[];
-type Level = (typeof LEVELS)[number];
+type Arithmetic = (typeof ARITHMETICS)[number];
 
-/** An excess must be the same in this many consecutive arithmetics, up to the relative difference `SAME`. */
-const AGREEING = 3;
-const SAME = 1e-6;
+/** An excess must be the same in this many consecutive arithmetics, up to the relative difference `AGREEMENT_TOLERANCE`. */
+const REQUIRED_AGREEMENTS = 3;
+const AGREEMENT_TOLERANCE = 1e-6;
 /** An excess is rounding if more digits leave less than this fraction of it. */
-const SHRINKS = 1e-20;
+const ROUNDING_DECAY = 1e-20;
 
 /** Accumulated rounding error of a run, relative to its largest value. */
-const DRIFT = 1e-13;
+const ACCUMULATED_ERROR = 1e-13;
 
 /** Accumulated rounding error of an external optimizer, in units in the last place. */
-const SPACINGS = 32;
+const EXTERNAL_ULPS = 32;
 
-/** A problem known in float64 only must exceed its bound by this before that counts as a violation. */
+/** The relative excess that counts as a violation if the problem is available only in float64. */
 export const FLOAT_MARGIN = 1e-6;
 
 /** Numerical error of a user-defined experiment, relative to its largest input. */
 const EXPERIMENT_ERROR = 1e-10;
 
-export type Decided =
+export type Decision =
   | { outcome: 'holds' }
   | { outcome: 'violated'; refuting: Refuting }
   | { outcome: 'unknown'; reason: string };
 
-/** A row that may violate the claim, with its comparison in each arithmetic so far; none where its condition was false. */
+/** A row that may violate the claim, with its comparison in each arithmetic so far. The comparison is missing if the condition was false. */
 interface Suspect {
   readonly row: ComparedRow;
-  readonly history: { readonly level: Level; readonly comparison?: Comparison }[];
+  readonly history: { readonly arithmetic: Arithmetic; readonly comparison?: Comparison }[];
 }
 
 /**
@@ -65,41 +65,46 @@ interface Suspect {
  * sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too, since these
  * arithmetics have exponents up to 9e15.
  */
-export function decide(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[], as: Directness): Decided {
+export function decide(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[], as: Directness): Decision {
   if (claim.quantifier.kind === 'rate')
-    return decideRoughly(runner, claim, rows, as, new UnsupportedError('slopes are fitted in float64'));
+    return decideInFloat64(runner, claim, rows, as, new UnsupportedError('slopes are fitted in float64'));
   const [{ entry, run }] = rows;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
   let suspects = rows.map((row): Suspect => ({ row, history: [] }));
   let reason: string | undefined;
-  for (const level of LEVELS) {
-    const options = { run, as, precision: level.precision, only: suspects.map(({ row }) => row) };
-    const tested = { ...(level.snaps ? claim : unconditional), nonNegative: false };
+  for (const arithmetic of ARITHMETICS) {
+    const options = { run, as, precision: arithmetic.precision, only: suspects.map(({ row }) => row) };
+    const tested = { ...(arithmetic.snaps ? claim : unconditional), nonNegative: false };
     const repeated = refusable(() => comparedRows(runner, tested, entry, options));
-    if (repeated instanceof UnsupportedError) return decideRoughly(runner, claim, options.only, as, repeated);
+    if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, as, repeated);
     const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
-    if (level.snaps && suspects.some(({ row }) => !comparisons.has(rowName(row)))) {
-      // A strict condition, or one on the run, was met by rounding only. `c = 0.1` is false of the double for a tenth, and excuses nothing.
-      const delicate = withConditions(tested, (condition) => isStrict(condition) || isMeasured(runner, condition));
-      if (comparedRows(runner, delicate, entry, options).some((row) => !comparisons.has(rowName(row))))
+    if (arithmetic.snaps && suspects.some(({ row }) => !comparisons.has(rowName(row)))) {
+      // Test whether a strict condition, or a condition on measured values, held only because of rounding. Other conditions
+      // are left out: `c = 0.1` is false in high precision only because 0.1 has no exact float64 value.
+      const roundingSensitive = withConditions(
+        tested,
+        (condition) => isStrict(condition) || isMeasured(runner, condition),
+      );
+      if (comparedRows(runner, roundingSensitive, entry, options).some((row) => !comparisons.has(rowName(row))))
         reason ??= 'the condition of the claim is true in float64 and false with more digits';
       suspects = suspects.filter(({ row }) => comparisons.has(rowName(row)));
     }
     for (const { row, history } of suspects) {
       const comparison = comparisons.get(rowName(row));
-      // Directed rounding may leave the domain of a function, as in sqrt(1 - eta*L): the next arithmetic stands in.
-      if (level.snaps || comparison?.outcome !== 'undefined') history.push({ level, comparison });
+      // Directed rounding may leave the domain of a function, as in sqrt(1 - eta*L): the next arithmetic is used instead.
+      if (arithmetic.snaps || comparison?.outcome !== 'undefined') history.push({ arithmetic, comparison });
     }
     const confirmed = suspects.filter(isConfirmed);
-    const decided = confirmed.length > 0 ? decideWithData(runner, claim, unconditional, confirmed, as) : undefined;
-    if (decided?.outcome === 'violated') return decided;
-    if (decided?.outcome === 'unknown') reason ??= decided.reason;
+    const decision =
+      confirmed.length > 0 ? decideWithInexactData(runner, claim, unconditional, confirmed, as) : undefined;
+    if (decision?.outcome === 'violated') return decision;
+    if (decision?.outcome === 'unknown') reason ??= decision.reason;
     suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRounding(suspect));
     if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
   }
   const [{ row, history }] = suspects;
-  const comparison = history.findLast(({ level }) => level.snaps)!.comparison!;
+  const comparison = history.findLast(({ arithmetic }) => arithmetic.snaps)!.comparison!;
   return {
     outcome: 'unknown',
     reason:
@@ -110,19 +115,19 @@ export function decide(runner: TestRunner, claim: Claim, rows: readonly Compared
 }
 
 /**
- * Whether one of some rows of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
- * a sample, and rounding may break a tie at a kink in either direction.
+ * Whether any of the given rows of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
+ * a sample, and rounding may break a tie at a nonsmooth point in either direction.
  */
 export function failsPrecisely(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[]): boolean {
   const [{ entry, run }] = rows;
   const as = 'every-run';
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
   let failing = rows;
-  for (const { precision, snaps } of LEVELS.slice(0, AGREEING)) {
+  for (const { precision, snaps } of ARITHMETICS.slice(0, REQUIRED_AGREEMENTS)) {
     const options = { run, as, precision, only: failing } as const;
     const repeated = refusable(() => comparedRows(runner, snaps ? claim : unconditional, entry, options));
     if (repeated instanceof UnsupportedError)
-      return decideRoughly(runner, claim, rows, as, repeated).outcome === 'violated';
+      return decideInFloat64(runner, claim, rows, as, repeated).outcome === 'violated';
     failing = repeated.filter(({ comparison }) => comparison.outcome === 'violated');
     if (failing.length === 0) return false;
   }
@@ -136,44 +141,47 @@ const isAtLeast = (fraction: number, a: Comparison, b: Comparison): boolean =>
   preciseField.compare(excessOf(a), preciseField.mul(preciseField.of(fraction), excessOf(b))) >= 0;
 
 function isConfirmed({ history }: Suspect): boolean {
-  const last = history.slice(-AGREEING).map(({ comparison }) => comparison);
+  const last = history.slice(-REQUIRED_AGREEMENTS).map(({ comparison }) => comparison);
   return (
-    last.length === AGREEING &&
-    last.every((one) => one?.outcome === 'violated') &&
-    last.every((one) => isAtLeast(1 - SAME, one!, last[0]!) && isAtLeast(1 - SAME, last[0]!, one!))
+    last.length === REQUIRED_AGREEMENTS &&
+    last.every((comparison) => comparison?.outcome === 'violated') &&
+    last.every(
+      (other) =>
+        isAtLeast(1 - AGREEMENT_TOLERANCE, other!, last[0]!) && isAtLeast(1 - AGREEMENT_TOLERANCE, last[0]!, other!),
+    )
   );
 }
 
 function isRounding({ history }: Suspect): boolean {
   const first = history[0].comparison!;
-  const { level, comparison } = history.at(-1)!;
+  const { arithmetic, comparison } = history.at(-1)!;
   if (!comparison || comparison.outcome === 'undefined') return false;
-  if (comparison.outcome !== 'violated') return level.snaps;
-  return first.outcome === 'violated' && !isAtLeast(SHRINKS, comparison, first);
+  if (comparison.outcome !== 'violated') return arithmetic.snaps;
+  return first.outcome === 'violated' && !isAtLeast(ROUNDING_DECAY, comparison, first);
 }
 
 /** More digits do not remove the errors of a minimizer or of constants that were computed in float64. */
-function decideWithData(
+function decideWithInexactData(
   runner: TestRunner,
   claim: Claim,
   unconditional: Claim,
   confirmed: readonly Suspect[],
   as: Directness,
-): Decided {
+): Decision {
   const rows = confirmed.map(({ row }) => row);
   if (!hasExactSolution(runner.subject, rows[0].entry.trial))
-    return decideRoughly(
+    return decideInFloat64(
       runner,
       claim,
       rows,
       as,
       new UnsupportedError('the minimizer is known to float64 accuracy only'),
     );
-  const { precision } = confirmed[0].history.at(-AGREEING)!.level;
+  const { precision } = confirmed[0].history.at(-REQUIRED_AGREEMENTS)!.arithmetic;
   const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, rows, { as, precision });
   for (const { row, history } of confirmed) {
-    const { level, comparison } = history.at(-AGREEING)!;
-    if (survives(row, comparison!)) return violated(row, comparison!, as, level.digits);
+    const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
+    if (survives(row, comparison!)) return violated(row, comparison!, as, arithmetic.digits);
   }
   return { outcome: 'holds' };
 }
@@ -201,11 +209,11 @@ const isMeasured = ({ subject }: TestRunner, condition: Tree): boolean =>
   freeSymbols(textOf(condition)).some((symbol) => measuredSymbols(subject).has(symbol));
 
 /** Fraction of the largest value of a measure within which float64 can't decide a strict inequality. */
-const BARELY = 1e-12;
+const STRICT_TOLERANCE = 1e-12;
 
 /**
- * Rows of a run that meet the condition of a claim only within rounding, by their names: `gradSquared > 0` after convergence.
- * Comparisons inside the method are decided by rounding there.
+ * Returns the names of the rows that meet the condition of a claim only within rounding, such as `gradSquared > 0` after
+ * convergence. In those rows, rounding also decides the comparisons inside the method.
  */
 function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: ComparedRow, as: Directness): Set<string> {
   const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
@@ -214,8 +222,10 @@ function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: Comp
     const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
     const rows = comparedRows(runner, condition, entry, { run, as });
     const sizes = rows.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
-    const reach = Math.max(placeSize(runner.subject, condition, entry.trial), ...sizes);
-    return rows.filter(({ comparison }) => comparison.left - comparison.right <= BARELY * reach).map(rowName);
+    const magnitude = Math.max(instanceScale(runner.subject, condition, entry.trial), ...sizes);
+    return rows
+      .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
+      .map(rowName);
   });
   return new Set(names);
 }
@@ -224,39 +234,40 @@ function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: Comp
  * Decides a comparison that is available in float64 only. The excess must be large relative to the bound, the initial values and
  * the scale of the problem, since minimizers of real data are a few digits less accurate than float64.
  */
-function decideRoughly(
+function decideInFloat64(
   runner: TestRunner,
   claim: Claim,
   suspects: readonly ComparedRow[],
   as: Directness,
-  why: UnsupportedError,
-): Decided {
+  cause: UnsupportedError,
+): Decision {
   const { entry, run } = suspects[0];
   const sizes = comparedRows(runner, claim, entry, { run, as }).map(({ comparison: { left } }) => Math.abs(left));
   const size = Math.max(0, ...sizes.filter(Number.isFinite));
-  const reach = Math.max(size, placeSize(runner.subject, claim, entry.trial));
+  const magnitude = Math.max(size, instanceScale(runner.subject, claim, entry.trial));
   const experimentError = EXPERIMENT_ERROR * Math.max(0, ...numbersIn(entry.trial.instance.own).map(Math.abs));
-  const lost = SPACINGS * (runner.subject.theorem.method?.outside?.spacing() ?? 0);
+  const externalError = EXTERNAL_ULPS * (runner.subject.theorem.method?.outside?.spacing() ?? 0);
   const isClear = ({ ratio }: Comparison): boolean =>
     ratio > 1 + FLOAT_MARGIN || claim.is === '=' || claim.quantifier.kind === 'rate';
   // A large ratio is rounding if the excess is negligible on the scale of the problem.
   const isNegligible = ({ left, right, ratio }: Comparison): boolean =>
-    Math.abs(left - right) < lost * reach ||
+    Math.abs(left - right) < externalError * magnitude ||
     (claim.is !== '=' &&
-      Math.abs(left - right) <= Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : DRIFT) * reach, experimentError));
-  const beyond = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
-  const borderline = beyond.length > 0 ? barelyApplicable(runner, claim, beyond[0], as) : undefined;
-  const applicable = beyond.filter((row) => !borderline!.has(rowName(row)));
-  const open = claim.quantifier.kind === 'rate' ? applicable : survivesUncertainty(runner, claim, applicable, as);
-  const decisive = open.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
-  const excess = decisive ?? open.find(({ comparison }) => comparison.outcome === 'violated');
+      Math.abs(left - right) <=
+        Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR) * magnitude, experimentError));
+  const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
+  const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], as) : undefined;
+  const applicable = exceeding.filter((row) => !borderline!.has(rowName(row)));
+  const remaining = claim.quantifier.kind === 'rate' ? applicable : survivesUncertainty(runner, claim, applicable, as);
+  const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
+  const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
   if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, as))
     return { outcome: 'holds' };
   if (decisive) return violated(decisive, decisive.comparison, as, FLOAT_DIGITS);
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite) };
-  if (open.length === 0) return { outcome: 'holds' };
-  return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${why.message}` };
+  if (remaining.length === 0) return { outcome: 'holds' };
+  return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };
 }
 
 function numbersIn(data: unknown): number[] {
@@ -269,6 +280,6 @@ function violated(
   { leftText, rightText }: Comparison,
   as: Directness,
   digits: number,
-): Decided {
+): Decision {
   return { outcome: 'violated', refuting: { as, comparedRow, measured: leftText, bound: rightText, digits } };
 }

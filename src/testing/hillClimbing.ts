@@ -1,13 +1,13 @@
 import type { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
-import type { Finding } from './claimResult.js';
+import type { ClaimResult } from './claimResult.js';
 import { search } from './search.js';
 
 /**
  * The finding on a claim that ought to fail; where it holds, after climbing from where it came nearest to failing. What is false
  * only in a corner of its region is found by drawn trials on some seeds, and by this on nearly all.
  */
-export function refutedByClimbing(runner: TestRunner, claim: Claim, finding: Finding): Finding {
+export function refutedByClimbing(runner: TestRunner, claim: Claim, finding: ClaimResult): ClaimResult {
   const { best, verdict } = finding;
   if (!best || verdict !== 'holds' || claim.is === '=' || claim.is === '<=>') return finding;
   const { refuted } = search(runner, [{ index: 0, claim }], { work: runner.effort.search, seen: [best.entry] });

@@ -17,10 +17,10 @@ import {
 } from '../simulation/experiment.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
-import { placeSize } from './instanceScale.js';
+import { instanceScale } from './instanceScale.js';
 
 /** Relative residual below which a minimizer is exact; one that was computed in float64 leaves 1e-34 or more. */
-const EXACT = 1e-45;
+const EXACT_RESIDUAL = 1e-45;
 /** Relative error of a constant that was computed in float64. */
 const CONSTANT_ERROR = 1e-14;
 /** In float64, a measure below this fraction of its earlier values, or of the scale of the problem, may be zero. */
@@ -32,10 +32,10 @@ export function hasExactSolution(subject: Subject, { instance }: Trial): boolean
   const A = preciseField;
   const f = objective?.over?.(A);
   if (!f || !minimizer || minimum === undefined) return true;
-  const sizeOf = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
+  const norm = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
   const [x, x0] = [minimizer.map(A.of), start!.map(A.of)];
   const value = A.add(f.value(x), proximal?.value(A, x) ?? A.of(0));
-  if (!(sizeOf([A.sub(value, A.of(minimum))]) <= EXACT * sizeOf([value, f.value(x0), A.of(1)]))) return false;
+  if (!(norm([A.sub(value, A.of(minimum))]) <= EXACT_RESIDUAL * norm([value, f.value(x0), A.of(1)]))) return false;
   if (!Number.isFinite(A.toNumber(value))) return false;
   if (!facts!.smooth?.[0]) return true;
   const step = A.of(1 / facts!.smooth[0]);
@@ -43,7 +43,7 @@ export function hasExactSolution(subject: Subject, { instance }: Trial): boolean
   f.gradient(x, gradient);
   const next = x.map((xi, i) => A.sub(xi, A.mul(step, gradient[i])));
   proximal?.prox(A, [...next], step, next);
-  return sizeOf(next.map((yi, i) => A.sub(yi, x[i]))) <= EXACT * sizeOf([...x, ...x0, A.of(1)]);
+  return norm(next.map((yi, i) => A.sub(yi, x[i]))) <= EXACT_RESIDUAL * norm([...x, ...x0, A.of(1)]);
 }
 
 /**
@@ -58,7 +58,7 @@ export function survivesLooserConstants(
 ): (row: ComparedRow, before: Comparison) => boolean {
   const [{ entry, run }] = rows;
   if (!AXES.some((axis) => entry.trial.instance[axis])) return () => true;
-  const runner = new TestRunner(subject, seed, effort, (world) => withLooserConstants(subject, world));
+  const runner = new TestRunner(subject, seed, effort, (setup) => withLooserConstants(subject, setup));
   const repeated = comparedRows(runner, claim, entry, { ...options, run, only: rows });
   const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
   return (row, before) => {
@@ -71,25 +71,25 @@ export function survivesLooserConstants(
   };
 }
 
-function withLooserConstants({ library }: Subject, world: World): World {
-  const moved = (value: number, direction?: string): number =>
+function withLooserConstants({ library }: Subject, setup: World): World {
+  const loosen = (value: number, direction?: string): number =>
     Number.isInteger(value) ? value : value * (direction === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
-  const parts = AXES.flatMap((axis) => {
-    const part = world[axis];
-    if (!part) return [];
-    const facts = Object.entries(part.facts).map(([fact, values]) => {
+  const components = AXES.flatMap((axis) => {
+    const component = setup[axis];
+    if (!component) return [];
+    const facts = Object.entries(component.facts).map(([fact, values]) => {
       const constants = library.assumptions[fact.split('@')[0]]?.constants;
-      return [fact, values.map((value, i) => moved(value, constants?.[i]?.is))];
+      return [fact, values.map((value, i) => loosen(value, constants?.[i]?.is))];
     });
-    const constants = Object.entries(part.constants ?? {}).map(([symbol, value]) => [symbol, moved(value)]);
-    return [[axis, { ...part, facts: Object.fromEntries(facts), constants: Object.fromEntries(constants) }]];
+    const constants = Object.entries(component.constants ?? {}).map(([symbol, value]) => [symbol, loosen(value)]);
+    return [[axis, { ...component, facts: Object.fromEntries(facts), constants: Object.fromEntries(constants) }]];
   });
-  return { ...world, ...Object.fromEntries(parts) };
+  return { ...setup, ...Object.fromEntries(components) };
 }
 
 /**
  * Filters rows of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
- * largest negligible value, and when arguments within rounding of a jump are moved onto it. Close calls are always retained.
+ * largest negligible value, and when arguments within rounding of a jump are moved onto it. Near ties are always retained.
  */
 export function survivesUncertainty(
   runner: TestRunner,
@@ -104,7 +104,7 @@ export function survivesUncertainty(
   const scales = new Map(
     [...measuredSymbols(subject)]
       .filter((symbol) => subject.mentioned.has(symbol))
-      .map((symbol) => [symbol, placeSize(subject, { ...claim, left: symbol }, entry.trial)]),
+      .map((symbol) => [symbol, instanceScale(subject, { ...claim, left: symbol }, entry.trial)]),
   );
   const violations = [0, NEGLIGIBLE].map((fraction) => {
     const adjust = (observed: Observed): Observed => withNegligibleValues(observed, scales, fraction);
@@ -119,7 +119,7 @@ export function survivesUncertainty(
 /** Converts a float64 run to `roughField`, and replaces each negligible measure by a fraction of its scale. */
 function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, number>, fraction: number): Observed {
   const largest = new Map(scales);
-  const converted = (row: ObservedRow): Record<string, Scalar> =>
+  const convert = (row: ObservedRow): Record<string, Scalar> =>
     Object.fromEntries(
       Object.entries(row as Record<string, number>).map(([symbol, value]) => {
         const scale = largest.get(symbol);
@@ -129,5 +129,5 @@ function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, nu
         return [symbol, roughField.of(Math.abs(value) < NEGLIGIBLE * scale ? fraction * scale : value)];
       }),
     );
-  return { A: roughField, scope: converted(observed.scope), rows: observed.rows.map(converted), floors: [] };
+  return { A: roughField, scope: convert(observed.scope), rows: observed.rows.map(convert), floors: [] };
 }

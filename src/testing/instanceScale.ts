@@ -10,7 +10,7 @@ import { symbolDimensions } from './units.js';
  * gradients of single components would move x by. Points far from 0 that are close together differ by the rounding of this, and
  * so do sides that are both 0.
  */
-export function placeSize(about: Subject, { left }: Claim, { instance }: Trial): number {
+export function instanceScale(about: Subject, { left }: Claim, { instance }: Trial): number {
   const unit = unitsOf(left, symbolDimensions(about), `theorem ${about.id}`);
   const world = buildWorld(about, instance);
   const { start, minimizer = [], components = [] } = world.objective ?? { start: [] };

@@ -6,11 +6,11 @@ import type { Subject } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
 import { type Entry, refusable, TestRunner } from '../simulation/testRunner.js';
 import type { Ablation, Change, Mutant, Stage } from '../simulation/theorem.js';
-import type { Finding } from './claimResult.js';
+import type { ClaimResult } from './claimResult.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { reject } from './reject.js';
 import { finite } from './summary.js';
-import { whereMet } from './testClaim.js';
+import { retryUntilApplicable } from './testClaim.js';
 import { misnamed } from './validateAblation.js';
 import type { AblationResult, MutantResult, Outcome, StageOutcome } from './verdict.js';
 import type { WorstCaseStage } from './worstCaseStage.js';
@@ -45,7 +45,7 @@ export const mutantStatus = (verdict: Outcome): MutantResult['status'] =>
 type MutantTest = Omit<MutantResult, 'status'> & { readonly verdict: Outcome };
 
 const pursued: typeof refutedByClimbing = (runner, claim, finding) =>
-  refutedByClimbing(runner, claim, whereMet(runner, claim, finding));
+  refutedByClimbing(runner, claim, retryUntilApplicable(runner, claim, finding));
 
 /** What the exact worst case of a mutant adds to its verdict: a function on which a run exceeds it, where there is one. */
 function onWorstFunction(
@@ -128,7 +128,7 @@ function judgeOn(
 const notTried = ({ message }: UnsupportedError) =>
   ({ verdict: 'inconclusive', ratio: null, detail: message }) as const;
 
-function violationRatio({ refuting, best }: Finding): number | null {
+function violationRatio({ refuting, best }: ClaimResult): number | null {
   return finite(refuting?.comparedRow.comparison.ratio ?? best?.comparison.ratio);
 }
 

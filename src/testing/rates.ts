@@ -3,7 +3,7 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
 import { lawOf, lawText, measuredLaw } from '../simulation/fitRate.js';
 import type { Claim } from '../simulation/theorem.js';
-import type { Finding } from './claimResult.js';
+import type { ClaimResult } from './claimResult.js';
 import type { ExactRecord, RateRecord } from './verdict.js';
 
 /** A rate, or why there is none to speak of. */
@@ -18,7 +18,7 @@ export type RateAnswer = RateRecord | { readonly why: string };
 export function rateOf(
   about: Subject,
   index: number,
-  { best, envelope }: Finding,
+  { best, envelope }: ClaimResult,
   worst: readonly ExactRecord[],
 ): RateAnswer {
   const claim = about.theorem.claims[index];

@@ -2,7 +2,7 @@ import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { type Entry, refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
-import { type Finding, FLOAT_DIGITS, type Refuting } from './claimResult.js';
+import { type ClaimResult, FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { FLOAT_MARGIN } from './confirm.js';
 import { testClaim } from './testClaim.js';
 
@@ -14,10 +14,10 @@ const SURE = 1 / 8;
  * there is none is it judged like a claim that ought to hold. Where few drawn trials refute it, and no place that the theorem
  * names, `refuters` says how many.
  */
-export function reject(runner: TestRunner, claim: Claim, entries: readonly Entry[]): Finding {
+export function reject(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
   const as = DIRECTLY[claim.quantifier.kind];
   const all: Refuting[] = [];
-  const refuted = (refuters?: number): Finding => {
+  const refuted = (refuters?: number): ClaimResult => {
     return { verdict: 'violated', how: [], flags: [], places: new Map(), refuting: all[0], refuters };
   };
   if (as)

@@ -7,9 +7,9 @@ import { buildWorld, floatField, measuredSymbols, type Trial } from '../simulati
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
-import { type Finding, FLOAT_DIGITS, type PlaceTally, placeOf, type Refuting } from './claimResult.js';
+import { type ClaimResult, FLOAT_DIGITS, type Refuting, type ScenarioTally, tallyFor } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
-import { placeSize } from './instanceScale.js';
+import { instanceScale } from './instanceScale.js';
 import { staysLike, twinsOf } from './jitter.js';
 import type { Knowledge } from './statistics/claim.js';
 import { Tally } from './statistics/indicators.js';
@@ -54,14 +54,14 @@ interface Sample {
  * @param fine        whether the runs at hand resolve the mean as finely as they can
  * @returns nothing if no candidate has such a row
  */
-export function judgeSampled(
+export function testBySampling(
   runner: TestRunner,
   claim: Claim,
   candidates: readonly Entry[],
   most: number,
   fine = false,
-): Finding | undefined {
-  const places = new Map<string, PlaceTally>();
+): ClaimResult | undefined {
+  const places = new Map<string, ScenarioTally>();
   const { quantifier } = claim;
   const entries: Entry[] = [];
   const cells: Sample[] = [];
@@ -71,7 +71,7 @@ export function judgeSampled(
     if (found.length === 0) continue;
     entries.push(entry);
     cells.push(...found);
-    placeOf(places, entry).instances++;
+    tallyFor(places, entry).instances++;
   }
   if (cells.length === 0) return undefined;
   const how = [`sampled ${quantifier.kind === 'in-expectation' ? 'mean' : 'probability'}`];
@@ -108,7 +108,7 @@ export function judgeSampled(
   const { verdict, logE, reason, flags, runsNeeded, cell } = judgement!;
   const intervals = cells.map(({ entry, judged, at }) => {
     const { runs, mean, lower, upper } = judged.assess(resolution.expectation);
-    const place = placeOf(places, entry);
+    const place = tallyFor(places, entry);
     place.runs = runs;
     place.comparisons += runs;
     if (mean <= 1) place.maxRatio = Math.max(place.maxRatio, mean);
@@ -173,7 +173,7 @@ function confirmViolation(
   runner: TestRunner,
   claim: Claim,
   cell: Sample,
-): Pick<Finding, 'verdict' | 'reason' | 'refuting'> {
+): Pick<ClaimResult, 'verdict' | 'reason' | 'refuting'> {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated)
     return { verdict: 'inconclusive', reason: 'fresh seeds do not confirm the violation: suspect the generator' };
@@ -296,7 +296,7 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
   const test = comparer(claim, A, where, { measured: measuredSymbols(runner.subject) });
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
-  const faint = roundingOf(runner, entry.trial) * placeSize(runner.subject, claim, entry.trial);
+  const faint = roundingOf(runner, entry.trial) * instanceScale(runner.subject, claim, entry.trial);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
   if (claim.is === '<=>')
     throw new DefinitionError({ where, expected: '<=, >= or = for an expectation', received: claim.is });

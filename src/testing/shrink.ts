@@ -12,7 +12,7 @@ import { decide } from './confirm.js';
 import { samplesOf } from './costModel.js';
 import { soonest, VISIBLE } from './earliestViolation.js';
 import { attempt } from './perturbTestCase.js';
-import { glimpse, judgeSampled } from './sampled.js';
+import { glimpse, testBySampling } from './sampled.js';
 
 /** Steps of a run that costs twice as much as setting it up. */
 const ORDINARY = 40;
@@ -50,7 +50,7 @@ function shrinkSampled({ subject, seed, effort }: TestRunner, claim: Claim, refu
   });
   if (small === refuting) return refuting;
   const fresh = new TestRunner(subject, hash(seed, 'small'), effort);
-  return attempt(() => judgeSampled(fresh, claim, [small.comparedRow.entry], 1, true))?.refuting ?? refuting;
+  return attempt(() => testBySampling(fresh, claim, [small.comparedRow.entry], 1, true))?.refuting ?? refuting;
 }
 
 /** Takes simpler trials, the simplest first, as long as they still refute. */

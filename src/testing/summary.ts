@@ -1,7 +1,7 @@
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
-import type { Finding } from './claimResult.js';
+import type { ClaimResult } from './claimResult.js';
 import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.js';
 
 export function worstStage(outcomes: readonly (Outcome | 'holds')[]): StageOutcome {
@@ -24,7 +24,7 @@ export function finite(x: number | undefined): number | null {
 }
 
 /** @param further  what the search came to, or what refutes the claim */
-export function tightnessOf(claim: Claim, finding: Finding, further: ComparedRow | undefined): number | null {
+export function tightnessOf(claim: Claim, finding: ClaimResult, further: ComparedRow | undefined): number | null {
   if (claim.is === '<=>') return null;
   if (claim.is === '=') return finding.verdict === 'holds' ? 1 : null;
   // A failure frequency is bounded from above, whatever the relation inside the event.
@@ -38,7 +38,7 @@ export function tightnessOf(claim: Claim, finding: Finding, further: ComparedRow
 /** The largest ratio of an inequality seen without sampling, and where it was seen. */
 export function tightnessRecord(
   theorem: Theorem,
-  findings: readonly Finding[],
+  findings: readonly ClaimResult[],
   searched: ReadonlyMap<number, ComparedRow>,
 ): TightnessRecord | null {
   const seen = findings.flatMap(({ best }, claim) =>
@@ -55,7 +55,7 @@ export function tightnessRecord(
   return { ratio: finite(comparison.ratio)!, claim, scenario: entry.place, instance, params, at };
 }
 
-export function settingReports(findings: readonly Finding[]): SettingReport[] {
+export function settingReports(findings: readonly ClaimResult[]): SettingReport[] {
   const all = new Map<string, SettingReport>();
   for (const { places } of findings)
     for (const [name, place] of places) {
@@ -71,7 +71,7 @@ export function settingReports(findings: readonly Finding[]): SettingReport[] {
   return [...all.values()];
 }
 
-export function statisticsOf(findings: readonly Finding[], { alpha }: Effort): Verdict['statistics'] {
+export function statisticsOf(findings: readonly ClaimResult[], { alpha }: Effort): Verdict['statistics'] {
   const sampled = findings.flatMap((finding, claim) => (finding.sampled ? [{ ...finding.sampled, claim }] : []));
   const runs = findings.reduce(
     (sum, { places }) => sum + [...places.values()].reduce((n, place) => n + place.runs, 0),

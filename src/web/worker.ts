@@ -1,4 +1,4 @@
-import { leaves } from '../api/builtinRegistry.js';
+import { builtinRegistry } from '../api/builtinRegistry.js';
 import { AskedQuestions } from '../api/interactive/ask.js';
 import type { AskAnswer, AskRequest } from '../api/interactive/askProtocol.js';
 import type { Ready, Reply, Request } from '../api/interactive/protocol.js';
@@ -13,8 +13,8 @@ interface WorkerScope {
 }
 
 const scope = globalThis as unknown as WorkerScope;
-const session = new Session(leaves, () => scope.performance.now() / 1000);
-const questions = new AskedQuestions(leaves, askedStatement);
+const session = new Session(builtinRegistry, () => scope.performance.now() / 1000);
+const questions = new AskedQuestions(builtinRegistry, askedStatement);
 
 scope.onmessage = ({ data }) => scope.postMessage('kind' in data ? questions.answer(data) : session.answer(data));
 scope.postMessage({ kind: 'ready' });

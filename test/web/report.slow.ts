@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/report/areas.js';
-import { reportData, theoremEntries } from '../../src/api/report/assemble.js';
+import { reportData, searchTexts, theoremEntries } from '../../src/api/report/assemble.js';
 import { firstClaim } from '../../src/api/report/data.js';
 import { thinned } from '../../src/api/report/downsample.js';
 import { markdown } from '../../src/api/report/markdown.js';

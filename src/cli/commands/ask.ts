@@ -28,8 +28,8 @@ interface Options extends InlineOptions, AskOptions {
 }
 
 export async function ask([argument, ...files]: string[], options: Options): Promise<number> {
-  const { write, out, set, quiet, said } = options;
-  const opened = await open([argument, ...files], said);
+  const { write, out, set, quiet, inlineFile } = options;
+  const opened = await open([argument, ...files], inlineFile);
   const selected = selectTheorem(opened, argument);
   if (write && !(selected.path && hasUnknowns(selected.theorem, set)))
     throw new UsageError({

@@ -1,3 +1,5 @@
+/** The command `check`. */
+
 import { randomInt } from 'node:crypto';
 import { hasPlaceholders } from '../../api/check.js';
 import { checkScenario } from '../../api/checkScenario.js';
@@ -8,7 +10,7 @@ import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { auditReport } from '../auditReport.js';
 import { checkReport, mapViolation, statusOf, writeReports } from '../checkReport.js';
-import { type JudgedTheorems, judgeAll } from '../checkRunner.js';
+import { type CheckedReports, checkAll } from '../checkRunner.js';
 import { verdictsOf } from '../checkSummary.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { expectWritable } from '../files.js';
@@ -24,14 +26,14 @@ import { search, searchFurther } from './search.js';
 
 export interface CheckPlanOptions {
   readonly seed: number;
-  /** How many seeds, from `seed` on; the theorems are judged on each. */
+  /** The number of consecutive seeds, starting at `seed`. Each theorem is checked with each seed. */
   readonly seeds?: number;
-  /** The same, from a seed on that is drawn. */
+  /** Like `seeds`, but the first seed is random. */
   readonly randomSeeds?: number;
   readonly level: Level;
   readonly runs?: number;
   readonly alpha?: number;
-  /** Own theorems get no more search than those of the handbook. */
+  /** Skips the long counterexample search that a user's theorem gets by default. */
   readonly quick?: boolean;
 }
 
@@ -47,27 +49,27 @@ interface Options extends CheckPlanOptions, InlineOptions {
   readonly evaluations?: number;
 }
 
-/** Judges the theorems that are asked for, all of them where none is, and audits the scenarios of files. */
+/** Checks the selected theorems (default: the entire handbook), and validates the scenarios in the user's files. */
 export async function check(args: string[], options: Options): Promise<number> {
   if (options.evaluations !== undefined) return search(args, options);
   const started = performance.now();
   if (options.junit) expectWritable(options.junit);
-  const { opened, conditions } = await planCheck(args, options);
-  const pieces = selectShard(listTasks(conditions), options.shard);
-  const results = options.out ? Results.open<Verdict>(options.out, conditions, sourceOf(opened.files)) : undefined;
-  if (conditions.seeds !== undefined) {
-    const seeds = { first: conditions.seed, count: conditions.seeds, isRandom: options.randomSeeds !== undefined };
-    printInferred(options.said);
-    return checkSeeds(pieces, seeds, opened, options, results);
+  const { opened, plan } = await planCheck(args, options);
+  const tasks = selectShard(listTasks(plan), options.shard);
+  const results = options.out ? Results.open<Verdict>(options.out, plan, sourceOf(opened.files)) : undefined;
+  if (plan.seeds !== undefined) {
+    const seeds = { first: plan.seed, count: plan.seeds, isRandom: options.randomSeeds !== undefined };
+    printInferred(options.inlineFile);
+    return checkSeeds(tasks, seeds, opened, options, results);
   }
-  const all = pieces.map(({ id }) => id);
-  const questions = all.filter((id) => opened.calls.has(id) && hasPlaceholders(loadedTheorem(opened, id)));
-  const ids = all.filter((id) => !questions.includes(id));
+  const selected = tasks.map(({ id }) => id);
+  const queries = selected.filter((id) => opened.calls.has(id) && hasPlaceholders(loadedTheorem(opened, id)));
+  const ids = selected.filter((id) => !queries.includes(id));
 
-  const audits = opened.scenarios.map((name) => checkScenario(name, opened.library, { seed: options.seed }));
-  if (audits.length > 0) stdout().write(auditReport(audits, options.json));
-  const judged = await searchFurther(await judgeAll(ids, opened, options, results), opened, options);
-  const reports = judged.reports.map((report) =>
+  const validations = opened.scenarios.map((name) => checkScenario(name, opened.library, { seed: options.seed }));
+  if (validations.length > 0) stdout().write(auditReport(validations, options.json));
+  const checked = await searchFurther(await checkAll(ids, opened, options, results), opened, options);
+  const reports = checked.reports.map((report) =>
     mapViolation(report, (counterexample, { id, claims }) =>
       saveCounterexample(
         counterexample,
@@ -78,46 +80,46 @@ export async function check(args: string[], options: Options): Promise<number> {
     ),
   );
   // The text report of a verdict lists the inferred assumptions.
-  if (options.json || verdictsOf(reports).length === 0) printInferred(options.said);
+  if (options.json || verdictsOf(reports).length === 0) printInferred(options.inlineFile);
   if (reports.length > 0) {
     const seconds = (performance.now() - started) / 1000;
     writeReports(reports, options, () => checkReport(reports, { ...options, opened, seconds, total: ids.length }));
   }
-  if (judged.failure) stderr().write(`${formatError(judged.failure)}\n`);
-  if (judged.signal) {
-    stderr().write(interruption(judged, ids.length, results));
-    return EXIT[judged.signal];
+  if (checked.failure) stderr().write(`${formatError(checked.failure)}\n`);
+  if (checked.signal) {
+    stderr().write(formatInterruption(checked, ids.length, results));
+    return EXIT[checked.signal];
   }
-  // Nothing is claimed where something is left open.
-  for (const id of questions)
+  // A theorem with a `?` makes no claim yet, so it is answered instead of checked.
+  for (const id of queries)
     printAnswers(selectTheorem(opened, id), {
       json: options.json,
       quiet: options.quiet,
       proof: false,
     });
-  const blamed = judged.failure ?? audits.find(({ verdict }) => verdict === 'violated');
-  const status = blamed ? EXIT.usage : statusOf(judged.reports);
-  return questions.length > 0 && status === EXIT.asExpected ? EXIT.inconclusive : status;
+  const inputError = checked.failure ?? validations.find(({ verdict }) => verdict === 'violated');
+  const status = inputError ? EXIT.usage : statusOf(checked.reports);
+  return queries.length > 0 && status === EXIT.asExpected ? EXIT.inconclusive : status;
 }
 
-/** What is to be judged, and how. */
+/** Loads the user's files, and determines the theorems, seeds and options of the check. */
 export async function planCheck(
   args: string[],
-  { seed, seeds, randomSeeds, level, runs, alpha, quick, said }: CheckPlanOptions & InlineOptions,
-): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
-  const opened = await open(args, said);
+  { seed, seeds, randomSeeds, level, runs, alpha, quick, inlineFile }: CheckPlanOptions & InlineOptions,
+): Promise<{ opened: OpenedLibrary; plan: WorkPlan }> {
+  const opened = await open(args, inlineFile);
   const theorems = select(opened, args);
   const first = randomSeeds === undefined ? seed : randomInt(1, 2 ** 31);
-  return { opened, conditions: { seed: first, seeds: randomSeeds ?? seeds, level, runs, alpha, quick, theorems } };
+  return { opened, plan: { seed: first, seeds: randomSeeds ?? seeds, level, runs, alpha, quick, theorems } };
 }
 
-function interruption(
-  { signal, reports }: JudgedTheorems,
+function formatInterruption(
+  { signal, reports }: CheckedReports,
   total: number,
   results: Results<Verdict> | undefined,
 ): string {
-  const kept = `${signal}: ${reports.length} of ${total} verdicts were finished`;
+  const summary = `${signal}: ${reports.length} of ${total} verdicts were finished`;
   return results
-    ? `${kept}; they are in ${results.folder}, and the same command resumes.\n`
-    : `${kept}. With --out DIR they would be kept, and the same command would resume.\n`;
+    ? `${summary}; they are in ${results.folder}, and the same command resumes.\n`
+    : `${summary}. With --out DIR they would be kept, and the same command would resume.\n`;
 }

@@ -39,9 +39,9 @@ export interface ProveOutput extends Omit<ProveResult, 'files'> {
 }
 
 export async function prove(args: string[], options: Options): Promise<number> {
-  const { write, latex, lean, shard, subdivide, said } = options;
+  const { write, latex, lean, shard, subdivide, inlineFile } = options;
   const [argument] = args;
-  const opened = await open(args, said);
+  const opened = await open(args, inlineFile);
   if (options.bestRate) return printBestRate(selectTheorem(opened, argument), options);
   if (options.set)
     throw new UsageError({

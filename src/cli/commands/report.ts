@@ -15,7 +15,7 @@ import type { PageParts } from '../../web/html.js';
 import { onePage } from '../../web/onePage.js';
 import { siteFiles } from '../../web/site.js';
 import { statusOf } from '../checkReport.js';
-import { judgeAll } from '../checkRunner.js';
+import { checkAll } from '../checkRunner.js';
 import { verdictsOf } from '../checkSummary.js';
 import { packed } from '../compress.js';
 import { expectWritable, writeWhole } from '../files.js';
@@ -126,7 +126,7 @@ async function checkNow(
   { seed, level, workers, quiet }: Options,
 ): Promise<Checked | { signal: Ending }> {
   const ids = chosen(opened, args);
-  const { reports, signal } = await judgeAll(ids, opened, { seed, level, workers, quiet }, undefined);
+  const { reports, signal } = await checkAll(ids, opened, { seed, level, workers, quiet }, undefined);
   return signal ? { signal } : { seed, level, ids, reports };
 }
 

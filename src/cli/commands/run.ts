@@ -19,7 +19,7 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const plotting = plot === undefined ? undefined : await import('../plot.js');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
-  const opened = await open([argument, ...files], options.said);
+  const opened = await open([argument, ...files], options.inlineFile);
   const { table, series, records } = runWithExports(loadedTheorem(opened, selectOne(opened, argument).id), {
     ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
     plot: plot !== undefined,

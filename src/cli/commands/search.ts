@@ -10,7 +10,7 @@ import { formatError } from '../../common/errors.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
-import type { JudgedTheorems } from '../checkRunner.js';
+import type { CheckedReports } from '../checkRunner.js';
 import { saveCounterexample } from '../counterexampleFile.js';
 import { type InlineOptions, printInferred } from '../inlineTheorem.js';
 import { type OpenedLibrary, open, selectOne } from '../loadTheoremFiles.js';
@@ -23,7 +23,7 @@ import { EXIT, isCodeFile, UsageError } from '../usage.js';
 
 export interface SearchPlanOptions {
   readonly seed: number;
-  /** Evaluations in all. */
+  /** The total number of test cases to evaluate. */
   readonly evaluations?: number;
 }
 
@@ -35,43 +35,43 @@ interface Options extends SearchPlanOptions, InlineOptions {
   readonly quiet?: boolean;
 }
 
-/** What is to be searched, in independent rounds. */
+/** Loads the user's files, and selects the theorem and the number of evaluations. */
 export async function planSearch(
   [argument, ...files]: string[],
-  { seed, evaluations: runs, said }: SearchPlanOptions & InlineOptions,
-): Promise<{ opened: OpenedLibrary; conditions: WorkPlan }> {
+  { seed, evaluations: runs, inlineFile }: SearchPlanOptions & InlineOptions,
+): Promise<{ opened: OpenedLibrary; plan: WorkPlan }> {
   if (argument === undefined || !files.every(isCodeFile))
     throw new UsageError({
       where: '--evaluations',
       expected: 'exactly one theorem',
       received: argument === undefined ? 'none' : 'several',
     });
-  const opened = await open([argument, ...files], said);
+  const opened = await open([argument, ...files], inlineFile);
   const { id } = selectOne(opened, argument);
-  return { opened, conditions: { work: 'search', seed, level: 'default', runs, theorems: [id] } };
+  return { opened, plan: { work: 'search', seed, level: 'default', runs, theorems: [id] } };
 }
 
 /** Runs `check --evaluations`. Rounds are numbered, so the result does not depend on the workers or the shards. */
 export async function search(args: string[], options: Options): Promise<number> {
   const { seed, workers, shard, out, json, quiet = false } = options;
-  const { opened, conditions } = await planSearch(args, options);
-  printInferred(options.said);
-  const { runs = 0, theorems } = conditions;
+  const { opened, plan } = await planSearch(args, options);
+  printInferred(options.inlineFile);
+  const { runs = 0, theorems } = plan;
   const [id] = theorems;
-  const own = selectShard(listTasks(conditions), shard);
-  if (own.length === 0)
+  const tasks = selectShard(listTasks(plan), shard);
+  if (tasks.length === 0)
     throw new UsageError({
       where: '--shard',
       expected: `at most ${Math.ceil(runs / ROUND_EVALUATIONS)} parts, the rounds of ${runs} evaluations`,
       received: `part ${shard?.index} of ${shard?.count}`,
       advice: 'Ask for more --evaluations, or a --budget.',
     });
-  const results = out ? Results.open<Exploration>(out, conditions, sourceOf(opened.files)) : undefined;
-  const found: Exploration[] = [];
-  const waiting = unfinished(own, results, (_, before) => found.push(before));
-  let fault: WorkerFault | undefined;
+  const results = out ? Results.open<Exploration>(out, plan, sourceOf(opened.files)) : undefined;
+  const rounds: Exploration[] = [];
+  const waiting = unfinished(tasks, results, (_, saved) => rounds.push(saved));
+  let error: WorkerFault | undefined;
   const { signal, failure } = await workThrough<Task, Exploration>({
-    pieces: until(waiting, () => fault !== undefined),
+    pieces: takeUntil(waiting, () => error !== undefined),
     total: waiting.length,
     workers,
     quiet,
@@ -80,17 +80,17 @@ export async function search(args: string[], options: Options): Promise<number> 
       return pool.search({ id, files: opened.files, options: { seed, round, evaluations } });
     },
     take(_, outcome) {
-      if ('fault' in outcome) fault = outcome.fault;
-      else found.push(outcome.value);
-      return progressLine(found);
+      if ('fault' in outcome) error = outcome.fault;
+      else rounds.push(outcome.value);
+      return progressLine(rounds);
     },
-    keep: (piece, exploration) => results?.keep(piece, exploration),
+    keep: (task, exploration) => results?.keep(task, exploration),
   });
-  if (fault ?? failure) {
-    stderr().write(`${fault ? faultText(id, fault) : formatError(failure!)}\n`);
+  if (error ?? failure) {
+    stderr().write(`${error ? faultText(id, error) : formatError(failure!)}\n`);
     return EXIT.usage;
   }
-  const status = searchReport(found, {
+  const status = searchReport(rounds, {
     seed,
     json,
     opened,
@@ -101,35 +101,35 @@ export async function search(args: string[], options: Options): Promise<number> 
 
 /** Spends `--budget` seconds of search, on all workers, on each theorem whose verdict could still change. */
 export async function searchFurther(
-  checked: JudgedTheorems,
+  checked: CheckedReports,
   { files }: OpenedLibrary,
   { budget, seed, workers, quiet = false }: Options & { readonly budget?: number },
-): Promise<JudgedTheorems> {
+): Promise<CheckedReports> {
   if (budget === undefined) return checked;
   const reports = [...checked.reports];
   let { signal, failure } = checked;
   for (const [i, report] of checked.reports.entries()) {
     if (signal || failure || !('verdict' in report) || !canSearchFurther(report.verdict)) continue;
     const { id } = report;
-    const found: Exploration[] = [];
-    let fault: WorkerFault | undefined;
+    const rounds: Exploration[] = [];
+    let error: WorkerFault | undefined;
     const deadline = performance.now() + 1000 * budget;
     const isOver = (): boolean =>
-      fault !== undefined || performance.now() >= deadline || bestRound(found)?.verdict === 'violated';
+      error !== undefined || performance.now() >= deadline || bestRound(rounds)?.verdict === 'violated';
     ({ signal, failure } = await workThrough<number, Exploration>({
-      pieces: until(roundNumbers(), isOver),
+      pieces: takeUntil(roundNumbers(), isOver),
       total: 0,
       workers,
       quiet,
       do: (pool, round) => pool.search({ id, files, options: { seed, round } }),
       take(_, outcome) {
-        if ('fault' in outcome) fault = outcome.fault;
-        else found.push(outcome.value);
-        return `${id}: ${progressLine(found)}`;
+        if ('fault' in outcome) error = outcome.fault;
+        else rounds.push(outcome.value);
+        return `${id}: ${progressLine(rounds)}`;
       },
       keep() {},
     }));
-    reports[i] = fault ? { id, fault } : { id, verdict: addSearchRounds(report.verdict, found) };
+    reports[i] = error ? { id, fault: error } : { id, verdict: addSearchRounds(report.verdict, rounds) };
   }
   return { reports, signal, failure };
 }
@@ -137,10 +137,10 @@ export async function searchFurther(
 const progressLine = (rounds: readonly Exploration[]): string =>
   `largest ratio ${shortNumber(bestRound(rounds)?.best?.ratio ?? null)}`;
 
-function* until<P>(pieces: Iterable<P>, isOver: () => boolean): Generator<P> {
-  for (const piece of pieces) {
+function* takeUntil<T>(tasks: Iterable<T>, isOver: () => boolean): Generator<T> {
+  for (const task of tasks) {
     if (isOver()) return;
-    yield piece;
+    yield task;
   }
 }
 
@@ -148,7 +148,7 @@ function* roundNumbers(): Generator<number> {
   for (let round = 0; ; round++) yield round;
 }
 
-interface About {
+interface SearchReportOptions {
   readonly seed: number;
   readonly json?: boolean;
   readonly opened: OpenedLibrary;
@@ -156,16 +156,19 @@ interface About {
   save(counterexample: Counterexample, claim: { readonly id: string; readonly statement: string }): Counterexample;
 }
 
-/** Prints the largest ratio that rounds found; returns the exit status. */
-export function searchReport(found: readonly Exploration[], { seed, json, opened, save }: About): number {
-  const largest = bestRound(found);
-  const evaluations = found.reduce((sum, { evaluations: spent }) => sum + spent, 0);
+/** Prints the largest ratio of all rounds, and returns the exit status. */
+export function searchReport(
+  rounds: readonly Exploration[],
+  { seed, json, opened, save }: SearchReportOptions,
+): number {
+  const largest = bestRound(rounds);
+  const evaluations = rounds.reduce((sum, round) => sum + round.evaluations, 0);
   const { id = '', statement = '', counterexample } = largest ?? {};
   const output: SearchOutput = {
     ...largest,
     ...(counterexample && { counterexample: save(counterexample, { id, statement }) }),
     evaluations,
-    rounds: found.length,
+    rounds: rounds.length,
     seed,
   };
   stdout().write(`${json ? JSON.stringify(output) : searchText(output, presentation(opened, id).name)}\n`);

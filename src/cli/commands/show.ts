@@ -14,7 +14,7 @@ interface Options extends InlineOptions {
 }
 
 export async function show([argument]: string[], options: Options): Promise<number> {
-  const opened = await open([argument], options.said);
+  const opened = await open([argument], options.inlineFile);
   const description = describe(loadedTheorem(opened, selectOne(opened, argument).id));
   stdout().write(`${options.json ? JSON.stringify(description) : page(description, options.verbose)}\n`);
   return 0;

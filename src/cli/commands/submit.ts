@@ -34,7 +34,7 @@ interface Options extends Omit<Needs, 'atOnce'>, ShardOptions {
   readonly maxParallel?: number;
 }
 
-type Planner = (args: string[], options: Options) => Promise<{ opened: OpenedLibrary; conditions: WorkPlan }>;
+type Planner = (args: string[], options: Options) => Promise<{ opened: OpenedLibrary; plan: WorkPlan }>;
 const PLANNERS = { check: planCheck, prove: planProve, search: planSearch } satisfies Record<string, Planner>;
 
 /** Where pods see the user's files. */
@@ -46,8 +46,8 @@ const MOUNT = '/work';
  */
 export async function submit([name, ...args]: string[], options: Options): Promise<number> {
   const { work, command } = shardCommand([name, ...args], options);
-  const { opened, conditions } = await PLANNERS[work](args, options);
-  const tasks = listTasks(conditions);
+  const { opened, plan } = await PLANNERS[work](args, options);
+  const tasks = listTasks(plan);
   const { shards, out = `boundlab-${name}`, cpus, memory, maxParallel: atOnce, partition, time } = options;
   const { count: parts, pending: waiting } = planShards(tasks, shards);
   const job: ClusterJob = {
@@ -67,7 +67,7 @@ export async function submit([name, ...args]: string[], options: Options): Promi
     stdout().write(submission(slurm));
     return EXIT.asExpected;
   }
-  return new Submission(slurm, tasks, Results.open(out, conditions, sourceOf(opened.files))).proceed(options.wait);
+  return new Submission(slurm, tasks, Results.open(out, plan, sourceOf(opened.files))).proceed(options.wait);
 }
 
 async function toKubernetes(job: ClusterJob, { image, volume, dryRun }: Options): Promise<number> {

@@ -28,8 +28,8 @@ export interface WorstCaseOutput extends ComparedWorstCase {
 }
 
 export async function worstCase([argument, ...others]: string[], options: Options): Promise<number> {
-  const { certify, export: sdpaFile, json, quiet, said, ...query } = options;
-  const selected = selectTheorem(await open([argument, ...others], said), argument);
+  const { certify, export: sdpaFile, json, quiet, inlineFile, ...query } = options;
+  const selected = selectTheorem(await open([argument, ...others], inlineFile), argument);
   const certificateFile = certify === true ? `${selected.id.replaceAll('/', '--')}.certificate.json` : certify;
   for (const file of [certificateFile, sdpaFile]) if (file !== undefined) expectWritable(file);
   const { onProgress, stop } = solverProgress(quiet);

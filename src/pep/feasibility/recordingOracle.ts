@@ -1,4 +1,4 @@
-import { refusing, UnsupportedError } from '../../common/errors.js';
+import { UnsupportedError, unsupportedOperation } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../simulation/method.js';
@@ -11,7 +11,7 @@ import { lengthOf, plus, type Real } from './reals.js';
 import type { LearntUnknowns } from './unknowns.js';
 
 /** Only additive noise and sampled components have sample paths that can be enumerated. */
-const otherNoise = refusing('the noise is neither additive nor a sampled component');
+const otherNoise = unsupportedOperation('the noise is neither additive nor a sampled component');
 const NO_DRAWS = { sign: otherNoise, uniform: otherNoise, normal: otherNoise };
 
 /** Asks an instance whatever the program's oracle is asked, so that the unknowns in its answers get their real values. */

@@ -1,4 +1,4 @@
-import { refusing } from '../../common/errors.js';
+import { unsupportedOperation } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { ERRORS, type ErrorKind, errorDirection } from '../errorDirection.js';
@@ -9,7 +9,7 @@ export const inexactGradient = ability<Sampler>({
   title: 'gradient with an error of known size',
   coordinates({ A, items, objective: f, noise }) {
     if (!f || !noise) return f && ((x, out) => f.gradient(x, out));
-    const { inexact = refusing('the error of the gradient has no bound') } = noise;
+    const { inexact = unsupportedOperation('the error of the gradient has no bound') } = noise;
     return (x, out, stream) => {
       f.gradient(x, out);
       inexact(A, items(out), stream);

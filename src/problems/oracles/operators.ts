@@ -1,4 +1,4 @@
-import { refusing } from '../../common/errors.js';
+import { unsupportedOperation } from '../../common/errors.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { ability } from '../oracleDefinition.js';
 import { part } from '../problemPart.js';
@@ -38,7 +38,7 @@ export const operator = ability<(letter: OperatorLetter) => OperatorOracle>({
   title: 'operators',
   coordinates({ A, items, part }) {
     const all = part(operators);
-    const lacking = (what: string) => refusing(`the problem has no ${what}`);
+    const lacking = (what: string) => unsupportedOperation(`the problem has no ${what}`);
     return (letter) => {
       const { apply, resolvent } = all?.[letter] ?? lacking(`operator ${letter}`)();
       return {

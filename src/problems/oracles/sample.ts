@@ -1,4 +1,4 @@
-import { Lacking } from '../../common/errors.js';
+import { MissingOracleError } from '../../common/errors.js';
 import { ability, type Sampler } from '../oracleDefinition.js';
 
 /**
@@ -18,5 +18,5 @@ export const sample = ability<Sampler>({
 });
 
 function lacking(): never {
-  throw new Lacking('the problem has no stochastic gradient of this kind');
+  throw new MissingOracleError('the problem has no stochastic gradient of this kind');
 }
