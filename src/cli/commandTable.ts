@@ -273,7 +273,7 @@ export const COMMANDS: readonly CommandText[] = [
     usage: 'new <kind> <name> [file]',
     description: 'Create a theorem, method, assumption or scenario file from a template',
     examples: ['new theorem my-bound', 'new method my-step', 'new assumption gentle', 'new scenario steep-valley'],
-    options: [],
+    options: ['json'],
     load: async () => (await import('./commands/new.js')).create,
   },
   {
@@ -326,7 +326,7 @@ export const COMMANDS: readonly CommandText[] = [
       "report 'lower/*' --out lower-bounds.html",
       'report results --site public --url https://example.org/boundlab',
     ],
-    options: ['page', 'site', 'url', 'level', 'seed', 'workers', 'quiet'],
+    options: ['page', 'site', 'url', 'level', 'seed', 'workers', 'json', 'quiet'],
     load: async () => (await import('./commands/report.js')).report,
   },
   {

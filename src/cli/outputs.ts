@@ -19,7 +19,9 @@ import type { Coverage } from '../testing/coverage.js';
 import type { Replay } from '../testing/replay.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { CheckError } from './checkReport.js';
+import type { NewOutput } from './commands/new.js';
 import type { ProveOutput } from './commands/prove.js';
+import type { ReportOutput } from './commands/report.js';
 import type { SearchOutput } from './commands/search.js';
 import type { WorstCaseOutput } from './commands/worstCase.js';
 import type { CounterexampleFile } from './counterexampleFile.js';
@@ -52,6 +54,10 @@ export type OptimizerJson = OptimizerResult;
 export type BuiltinsJson = Builtin | Coverage;
 /** `verify --json` */
 export type VerifyJson = VerificationResult;
+/** `new --json` */
+export type NewJson = NewOutput;
+/** `report --json` */
+export type ReportJson = ReportOutput;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */

@@ -34,6 +34,8 @@ const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['schedule', 'schedule run.csv'],
   ['optimizer', 'optimizer --from-recording recordings.jsonl'],
   ['builtins', 'builtins convex'],
+  ['new', 'new method my-step'],
+  ['report', 'report gd/pl-linear'],
 ];
 
 /** A schema that refuses what it does not describe: readers must not, but we want to know. */

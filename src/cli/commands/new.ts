@@ -9,10 +9,16 @@ import { EXIT } from '../usage.js';
 const readTemplate = (kind: string): string =>
   readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');
 
+export interface NewOutput {
+  /** The file that was written. */
+  readonly path: string;
+}
+
 /** Writes a starter file. It never overwrites a file. */
-export async function create([kind, name, path]: string[]): Promise<number> {
+export async function create([kind, name, path]: string[], { json }: { readonly json?: boolean }): Promise<number> {
   const file = newFile({ kind, name, path }, { readTemplate, exists: existsSync });
   writeNew(file.path, file.text);
-  stdout().write(`Wrote ${file.path}. Next: boundlab check ${file.path}\n`);
+  const output: NewOutput = { path: file.path };
+  stdout().write(`${json ? JSON.stringify(output) : `Wrote ${file.path}. Next: boundlab check ${file.path}`}\n`);
   return EXIT.asExpected;
 }

@@ -39,7 +39,15 @@ interface Options {
   readonly seed: number;
   readonly level: Level;
   readonly workers: number;
+  readonly json?: boolean;
   readonly quiet?: boolean;
+}
+
+export interface ReportOutput {
+  /** The page, or the folder of the website. */
+  readonly path: string;
+  readonly theorems: number;
+  readonly bytes: number;
 }
 
 type Parts = Omit<PageParts, 'packed'> &
@@ -84,9 +92,9 @@ export async function report(args: string[], options: Options): Promise<number> 
   });
   progress.stop();
   const size = site === undefined ? writePage(out, content, parts) : writeSite(site, { ...content, parts, url });
-  stdout().write(
-    `${site ?? out}: ${ids.length} theorem${ids.length === 1 ? '' : 's'}, ${(size / 1e6).toFixed(1)} MB\n`,
-  );
+  const output: ReportOutput = { path: site ?? out, theorems: ids.length, bytes: size };
+  const text = `${output.path}: ${ids.length} theorem${ids.length === 1 ? '' : 's'}, ${(size / 1e6).toFixed(1)} MB`;
+  stdout().write(`${options.json ? JSON.stringify(output) : text}\n`);
   return statusOf(reports);
 }
 
