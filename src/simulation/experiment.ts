@@ -1,4 +1,4 @@
-import { DefinitionError, expectedly, InstanceError, shown, UnsupportedError } from '../common/errors.js';
+import { DefinitionError, InstanceError, shown, UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
 import { sharedArena } from '../numerics/arena.js';
 import { decimals, precise } from '../numerics/arithmetic.js';
@@ -10,6 +10,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import type { Axis } from '../problems/assumption.js';
 import { AXES, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
+import { checkHypotheses } from '../problems/generators.js';
 import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
 import type { World } from '../problems/problemSetup.js';
@@ -138,10 +139,11 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
         where: `theorem ${id}, noise`,
         problem: `the noise ${located.scenario} needs an objective`,
       });
-    scenario.instance.check(located.instance, located.scenario, {}, located.beyond);
+    if (located.beyond) scenario.instance.check(located.instance, located.scenario, {}, true);
+    else checkHypotheses(scenario.instance, located.instance, located.scenario);
     return scenario.build(located.instance, problem) as never;
   };
-  theorem.instance?.check(instance.own, `theorem ${id}`, {});
+  if (theorem.instance) checkHypotheses(theorem.instance, instance.own, `theorem ${id}`);
   const { objective: located } = instance;
   const before = located && problems.get(located);
   const objective = before?.library === library ? before.problem : (part('objective') as Problem | undefined);
@@ -155,7 +157,7 @@ function builtWorld({ theorem, library, id }: Subject, instance: Composed): Worl
   const network = part('network', objective) as Network | undefined;
   const workers = objective?.components?.length;
   if (network && workers !== undefined && network.nodes !== workers)
-    throw expectedly(
+    throw withoutStackTrace(
       () =>
         new Misfit({
           where: `theorem ${id}, network`,

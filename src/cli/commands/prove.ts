@@ -5,11 +5,11 @@ import { explainBestRate, explainProof } from '../../api/format/proof.js';
 import { insertProof } from '../../api/format/theoremSource.js';
 import { askLean, type LeanAnswer, leanText } from '../../api/node/lean.js';
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
+import type { Shard } from '../../api/tasks.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { writeWhole } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { open, select } from '../loadTheoremFiles.js';
-import type { Shard } from '../options.js';
 import { proveAll } from '../proveAll.js';
 import { printReport, progressLines, type SelectedTheorem, selectTheorem } from '../singleTheorem.js';
 import { stdout } from '../streams.js';
@@ -39,9 +39,9 @@ export interface ProveOutput extends Omit<ProveResult, 'files'> {
 }
 
 export async function prove(args: string[], options: Options): Promise<number> {
-  const { write, latex, lean, shard, subdivide, said } = options;
+  const { write, latex, lean, shard, subdivide, inlineFile } = options;
   const [argument] = args;
-  const opened = await open(args, said);
+  const opened = await open(args, inlineFile);
   if (options.bestRate) return printBestRate(selectTheorem(opened, argument), options);
   if (options.set)
     throw new UsageError({
