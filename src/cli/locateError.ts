@@ -1,7 +1,7 @@
 /** Finds the line of a user's theorem file that an error is about. */
 import { readFileSync } from 'node:fs';
-import { BoundlabError, DefinitionError } from '../common/errors.js';
-import { FormulaError } from '../language/syntax/syntaxError.js';
+import { BoundlabError, DefinitionError, InstanceError } from '../common/errors.js';
+import { FileError, UsageError } from './usage.js';
 
 /** A string literal or an identifier of a source file. */
 interface Token {
@@ -98,8 +98,8 @@ export function locate(error: BoundlabError, location: string, id?: string): str
 /** Adds `file:line` to an error in the definition of a theorem from the given file. Returns other errors unchanged. */
 export function withLocation(error: unknown, path: string | undefined, id?: string): unknown {
   if (path === undefined || !(error instanceof BoundlabError) || error.location) return error;
-  if (!(error instanceof DefinitionError || error instanceof FormulaError || error.where.startsWith('theorem ')))
-    return error;
+  const isAboutArguments = [UsageError, FileError, InstanceError].some((kind) => error instanceof kind);
+  if (isAboutArguments && !error.where.startsWith('theorem ')) return error;
   const location = locate(error, path, id);
   return location ? new DefinitionError({ ...error, location }) : error;
 }
