@@ -1,4 +1,5 @@
 import { Decimal } from 'decimal.js';
+import { decimalExp } from './decimalExp.js';
 
 /**
  * Numbers as an interface, so that formulas, problems and methods are written once and evaluated in float64 or with
@@ -80,7 +81,7 @@ export function decimals(digits: number, rounding: keyof typeof ROUNDING = 'near
     pow: (a, b) => a.pow(b),
     sqrt: (a) => a.sqrt(),
     abs: (a) => a.abs(),
-    exp: (a) => a.exp(),
+    exp: decimalExp(D),
     log: (a) => a.ln(),
     sin: (a) => a.sin(),
     cos: (a) => a.cos(),
