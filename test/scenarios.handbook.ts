@@ -10,8 +10,10 @@ import type { Scenario } from '../src/problems/scenario.js';
 import { allFacts, satisfiesAll } from '../src/simulation/registry.js';
 import { refuted } from '../src/simulation/validateScenario.js';
 import { library } from './support/library.js';
+import { byRun } from './support/nightly.js';
 
 const DRAWS = 12;
+const AUDITED_DRAWS = byRun({ regular: 4, nightly: DRAWS });
 const A = precise as unknown as Field;
 
 /** A problem for a noise, network or compressor to be built for: one that has what it needs. */
@@ -47,7 +49,7 @@ describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
   });
 
   it('survives the audits of what it claims and of all that follows', () => {
-    for (const [draw, instance] of instances.entries()) {
+    for (const [draw, instance] of instances.slice(0, AUDITED_DRAWS).entries()) {
       const world = worldOf(instance);
       const facts = allFacts(library, world[scenario.axis]!.facts);
       for (const [fact, constants] of Object.entries(facts)) {

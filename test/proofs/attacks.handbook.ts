@@ -4,6 +4,7 @@ import { seededStreams } from '../../src/numerics/random.js';
 import { verify } from '../../src/proofs/verify.js';
 import { changed, type Proof } from '../../src/simulation/theorem.js';
 import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
 
 type Part = 'potential' | 'terms' | 'start' | 'step' | 'end';
 const PARTS: readonly Part[] = ['potential', 'terms', 'start', 'step', 'end'];
@@ -33,7 +34,7 @@ const false_ = Object.entries(library.theorems).flatMap(([id, leaf]) =>
   }),
 );
 
-const ATTACKS = 700;
+const ATTACKS = byRun({ regular: 200, nightly: 700 });
 
 it('rejects a changed proof for a false theorem', { timeout: 600_000 }, () => {
   const seed = Number(process.env.SEED ?? 1);

@@ -9,11 +9,12 @@ import { check } from '../../src/testing/check.js';
 import { tameOnly } from '../../src/testing/coverage.js';
 import { worstCaseStage } from '../../src/testing/worstCaseStage.js';
 import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
 
 const folder = new URL('./false/', import.meta.url);
 const DOUBTS = ['violated', 'inconclusive'];
 
-const SEEDS = [1, 2];
+const SEEDS = byRun({ regular: [1], nightly: [1, 2] });
 
 /** None of them may hold: by its worst case or for want of problems, which no seed changes, or by a search on each seed. */
 describe.each(readdirSync(folder))('the false theorem %s', async (file) => {

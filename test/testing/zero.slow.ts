@@ -6,8 +6,9 @@ import { comparer } from '../../src/simulation/compare.js';
 import { floatField } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';
 import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
 
-const SEEDS = [1, 2, 3, 4, 5];
+const SEEDS = byRun({ regular: [1], nightly: [1, 2, 3, 4, 5] });
 
 /** The descent lemma, or what a change makes of it. */
 const descent = (claim = 'gap <= gapPrev - gradSquaredPrev/(2*L)') =>

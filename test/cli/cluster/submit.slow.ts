@@ -7,6 +7,7 @@ import { shellLine } from '../../../src/cli/cluster/job.js';
 import type { kubernetesJobs } from '../../../src/cli/cluster/kubernetes.js';
 import { ranges } from '../../../src/cli/cluster/slurm.js';
 import { ownPart, piecesOf } from '../../../src/cli/tasks.js';
+import { byRun } from '../../support/nightly.js';
 import { type Ended, emptyFolder, MAIN } from '../boundlab.js';
 
 /** Does at once what Slurm does in time: runs a script, or each task of its array. `npm run slurm` asks a real one. */
@@ -74,7 +75,7 @@ describe('boundlab cluster submit', () => {
   it('shares the region of a proof among any number of parts, with the same bytes', () => {
     const folder = folderWith({ sbatch: SBATCH, squeue: '' });
     writeFileSync(join(folder, 'own.ts'), OWN);
-    const kept = [1, 10, 100].map((shards) => {
+    const kept = byRun({ regular: [1, 100], nightly: [1, 10, 100] }).map((shards) => {
       const ended = shell(
         folder,
         `boundlab cluster submit prove ./own.ts --subdivide 4 --shards ${shards} --out parts-${shards}`,
