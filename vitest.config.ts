@@ -2,58 +2,64 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { OPTIMIZE_LATE } from './src/api/node/jitFlags.js';
 
-/** Tests that change or measure the state of their process, and so need one of their own. */
+/** Test files that need their own process, because they change or measure its state. */
 const ISOLATED_UNIT = ['test/notebook.test.ts', 'test/numerics/arena.test.ts'];
 const ISOLATED_SLOW = ['test/input/input.slow.ts'];
 
-/** The longest files start first, in this order, so that no core waits for one of them at the end. */
-const LONGEST = [
+/**
+ * The test suites, which CONTRIBUTING.md describes, in the order in which they run. Without isolation, a worker process
+ * loads the handbook once for all its files.
+ */
+const SUITES = [
+  { name: 'handbook', include: ['test/**/*.handbook.ts'], isolate: false },
+  { name: 'slow', include: ['test/**/*.slow.ts'], exclude: ISOLATED_SLOW, isolate: false },
+  { name: 'nightly', include: ['test/**/*.nightly.ts'] },
+  { name: 'integration', include: ['test/**/*.integration.ts'], isolate: false },
+  { name: 'unit', include: ['test/**/*.test.ts'], exclude: ISOLATED_UNIT, isolate: false },
+  { name: 'slow-isolated', include: ISOLATED_SLOW },
+  { name: 'unit-isolated', include: ISOLATED_UNIT },
+];
+
+/** These files start first within their suite, so that no core is idle while one of them finishes. */
+const LONGEST_FILES = [
   'theorems.handbook',
-  'proofs/attacks.handbook',
-  'diagnostics/optimizers/recordings.slow',
   'web/page.slow',
   'cli/everyExample.slow',
-  'testing/false.slow',
-  'testing/true.slow',
-  'cli/cluster/submit.slow',
-  'scenarios.handbook',
   'cli/mcp/mcp.slow',
-  'cli/commands/new.slow',
-  'build/notebooks.slow',
+  'cli/cluster/submit.slow',
   'testing/check.test',
 ].map((name) => `/test/${name}.ts`);
 
-class LongestFirst extends BaseSequencer {
+/** Keeps the files of a suite together: Vitest restarts a worker whenever the next file is from another suite. */
+class SuiteSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification): number => {
-      const found = LONGEST.findIndex((name) => moduleId.endsWith(name));
-      return found < 0 ? LONGEST.length : found;
+    const suiteRank = ({ project }: TestSpecification): number => SUITES.findIndex(({ name }) => name === project.name);
+    const fileRank = ({ moduleId }: TestSpecification): number => {
+      const index = LONGEST_FILES.findIndex((name) => moduleId.endsWith(name));
+      return index < 0 ? LONGEST_FILES.length : index;
     };
-    return (await super.sort(files)).toSorted((a, b) => place(a) - place(b));
+    return (await super.sort(files)).toSorted((a, b) => suiteRank(a) - suiteRank(b) || fileRank(a) - fileRank(b));
   }
 }
 
 export default defineConfig({
   test: {
     setupFiles: ['test/support/setup.ts'],
-    // Node's own loader reads the source: see sourceHooks.mjs.
+    // Node's loader imports the source instead of Vite's; src/build/sourceHooks.mjs explains why.
     experimental: { viteModuleRunner: false, nodeLoader: false },
-    execArgv: [...OPTIMIZE_LATE, '--import', new URL('./src/build/fromSource.mjs', import.meta.url).href],
-    // By default one core is left idle.
+    execArgv: [
+      ...OPTIMIZE_LATE,
+      // A larger young generation, in MB, means fewer garbage collections.
+      '--max-semi-space-size=64',
+      '--import',
+      new URL('./src/build/fromSource.mjs', import.meta.url).href,
+    ],
+    // The default leaves one core idle.
     maxWorkers: '100%',
-    sequence: { sequencer: LongestFirst },
-    // Machines may be busy.
+    sequence: { sequencer: SuiteSequencer },
+    // The timeouts allow for a busy machine.
     testTimeout: 120_000,
     hookTimeout: 60_000,
-    // CONTRIBUTING.md describes the suites. Without isolation, a process loads the handbook once instead of once a file.
-    projects: [
-      { name: 'unit', include: ['test/**/*.test.ts'], exclude: ISOLATED_UNIT, isolate: false },
-      { name: 'unit-isolated', include: ISOLATED_UNIT },
-      { name: 'integration', include: ['test/**/*.integration.ts'], isolate: false },
-      { name: 'handbook', include: ['test/**/*.handbook.ts'], isolate: false },
-      { name: 'slow', include: ['test/**/*.slow.ts'], exclude: ISOLATED_SLOW, isolate: false },
-      { name: 'slow-isolated', include: ISOLATED_SLOW },
-      { name: 'nightly', include: ['test/**/*.nightly.ts'] },
-    ].map((test) => ({ extends: true, test })),
+    projects: SUITES.map((test) => ({ extends: true, test })),
   },
 });

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,15 @@ const MOST_MEGABYTES = 45;
 /** Packages of a folder above would be found too, and hide what is missing. */
 const base = [tmpdir(), '/var/tmp'].find((place) => !existsSync(join(place, 'node_modules'))) ?? tmpdir();
 const folder = mkdtempSync(join(base, 'boundlab-package-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+
+// npm 10 runs `prepare` despite --ignore-scripts. Packing a copy keeps it from rebuilding dist while tests use it.
+const clone = mkdtempSync(join(base, 'boundlab-clone-'));
+process.on('exit', () => {
+  for (const path of [folder, clone]) rmSync(path, { recursive: true, force: true });
+});
+const notCopied = ['.git', 'node_modules', 'report'].map((name) => join(root, name));
+cpSync(root, clone, { recursive: true, filter: (path) => !notCopied.includes(path) });
+symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
 
 /** Runs a line as the shell of a CI job does, with what CI has no part in left out. */
 function shell(line, { cwd = folder, status = 0 } = {}) {
@@ -38,7 +46,7 @@ function step(says, work) {
 const write = (name, text) => writeFileSync(join(folder, name), text);
 
 step('packed', () => {
-  shell(`npm pack --ignore-scripts --pack-destination '${folder}'`, { cwd: root });
+  shell(`npm pack --ignore-scripts --pack-destination '${folder}'`, { cwd: clone });
   shell('mv boundlab-*.tgz boundlab.tgz');
   return `${shell('du -k boundlab.tgz').stdout.split('\t')[0]} kB`;
 });
@@ -110,7 +118,7 @@ step('without the browser driver', () => {
 });
 
 step('ready to be published', () => {
-  const { stderr } = shell('npm publish --dry-run --ignore-scripts', { cwd: root });
+  const { stderr } = shell('npm publish --dry-run --ignore-scripts', { cwd: clone });
   const complaints = stderr.split('\n').filter((line) => /^npm (warn|error)/.test(line) && !line.includes('logged in'));
   assert.deepEqual(complaints, []);
 });
