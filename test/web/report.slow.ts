@@ -1,24 +1,21 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/report/areas.js';
 import { reportData, theoremEntries } from '../../src/api/report/assemble.js';
 import { firstClaim } from '../../src/api/report/data.js';
 import { thinned } from '../../src/api/report/downsample.js';
 import { markdown } from '../../src/api/report/markdown.js';
-import { storyOf } from '../../src/api/report/notebook.js';
 import { prose } from '../../src/api/report/prose.js';
 import { reasonsIn } from '../../src/api/report/reasons.js';
+import { claimEntries } from '../../src/api/report/theoremEntry.js';
 import { conditions } from '../../src/api/report/typeset.js';
 import { seriesOf } from '../../src/api/seriesData.js';
-import { packed as packedPart } from '../../src/cli/compress.js';
 import { check } from '../../src/testing/check.js';
 import type { Verdict } from '../../src/testing/verdict.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
-import { onePage } from '../../src/web/onePage.js';
-import { BUNDLE, byFields, textOfBytes } from '../../src/web/packing.js';
 import { expectWithin } from '../api/interactive/opened.js';
 import { library } from '../support/library.js';
+import { everyNth } from '../support/nightly.js';
 
 const judged = [
   'gd/convex-last-iterate-exact',
@@ -31,7 +28,12 @@ const ids = Object.keys(library.theorems);
 const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
 const input = { version: '0', seed: 1, level: 'default', library, verdicts, reasons };
 const whole = reportData({ ...input, ids });
-const entries = theoremEntries({ ...input, ids });
+// Simulating the figures takes most of the time, so only the text of the claims is always built for every theorem.
+const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...everyNth(5, ids)])] });
+const texts = ids.map((id) => ({
+  id,
+  claims: claimEntries(id, library.theorems[id], verdicts.get(id), { ...input, ids }),
+}));
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;
 const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
@@ -67,7 +69,7 @@ describe('reportData', () => {
 
 describe('theoremEntries', () => {
   it('says of every theorem what is claimed, what its letters mean, and what its figure shows', () => {
-    for (const { id, claims, opening } of entries) {
+    for (const { id, claims } of texts) {
       expect(claims.length, id).toBe(library.theorems[id].claims.length);
       for (const { symbols, terms } of claims) {
         for (const { math } of terms) expect(math).toMatch(/^<math.*<\/math>$/s);
@@ -76,12 +78,12 @@ describe('theoremEntries', () => {
           id,
         ).toEqual([]);
       }
-      expect('none' in opening ? opening.none : '', id).toBe('');
     }
+    for (const { id, opening } of entries) expect('none' in opening ? opening.none : '', id).toBe('');
   });
 
   it('opens every theorem with a sentence, and says why in four lines at most', () => {
-    for (const { id, claims } of entries) {
+    for (const { id, claims } of texts) {
       const { sentence, why, idea } = claims[firstClaim(claims)];
       const hint = `${id}: write it in docs/reasons.md`;
       expect(sentence[0]?.html ?? 'Given', hint).not.toMatch(/^Given/);
@@ -101,12 +103,8 @@ describe('theoremEntries', () => {
     for (const { opening } of entries) if (!('none' in opening)) expectWithin(opening);
   });
 
-  it('stays within 80 kB for any theorem, and packed within the 1.4 MB that a page of 3.9 has for them', () => {
+  it('stays within 80 kB for any theorem', () => {
     expect(Math.max(...entries.map(bytes))).toBeLessThan(80_000);
-    let packed = 0;
-    for (let i = 0; i < entries.length; i += BUNDLE)
-      packed += textOfBytes(gzipSync(byFields(entries.slice(i, i + BUNDLE)))).length;
-    expect(packed).toBeLessThan(1_400_000);
   });
 
   it('shows a theorem without a verdict as not judged, and a known false claim with its counterexample', () => {
@@ -174,18 +172,6 @@ describe('reportHtml', () => {
 
   it('has as many ends of scripts as scripts', () => {
     expect(html.match(/<script/g)!.length).toBe(html.match(/<\/script/g)!.length);
-  });
-});
-
-describe('the whole handbook', () => {
-  it('fits into one file of 3.9 MB, with its engine and its notebooks', () => {
-    const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
-    const notebooks = readdirSync(new URL('../../notebooks', import.meta.url)).filter((name) => /ipynb$/.test(name));
-    const stories = notebooks.map((name) => storyOf(name, JSON.parse(part(`notebooks/${name}`)), ids));
-    const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
-    const html = onePage({ ...input, ids, stories }, entries, parts, packedPart);
-    // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
-    expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
   });
 });
 

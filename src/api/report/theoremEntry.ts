@@ -88,7 +88,8 @@ function linkOf({ arxiv, doi, url }: Work): string | undefined {
   return doi ? `https://doi.org/${doi}` : url;
 }
 
-function claimEntries(
+/** The text and formulas of each claim of a theorem, as its page shows them. */
+export function claimEntries(
   id: string,
   theorem: Theorem,
   verdict: Verdict | undefined,

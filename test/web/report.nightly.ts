@@ -1,0 +1,33 @@
+/** Tests the size of the report of the whole handbook, which needs a simulated figure for every theorem. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { theoremEntries } from '../../src/api/report/assemble.js';
+import { storyOf } from '../../src/api/report/notebook.js';
+import { reasonsIn } from '../../src/api/report/reasons.js';
+import { packed } from '../../src/cli/compress.js';
+import { onePage } from '../../src/web/onePage.js';
+import { BUNDLE, byFields, textOfBytes } from '../../src/web/packing.js';
+import { library } from '../support/library.js';
+
+const ids = Object.keys(library.theorems);
+const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
+const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), reasons, ids };
+const entries = theoremEntries(input);
+
+it('compresses the entries of all theorems to at most 1.4 MB', () => {
+  let size = 0;
+  for (let i = 0; i < entries.length; i += BUNDLE)
+    size += textOfBytes(gzipSync(byFields(entries.slice(i, i + BUNDLE)))).length;
+  expect(size).toBeLessThan(1_400_000);
+});
+
+it('fits the whole handbook into one file of 3.9 MB, with its engine and its notebooks', () => {
+  const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
+  const notebooks = readdirSync(new URL('../../notebooks', import.meta.url)).filter((name) => /ipynb$/.test(name));
+  const stories = notebooks.map((name) => storyOf(name, JSON.parse(part(`notebooks/${name}`)), ids));
+  const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
+  const html = onePage({ ...input, stories }, entries, parts, packed);
+  // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
+  expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
+});
