@@ -450,15 +450,31 @@ function readParameters(
       scope[name] = reading.symbol(name, { kind: 'ray', open: mayVanish ? [] : [0] });
       free.push({ name, symbol: name });
       say(name, `${name} ${mayVanish ? '>=' : '>'} 0`);
+    } else if (rule.high === ENDLESS && reading.endsOf(`${name}'`)) {
+      throw new UnsupportedError(`a cell in a range of ${name} that has no end`);
+    } else if (rule.high === ENDLESS && rule.low === '0') {
+      scope[name] = reading.symbol(name, { kind: 'ray', open: rule.open.low ? [0] : [] });
+      free.push({ name, symbol: name });
+      say(name, `${name} ${rule.open.low ? '>' : '>='} 0`);
+    } else if (rule.high === ENDLESS && rule.open.low) {
+      const excess = reading.symbol(`${name}'`, { kind: 'ray', open: [0] }, `(${name} - (${rule.low}))`);
+      scope[name] = ring.add(value(rule.low), excess);
+      free.push({ name, symbol: `${name}'` });
+      say(name, `${name} > ${rule.low}`);
     } else if (rule.high === ENDLESS) {
       const low = value(rule.low);
+<<<<<<< ours
       if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} could not be shown to be positive`);
       if (reading.endsOf(`${name}'`)) throw new UnsupportedError(`a cell restricts ${name}, whose range is unbounded`);
       const open = rule.open.low ? [0 as const, 1 as const] : [0 as const];
       const place = reading.symbol(`${name}'`, { kind: 'unit', open }, `((${rule.low})/${name})`);
+=======
+      if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} is not seen to be positive`);
+      const place = reading.symbol(`${name}'`, { kind: 'unit', open: [0] }, `((${rule.low})/${name})`);
+>>>>>>> theirs
       free.push({ name, symbol: `${name}'` });
       scope[name] = ring.div(low, place);
-      say(name, `${name} ${rule.open.low ? '>' : '>='} ${rule.low}`);
+      say(name, `${name} >= ${rule.low}`);
     } else {
       const [low, high] = [value(rule.low), value(rule.high)];
       const open = [...(rule.open.low ? [0 as const] : []), ...(rule.open.high ? [1 as const] : [])];

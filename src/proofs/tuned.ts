@@ -1,6 +1,7 @@
 import { UnsupportedError } from '../common/errors.js';
 import { type Formula, freeSymbols } from '../language/check/formula.js';
 import { symbolOf, treeOf } from '../language/check/scalarExpression.js';
+import { textOf } from '../language/print/printer.js';
 import { parts, type Tree } from '../language/syntax/tree.js';
 import { requirement } from '../problems/assumption.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
@@ -112,11 +113,18 @@ const PART = /^(\w+)\*min\(([^,]+), ([^,]+)\)$/;
 /** The smaller of a bound and something else. */
 const MIN = /^min\(([^,()]+), (.*)\)$/;
 
+/** The symbols of a tuned step size, without those that occur only in its cap: c and T in min(h/L, c/sqrt(T)). */
+function tuningSymbols(formula: Formula): string[] {
+  const { is, name, args } = treeOf(formula);
+  const terms = is === 'call' && name === 'min' ? args.map(textOf) : [formula];
+  return terms.filter(isTuned).flatMap((term) => freeSymbols(term));
+}
+
 /** Whether a bound speaks of what steps are tuned with, as of c in eta = c*D/(G*sqrt(T)): then it is about those steps only. */
 export function speaksOfTuning(theorem: Theorem, { right }: Claim): boolean {
   const parameters = hypothesesOf(theorem);
   const factors = Object.values(parameters).flatMap((rule) =>
-    rule.kind === 'formula' && isTuned(rule.formula) ? freeSymbols(rule.formula) : [],
+    rule.kind === 'formula' && isTuned(rule.formula) ? tuningSymbols(rule.formula) : [],
   );
   return freeSymbols(right).some(
     (name) => name !== 'T' && factors.includes(name) && parameters[name]?.kind === 'range',

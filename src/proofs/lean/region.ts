@@ -234,6 +234,11 @@ export class LeanRegion {
         ...(high ? [`have ${symbol}1 := ${high.isOpen ? 'sub_pos' : 'sub_nonneg'} ${below}`] : []),
       ];
     const from = `(lo := ${this.text(low.end)})`;
+    if (!hasEnd && low.isOpen) {
+      const lo = this.text(low.end);
+      const exists = `∃ u : R, 0 < u ∧ ${letter} = ${lo} + u`;
+      return [`obtain ⟨${symbol}, ${symbol}0, _⟩ : ${exists} := ⟨${letter} - ${lo}, sub_pos ${above}, by algebra⟩`];
+    }
     if (!hasEnd) return [`obtain ⟨${symbol}, ${symbol}0, _⟩ := from_end ${from} ${above}`];
     if (!high)
       return [`obtain ⟨${symbol}, ${symbol}0, ${symbol}1, _⟩ := beyond ${from} ${this.sign(low.end, true)} ${above}`];

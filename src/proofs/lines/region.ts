@@ -9,7 +9,7 @@ import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { type RationalFunction, RationalFunctions } from '../rationalFunctions.js';
 import { Region, type RegionSymbol } from '../region.js';
-import { between, type GivenParameters } from '../statement.js';
+import { between, ENDLESS, type GivenParameters } from '../statement.js';
 import { isTuned, TUNED_TO } from '../tuned.js';
 import { factOf } from './inequalities.js';
 
@@ -180,6 +180,10 @@ export class LinesRegion {
       }
       this.words.push(`${name} > 0`);
       return this.symbol(name, 'ray', [0]);
+    }
+    if (rule.high === ENDLESS) {
+      this.words.push(`${name} ${rule.open.low ? '>' : '>='} ${rule.low}`);
+      return add(this.value(rule.low), this.symbol(`${name}More`, 'ray', rule.open.low ? [0] : []));
     }
     const [low, high] = [rule.low, rule.high].map(this.value);
     const open = [...(rule.open.low ? [0 as const] : []), ...(rule.open.high ? [1 as const] : [])];
