@@ -1,6 +1,6 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 import { describe, expect, test } from 'vitest';
-import { endValue, numberOf, ruleOf } from '../src/language/check/parameters.js';
+import { endValue, numberOf, ruleOf, tableOf } from '../src/language/check/parameters.js';
 import { theorem as parseTheorem, withTestRanges } from '../src/language/check/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { type Subject, subject } from '../src/simulation/experiment.js';
@@ -27,9 +27,13 @@ function endsOf(text: string): [number, number] {
   return [Math.min(...values), Math.max(...values)];
 }
 
-/** Ranges within the hypothesis and outside the test range: one above it and one below it, as far as they exist. */
+/**
+ * Ranges within the hypothesis and outside the test range: one above it and one below it, as far as they exist.
+ * A vector or matrix gets one larger box instead, so that its entries can differ in sign and size.
+ */
 function rangesBeyond(range: string, hypothesis: string): string[] {
-  const [[low, high], [least, most]] = [endsOf(range), endsOf(hypothesis)];
+  const { item, lengths } = tableOf(range);
+  const [[low, high], [least, most]] = [endsOf(item), endsOf(tableOf(hypothesis).item)];
   if (hypothesis.includes('..'))
     return [
       ...(high < most ? [`${high + 1}..${Math.min(most, Math.ceil(1.5 * high) + 1)}`] : []),
@@ -37,20 +41,30 @@ function rangesBeyond(range: string, hypothesis: string): string[] {
     ];
   const top = Number.isFinite(most) ? most - (most - high) / 10 : 10 * high;
   const bottom = Number.isFinite(least) ? least + (low - least) / 10 : 10 * low;
+  if (lengths.length > 0) return [`[${bottom}, ${top}]^(${lengths.join(' x ')})`];
   const outside = [...(high < most ? [`(${high}, ${top}]`] : []), ...(least < low ? [`[${bottom}, ${low})`] : [])];
   // A finite set that contains both ends leaves out the values between them.
   return outside.length > 0 ? outside : [`(${low}, ${high})`];
 }
 
-/** Ranges that must grow with the range of another parameter, because a condition of the theorem couples them. */
-const COUPLED: Readonly<Record<string, Record<string, Record<string, string>>>> = {
-  'shampoo/one-step-is-muon': { r: { m: '9..10', n: '9..10' } },
+/** Extensions that `rangesBeyond` cannot compute, by theorem and parameter. */
+const EXPLICIT: Readonly<Record<string, Record<string, Record<string, string>[]>>> = {
+  // A condition of the theorem couples these ranges to others.
+  'shampoo/one-step-is-muon': { r: [{ r: '6..9', m: '9..10', n: '9..10' }] },
+  'natural-gradient/invariance': { d: [{ d: '4..6', n: '12..14' }] },
+  'natural-gradient/kfac-exactness': { d: [{ d: '4..6', n: '6..9' }] },
+  'stability/gd-nonsmooth-convex': { T: [{ T: '17..25', d: '50..55' }] },
+  // The ends are formulas.
+  'sgd/bottou-curtis-nocedal-decaying': { s: [{ s: '[10*c*L/mu, 100*c*L/mu]' }] },
+  // The width is 10^q, and the outputs lose q/2 digits to cancellation.
+  'ntk/two-layer-linear-rate-and-lazy-distance': { q: [{ q: '[11, 13]' }] },
 };
 
 /** Replacements of one test range each. */
 const extensionsOf = (id: string, { testRanges = {} }: Theorem): Record<string, string>[] =>
-  Object.entries(testRanges).flatMap(([name, { range, hypothesis }]) =>
-    rangesBeyond(range, hypothesis).map((beyond) => ({ [name]: beyond, ...COUPLED[id]?.[name] })),
+  Object.entries(testRanges).flatMap(
+    ([name, { range, hypothesis }]) =>
+      EXPLICIT[id]?.[name] ?? rangesBeyond(range, hypothesis).map((beyond) => ({ [name]: beyond })),
   );
 
 /** Draws test cases from scenarios across the list. A scenario that does not fit is replaced by the next one. */
@@ -89,6 +103,30 @@ describe('no claim is violated outside its test ranges', () => {
       test(`${id} with ${JSON.stringify(testRanges)}`, () => {
         expect(violatedClaims(id, theorem, testRanges)).toEqual([]);
       });
+});
+
+/** Ends of hypotheses, and several parameters far from their test ranges at once. */
+const EXTREMES: [string, Record<string, string>][] = [
+  ['adam/adamw-box', { beta2: '[0.0001, 0.01]', eta: '1', lambda: '1' }],
+  ['adam/adamw-noise-equilibrium', { eta: '1', lambda: '1', beta1: '{0, 0.999}' }],
+  ['adam/amsgrad-nonconvex', { beta1: '0.999', beta2: '0', c: '1000', s: '0.001' }],
+  ['adam/nonconvex-epsilon', { beta1: '0.999', beta2: '0', s: '{0.0001, 10000}' }],
+  ['adam/reddi-stochastic-counterexample', { m: '800..1000', beta2: '{0, 0.99}', T: '1' }],
+  ['async/delayed-sgd-nonconvex', { tau: '40..50', T: '200..200' }],
+  ['elastic/easgd-round-robin-stability', { p: '{21, 41}', a: '[0.9, 1.1]' }],
+  ['elastic/easgd-strongly-convex', { p: '1', alpha: '{0.0001, 0.999}' }],
+  ['init/orthogonal-start-speed', { N: '40..50', m: '100000..1000000' }],
+  ['landscape/product-cliff', { n: '3..3', x0: '0.5', c: '[4, 4.6]' }],
+  ['landscape/scalar-depth-slowdown', { d: '3..3', y: '{0.0001, 1}', eta: '1' }],
+  ['local/local-gd-heterogeneous-convex', { H: '50', T: '100..150' }],
+  ['local/scaffold-nonconvex', { H: '100' }],
+  ['momentum/heavy-ball-cycles', { kappa: '[10000, 1000000]' }],
+  ['momentum/two-point-least-squares', { kappa: '{4, 100000}', beta: '{0, 0.999}' }],
+  ['stability/sgd-nonconvex-decaying-step', { q: '{0.0001, 100}', b: '{0.0001, 10000}' }],
+];
+
+test.each(EXTREMES)('no claim of %s is violated at %j', (id, testRanges) => {
+  expect(violatedClaims(id, library.theorems[id], testRanges)).toEqual([]);
 });
 
 test('a hypothesis that is too wide is detected', () => {

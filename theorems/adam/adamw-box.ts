@@ -23,14 +23,21 @@ export default theorem({
 
   parameters: {
     T: '1..inf',
-    g: '[-1, 1]^T',
-    eta: '[0.001, 1]',
-    w: '[-3, 3]',
-    beta2: '[0.5, 0.999]',
+    g: '(-inf, inf)^T',
+    eta: '(0, 1]',
+    w: '(-inf, inf)',
+    beta2: '(0, 1)',
     beta1: '[0, beta2]',
-    lambda: '[0.1, 1]',
+    lambda: '(0, 1]',
   },
-  testRanges: { T: '1..40' },
+  testRanges: {
+    T: '1..40',
+    g: '[-1, 1]^T',
+    w: '[-3, 3]',
+    eta: '[0.001, 1]',
+    lambda: '[0.1, 1]',
+    beta2: '[0.5, 0.999]',
+  },
   when: 'g_1 != 0',
   where: {
     m_0: '0',

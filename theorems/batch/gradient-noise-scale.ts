@@ -12,8 +12,15 @@ export default theorem({
     'much, far above it no more. The bound is the mean gain of the best step size.',
   source: 'mccandlish2018, Section 2.2',
 
-  parameters: { n: '2..inf', d: '1..inf', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)', B: '1..inf', eta: '(0, inf)' },
-  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]' },
+  parameters: {
+    n: '2..inf',
+    d: '1..inf',
+    A: '(-inf, inf)^(d x d)',
+    G: '(-inf, inf)^(n x d)',
+    B: '1..inf',
+    eta: '(0, inf)',
+  },
+  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
   when: "g'*H*g > 0.0001",
   where: {
     H: "A'*A",

@@ -11,8 +11,9 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: ['i = 1..B', 'j = 1..M', 'x+ = x - eta*mean_i g_i(x)', 'y+ = y - c*eta*mean_j g_j(y)', 'y0 = x0'],
-  parameters: { q: '(0, 2/3)', eta: 'q/h', B: '1..inf', c: '{2, 3}', M: 'c*B' },
-  testRanges: { q: '[0.05, 0.6]', B: '1..2' },
+  parameters: { q: '(0, 1)', eta: 'q/h', B: '1..inf', c: '2..inf', M: 'c*B' },
+  testRanges: { q: '[0.05, 0.6]', B: '1..2', c: '{2, 3}' },
+  when: 'c*q < 2',
   symbols: {
     B: 'examples in a batch',
     M: 'examples in a larger one',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   method: proximalGradient({ eta: `${silver}/L` }),
-  parameters: { T: '1..31' },
+  parameters: { T: '1..inf' },
+  testRanges: { T: '1..31' },
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claims: {
@@ -26,7 +27,7 @@ export default theorem({
       mutants: { 'L*D^2/(4*S - 2)': 'the value without a penalty' },
     },
     exact: {
-      claim: 'gap <= L*D^2/(4*(S - 1)) when end',
+      claim: 'gap <= L*D^2/(4*(S - 1)) when end and k <= 31',
       summary: 'what a straight slope down to a constraint leaves',
       unproved: 'k = 15 and 31; before them it is the exact worst case',
       attainedAt: [1, 3, 7, 15].map(half),

@@ -11,8 +11,8 @@ export default theorem({
     'd/s^2 for the first term.',
   source: ['alistarh2017', 'derived here: d/(4 s^2), from p (1 - p) <= 1/4'],
 
-  parameters: { d: '1..inf', x: '[-3, 3]^d', s: '1..inf' },
-  testRanges: { d: '1..1000', s: '1..16' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', s: '1..inf' },
+  testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
   when: '|x| > 0',
   where: { p_i: 'mod(s*|x_i|/|x|, 1)', variance: 'sum_i p_i*(1 - p_i)/s^2' },
   symbols: {

@@ -18,8 +18,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer', 'doubly-stochastic', 'mixing(rho)'],
   method: decentralizedGradientDescent,
-  parameters: { c: '[0.01, 10]', eta: 'c*D/(G*sqrt(T))' },
-  testRanges: { T: '1..30' },
+  parameters: { c: '(0, inf)', eta: 'c*D/(G*sqrt(T))' },
+  testRanges: { T: '1..30', c: '[0.01, 10]' },
   when: 'rho < 1',
   symbols: { c: 'length of the steps', network: 'what the network costs' },
   where: { network: '2*eta*G^2/(1 - rho)' },

@@ -50,8 +50,8 @@ export default theorem({
   source: ['assran2019', 'derived here: the constants'],
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each', 'bounded-below'],
   experiment: push,
-  parameters: { h: '[0.01, 1]', eta: 'h/L', r: '[0, 2]', sigma: 'r*G' },
-  testRanges: { T: '1..4' },
+  parameters: { h: '(0, 1]', eta: 'h/L', r: '[0, inf)', sigma: 'r*G' },
+  testRanges: { T: '1..4', h: '[0.01, 1]', r: '[0, 2]' },
   when: 'n <= 4',
   where: { S: 'B/(1 - rho) - 1' },
   symbols: {

@@ -4,6 +4,8 @@ import { isotropicQuadratic } from 'boundlab/scenarios';
 
 const at = (p: number, c: number, a: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, c, a });
 
+// An eigenvalue z of a round solves z = phi(z)^p, with phi(z) = 1 - alpha + alpha^2/(z - 1 + c + alpha). Beyond the limit, phi falls below -1
+// somewhere on z <= -1, to the left of its pole. For every odd p, z - phi(z)^p therefore has a root below -1.
 export default theorem({
   title: 'EASGD in turns: stability',
   summary: 'On a quadratic, EASGD in turns is stable for pulls below (4 - 2 eta h)/(4 - eta h)',
@@ -11,7 +13,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: roundRobinEasgd({ al: 'alpha' }),
-  parameters: { p: '1..9', c: '(0, 2)', eta: 'c/h', a: '[0.01, 2]', alpha: 'a*limit' },
+  parameters: { p: '1..inf', c: '(0, 2)', eta: 'c/h', a: '(0, inf)', alpha: 'a*limit' },
+  testRanges: { p: '1..9', a: '[0.01, 2]' },
   symbols: {
     p: 'workers',
     c: 'step size times curvature',

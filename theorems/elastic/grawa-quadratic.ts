@@ -19,8 +19,8 @@ export default theorem({
     'x_i+ = x_i - eta*g_i(x_i) - alpha*(x_i - x)',
     'x+ = (sum_i x_i+/|∇f(x_i+)|)/(sum_i 1/|∇f(x_i+)|)',
   ],
-  parameters: { p: '1..inf', alpha: '[0, 1)', h: '[0.01, 0.99]', eta: 'h*(1 - alpha)/L' },
-  testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]' },
+  parameters: { p: '1..inf', alpha: '[0, 1)', h: '(0, 1)', eta: 'h*(1 - alpha)/L' },
+  testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', h: '[0.01, 0.99]' },
   symbols: {
     p: 'workers',
     alpha: '$\\alpha$ pull of the center on a worker [1]',

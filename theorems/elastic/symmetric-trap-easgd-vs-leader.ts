@@ -9,7 +9,8 @@ export default theorem({
     'lies inside its region if rho < 2/3. A leader in a minimum pulls the other worker over the hill if rho > 1/4.',
   source: ['zhang2015, for the method', 'teng2019', 'derived here: the inequalities'],
 
-  parameters: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
+  parameters: { rho: '(0, inf)', u: '(-inf, inf)', v: '(-inf, inf)', c: '(-inf, inf)' },
+  testRanges: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
   where: { F: '((u^2 - 1)^2 + (v^2 - 1)^2)/4 + rho/2*((u - c)^2 + (v - c)^2)', g: 'v*(v^2 - 1) + rho*(v - 1)' },
   symbols: {
     rho: '$\\rho$ pull',

@@ -10,8 +10,8 @@ export default theorem({
     'before the rate, which is generous. The second claim is that of Li and Sun.',
   source: ['barzilai1988', 'dai2002', 'li2021', 'derived here: one factor for all directions'],
 
-  parameters: { d: '2..inf', a: '[0.05, 1]^d', z: '[0.1, 2]^d', c: '[0, 1]', k: '0..inf' },
-  testRanges: { d: '2..4', k: '0..20' },
+  parameters: { d: '2..inf', a: '(0, inf)^d', z: '(0, inf)^d', c: '[0, 1]', k: '0..inf' },
+  testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
   when: 'h_d > 1.01*h_1',
   where: {
     h: 'sort(a)',

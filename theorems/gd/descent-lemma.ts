@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: gradientDescent,
-  parameters: { h: '(0, 4]', eta: 'h/L' },
+  parameters: { h: '(0, inf)', eta: 'h/L' },
+  testRanges: { h: '(0, 4]' },
   claims: {
     step: {
       claim: 'gap + eta*gradNormPrev^2 <= gapPrev + eta^2*L/2*gradNormPrev^2 when k >= 1',

@@ -13,8 +13,8 @@ export default theorem({
     'nodes agree, if the mean network is connected.',
   source: 'wang2019matcha',
 
-  parameters: { n: '4..inf', u: '1..4^(3 x n)', p: '[0.1, 1]^3', alpha: '(0, inf)' },
-  testRanges: { n: '4..7', alpha: '[0.01, 0.8]' },
+  parameters: { n: '4..inf', u: '1..4^(3 x n)', p: '[0, 1]^3', alpha: '(0, inf)' },
+  testRanges: { n: '4..7', alpha: '[0.01, 0.8]', p: '[0.1, 1]^3' },
   where: {
     'L_{l,i<=n,j<=n}': '(1 if i = j else -1) if u_li = u_lj and sum_{m<=n} (1 if u_lm = u_li else 0) = 2 else 0',
     q_lb: 'p_l if b = 1 else 1 - p_l',

@@ -11,8 +11,8 @@ export default theorem({
     'For any learning rule, random or not. Here an example is a coin, and the rule sees the number j of heads: to see their order would add information, and no gap.',
   source: 'xu2017, Theorem 1',
 
-  parameters: { m: '2..inf', n: '1..8', p: '(0, 1)', l: '[0, 1]^(m x 2)', a: '[-6, 6]^(9 x m)', sigma: '1/2' },
-  testRanges: { m: '2..4', p: '[0.05, 0.95]' },
+  parameters: { m: '2..inf', n: '1..8', p: '(0, 1)', l: '[0, 1]^(m x 2)', a: '(-inf, inf)^(9 x m)', sigma: '1/2' },
+  testRanges: { m: '2..4', p: '[0.05, 0.95]', a: '[-6, 6]^(9 x m)' },
   where: {
     b_0: '(1 - p)^n',
     'b_{j+1}': 'b_j*(n - j)/(j + 1)*p/(1 - p)',

@@ -12,9 +12,10 @@ export default theorem({
   source: ['hu2020, Theorem 4.1', 'derived here: the constants'],
 
   parameters: {
-    ...{ d: '1..2', Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)' },
-    ...{ N: '2..12', m: '4..10000', k: '1..6', h: '(0, 0.5]', eta: 'h/(N*m)' },
+    ...{ d: '1..2', Y: '(-inf, inf)^(d x d)', Z: '(-inf, inf)^(d x d)' },
+    ...{ N: '2..inf', m: '4..inf', k: '1..inf', h: '(0, 0.5]', eta: 'h/(N*m)' },
   },
+  testRanges: { Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)', N: '2..12', m: '4..10000', k: '1..6' },
   where: {
     'U_{i<=4,j<=d}': 'i == j',
     'S_{i<=d,j<=4}': 'j == i + d',

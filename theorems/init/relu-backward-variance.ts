@@ -12,8 +12,8 @@ export default theorem({
     'gradient of one output in the input. He’s variance, 2 over fan-in, is sigma^2 = 2.',
   source: ['he2015, Section 2.2', 'derived here: equality for every width, by the symmetry of signs'],
 
-  parameters: { N: '1..3', w: '[0.6, 3.4]^4', x: '[-1, 1]^3', a: '[0.1, 1.1]^(3 x 3 x 3)', sigma: '(0, inf)' },
-  testRanges: { sigma: '[0.7, 2]' },
+  parameters: { N: '1..3', w: '[0.6, 3.4]^4', x: '(-inf, inf)^3', a: '(0, inf)^(3 x 3 x 3)', sigma: '(0, inf)' },
+  testRanges: { sigma: '[0.7, 2]', x: '[-1, 1]^3', a: '[0.1, 1.1]^(3 x 3 x 3)' },
   when: ['sum_{l<=N} n_l*n_{l+1} <= 6', '|x_1| > 0.01'],
   where: {
     n: 'floor(w + 1/2)',

@@ -9,8 +9,8 @@ export default theorem({
     'Each block multiplies the mean squared signal by 1 + a: with a = 1/N it stays below e times its size, with a = 1 it doubles.',
   source: ['hanin2018', 'derived here: equality for every width'],
 
-  parameters: { n: '2..inf', x: '[-1, 1]^n', N: '1..inf', s: '(0, inf)', a: 's/N' },
-  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]' },
+  parameters: { n: '2..inf', x: '(-inf, inf)^n', N: '1..inf', s: '(0, inf)', a: 's/N' },
+  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
   when: '|x| > 0.1',
   where: {
     W_l: '~ normal^(n x n)',

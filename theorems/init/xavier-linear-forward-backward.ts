@@ -9,8 +9,8 @@ export default theorem({
     'Only the mean and the variance of the weights count. Glorot’s variance 2/(n + m) gives factors whose sum is 2: only for equal widths are both 1.',
   source: 'glorot2010, Section 4.2',
 
-  parameters: { n: '1..inf', m: '1..inf', x: '[-1, 1]^n', g: '[-1, 1]^m', s: '(0, inf)' },
-  testRanges: { n: '1..4', m: '1..4', s: '[0.1, 2]' },
+  parameters: { n: '1..inf', m: '1..inf', x: '(-inf, inf)^n', g: '(-inf, inf)^m', s: '(0, inf)' },
+  testRanges: { n: '1..4', m: '1..4', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
   when: 'n*m <= 9',
   where: { S: '~ signs^(m x n)', W: 's*S', y: 'W*x' },
   symbols: {

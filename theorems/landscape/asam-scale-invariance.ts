@@ -11,11 +11,23 @@ export default theorem({
   source: 'kwon2021',
 
   parameters: {
-    ...{ n: '1..inf', d: '1..inf', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n' },
-    ...{ m: '1..inf', W: '[-2, 2]^(m x d)', a: '[-2, 2]^m', c: '[0.1, 10]^m' },
-    ...{ p: '1..inf', U: '[-1, 1]^(p x m x d)', v: '[-1, 1]^(p x m)' },
+    ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
+    ...{ m: '1..inf', W: '(-inf, inf)^(m x d)', a: '(-inf, inf)^m', c: '(0, inf)^m' },
+    ...{ p: '1..inf', U: '(-inf, inf)^(p x m x d)', v: '(-inf, inf)^(p x m)' },
   },
-  testRanges: { n: '1..3', d: '1..3', m: '1..4', p: '1..3' },
+  testRanges: {
+    n: '1..3',
+    d: '1..3',
+    m: '1..4',
+    p: '1..3',
+    X: '[-2, 2]^(n x d)',
+    y: '[-2, 2]^n',
+    W: '[-2, 2]^(m x d)',
+    a: '[-2, 2]^m',
+    U: '[-1, 1]^(p x m x d)',
+    v: '[-1, 1]^(p x m)',
+    c: '[0.1, 10]^m',
+  },
   where: {
     'L(W, a)': "|max(X*W', 0)*a - y|^2/2",
     'S(W, a)': 'max_j |sum_i (a_i + |a_i|*v_{j,i})*max(X*(W_i + abs(W_i)*U_{j,i}), 0) - y|^2/2 - L(W, a)',

@@ -14,10 +14,20 @@ export default theorem({
   source: ['liang2018, Theorem 1', 'derived here: for squared errors, and the size of the slope'],
 
   parameters: {
-    ...{ n: '2..inf', d: '1..inf', X: '[-1, 1]^(n x d)', e: '[-2, 2]^n', lambda: '(0, inf)' },
-    ...{ a: '[-2, 2]', w: '[-1, 1]^d', b: '[-2, 2]', v: '[-1, 1]^d' },
+    ...{ n: '2..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', e: '(-inf, inf)^n', lambda: '(0, inf)' },
+    ...{ a: '(-inf, inf)', w: '(-inf, inf)^d', b: '(-inf, inf)', v: '(-inf, inf)^d' },
   },
-  testRanges: { n: '2..4', d: '1..3', lambda: '[0.01, 1]' },
+  testRanges: {
+    n: '2..4',
+    d: '1..3',
+    lambda: '[0.01, 1]',
+    X: '[-1, 1]^(n x d)',
+    e: '[-2, 2]^n',
+    a: '[-2, 2]',
+    w: '[-1, 1]^d',
+    b: '[-2, 2]',
+    v: '[-1, 1]^d',
+  },
   where: {
     'L(a, w, b)': '|e + a*exp(X*w + b)|^2/2 + lambda*a^2/2',
     c: 'exp(X*v)',

@@ -14,10 +14,20 @@ export default theorem({
   source: ['yun2019, Theorem 1', 'derived here: the radius and the depth of the trap'],
 
   parameters: {
-    ...{ n: '4..6', d: '1..2', X: '[-1, 1]^(n x d)', y: '[-2, 2]^n' },
-    ...{ m: '2..inf', U: '[-1, 1]^(m x d)', v: '[-1.5, 1.5]^m', a: '[-2, 2]^m', c: '[-3, 3]' },
+    ...{ n: '3..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
+    ...{ m: '2..inf', U: '(-inf, inf)^(m x d)', v: '(-inf, inf)^m', a: '(-inf, inf)^m', c: '(-inf, inf)' },
   },
-  testRanges: { m: '2..4' },
+  testRanges: {
+    m: '2..4',
+    X: '[-1, 1]^(n x d)',
+    y: '[-2, 2]^n',
+    U: '[-1, 1]^(m x d)',
+    v: '[-1.5, 1.5]^m',
+    a: '[-2, 2]^m',
+    c: '[-3, 3]',
+    n: '4..6',
+    d: '1..2',
+  },
   when: 'delta > 0.01',
   where: {
     C: '(I - 1_{n,n}/n)*X',

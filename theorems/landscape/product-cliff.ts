@@ -10,8 +10,8 @@ export default theorem({
 
   where: { 'f(x)': '(x^n - 1)^2/(2*n)', safe: '2^(3 - n)/(2^n - 1)' },
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { n: '3..inf', x0: '[0.1, 2]', c: '[0.01, 4]', eta: 'c*4^(1 - n)' },
-  testRanges: { T: '60', n: '3..12' },
+  parameters: { n: '3..inf', x0: '(0, inf)', c: '(0, inf)', eta: 'c*4^(1 - n)' },
+  testRanges: { T: '60', n: '3..12', x0: '[0.1, 2]', c: '[0.01, 4]' },
   symbols: {
     n: 'number of layers',
     x: 'each of their weights',

@@ -12,8 +12,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: sharpnessAwareMinimization,
-  parameters: { h: '(0, 1]', eta: 'h/L', r: '[0, 5]', rho: 'r*sqrt(Delta/L)' },
-  testRanges: { T: '1..50' },
+  parameters: { h: '(0, 1]', eta: 'h/L', r: '[0, inf)', rho: 'r*sqrt(Delta/L)' },
+  testRanges: { T: '1..50', r: '[0, 5]' },
   symbols: { rho: 'radius of the perturbation [X]', r: 'the same, in units of the start' },
   where: { start: '2*Delta/(eta*k)', floor: 'L^2*rho^2' },
   claim: 'meanGradSquared <= start + floor when k >= 1',

@@ -11,8 +11,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: unnormalizedSam,
-  parameters: { h: '(0, 1]', eta: 'h/L', r: '[0, 0.95]', rho: 'r/L' },
-  testRanges: { T: '1..50' },
+  parameters: { h: '(0, 1]', eta: 'h/L', r: '[0, 1)', rho: 'r/L' },
+  testRanges: { T: '1..50', r: '[0, 0.95]' },
   symbols: { rho: 'step up before the step down [X^2/F]', r: 'the same, in units of 1/L' },
   claim: 'meanGradSquared <= 2*Delta/(eta*k*(1 - r^2)) when k >= 1',
   proof: {

@@ -10,8 +10,8 @@ export default theorem({
 
   where: { 'f(x)': '(prod_i x_i - y)^2/2' },
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { d: '3..inf', y: '(0, inf)', x0: '[-0.9, 0.9]', eta: '(0, 1]' },
-  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]' },
+  parameters: { d: '3..inf', y: '(0, inf)', x0: '[-1, 1]', eta: '(0, 1]' },
+  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
   when: '|x0|_inf > 0.1',
   symbols: { d: 'number of layers', y: 'the factor that they learn' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',

@@ -9,8 +9,14 @@ export default theorem({
     'Near 0 the loss falls with the third power of the distance at most, for any target. With two layers it can fall with the square, so that noise soon leaves the saddle.',
   source: ['kawaguchi2016, Corollary 2.4', 'derived here: the constant'],
 
-  parameters: { d: '1..inf', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
-  testRanges: { d: '1..3' },
+  parameters: {
+    d: '1..inf',
+    A: '(-inf, inf)^(d x d)',
+    B: '(-inf, inf)^(d x d)',
+    C: '(-inf, inf)^(d x d)',
+    Y: '(-inf, inf)^(d x d)',
+  },
+  testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
   symbols: { A: 'last layer', B: 'the one before', C: 'first layer', Y: 'target' },
   claims: {
     three: {

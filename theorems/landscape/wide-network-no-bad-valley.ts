@@ -12,10 +12,18 @@ export default theorem({
   source: ['venturi2019', 'derived here: the hidden weights stay as they are'],
 
   parameters: {
-    ...{ n: '1..inf', d: '1..inf', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n' },
-    ...{ m: '1..inf', W: '[-2, 2]^(m x d)', a: '[-2, 2]^m', s: '[0, 1]' },
+    ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
+    ...{ m: '1..inf', W: '(-inf, inf)^(m x d)', a: '(-inf, inf)^m', s: '[0, 1]' },
   },
-  testRanges: { n: '1..4', d: '1..4', m: '1..7' },
+  testRanges: {
+    n: '1..4',
+    d: '1..4',
+    m: '1..7',
+    X: '[-2, 2]^(n x d)',
+    y: '[-2, 2]^n',
+    W: '[-2, 2]^(m x d)',
+    a: '[-2, 2]^m',
+  },
   when: "lambdaMin(H*H') > 0.0001",
   where: { H: "tanh(X*W')", 'L(b)': '|H*b - y|^2/2', v: 'pinv(H)*(y - H*a)' },
   symbols: {

@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: localGradientDescent,
-  parameters: { h: '(0, 1]', H: '1..8', eta: 'h/(L*H)' },
-  testRanges: { T: '1..60' },
+  parameters: { h: '(0, 1]', H: '1..inf', eta: 'h/(L*H)' },
+  testRanges: { T: '1..60', H: '1..8' },
   symbols: { H: 'steps between two rounds', drift: 'by working alone [F]' },
   where: { drift: 'eta^2*L*(H - 1)*(2*H - 1)*sigma2/6' },
   claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',

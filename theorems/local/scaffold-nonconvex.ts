@@ -17,8 +17,8 @@ export default theorem({
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   // The noise is what a sample of the mean function has beside its gradient.
   method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i) + g_i(y_i) - ∇f(y_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
-  parameters: { H: '1..10', c: '(0, 1]', eta: 'c/(L*H)' },
-  testRanges: { T: '1..8' },
+  parameters: { H: '1..inf', c: '(0, 1]', eta: 'c/(L*H)' },
+  testRanges: { T: '1..8', H: '1..10' },
   symbols: {
     H: 'local steps in a round',
     c: 'length of a round in units of the longest one',

@@ -42,7 +42,8 @@ export default theorem({
   source: ['lueker1998', 'pensia2020', 'derived here: the constants'],
 
   experiment: sampling,
-  parameters: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
+  parameters: { eps: '(0, 0.25]', delta: '(0, 1)' },
+  testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',
     m: 'numbers that are chosen, not drawn',

@@ -53,11 +53,12 @@ export default theorem({
   experiment: networks,
   parameters: {
     d: '1..2',
-    depth: '1..3',
-    eps: '[0.2, 1]',
-    delta: '{0.2, 0.1}',
+    depth: '1..inf',
+    eps: '(0, 1]',
+    delta: '(0, 1)',
     n: 'ceil(log(64*d^4*depth^3/(eps^2*delta))/log(4/3))',
   },
+  testRanges: { depth: '1..3', eps: '[0.2, 1]', delta: '{0.2, 0.1}' },
   symbols: {
     d: 'width of the network to be imitated',
     depth: '$N$ its layers',

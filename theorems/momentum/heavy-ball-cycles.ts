@@ -10,12 +10,12 @@ export default theorem({
   source: ['goujaud2023', 'derived here: the threshold'],
 
   parameters: {
-    kappa: '[1.1, 100]',
+    kappa: '(1, inf)',
     k: '2..inf',
     eta: '4/(sqrt(kappa) + 1)^2',
     beta: '((sqrt(kappa) - 1)/(sqrt(kappa) + 1))^2',
   },
-  testRanges: { k: '2..7' },
+  testRanges: { k: '2..7', kappa: '[1.1, 100]' },
   where: {
     c_t: '[cos(2*pi*t/3), sin(2*pi*t/3)]',
     v_j: '((1 + beta - eta)*c_j - beta*c_{j-1} - c_{j+1})/(eta*(kappa - 1))',

@@ -11,7 +11,8 @@ export default theorem({
     'steps.',
   source: ['kidambi2018, Proposition 3', 'derived here: the constants, see docs/derivations.md'],
 
-  parameters: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
+  parameters: { kappa: '[4, inf)', eta: '(0, inf)', beta: '[0, 1)' },
+  testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
   where: {
     'm(h)': '1 + beta - eta*h',
     'B(h)': '[[m(h)^2 + (eta*h)^2, -2*beta*m(h), beta^2], [m(h), -beta, 0], [1, 0, 0]]',

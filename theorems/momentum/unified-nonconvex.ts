@@ -14,12 +14,12 @@ export default theorem({
   assumes: ['smooth(L)', 'lipschitz(G)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
   parameters: {
-    beta: '{0, 0.5, 0.9}',
+    beta: '[0, 1)',
     s: '[0, 1/(1 - beta)]',
-    c: '[0.01, 10]',
+    c: '(0, inf)',
     alpha: 'min((1 - beta)/(2*L), c/(L*sqrt(T)))',
   },
-  testRanges: { T: '1..20' },
+  testRanges: { T: '1..20', beta: '{0, 0.5, 0.9}', c: '[0.01, 10]' },
   where: {
     start: '2*(1 - beta)*Delta/(alpha*k)',
     noise: 'alpha*L*(beta^2*((1 - beta)*s - 1)^2*(G^2 + sigma2) + (1 - beta)^2*sigma2)/(1 - beta)^3',

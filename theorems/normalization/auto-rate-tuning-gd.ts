@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['scale-invariant', 'sphere-smooth(L)'],
   method: gradientDescent,
-  parameters: { h: '[0.01, 1000]', eta: 'h*size^2/L', B: 'h^2 + pi^2*h/2' },
+  parameters: { h: '(0, inf)', eta: 'h*size^2/L', B: 'h^2 + pi^2*h/2' },
+  testRanges: { h: '[0.01, 1000]' },
   when: 'L > 0',
   symbols: {
     L: 'largest curvature on the unit sphere [F]',

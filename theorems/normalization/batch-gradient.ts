@@ -6,8 +6,8 @@ export default theorem({
   notes: 'What is left is divided by the standard deviation of the inputs: widely spread inputs get small gradients.',
   source: ['santurkar2018, Theorem 4.1', 'derived here: that it is an equality'],
 
-  parameters: { m: '2..inf', x: '[-3, 3]^m', g: '[-3, 3]^m' },
-  testRanges: { m: '2..6' },
+  parameters: { m: '2..inf', x: '(-inf, inf)^m', g: '(-inf, inf)^m' },
+  testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
   when: 's(x) > 0.1',
   where: { 'mu(u)': 'mean_i u_i', 's(u)': '|u - mu(u)|/sqrt(m)', 'z(u)': '(u - mu(u))/s(u)', 'f(u)': '<g, z(u)>' },
   symbols: {

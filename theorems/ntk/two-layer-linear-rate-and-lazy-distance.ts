@@ -13,8 +13,25 @@ export default theorem({
   source: ['du2019, Theorem 4.1', 'derived here: for smooth units, with the constants'],
 
   parameters: {
-    ...{ n: '1..4', d: '2..4', r: '[-1, 1]^(n x d)', y: '[-3, 3]^n', p: '2..5', S: '[-1.5, 1.5]^(p x d)' },
-    ...{ q: '[3, 11]', m: '2*p*ceil(10^q)', h: '(0, 1]', eta: 'h/n', k: '1..19' },
+    ...{
+      n: '1..inf',
+      d: '2..inf',
+      r: '(-inf, inf)^(n x d)',
+      y: '(-inf, inf)^n',
+      p: '2..inf',
+      S: '(-inf, inf)^(p x d)',
+    },
+    ...{ q: '[3, inf)', m: '2*p*ceil(10^q)', h: '(0, 1]', eta: 'h/n', k: '1..inf' },
+  },
+  testRanges: {
+    n: '1..4',
+    d: '2..4',
+    p: '2..5',
+    k: '1..19',
+    q: '[3, 11]',
+    r: '[-1, 1]^(n x d)',
+    y: '[-3, 3]^n',
+    S: '[-1.5, 1.5]^(p x d)',
   },
   when: ['min_i |r_i| > 0.1', 'lambda > 0.03', '|y| > 0.1'],
   where: {

@@ -11,8 +11,8 @@ export default theorem({
     'quasi-newton/angle-linear-rate. The upper bound, exponential in the memory m, is generous.',
   source: ['liu1989', 'derived here: the constants'],
 
-  parameters: { m: '1..inf', d: '2..inf', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)', kappa: '(1, inf)' },
-  testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]' },
+  parameters: { m: '1..inf', d: '2..inf', s: '(-inf, inf)^(m x d)', u: '(-inf, inf)^(m x d)', kappa: '(1, inf)' },
+  testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)' },
   when: 'min_i |s_i| > 0',
   where: {
     y_i: '((kappa + 1)*s_i + (kappa - 1)*|s_i|*u_i/max(1, |u_i|))/2',

@@ -10,8 +10,8 @@ export default theorem({
     'count after n kappa steps, the second after the order of n log(kappa), that of DFP after n kappa^2.',
   source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
 
-  parameters: { n: '2..inf', k: '1..inf', a: '[0.05, 1]^n', z: '[-3, 3]^n', phi: '[0, 1]' },
-  testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}' },
+  parameters: { n: '2..inf', k: '1..inf', a: '(0, 1]^n', z: '(-inf, inf)^n', phi: '[0, 1]' },
+  testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
   where: {
     A: 'diag(a)',
     kappa: '1/lambdaMin(A)',

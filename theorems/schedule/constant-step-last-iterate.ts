@@ -13,7 +13,8 @@ export default theorem({
   source: ['zamani2023', 'derived here: docs/derivations.md, for any rate'],
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
-  parameters: { T: '1..40', c: '[0.2, 5]', eta: `c*D/G*${best}` },
+  parameters: { T: '1..inf', c: '(0, inf)', eta: `c*D/G*${best}` },
+  testRanges: { T: '1..40', c: '[0.2, 5]' },
   symbols: { c: 'rate over its best value' },
   method: gradientDescent,
   claims: {

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent({ eta: `h*D/G*${shape}` }),
-  parameters: { T: '1..40', p: '[1.5, 3]', h: '[0.03, 3]', r: '(p + 1)^2/(4*p*(T + 1/2))' },
+  parameters: { T: '1..inf', p: '[1.5, 3]', h: '(0, inf)', r: '(p + 1)^2/(4*p*(T + 1/2))' },
+  testRanges: { T: '1..40', h: '[0.03, 3]' },
   where: { A: `A_T = 0, A = A+ + h*${shape}` },
   symbols: {
     p: 'power of the decay',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent({ eta: 'c/(mu*(s + k + 1))' }),
-  parameters: { c: '[1.1, 4]', s: '[c*L/mu - 1, 10*c*L/mu]' },
+  parameters: { c: '(1, inf)', s: '[c*L/mu - 1, inf)' },
+  testRanges: { c: '[1.1, 4]', s: '[c*L/mu - 1, 10*c*L/mu]' },
   symbols: { s: 'steps that the schedule skips at the start' },
   claim: 'E[gap] <= max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)',
   proof: {

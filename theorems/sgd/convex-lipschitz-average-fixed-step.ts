@@ -14,8 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: stochasticGradientDescent,
-  parameters: { c: '[0.1, 40]', eta: 'c*D/(G*sqrt(T))' },
-  testRanges: { T: '1..20' },
+  parameters: { c: '(0, inf)', eta: 'c*D/(G*sqrt(T))' },
+  testRanges: { T: '1..20', c: '[0.1, 40]' },
   when: 'D > 0',
   claims: {
     average: {

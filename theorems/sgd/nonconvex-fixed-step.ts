@@ -17,8 +17,8 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
   when: 'Delta > 0',
-  parameters: { h: '(0, 2)', c: '[0.1, 1000]', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
-  testRanges: { T: '1..24' },
+  parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   where: { start: '2*Delta / (eta*k*(2 - L*eta))', noise: 'L*eta*sigma2 / (2 - L*eta)' },
   symbols: {
     c: 'step size in units of the best one under noise',

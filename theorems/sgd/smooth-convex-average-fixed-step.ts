@@ -13,8 +13,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
-  parameters: { h: '(0, 2)', c: '[0.1, 1000]', eta: 'min(h/L, c*D/sqrt(sigma2*T))' },
-  testRanges: { T: '1..24' },
+  parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*D/sqrt(sigma2*T))' },
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   symbols: { c: 'step size in units of the best one under noise' },
   when: 'D > 0',
   claims: {

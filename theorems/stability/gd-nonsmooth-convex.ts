@@ -11,7 +11,8 @@ export default theorem({
     'claim. On smooth losses its first term is not needed, for steps up to 2/L.',
   source: ['bassily2020', 'derived here: this example'],
 
-  parameters: { n: '2..100000', d: '2..32', T: '1..16', eta: '[0.001, 1]' },
+  parameters: { n: '2..inf', d: '2..inf', T: '1..inf', eta: '(0, inf)' },
+  testRanges: { n: '2..100000', d: '2..32', T: '1..16', eta: '[0.001, 1]' },
   when: '2*T <= d',
   where: {
     'e_{i<=d,j<=d}': 'i == j',

@@ -25,8 +25,8 @@ export default theorem({
   source: ['ramezani2024', 'attia2021', 'derived here: any momentum below 1'],
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: sgd,
-  parameters: { q: '[0.01, 10]', mu: 'q*L', beta: '[0, 0.95]', h: '[0.00001, 1]', eta: 'h*(1 - beta)/(L + mu)' },
-  testRanges: { T: '1..3' },
+  parameters: { q: '(0, inf)', mu: 'q*L', beta: '[0, 1)', h: '(0, 1]', eta: 'h*(1 - beta)/(L + mu)' },
+  testRanges: { T: '1..3', q: '[0.01, 10]', beta: '[0, 0.95]', h: '[0.00001, 1]' },
   where: { theta: '(2 + L/mu)*beta*eta*(L + mu)/(1 - beta)^2' },
   when: 'theta < 1',
   symbols: {

@@ -12,8 +12,9 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
-  parameters: { h: '(0, 1.9]', eta: 'h/L', M: '1..4', b: '1..4' },
-  testRanges: { T: '1..40' },
+  // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
+  parameters: { h: '(0, 2)', eta: 'h/L', M: '1..4', b: '1..4' },
+  testRanges: { T: '1..40', h: '(0, 1.9]' },
   symbols: { M: 'workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
   proof: [
@@ -24,7 +25,7 @@ export default theorem({
       step: { 'x*, x': '2*eta', 'all variance': '(eta/(M*b))^2' },
     },
     {
-      region: { h: '[1, 1.9]' },
+      region: { h: '[1, 2)' },
       potential: { x: '1' },
       scale: '2*eta*(2 - eta*L)',
       step: { 'x*, x': '2*eta', 'x, x*': '2*eta*(eta*L - 1)', 'all variance': '(eta/(M*b))^2' },

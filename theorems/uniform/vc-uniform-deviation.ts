@@ -37,8 +37,9 @@ export default theorem({
   source: ['vapnik1971', 'anthony1999'],
 
   experiment: sample,
-  parameters: { n: '4..inf', d: '1..4', delta: '(0, 1)' },
-  testRanges: { n: '100..300', delta: '{0.2, 0.1}' },
+  parameters: { n: '4..inf', d: '1..inf', delta: '(0, 1)' },
+  testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
+  when: 'd <= n',
   symbols: {
     n: 'number of examples',
     d: 'VC dimension of the class',
