@@ -451,7 +451,7 @@ function readParameters(
       free.push({ name, symbol: name });
       say(name, `${name} ${mayVanish ? '>=' : '>'} 0`);
     } else if (rule.high === ENDLESS && reading.endsOf(`${name}'`)) {
-      throw new UnsupportedError(`a cell in a range of ${name} that has no end`);
+      throw new UnsupportedError(`a cell restricts ${name}, whose range is unbounded`);
     } else if (rule.high === ENDLESS && rule.low === '0') {
       scope[name] = reading.symbol(name, { kind: 'ray', open: rule.open.low ? [0] : [] });
       free.push({ name, symbol: name });
@@ -463,15 +463,8 @@ function readParameters(
       say(name, `${name} > ${rule.low}`);
     } else if (rule.high === ENDLESS) {
       const low = value(rule.low);
-<<<<<<< ours
       if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} could not be shown to be positive`);
-      if (reading.endsOf(`${name}'`)) throw new UnsupportedError(`a cell restricts ${name}, whose range is unbounded`);
-      const open = rule.open.low ? [0 as const, 1 as const] : [0 as const];
-      const place = reading.symbol(`${name}'`, { kind: 'unit', open }, `((${rule.low})/${name})`);
-=======
-      if (!ring.isPositive(low)) throw new UnsupportedError(`the least ${name} is not seen to be positive`);
       const place = reading.symbol(`${name}'`, { kind: 'unit', open: [0] }, `((${rule.low})/${name})`);
->>>>>>> theirs
       free.push({ name, symbol: `${name}'` });
       scope[name] = ring.div(low, place);
       say(name, `${name} >= ${rule.low}`);
