@@ -26,8 +26,8 @@ const forbid = (name, comment, from, to) => ({ name, comment, severity: 'error',
 const oneOf = (files) => `^src/(${files.join('|')})$`;
 
 /**
- * The imports that run against the order of the folders, by importing file. They exist because the language front end builds
- * runnable objects directly; a typed intermediate representation will remove them. A test keeps the list from growing.
+ * The imports that run against the order of the folders, by importing file. They exist because scalar formulas
+ * still reach the engines as strings. A test keeps the list from growing.
  */
 const EXCEPTIONS = require('./src/build/importExceptions.json');
 
@@ -82,7 +82,10 @@ module.exports = {
       'statistics-stand-alone',
       'The statistical tests know nothing of theorems.',
       { path: '^src/testing/statistics/' },
-      { path: '^src/', pathNot: '^src/(common|numerics|testing/statistics)/|^src/simulation/samplingSchedule[.]ts$' },
+      {
+        path: '^src/',
+        pathNot: '^src/(common|numerics|testing/statistics)/|^src/simulation/(samplingSchedule|tolerances)[.]ts$',
+      },
     ),
     forbid(
       'regression-stands-alone',

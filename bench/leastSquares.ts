@@ -1,5 +1,5 @@
-import { theorem } from '../src/language/check/theorem.js';
 import { stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
+import { theorem } from '../src/library/theorem/theorem.js';
 import { type Stream, seededStreams, stream } from '../src/numerics/random.js';
 import { square } from '../src/problems/functions/links.js';
 import { ridges } from '../src/problems/functions/ridges.js';

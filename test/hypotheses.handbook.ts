@@ -1,10 +1,10 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 import { describe, expect, test } from 'vitest';
-import { endValue, numberOf, ruleOf, tableOf } from '../src/language/check/parameters.js';
-import { theorem as parseTheorem, withTestRanges } from '../src/language/check/theorem.js';
+import { theorem as parseTheorem, withTestRanges } from '../src/library/theorem/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { type Subject, subject } from '../src/simulation/experiment.js';
 import { drawTrial, NeverFits, settings } from '../src/simulation/generateTestCase.js';
+import { endValue, numberOf, ruleOf, tableOf } from '../src/simulation/parameterRules.js';
 import { type Entry, TestRunner } from '../src/simulation/testRunner.js';
 import type { Theorem } from '../src/simulation/theorem.js';
 import { completedTrial } from '../src/simulation/userTestCase.js';

@@ -2,12 +2,12 @@
 
 import * as scenarioExports from '../../scenarios/index.generated.js';
 import { SHAPES } from '../diagnostics/schedules/shapes.js';
-import { functions } from '../language/check/functions.js';
-import { letterOf, letters } from '../language/check/symbolTable.js';
+import { functions } from '../language/ir/functions.js';
+import { matrixFunctions } from '../language/ir/primitives.js';
+import { letterOf, letters } from '../language/ir/symbolTable.js';
 import * as measures from '../library/measures/index.generated.js';
 import * as methods from '../library/methods/index.generated.js';
 import type { Scenario } from '../problems/scenario.js';
-import { matrixWords } from '../simulation/dense/matrixFunctions.js';
 import type { Measure } from '../simulation/measure.js';
 import type { Method } from '../simulation/method.js';
 import { type Coverage, coverage } from '../testing/coverage.js';
@@ -92,7 +92,7 @@ function allBuiltins(): Builtin[] {
   const schedules = Object.values(SHAPES).map(
     (shape): Builtin => ({ kind: 'schedules', name: shape.word, description: shape.says }),
   );
-  const formulaFunctions = Object.entries({ ...functions, ...matrixWords }).map(
+  const formulaFunctions = Object.entries({ ...functions, ...matrixFunctions }).map(
     ([name, { means }]): Builtin => ({ kind: 'functions', name, description: means }),
   );
   return [...assumptions, ...exported, ...schedules, ...symbols, ...formulaFunctions];

@@ -3,8 +3,9 @@
  *
  * Its `theorem` postpones parsing until the theorem is first used, so that a command on one theorem does not parse all of them.
  */
-import { theorem as parseTheorem } from '../language/check/theorem.js';
+
 import type { DeferredTheorem } from '../library/loadTheorem.js';
+import { theorem as parseTheorem } from '../library/theorem/theorem.js';
 
 export * from './definers.js';
 

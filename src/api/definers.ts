@@ -1,8 +1,9 @@
 /** The functions that define theorems and their parts. The root of the package exports all of them. */
-export { custom } from '../language/check/customAssumption.js';
-export { on } from '../language/check/testCase.js';
-export { theorem } from '../language/check/theorem.js';
+
 export { experiment } from '../library/experiments/experiment.js';
+export { custom } from '../library/theorem/customAssumption.js';
+export { on } from '../library/theorem/testCase.js';
+export { theorem } from '../library/theorem/theorem.js';
 export { type Assumption, assumption } from '../problems/assumption.js';
 export { implication } from '../problems/facts.js';
 export { compressor, network, noise, type Scenario, type ScenarioInstance, scenario } from '../problems/scenario.js';

@@ -1,7 +1,7 @@
 /** Builds a theorem from an update rule and a claim, as given on the command line. */
 
-import { completed, type InlineSpec, methodNames } from '../language/check/inferAssumptions.js';
-import { theorem as defineTheorem } from '../language/check/theorem.js';
+import { completed, type InlineSpec, methodNames } from '../library/theorem/inferAssumptions.js';
+import { theorem as defineTheorem } from '../library/theorem/theorem.js';
 import type { Theorem } from '../simulation/theorem.js';
 
 interface CompletedTheorem {

@@ -1,7 +1,7 @@
 /** Computes the plot data of a claim in any library, so that the page's worker can use it without the bibliography. */
 
 import { InstanceError } from '../common/errors.js';
-import { toLatex } from '../language/print/latex.js';
+import { toLatex } from '../language/untyped/latex.js';
 import { changedSubject, singled } from '../simulation/applyMutant.js';
 import { meaningsOf } from '../simulation/claimLatex.js';
 import type { ComparedRow } from '../simulation/comparedRows.js';

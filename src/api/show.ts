@@ -11,6 +11,8 @@ import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handb
 
 export interface TheoremDescription extends Omit<Statement, 'claims' | 'sources' | 'tightCases'>, Glance {
   readonly schema: 'boundlab/show@2';
+  /** The method and the claims as they were understood, with all indices and initial values written out. */
+  readonly reading: readonly string[];
   /** `quantifierText` is a phrase such as 'in expectation'. */
   readonly claims: readonly (Statement['claims'][number] & { readonly quantifierText: string })[];
   readonly sources: readonly (Omit<Citation, 'work'> & { readonly reference?: Citation['work'] })[];
@@ -32,6 +34,7 @@ export function show(input: TheoremInput, options: UserDefinitions = {}, control
   return {
     schema: 'boundlab/show@2',
     ...statement,
+    reading: theorem.reading(),
     claims: statement.claims.map((claim) => ({ ...claim, quantifierText: quantifierText(claim.quantifier) })),
     sources: statement.sources.map(({ work, ...citation }) => ({ ...citation, reference: work })),
     tightCases: statement.tightCases.map((testCase) => ({ ...testCase, command: runLine(called, testCase) })),

@@ -1,7 +1,6 @@
 /** The use case `verify`: checks a certificate or a proof file in exact arithmetic, without the solver. */
 import { BoundlabError, InstanceError, UnsupportedError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
-import { ruleOf } from '../language/check/parameters.js';
 import type { BoundComparison } from '../pep/certificate/bound.js';
 import { type Certificate, MalformedCertificate } from '../pep/certificate/certificate.js';
 import { recheck } from '../pep/certificate/recheck.js';
@@ -12,6 +11,7 @@ import { type ProofFile, readProofFile } from '../proofs/checker/read.js';
 import { proofFile, proofsIn } from '../proofs/proofFile.js';
 import { verify as verifyProofs } from '../proofs/verify.js';
 import { claimText } from '../simulation/describe.js';
+import { ruleOf } from '../simulation/parameterRules.js';
 import type { Library } from '../simulation/registry.js';
 import type { Proof, Theorem } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';

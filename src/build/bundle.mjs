@@ -79,6 +79,8 @@ await written({
   platform: 'neutral',
   mainFields: ['module', 'main'],
   conditions: ['import'],
+  // A classic script has no URL of its own, and loads no other files.
+  define: { 'import.meta.url': '""' },
   target: 'es2022',
   legalComments: 'linked',
 });

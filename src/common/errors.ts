@@ -8,6 +8,8 @@ export type ErrorFacts = {
   readonly where: string;
   /** The offending text. */
   readonly source?: string;
+  /** The characters of `source` that are wrong. */
+  readonly span?: { readonly from: number; readonly to: number };
   /** What to do about it. */
   readonly advice?: string;
 } & (
@@ -22,6 +24,7 @@ export class BoundlabError extends Error {
   readonly where: string;
   readonly problem: string;
   readonly source?: string;
+  readonly span?: ErrorFacts['span'];
   readonly advice: string;
 
   constructor(facts: ErrorFacts) {
@@ -38,22 +41,35 @@ export class BoundlabError extends Error {
     this.where = where;
     this.problem = problem;
     this.source = source;
+    this.span = facts.span;
     this.advice = advice;
   }
 }
 
-/** Formats an error for a terminal: `file:line: error: problem`, then the offending text, then the hint. */
-export function formatError({ location, where, problem, source, advice }: BoundlabError): string {
+/** Formats an error for a terminal: `file:line: error: problem`, then the offending text with a marker, then the hint. */
+export function formatError({ location, where, problem, source, span, advice }: BoundlabError): string {
   const headline = location
     ? `${location}: error: ${abridge(where)}: ${problem}`
     : `${abridge(where)}: error: ${problem}`;
   return [
     toSingleLine(headline),
-    source && `    ${toSingleLine(abridge(source))}`,
+    ...(source ? excerpt(source, span) : []).map((line) => `    ${line}`),
     advice && `  hint: ${toSingleLine(advice)}`,
   ]
     .filter(Boolean)
     .join('\n');
+}
+
+/** Returns the line of a text in which a span starts, and a line that underlines the span. */
+function excerpt(text: string, span: ErrorFacts['span']): string[] {
+  const isWhole = !span || (span.from === 0 && span.to >= text.length);
+  if (isWhole || text.length > MAX_QUOTED) return [toSingleLine(abridge(text))];
+  const start = text.slice(0, span.from).lastIndexOf('\n') + 1;
+  const [line] = text.slice(start).split('\n');
+  // Combining accents take no column.
+  const width = (part: string): number => [...part.replace(/\p{M}/gu, '')].length;
+  const marked = line.slice(span.from - start, span.to - start);
+  return [line, ' '.repeat(width(line.slice(0, span.from - start))) + '^'.repeat(Math.max(1, width(marked)))];
 }
 
 /** The maximum length of input that a message quotes. */

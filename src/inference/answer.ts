@@ -1,8 +1,8 @@
-import type { Formula } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { letter, made } from '../language/syntax/astBuilders.js';
-import { replaced, type Tree } from '../language/syntax/tree.js';
+import { letter, made } from '../language/untyped/astBuilders.js';
+import type { Formula } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { replaced, type Tree } from '../language/untyped/tree.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import type { Claim, Proof } from '../simulation/theorem.js';
 import type { BestSchedule } from './bestSchedule.js';

@@ -1,6 +1,6 @@
-import { textOf } from '../language/print/printer.js';
-import { letter } from '../language/syntax/astBuilders.js';
-import { parts, replaced, type Tree } from '../language/syntax/tree.js';
+import { letter } from '../language/untyped/astBuilders.js';
+import { textOf } from '../language/untyped/printer.js';
+import { parts, replaced, type Tree } from '../language/untyped/tree.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type Answer, aboveOf, overUnits, told, usualPlace, withUnits, written } from './answer.js';
 import { bestValues } from './bestValues.js';

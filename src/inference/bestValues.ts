@@ -1,6 +1,6 @@
-import type { Formula } from '../language/check/formula.js';
-import { textOf } from '../language/print/printer.js';
-import { made, number } from '../language/syntax/astBuilders.js';
+import { made, number } from '../language/untyped/astBuilders.js';
+import type { Formula } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type Subject, subject } from '../simulation/experiment.js';

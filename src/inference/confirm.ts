@@ -1,9 +1,9 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { type Formula, freeSymbols } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { letter, number } from '../language/syntax/astBuilders.js';
-import { replaced, type Tree } from '../language/syntax/tree.js';
+import { letter, number } from '../language/untyped/astBuilders.js';
+import { type Formula, freeSymbols } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { replaced, type Tree } from '../language/untyped/tree.js';
 import { certify } from '../pep/certificate/certify.js';
 import { STARTS, type Symbols } from '../pep/query/symbols.js';
 import { answer } from '../pep/worstCase.js';

@@ -1,5 +1,5 @@
-import { freeSymbols } from '../language/check/formula.js';
-import type { Tree } from '../language/syntax/tree.js';
+import { freeSymbols } from '../language/untyped/formula.js';
+import type { Tree } from '../language/untyped/tree.js';
 import type { Question } from './query.js';
 import { FormulaFinder } from './regression/symbolicRegression.js';
 import { valuesAt } from './regression/trees.js';

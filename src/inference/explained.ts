@@ -1,5 +1,5 @@
-import { number } from '../language/syntax/astBuilders.js';
-import { replaced } from '../language/syntax/tree.js';
+import { number } from '../language/untyped/astBuilders.js';
+import { replaced } from '../language/untyped/tree.js';
 import { type ComputedLetter, meaningful, sumOf } from './meanings.js';
 import { Branches } from './regression/branches.js';
 import { growing, summed } from './regression/growth.js';

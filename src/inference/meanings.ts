@@ -1,7 +1,7 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { type Dimension, dimension, pure, sameDimension } from '../language/check/dimension.js';
-import { type Formula, freeSymbols } from '../language/check/formula.js';
-import type { Tree } from '../language/syntax/tree.js';
+import { type Dimension, dimension, pure, sameDimension } from '../language/ir/dimension.js';
+import { type Formula, freeSymbols } from '../language/untyped/formula.js';
+import type { Tree } from '../language/untyped/tree.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, type Symbols, valueIn } from '../pep/query/symbols.js';
 import { diagonalQuadratic } from '../problems/functions/diagonalQuadratic.js';

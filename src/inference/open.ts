@@ -1,4 +1,4 @@
-import { treeOf } from '../language/check/scalarExpression.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { Answer } from './answer.js';
 import { parameterQuestion, withParameter } from './bestValues.js';

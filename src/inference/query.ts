@@ -1,9 +1,9 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { type Dimension, isPure, product } from '../language/check/dimension.js';
-import { type Formula, freeSymbols } from '../language/check/formula.js';
-import { unitsOf } from '../language/check/units.js';
-import { number } from '../language/syntax/astBuilders.js';
-import type { Tree } from '../language/syntax/tree.js';
+import { type Dimension, isPure, product } from '../language/ir/dimension.js';
+import { number } from '../language/untyped/astBuilders.js';
+import { type Formula, freeSymbols } from '../language/untyped/formula.js';
+import type { Tree } from '../language/untyped/tree.js';
+import { unitsOf } from '../language/untyped/units.js';
 import { pose } from '../pep/formulate.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { STARTS } from '../pep/query/symbols.js';

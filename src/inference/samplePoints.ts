@@ -1,6 +1,6 @@
 import { InstanceError } from '../common/errors.js';
-import { type Dimension, isPure } from '../language/check/dimension.js';
-import { freeSymbols } from '../language/check/formula.js';
+import { type Dimension, isPure } from '../language/ir/dimension.js';
+import { freeSymbols } from '../language/untyped/formula.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
 import type { Subject } from '../simulation/experiment.js';

@@ -1,5 +1,5 @@
-import { textOf } from '../language/print/printer.js';
-import { parts } from '../language/syntax/tree.js';
+import { textOf } from '../language/untyped/printer.js';
+import { parts } from '../language/untyped/tree.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type Answer, aboveOf, forAllSteps, told, usualPlace, withUnits } from './answer.js';
 import { type BestChoice, type BestSchedule, bestChoice } from './bestSchedule.js';

@@ -1,7 +1,7 @@
-import { freeSymbols } from '../language/check/formula.js';
-import { textOf } from '../language/print/printer.js';
-import { letter, made } from '../language/syntax/astBuilders.js';
-import { replaced } from '../language/syntax/tree.js';
+import { letter, made } from '../language/untyped/astBuilders.js';
+import { freeSymbols } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { replaced } from '../language/untyped/tree.js';
 import { isConstant } from './constant.js';
 import { type Explained, explained, explainedBy, fails, fitted, MIDDLE, SHORT } from './explained.js';
 import { type ComputedLetter, computedLetter, freeName, meaningsOf, namedIn } from './meanings.js';

@@ -1,4 +1,4 @@
-import { called } from '../language/syntax/astBuilders.js';
+import { called } from '../language/untyped/astBuilders.js';
 import { type Explained, fails, fitted } from './explained.js';
 import { Branches } from './regression/branches.js';
 import type { Sized } from './regression/quotient.js';

@@ -1,8 +1,8 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { made, letter as named, number } from '../language/syntax/astBuilders.js';
-import { replaced, type Tree } from '../language/syntax/tree.js';
+import { made, letter as named, number } from '../language/untyped/astBuilders.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { replaced, type Tree } from '../language/untyped/tree.js';
 import type { LinearForm, Solution } from '../numerics/sdp/sdp.js';
 import { solveSdp } from '../numerics/sdp/solve.js';
 import { type Posed, pose } from '../pep/formulate.js';

@@ -1,7 +1,7 @@
-import { type Dimension, dimension, isPure, product, pure } from '../language/check/dimension.js';
-import type { Formula } from '../language/check/formula.js';
-import { letter, made, number, power } from '../language/syntax/astBuilders.js';
-import type { Tree } from '../language/syntax/tree.js';
+import { type Dimension, dimension, isPure, product, pure } from '../language/ir/dimension.js';
+import { letter, made, number, power } from '../language/untyped/astBuilders.js';
+import type { Formula } from '../language/untyped/formula.js';
+import type { Tree } from '../language/untyped/tree.js';
 import type { Symbols } from '../pep/query/symbols.js';
 
 /** A letter with what it is measured in. */

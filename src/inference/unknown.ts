@@ -1,8 +1,8 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile, type Formula, freeSymbols, type Scope } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { parts, replaced, type Tree } from '../language/syntax/tree.js';
+import { compile, type Formula, freeSymbols, type Scope } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { parts, replaced, type Tree } from '../language/untyped/tree.js';
 import { float64 } from '../numerics/arithmetic.js';
 import type { Theorem } from '../simulation/theorem.js';
 

@@ -1,5 +1,5 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { parts } from '../language/syntax/tree.js';
+import { parts } from '../language/untyped/tree.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import type { Answer } from './answer.js';
 import type { Explained } from './explained.js';

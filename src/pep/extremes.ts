@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile } from '../language/check/formula.js';
+import { compile } from '../language/untyped/formula.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Level } from '../simulation/effort.js';
 import type { Subject } from '../simulation/experiment.js';

@@ -1,6 +1,6 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import { freeSymbols } from '../language/check/formula.js';
+import { freeSymbols } from '../language/untyped/formula.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 import { pose } from './formulate.js';

@@ -1,4 +1,4 @@
-import { dimension, scaleOf } from '../language/check/dimension.js';
+import { dimension, scaleOf } from '../language/ir/dimension.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { VECTORS } from './problemPart.js';
 

@@ -1,7 +1,7 @@
-import { aboutSubject } from '../language/check/subject.js';
-import { latexOfCondition } from '../language/print/latex.js';
-import { textOf } from '../language/print/printer.js';
-import { replaced, type Tree } from '../language/syntax/tree.js';
+import { latexOfCondition } from '../language/untyped/latex.js';
+import { textOf } from '../language/untyped/printer.js';
+import { aboutSubject } from '../language/untyped/subject.js';
+import { replaced, type Tree } from '../language/untyped/tree.js';
 import type { Assumption, Requirement } from './assumption.js';
 
 /** An assumption as a theorem makes it. */

@@ -1,5 +1,5 @@
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
-import { toLatex } from '../language/print/latex.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
+import { toLatex } from '../language/untyped/latex.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';
 import { type Block, Blocks } from './blocks.js';

@@ -1,5 +1,5 @@
-import { type Formula, freeSymbols } from '../language/check/formula.js';
-import { toLatex } from '../language/print/latex.js';
+import { type Formula, freeSymbols } from '../language/untyped/formula.js';
+import { toLatex } from '../language/untyped/latex.js';
 import { claimLatex, meaningsOf } from '../simulation/claimLatex.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../simulation/theorem.js';

@@ -1,5 +1,5 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { compile } from '../language/check/formula.js';
+import { compile } from '../language/untyped/formula.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import { keptNumber } from '../numerics/spaces/float64.js';
 import type { KeptScalar as KeptNumber, Scalar, Space, Vector } from '../numerics/spaces/space.js';

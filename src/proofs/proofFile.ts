@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../common/errors.js';
-import type { Formula } from '../language/check/formula.js';
+import type { Formula } from '../language/untyped/formula.js';
 import { toNumber } from '../numerics/exact/rational.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../simulation/theorem.js';
 import { type Block, Blocks, isDirection } from './blocks.js';

@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
+import { compile, type Formula } from '../language/untyped/formula.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { Claim } from '../simulation/theorem.js';
 import type { SymbolicScope } from './loop.js';

@@ -1,4 +1,4 @@
-import { compile, type Formula } from '../language/check/formula.js';
+import { compile, type Formula } from '../language/untyped/formula.js';
 import { ONE, toNumber, ZERO } from '../numerics/exact/rational.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { KeptScalar as KeptNumber, Scalar, Vector } from '../numerics/spaces/space.js';

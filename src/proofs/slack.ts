@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula } from '../language/check/formula.js';
+import { compile, type Formula } from '../language/untyped/formula.js';
 import { ONE, ratio } from '../numerics/exact/rational.js';
 import type { Invariant, Proof } from '../simulation/theorem.js';
 import type { Block, PotentialScope } from './blocks.js';

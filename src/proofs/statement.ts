@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
-import { findAmbiguousName } from '../language/check/reservedNames.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
+import { findAmbiguousName } from '../library/theorem/reservedNames.js';
 import { compared, isZero, ONE, type Rational, ratio, written, ZERO } from '../numerics/exact/rational.js';
 import { requirement } from '../problems/assumption.js';
 import { claimedHorizons, hypothesesOf } from '../simulation/hypotheses.js';
@@ -171,7 +171,7 @@ export function statementOf(
   if (stranger) throw new UnsupportedError(`a cell restricts ${stranger}, which is not a parameter of the region`);
   const functions = classOf(facts, ring);
   // At the end k is T; where no step depends on T, that is any k.
-  const atEnd = conditionsOf(claim).includes('k == T');
+  const atEnd = conditionsOf(claim).includes('k = T');
   if (atEnd && scope.T && !sums)
     throw new UnsupportedError('the step sizes depend on the horizon, and the claim is not about an average');
   const weights = isWeighted(theorem) ? reading.weights(k, from) : undefined;
@@ -558,7 +558,7 @@ export function choicesOf(theorem: Theorem, claim: Claim): GivenParameters[] {
   const conditions = conditionsOf(claim);
   const isMeant = (name: string, value: number): boolean =>
     conditions.every((condition) => {
-      const [, own, number] = /^(\w+) == ([\d.]+)$/.exec(condition) ?? [];
+      const [, own, number] = /^(\w+) = ([\d.]+)$/.exec(condition) ?? [];
       return own !== name || Number(number) === value;
     });
   return Object.entries(parameters).reduce<GivenParameters[]>(
@@ -588,11 +588,11 @@ function valuesOf(name: string, rule: Theorem['parameters'][string]): readonly n
 export const conditionsOf = ({ when = '' }: Claim): readonly string[] =>
   /\bor\b|\bnot\b|\?/.test(when) ? [] : when.split(' and ').map((part) => part.trim());
 
-/** The first k that a claim is about; of 'k == T' the fewest steps there are. */
+/** The first k that a claim is about; of 'k = T' the fewest steps there are. */
 export function firstOf(theorem: Theorem, claim: Claim): number {
   const conditions = conditionsOf(claim);
   const from = conditions.map((part) => /^k >= (\d+)$/.exec(part)?.[1]).find(Boolean);
   if (from) return Number(from);
   if (conditions.includes('k > 0')) return 1;
-  return conditions.includes('k == T') ? claimedHorizons(theorem)[0] : 0;
+  return conditions.includes('k = T') ? claimedHorizons(theorem)[0] : 0;
 }

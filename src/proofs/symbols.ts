@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
 import {
   absolute,
   compared,

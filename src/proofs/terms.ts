@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
 import { type Rational, ratio, toNumber } from '../numerics/exact/rational.js';
 import { spoken } from '../simulation/describe.js';
 import type { SymbolicScope } from './loop.js';

@@ -1,8 +1,8 @@
 import { UnsupportedError } from '../common/errors.js';
-import { type Formula, freeSymbols } from '../language/check/formula.js';
-import { symbolOf, treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { parts, type Tree } from '../language/syntax/tree.js';
+import { type Formula, freeSymbols } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { symbolOf, treeOf } from '../language/untyped/scalarExpression.js';
+import { parts, type Tree } from '../language/untyped/tree.js';
 import { requirement } from '../problems/assumption.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../simulation/theorem.js';

@@ -1,5 +1,5 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { compile, type Formula } from '../language/check/formula.js';
+import { compile, type Formula } from '../language/untyped/formula.js';
 import { compared, ZERO } from '../numerics/exact/rational.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../simulation/theorem.js';

@@ -1,4 +1,4 @@
-import { compile } from '../language/check/formula.js';
+import { compile } from '../language/untyped/formula.js';
 import { float64 } from '../numerics/arithmetic.js';
 import { ratio } from '../numerics/exact/rational.js';
 import type { RationalFunction, RationalFunctions } from './rationalFunctions.js';

@@ -1,10 +1,10 @@
 import { under } from '../common/suggestions.js';
-import { atStep } from '../language/check/atStep.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { latexOfTree, toLatex } from '../language/print/latex.js';
-import { inFull, type Meanings, meaningOf, numbersIn, ownMeaningOf } from '../language/print/meanings.js';
-import { read } from '../language/syntax/parser.js';
-import { isPoint, type Operation, type Tree } from '../language/syntax/tree.js';
+import { atStep } from '../language/untyped/atStep.js';
+import { latexOfTree, toLatex } from '../language/untyped/latex.js';
+import { inFull, type Meanings, meaningOf, numbersIn, ownMeaningOf } from '../language/untyped/meanings.js';
+import { read } from '../language/untyped/parser.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { isPoint, type Operation, type Tree } from '../language/untyped/tree.js';
 import type { Claim, Relation, Theorem } from './theorem.js';
 
 /** What the letters of a theorem stand for: its own, and those of its measures, now, a step before and at the start. */

@@ -1,16 +1,9 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile, freeSymbols } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { assumedName, floatField, roughField } from './experiment.js';
 import type { Claim, ObservedRow } from './theorem.js';
-import { FLOOR } from './trajectory.js';
-
-/** Relative rounding of a float64 run: closer calls than this are decided with many digits. */
-export const SLACK = 1e-9;
-/** What sides with many digits may differ by, relative to the larger, and still be equal. */
-const PRECISE_SLACK = 1e-40;
-/** An excess of float64 below this many rounding errors is left to many digits; so are sides that both are. */
-const FLOORS = 1e3;
+import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
 
 /** One comparison of a claim with one row. */
 export interface Comparison {
@@ -115,7 +108,7 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
       for (const symbol of new Set(compared)) {
         const value = A.toNumber(scope[symbol]);
         if (Number.isInteger(value) && !floors[symbol]) continue;
-        moved[symbol] = A.of(value + Math.max(floors[symbol] ?? 0, FLOOR * Math.abs(value)));
+        moved[symbol] = A.of(value + Math.max(floors[symbol] ?? 0, MEASURE_ROUNDING * Math.abs(value)));
         total += Math.abs(A.toNumber(left(moved)) - l - (A.toNumber(right(moved)) - r));
         moved[symbol] = scope[symbol];
       }
@@ -124,7 +117,14 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
     compare(l, r, scope, floor, rounding = () => floor) {
       const [ln, rn] = [A.toNumber(l), A.toNumber(r)];
       // Most comparisons by far: well below a bound that is well above rounding.
-      if (float && claim.is === '<=' && ln >= 0 && ln < rn * (1 - 2 * SLACK) && rn < Infinity && rn >= FLOORS * floor)
+      if (
+        float &&
+        claim.is === '<=' &&
+        ln >= 0 &&
+        ln < rn * (1 - 2 * FLOAT_SLACK) &&
+        rn < Infinity &&
+        rn >= ROUNDING_MULTIPLE * floor
+      )
         return new Compared(ln / rn, 'holds', ln, rn, l, r, zero);
       const sides = { l, r, scope, floor, rounding };
       const { ratio, outcome, excess = zero } = compareSides(context, sides);
@@ -239,9 +239,9 @@ function expectNonNegativeBound(context: Context, { r, scope, floor, rounding }:
 }
 
 const isBelowRounding = (A: Field, value: Scalar, error: number): boolean =>
-  error > 0 && A.compare(A.abs(value), A.of(FLOORS * error)) < 0;
+  error > 0 && A.compare(A.abs(value), A.of(ROUNDING_MULTIPLE * error)) < 0;
 
-const slackOf = (A: Field): number => (A === floatField ? SLACK : PRECISE_SLACK);
+const slackOf = (A: Field): number => (A === floatField ? FLOAT_SLACK : PRECISE_SLACK);
 
 function compareEquality({ claim, A, scale }: Context, sides: Sides): Result {
   const { l, r, scope, floor } = sides;
@@ -264,7 +264,7 @@ function compareInequality({ claim, A }: Context, sides: Sides): Result {
   const trivial = A.compare(size, zero) === 0;
   const ratio = nonNegative ? quotient(A, small, big) : trivial ? 0 : Math.max(0, 1 + quotient(A, excess, size));
   if (A.compare(excess, A.mul(A.of(slackOf(A)), size)) > 0) return classifyExcess(A, sides, excess, ratio);
-  const close = A === floatField && A.compare(excess, A.mul(A.of(-SLACK), size)) > 0;
+  const close = A === floatField && A.compare(excess, A.mul(A.of(-FLOAT_SLACK), size)) > 0;
   // What exceeds the bound by rounding only attains it.
   return { ratio: Math.min(1, ratio), outcome: close ? 'close' : 'holds' };
 }

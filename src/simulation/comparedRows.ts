@@ -1,11 +1,12 @@
 import { DefinitionError, UnsupportedError } from '../common/errors.js';
-import { freeSymbols } from '../language/check/formula.js';
+import { freeSymbols } from '../language/untyped/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { measuredSymbols, type Observed, type Precision } from './experiment.js';
 import { leastSquares } from './fitRate.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
+import { SLOPE_MARGIN } from './tolerances.js';
 
 /** One comparison, and everything needed to make it again. */
 export interface ComparedRow {
@@ -19,9 +20,6 @@ export interface ComparedRow {
 
 /** Symbols that name a row rather than measure something. */
 const INDICES = ['k', 'i', 'j', 't'];
-
-/** Tolerated excess of a measured slope over the claimed exponent, where the claim doesn't say. */
-const SLOPE_MARGIN = 0.05;
 
 export function rowIndices(row: ObservedRow, A: Field): Record<string, number> {
   const { k, i, j, t } = row;

@@ -1,6 +1,6 @@
-import { isInfinite } from '../language/check/parameters.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { isInfinite } from './parameterRules.js';
 import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
 /** 'gap <= L*D^2 / (4*k*h + 2)' */

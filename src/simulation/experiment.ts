@@ -1,5 +1,5 @@
 import { DefinitionError, InstanceError, shown, UnsupportedError, withoutStackTrace } from '../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
 import { sharedArena } from '../numerics/arena.js';
 import { decimals, precise } from '../numerics/arithmetic.js';
 import { plainKernels } from '../numerics/kernels.js';

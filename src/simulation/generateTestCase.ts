@@ -1,14 +1,13 @@
 import { DefinitionError, InstanceError, withoutStackTrace } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
-import { compile, freeSymbols } from '../language/check/formula.js';
-import { endValue, isInfinite } from '../language/check/parameters.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { isCondition } from '../problems/assumption.js';
 import { sample } from '../problems/generators.js';
 import type { World } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
-import { divisorsIn } from './compile/divisors.js';
+import { constantDivisors } from './compile/divisors.js';
 import { spoken } from './describe.js';
 import {
   buildWorld,
@@ -21,6 +20,7 @@ import {
   type Trial,
 } from './experiment.js';
 import { lackOf } from './missingOracles.js';
+import { endValue, isInfinite } from './parameterRules.js';
 import { candidates, following, GRADIENT_LENGTHS, type Library, requirementsOf, satisfiesAll } from './registry.js';
 import type { ParameterRule } from './theorem.js';
 
@@ -309,8 +309,7 @@ export function* brokenConditions(
     if (!symbols.includes('k')) letters[name] = told[0];
   }
   const all = { ...scope, ...letters };
-  const lines = theorem.method?.lines;
-  for (const divisor of lines ? divisorsIn(lines) : []) {
+  for (const divisor of constantDivisors(theorem.method?.checked)) {
     if (!freeSymbols(divisor).every((symbol) => symbol in all)) continue;
     if (floatField.toNumber(compile(divisor, floatField, `theorem ${id}`)(all)) === 0)
       yield `the method divides by ${divisor} = 0`;

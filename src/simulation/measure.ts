@@ -2,12 +2,18 @@ import { DefinitionError } from '../common/errors.js';
 import { lazyRecord } from '../common/lazy.js';
 import { under } from '../common/suggestions.js';
 import { type Check, calls, checkDefinition, flag, text, words } from '../common/validateFields.js';
-import { type Dimension, dimension, showDimension, standardDimensions } from '../language/check/dimension.js';
-import { unitOf } from '../language/check/vectorUnits.js';
-import { latexOfTree } from '../language/print/latex.js';
-import { read } from '../language/syntax/parser.js';
-import { replaced, type Tree } from '../language/syntax/tree.js';
-import { measuredAs, roundingAs } from './compile/measured.js';
+import { checkMeasure, type VariableKind } from '../language/check/measure.js';
+import { type Dimension, dimension, showDimension, standardDimensions } from '../language/ir/dimension.js';
+import type { Expr, Variable } from '../language/ir/nodes.js';
+import { allNodes } from '../language/syntax/ast.js';
+import { parseExpression } from '../language/syntax/parser.js';
+import type { Source } from '../language/syntax/source.js';
+import { latexOfTree } from '../language/untyped/latex.js';
+import { read } from '../language/untyped/parser.js';
+import { replaced, type Tree } from '../language/untyped/tree.js';
+import { unitOf } from '../language/untyped/vectorUnits.js';
+import { compileQuantity } from './compile/quantity.js';
+import { roundingError } from './compile/rounding.js';
 import type { Observer, Read, RunView } from './methodContext.js';
 
 export type { Observer, Read, RunView } from './methodContext.js';
@@ -86,11 +92,35 @@ function written(definition: WrittenMeasure): Measure {
   const said = lazyRecord<Pick<Required<Measure>, 'dimension' | 'latex' | 'start' | 'rounding'>>({
     dimension: () => dimensionOf(text.tree, is, where),
     latex: () => latexOfTree(withoutPenalty(text.tree)),
-    start: () => measuredAs(text.tree, is, where),
-    rounding: () => roundingAs(text.tree, is, where),
+    start: () => compileForViews({ text: is, where }, (expr) => expr),
+    rounding: () => compileForViews({ text: is, where }, roundingError),
   });
   // What the author says goes before what the text does.
   return Object.assign(said, definition);
+}
+
+/** Compiles a text once for each combination of variables that the methods it is used with have. */
+function compileForViews(source: Source, derive: (expr: Expr, iterate: Variable) => Expr): Measure['start'] {
+  const node = parseExpression(source);
+  const names = new Set(
+    allNodes(node).flatMap((part) => (part.kind === 'name' ? [part.name, part.name.replace(/(Prev|0)$/, '')] : [])),
+  );
+  const candidates = [...names].flatMap((name) => (name === 'x' ? ['x_i'] : [name, `${name}_i`]));
+  const compiled = new Map<string, Measure['start']>();
+  return (run) => {
+    const kinds: Record<string, VariableKind> = {};
+    for (const name of candidates) {
+      const view = name in run.views ? name : `${name}-`;
+      if (view in run.views)
+        kinds[view] = name.endsWith('_i') ? 'family' : typeof run.views[view] === 'function' ? 'scalar' : 'vector';
+    }
+    const key = JSON.stringify(kinds);
+    if (!compiled.has(key)) {
+      const { expr, iterate } = checkMeasure(node, kinds);
+      compiled.set(key, compileQuantity(derive(expr, iterate)));
+    }
+    return compiled.get(key)!(run);
+  };
 }
 
 /** The gap is f(x) + h(x) - f*; where a problem has no h, that is 0 and is not printed. */

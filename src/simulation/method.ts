@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { lazyRecord, oncePerText } from '../common/lazy.js';
+import { lazyRecord } from '../common/lazy.js';
 import { didYouMean } from '../common/suggestions.js';
 import {
   type Check,
@@ -12,9 +12,15 @@ import {
   text,
   words,
 } from '../common/validateFields.js';
-import { latexOfLines } from '../language/print/latex.js';
-import type { Line } from '../language/syntax/tree.js';
-import { methodOfLines } from './compile/method.js';
+import type { VariableKind } from '../language/check/measure.js';
+import { symbolsOfStatement } from '../language/check/targets.js';
+import { type CheckedRule, checkUpdateRule, type RuleSetting } from '../language/check/updateRule.js';
+import { keyOf, sizesOf } from '../language/ir/traverse.js';
+import { parseStatements } from '../language/syntax/statements.js';
+import { toLines } from '../language/untyped/fromIr.js';
+import { latexOfLines } from '../language/untyped/latex.js';
+import type { Line } from '../language/untyped/tree.js';
+import { compileMethod, parametersOf } from './compile/method.js';
 import type {
   MethodContext,
   MethodParameters,
@@ -35,7 +41,11 @@ type Given<P extends MethodParameters> = { readonly [K in keyof P]: ParameterKin
  * allocates nothing. Step k takes x_k to x_{k+1}, k = 0, 1, ...
  */
 export interface Method<P extends MethodParameters = MethodParameters> {
-  /** The text it was made of, if it is lines of mathematics. */
+  /** The checked update rule, if the method is written as one. */
+  readonly checked?: CheckedRule;
+  /** For a method in code: the views that claims may refer to, such as { x_i: 'family', 'd-': 'vector' }. */
+  readonly variables?: Readonly<Record<string, VariableKind>>;
+  /** The update rule as untyped trees, for the proofs and the report. */
   readonly lines?: readonly Line[];
   /** The source text of `lines`. */
   readonly rule?: string;
@@ -71,6 +81,11 @@ export interface WrittenMethod {
 }
 
 const FIELDS: Readonly<Record<keyof Method, Check>> = {
+  checked: () => undefined,
+  variables: recordOf(
+    (kind) => (['scalar', 'vector', 'family'].includes(kind as string) ? undefined : ''),
+    "'scalar', 'vector' or 'family'",
+  ),
   lines: () => undefined,
   rule: () => undefined,
   outside: () => undefined,
@@ -99,34 +114,48 @@ export function method(definition: Method | WrittenMethod): Tunable<MethodParame
 /** A method, or its lines alone, which are then its title too. */
 export type MethodText = Method | Tuned | string | readonly string[];
 
-export function methodOf(text: MethodText): Method | Tuned {
-  const isLines = typeof text === 'string' || Array.isArray(text);
-  return isLines ? untitled(JSON.stringify(text)) : (text as Method | Tuned);
+/** @param setting - What the theorem has declared, which decides how lines are read. */
+export function methodOf(text: MethodText, setting: RuleSetting = {}, where = 'method'): Method | Tuned {
+  if (typeof text !== 'string' && !Array.isArray(text)) return text as Method | Tuned;
+  const steps = [text].flat() as string[];
+  // Many theorems have the same lines, and can share their compiled code.
+  const names = steps.flatMap((line) => parseStatements({ text: line, where })).flatMap(symbolsOfStatement);
+  const words = new Set(names);
+  const relevant = { ...setting, numbers: setting.numbers?.filter((name) => words.has(name)) };
+  const key = JSON.stringify([steps, { ...relevant, point: setting.point && sizesOf(setting.point).map(keyOf) }]);
+  const known = untitled.get(key) ?? tunable(written({ title: steps.join(', '), steps }, relevant, where));
+  // Errors name the field of the theorem, so only a method that has none is kept.
+  if (known.checked) untitled.set(key, known);
+  return known;
 }
 
-/** Many theorems have the same lines, and each asks for its own several times. */
-const untitled = oncePerText((json): Method => {
-  const steps: string | string[] = JSON.parse(json);
-  return method({ title: [steps].flat().join(', '), steps });
-});
+const untitled = new Map<string, Method>();
 
-/** Its text is read when somebody asks what it says. */
-function written(definition: WrittenMethod): Method {
+/** The lines are checked when something asks for their meaning, because most methods of the library are only listed. */
+function written(definition: WrittenMethod, setting?: RuleSetting, where = `method ${definition.title}`): Method {
   checkDefinition(definition, WRITTEN_FIELDS, ['title', 'steps'], 'method');
-  const { title, steps, where = {} } = definition;
-  const made = methodOfLines(steps, `method ${title}`);
-  const said = lazyRecord<Pick<Method, 'lines' | 'latex' | 'parameters'>>({
-    lines: () => made.lines,
-    latex: () => latexOfLines(made.lines),
-    parameters: () =>
+  const { title, steps, where: defaults = {} } = definition;
+  const lazy = lazyRecord<Pick<Required<Method>, 'checked' | 'lines' | 'latex' | 'parameters'>>({
+    checked: () =>
+      checkUpdateRule(
+        [steps].flat().map((text) => ({ text, where })),
+        setting,
+      ),
+    lines: (): Line[] => toLines(lazy.checked, lazy.checked.declaredRange),
+    latex: (): string => latexOfLines(lazy.lines),
+    parameters: (): MethodParameters =>
       Object.fromEntries(
-        Object.entries(made.parameters).map(([letter, [kind]]) => [letter, [kind, where[letter] ?? letter]]),
+        Object.entries(parametersOf(lazy.checked)).map(([name, [kind, symbol]]) => [
+          name,
+          [kind, defaults[name] ?? symbol],
+        ]),
       ),
   });
+  const init = compileMethod(() => lazy.checked);
   return Object.defineProperties(
-    { title, rule: [steps].flat().join('; '), init: made.init },
-    Object.getOwnPropertyDescriptors(said),
-  ) as Method;
+    { title, rule: [steps].flat().join('; '), init },
+    Object.getOwnPropertyDescriptors(lazy),
+  ) as unknown as Method;
 }
 
 function tunable<const P extends MethodParameters>(definition: Method<P>): Tunable<P> {

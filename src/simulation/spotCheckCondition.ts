@@ -1,18 +1,19 @@
 import { UnsupportedError } from '../common/errors.js';
-import { aboutSubject } from '../language/check/subject.js';
-import { unread } from '../language/syntax/syntaxError.js';
-import { parts, type Tree } from '../language/syntax/tree.js';
+import { checkCondition } from '../language/check/condition.js';
+import { textOf } from '../language/untyped/printer.js';
+import { aboutSubject } from '../language/untyped/subject.js';
+import type { Tree } from '../language/untyped/tree.js';
 import { sharedArena } from '../numerics/arena.js';
 import type { Stream } from '../numerics/random.js';
 import { floatsOf } from '../numerics/spaces/float64.js';
 import type { Scalar, Vector } from '../numerics/spaces/space.js';
 import type { AssumedCondition } from '../problems/assumption.js';
 import type { World } from '../problems/problemSetup.js';
-import { COUNT } from './compile/componentCount.js';
-import { ConditionCode, DRAWS } from './compile/condition.js';
-import { frameOf, type RunFrame } from './compile/frame.js';
+import { CompiledCondition, DRAWS_SLOT } from './compile/condition.js';
+import { COUNT_SLOT, frameOf, type RunFrame } from './compile/frame.js';
 import { type Interpretation, interpretFloat } from './interpret.js';
 import { TriedPoints } from './spotCheckPoints.js';
+import { SCENARIO_ACCURACY } from './tolerances.js';
 
 /** Points that a condition is tried at, by how many of its letters stand for one. */
 const POINTS = [0, 60, 12, 6];
@@ -22,9 +23,6 @@ const ROUNDS = [...Array(24).keys()];
 const FEW = 4;
 const OFTEN = 2000;
 const SOMETIMES = 500;
-
-/** Relative accuracy of what a problem computes, and knows of itself. */
-const ACCURACY = 1e-10;
 
 /**
  * Tries to refute what is said to hold for every x and y, on random points of a problem.
@@ -45,14 +43,17 @@ export function falseAt(
   return arena.during(() => new Search(code, letters, world, interpretFloat(world, arena), stream, subject).from(0));
 }
 
-const compiled = new WeakMap<Tree, Map<string, ConditionCode>>();
+const compiled = new WeakMap<Tree, Map<string, CompiledCondition>>();
 
-function codeOf({ text, tree }: AssumedCondition, letters: readonly string[], subject: string): ConditionCode {
-  const known = compiled.get(tree) ?? new Map<string, ConditionCode>();
+function codeOf({ text, tree }: AssumedCondition, letters: readonly string[], subject: string): CompiledCondition {
+  const known = compiled.get(tree) ?? new Map<string, CompiledCondition>();
   compiled.set(tree, known);
   let code = known.get(subject);
   if (!code) {
-    code = new ConditionCode(aboutSubject(tree, subject), new Set(letters), true, unread(text, 'assumption'));
+    code = new CompiledCondition(
+      checkCondition({ text: subject ? textOf(aboutSubject(tree, subject)) : text, where: 'assumption' }, letters),
+      true,
+    );
     known.set(subject, code);
   }
   return code;
@@ -70,32 +71,36 @@ class Search {
   private points: readonly Vector[] = [];
 
   constructor(
-    private readonly code: ConditionCode,
+    private readonly code: CompiledCondition,
     letters: Readonly<Record<string, number>>,
     { objective: problem, noise }: World,
     private readonly world: Interpretation,
     private readonly stream: Stream,
     subject: string,
   ) {
-    const { room, star, free, tree } = code;
+    const { room, minimizerSlot: star, quantifiers } = code;
     const { space, place, oracle } = world;
     this.isRandom = room.streams.length > 0;
     this.isExact = noise?.sampling !== undefined;
     // Methods are told of noise and losses at feasible points only.
-    const isOfSet = subject === 'set' || this.isRandom || free.some(({ is }) => is === 'round') || speaksOfSet(tree);
+    const isOfSet =
+      subject === 'set' || this.isRandom || quantifiers.some(({ kind }) => kind === 'round') || code.usesProjection;
     this.drawn = new TriedPoints(problem!, world, stream, isOfSet && problem!.proximal !== undefined, subject);
     this.values = { ...letters };
-    const names = [...Object.keys(letters), ...free.flatMap(({ is, name }) => (is === 'number' ? [name] : []))];
+    const names = [
+      ...Object.keys(letters),
+      ...quantifiers.flatMap(({ kind, name }) => (kind === 'number' ? [name] : [])),
+    ];
     const given = Object.fromEntries(names.map((name) => [name, () => asScalar(this.values[name])]));
     const streams = { of: () => (this.isExact ? inTurn(stream) : stream) };
     const start = place(problem!.start);
     this.run = frameOf(room, { space, oracle: this.drawn.oracle, start, streams }, given);
-    this.run.indices[DRAWS] = this.isExact
+    this.run.indices[DRAWS_SLOT] = this.isExact
       ? oracle.components
-      : free.some(({ is }) => is === 'draw')
+      : quantifiers.some(({ kind }) => kind === 'draw')
         ? SOMETIMES
         : OFTEN;
-    if (room.isCounted) this.run.indices[COUNT] = oracle.components;
+    if (room.isCounted) this.run.indices[COUNT_SLOT] = oracle.components;
     if (star === undefined) return;
     if (!problem!.minimizer) throw new UnsupportedError('the problem gives no minimizer');
     this.run.vectors[star] = place(problem!.minimizer);
@@ -105,8 +110,8 @@ class Search {
   from(depth: number): string | undefined {
     const { code, run, values } = this;
     code.stages[depth](run);
-    if (depth === code.free.length) return code.applies(run) ? this.complaint() : undefined;
-    const { is, name, at } = code.free[depth];
+    if (depth === code.quantifiers.length) return code.applies(run) ? this.complaint() : undefined;
+    const { kind: is, name, slot: at } = code.quantifiers[depth];
     for (const value of this.valuesOf(depth)) {
       if (is === 'round') run.k = value as number;
       else if (is === 'index') run.indices[at] = value as number;
@@ -120,8 +125,8 @@ class Search {
 
   private valuesOf(depth: number): readonly (Vector | number)[] {
     const { world, run, stream } = this;
-    const { free } = this.code;
-    switch (free[depth].is) {
+    const { quantifiers } = this.code;
+    switch (quantifiers[depth].kind) {
       case 'round':
         return ROUNDS;
       case 'index':
@@ -129,13 +134,13 @@ class Search {
       case 'number':
         return NUMBERS;
       case 'draw':
-        return [...Array(run.indices[DRAWS]).keys()];
+        return [...Array(run.indices[DRAWS_SLOT]).keys()];
       case 'direction':
         return directions(floatsOf(run.start).length, stream).map(world.place);
       case 'point': {
         // All points are tried for each letter.
-        if (free[depth - 1]?.is === 'point') return this.points;
-        const letters = free.filter(({ is }) => is === 'point').length;
+        if (quantifiers[depth - 1]?.kind === 'point') return this.points;
+        const letters = quantifiers.filter(({ kind }) => kind === 'point').length;
         this.points = this.drawn.draw(this.isRandom && !this.isExact ? FEW : POINTS[letters], letters > 1);
         return this.points;
       }
@@ -145,12 +150,12 @@ class Search {
   /** What is wrong with the letters as they are: a side that is larger than it may be by more than rounding and chance explain. */
   private complaint(): string | undefined {
     const { code, run } = this;
-    for (const { is, lesser, greater, off, chances } of code.relations) {
+    for (const { is, lesser, greater, roundingError: off, samplingErrors: chances } of code.relations) {
       const [a, b] = [asNumber(lesser(run)), asNumber(greater(run))];
       const over = is === 'equal to' ? Math.abs(a - b) : a - b;
       if (!Number.isFinite(over) || over < 0 || (over === 0 && is !== 'less than')) continue;
       const chance = this.isExact ? 0 : chances.reduce((sum, at) => sum + asNumber(run.numbers[at]), 0);
-      if (is !== 'less than' && over <= ACCURACY * asNumber(off!(run)) + chance) continue;
+      if (is !== 'less than' && over <= SCENARIO_ACCURACY * asNumber(off!(run)) + chance) continue;
       return `${this.place()}: ${is === 'apart' ? `the sides are ${a} apart` : `${a} is not ${is} ${b}`}`;
     }
     return undefined;
@@ -158,15 +163,14 @@ class Search {
 
   /** ' at x = [1,0], y = [0,0]' */
   private place(): string {
-    const vectors = this.code.free.filter(({ is }) => is === 'point' || is === 'direction');
-    const all = vectors.map(({ name, at }) => `${name} = ${JSON.stringify([...floatsOf(this.run.vectors[at])])}`);
+    const vectors = this.code.quantifiers.filter(({ kind }) => kind === 'point' || kind === 'direction');
+    const all = vectors.map(({ name, slot: at }) => `${name} = ${JSON.stringify([...floatsOf(this.run.vectors[at])])}`);
     return all.length > 0 ? ` at ${all.join(', ')}` : '';
   }
 }
 
 const asScalar = (value: number): Scalar => value as unknown as Scalar;
 const asNumber = (value: Scalar): number => value as unknown as number;
-const speaksOfSet = (tree: Tree): boolean => parts(tree).some(({ name }) => name === 'proj');
 
 /** Directions that something may find hard: one spike, equal magnitudes, a steep decay, random ones. */
 function directions(dim: number, stream: Stream): number[][] {

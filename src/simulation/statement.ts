@@ -1,4 +1,4 @@
-import type { Meanings } from '../language/print/meanings.js';
+import type { Meanings } from '../language/untyped/meanings.js';
 import { isCondition } from '../problems/assumption.js';
 import { statedAssumption } from '../problems/statedAssumption.js';
 import { claimLatex, meaningsOf } from './claimLatex.js';

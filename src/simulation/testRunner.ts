@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../common/errors.js';
-import type { Formula } from '../language/check/formula.js';
-import { isAffine } from '../language/check/formula.js';
+import type { Formula } from '../language/untyped/formula.js';
+import { isAffine } from '../language/untyped/formula.js';
 import { type Streams, streamsByRun } from '../numerics/random.js';
 import type { World } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';

@@ -1,7 +1,8 @@
 import { DefinitionError } from '../common/errors.js';
-import type { Formula } from '../language/check/formula.js';
-import type { Letter } from '../language/check/symbolTable.js';
-import type { Tree } from '../language/syntax/tree.js';
+import type { Expr, Notation, Variable } from '../language/ir/nodes.js';
+import type { Letter } from '../language/ir/symbolTable.js';
+import type { Formula } from '../language/untyped/formula.js';
+import type { Tree } from '../language/untyped/tree.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
 import type { InstanceGenerator } from '../problems/generators.js';
@@ -253,6 +254,19 @@ export const STAGES = [
 ] as const;
 export type Stage = (typeof STAGES)[number];
 
+/** The typed IR behind the formulas of a theorem. */
+export interface CheckedFormulas {
+  readonly isAboutData: boolean;
+  /** Returns the expression in k that one side of a claim was made from. */
+  expressionOf(formula: Formula): Expr | undefined;
+  /** Returns one side of a claim for display, with the names of the theorem's definitions in place of their values. */
+  abbreviated(formula: Formula): Formula;
+  /** Returns the value of a parameter of the method in iteration k. */
+  methodParameter(name: string): Expr;
+  /** Returns the definition of a measure in terms of k, unless code computes it. */
+  meaningOf(measure: Variable): Expr | undefined;
+}
+
 export interface Theorem {
   readonly title: string;
   /** What is claimed, as a headline: a sentence one can disagree with. */
@@ -286,6 +300,11 @@ export interface Theorem {
   /** Whether there are steps: a method makes them, an experiment that was given a horizon too. */
   readonly steps: boolean;
   readonly method?: Method;
+  /** The user's names for the iterate, the counter and the objective. The formulas here use x, k and f. */
+  readonly notation?: Notation;
+  readonly checked?: CheckedFormulas;
+  /** Returns the method and the claims as they were understood, with all indices and initial values written out. */
+  readonly reading: () => readonly string[];
   /** The method that it is about, where `observe` reads off one step where runs lead. */
   readonly iterated?: Tuned;
   /** The one function that it is about, where it brings it itself: no other is tried. */
@@ -340,6 +359,7 @@ export function changed(theorem: Theorem, change: Change & { readonly on?: unkno
     with: change.with ?? theorem.with,
     parameters: { ...theorem.parameters, ...change.parameters },
     observe: change.observe ?? theorem.observe,
+    checked: (change.method ?? change.with ?? change.observe) ? undefined : theorem.checked,
   };
 }
 

@@ -1,6 +1,6 @@
 import { DefinitionError, shown } from '../common/errors.js';
 import { under } from '../common/suggestions.js';
-import { compile, type Formula, freeSymbols } from '../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../language/untyped/formula.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Vector } from '../numerics/spaces/space.js';
 import type { Problem } from '../problems/problem.js';
@@ -8,6 +8,7 @@ import type { Interpretation } from './interpret.js';
 import type { Measure, Observer, RunView } from './measure.js';
 import type { Method, MethodContext, Step, Views } from './method.js';
 import type { ObservedRow } from './theorem.js';
+import { MEASURE_ROUNDING } from './tolerances.js';
 
 export interface TrajectoryPlan {
   readonly method: Method;
@@ -22,9 +23,6 @@ export interface TrajectoryPlan {
   /** Also give the absolute rounding error of each symbol, in float64. */
   readonly floors: boolean;
 }
-
-/** Rounding of a value that float64 measures, relative to the size of the terms that cancel in it: a few ulps. */
-export const FLOOR = 64 * Number.EPSILON;
 
 export interface Trajectory {
   /** Values measured at k = 0, as `<symbol>0`. */
@@ -163,7 +161,7 @@ export function trajectory(
       ? Math.max(...size.map((value) => Math.abs(A.toNumber(value))))
       : Math.abs(A.toNumber(size));
     // A run that has left the range of doubles diverged: no rounding explains that.
-    return Number.isFinite(largest) ? FLOOR * largest : 0;
+    return Number.isFinite(largest) ? MEASURE_ROUNDING * largest : 0;
   }
 
   function emit(k: number, values: readonly Measured[], floor: readonly number[]): void {

@@ -1,15 +1,24 @@
 /** Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding. */
 import { UnsupportedError } from '../common/errors.js';
-import { freeSymbols } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { conjunctsOf, type Tree } from '../language/syntax/tree.js';
+import { freeSymbols } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { conjunctsOf, type Tree } from '../language/untyped/tree.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import type { Comparison } from '../simulation/compare.js';
 import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
 import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
 import { refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
+import {
+  ACCUMULATED_ERROR,
+  AGREEMENT_TOLERANCE,
+  EXPERIMENT_ERROR,
+  EXTERNAL_ULPS,
+  FLOAT_MARGIN,
+  ROUNDING_DECAY,
+  STRICT_TOLERANCE,
+} from '../simulation/tolerances.js';
 import { FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
 import { instanceScale } from './instanceScale.js';
@@ -33,21 +42,6 @@ type Arithmetic = (typeof ARITHMETICS)[number];
 
 /** An excess must be the same in this many consecutive arithmetics, up to the relative difference `AGREEMENT_TOLERANCE`. */
 const REQUIRED_AGREEMENTS = 3;
-const AGREEMENT_TOLERANCE = 1e-6;
-/** An excess is rounding if more digits leave less than this fraction of it. */
-const ROUNDING_DECAY = 1e-20;
-
-/** Accumulated rounding error of a run, relative to its largest value. */
-const ACCUMULATED_ERROR = 1e-13;
-
-/** Accumulated rounding error of an external optimizer, in units in the last place. */
-const EXTERNAL_ULPS = 32;
-
-/** The relative excess that counts as a violation if the problem is available only in float64. */
-export const FLOAT_MARGIN = 1e-6;
-
-/** Numerical error of a user-defined experiment, relative to its largest input. */
-const EXPERIMENT_ERROR = 1e-10;
 
 export type Decision =
   | { outcome: 'holds' }
@@ -207,9 +201,6 @@ const isStrict = ({ is }: Tree): boolean => is === '<' || is === '>';
 
 const isMeasured = ({ subject }: TestRunner, condition: Tree): boolean =>
   freeSymbols(textOf(condition)).some((symbol) => measuredSymbols(subject).has(symbol));
-
-/** Fraction of the largest value of a measure within which float64 can't decide a strict inequality. */
-const STRICT_TOLERANCE = 1e-12;
 
 /**
  * Returns the names of the rows that meet the condition of a claim only within rounding, such as `gradSquared > 0` after

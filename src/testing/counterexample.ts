@@ -3,6 +3,7 @@ import type { Subject } from '../simulation/experiment.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import type { Refuting } from './claimResult.js';
 import { describeCase } from './describeTestCase.js';
+import { recompute } from './reference/recompute.js';
 import type { Counterexample } from './verdict.js';
 
 /** What besides the trial decides the numbers of a run; a replay must be given the same. */
@@ -18,9 +19,10 @@ export interface Circumstances {
 /** A violation as data, with a command that shows it again. */
 export function refutation(
   about: Subject,
-  { claim, comparedRow, measured, bound, digits }: Refuting & { claim: number },
+  refuting: Refuting & { claim: number },
   { seed, level, runs, called }: Circumstances,
 ): Counterexample {
+  const { claim, comparedRow, measured, bound, digits } = refuting;
   const { entry, run, at } = comparedRow;
   const { instance, parameters: params } = entry.trial;
   const outside = ruledOut(about, entry.trial) !== undefined;
@@ -34,6 +36,7 @@ export function refutation(
     measured,
     bound,
     digits,
+    ...recompute(about, about.theorem.claims[claim], refuting),
     relation: about.theorem.claims[claim].is,
     description: describeCase(about, entry.trial),
     seed,

@@ -17,14 +17,8 @@ import {
 } from '../simulation/experiment.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
+import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../simulation/tolerances.js';
 import { instanceScale } from './instanceScale.js';
-
-/** Relative residual below which a minimizer is exact; one that was computed in float64 leaves 1e-34 or more. */
-const EXACT_RESIDUAL = 1e-45;
-/** Relative error of a constant that was computed in float64. */
-const CONSTANT_ERROR = 1e-14;
-/** In float64, a measure below this fraction of its earlier values, or of the scale of the problem, may be zero. */
-const NEGLIGIBLE = 1e-9;
 
 /** Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60 digits. */
 export function hasExactSolution(subject: Subject, { instance }: Trial): boolean {

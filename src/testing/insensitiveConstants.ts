@@ -1,13 +1,13 @@
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { compile, freeSymbols } from '../language/check/formula.js';
-import { treeOf } from '../language/check/scalarExpression.js';
-import { textOf } from '../language/print/printer.js';
-import { made, number } from '../language/syntax/astBuilders.js';
-import { parts, replaced, type Tree } from '../language/syntax/tree.js';
+import { made, number } from '../language/untyped/astBuilders.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
+import { textOf } from '../language/untyped/printer.js';
+import { treeOf } from '../language/untyped/scalarExpression.js';
+import { parts, replaced, type Tree } from '../language/untyped/tree.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
-import { FLOAT_MARGIN } from './confirm.js';
+import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { clearest, DIRECTLY } from './reject.js';
 import type { ExactRecord } from './verdict.js';
 

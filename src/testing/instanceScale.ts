@@ -1,4 +1,4 @@
-import { unitsOf } from '../language/check/units.js';
+import { unitsOf } from '../language/untyped/units.js';
 import { plainKernels } from '../numerics/kernels.js';
 import type { Objective } from '../problems/problem.js';
 import { buildWorld, factsOf, type Subject, type Trial } from '../simulation/experiment.js';

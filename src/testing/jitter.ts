@@ -3,9 +3,8 @@ import type { World } from '../problems/problemSetup.js';
 import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
+import { JITTER } from '../simulation/tolerances.js';
 
-/** Part of the size of a problem by which its start is moved: a few roundings. */
-const MOVED = 1e-14;
 /** Rounding is about as large in a twin, and of the same sign, one time in five or so. */
 const TWINS = 4;
 /** An excess stays if no twin finds less than this part of it, or as much more. */
@@ -39,13 +38,13 @@ function jittered(world: World, twin: number): World {
   // Whole numbers count something, or are exact.
   const near = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(near);
-    return typeof value === 'number' && !Number.isInteger(value) ? value * (1 + MOVED * random.normal()) : value;
+    return typeof value === 'number' && !Number.isInteger(value) ? value * (1 + JITTER * random.normal()) : value;
   };
   if (!objective)
     return own
       ? { ...world, own: Object.fromEntries(Object.entries(own).map(([name, all]) => [name, near(all)])) }
       : world;
   const { start, minimizer = [] } = objective;
-  const size = MOVED * Math.hypot(...start, ...minimizer);
+  const size = JITTER * Math.hypot(...start, ...minimizer);
   return { ...world, objective: { ...objective, start: start.map((xi) => xi + size * random.normal()) } };
 }

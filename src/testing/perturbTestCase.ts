@@ -1,5 +1,5 @@
 import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';
-import { compile } from '../language/check/formula.js';
+import { compile } from '../language/untyped/formula.js';
 import type { Stream } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';

@@ -1,4 +1,4 @@
-import { compile, freeSymbols } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
 import { lawOf, lawText, measuredLaw } from '../simulation/fitRate.js';

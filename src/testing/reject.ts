@@ -2,8 +2,8 @@ import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { type Entry, refusable, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
+import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { type ClaimResult, FLOAT_DIGITS, type Refuting } from './claimResult.js';
-import { FLOAT_MARGIN } from './confirm.js';
 import { testClaim } from './testClaim.js';
 
 /** The share of drawn trials that must refute a claim, or another seed may draw none that does. */

@@ -1,13 +1,14 @@
-import { dimension, scaleOf } from '../language/check/dimension.js';
-import { FormulaError } from '../language/check/formula.js';
+import { dimension, scaleOf } from '../language/ir/dimension.js';
+import { FormulaError } from '../language/untyped/formula.js';
 import { seededStreams } from '../numerics/random.js';
 import type { Problem } from '../problems/problem.js';
 import type { World } from '../problems/problemSetup.js';
 import type { Similarity } from '../problems/rescaling.js';
 import { transformedNoise, transformedProblem } from '../problems/transformedProblem.js';
-import { comparer, rowScope, SLACK } from '../simulation/compare.js';
+import { comparer, rowScope } from '../simulation/compare.js';
 import { measuredSymbols, prepare, type Subject, type Trial } from '../simulation/experiment.js';
 import { refusable } from '../simulation/testRunner.js';
+import { FLOAT_SLACK, UNDERFLOW } from '../simulation/tolerances.js';
 import { symbolDimensions } from './units.js';
 
 /** Powers of four, so that float64 scales, divides and takes roots exactly. */
@@ -51,9 +52,6 @@ export function checkRescaling(subject: Subject, trials: readonly Trial[]): stri
   return undefined;
 }
 
-/** Ratios below this may have lost digits of float64: roots of squares, which are below 1e-290. */
-const UNDERFLOW = 1e-145;
-
 function factor(text: string): number {
   return scaleOf(dimension(text), TWIN.value, TWIN.length);
 }
@@ -84,7 +82,10 @@ function compareRatios(subject: Subject, plain: Seen, twin: Seen): void {
         return test.compare(test.left(scope), test.right(scope), scope, test.floor(floors));
       });
       if (claim.is === '=' || [a, b].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined')) return;
-      if (a.ratio === b.ratio || Math.abs(a.ratio - b.ratio) <= SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW))
+      if (
+        a.ratio === b.ratio ||
+        Math.abs(a.ratio - b.ratio) <= FLOAT_SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW)
+      )
         return;
       throw new FormulaError({
         where: `theorem ${id}, dimensions`,

@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile, freeSymbols } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
 import { hash } from '../numerics/random.js';
 import { type Comparison, comparer, rowScope, rowScopes } from '../simulation/compare.js';
 import { type ComparedRow, comparedRows, rowIndices, speaksOfRow, varying } from '../simulation/comparedRows.js';
@@ -7,6 +7,7 @@ import { buildWorld, floatField, measuredSymbols, type Trial } from '../simulati
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
+import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
 import { type ClaimResult, FLOAT_DIGITS, type Refuting, type ScenarioTally, tallyFor } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
 import { instanceScale } from './instanceScale.js';
@@ -19,8 +20,6 @@ import { type Judgement, judgeExpectation, judgeProbability, monitor } from './s
 /** A violation must show again within this many times the runs it took. */
 const CONFIRM_FACTOR = 4;
 
-/** Rounding errors of one value that a mean may lie beyond its bound: runs that have converged measure nothing else. */
-const ROUNDINGS = 1e3;
 /** Share of the largest value of a run that rounding is, beside what is known in many digits, or in float64 only. */
 const ROUNDING = { precise: 1e-13, rough: 1e-6 } as const;
 /** How much finer a suspect place is resolved. */
@@ -360,7 +359,7 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Sample[] {
     const floor = Math.max(
       ROUNDING.precise * Math.max(sides[0], sizeOf(sides[1])),
       roundingOf(runner, entry.trial) * Math.max(largest, scale),
-      ROUNDINGS * test.floor(ensemble.floors[index] ?? {}),
+      MEAN_ROUNDINGS * test.floor(ensemble.floors[index] ?? {}),
     );
     // Where all of it is rounding nothing can be told; what is 0 to the last bit is none.
     const isRounding = sides.every((side) => side <= floor) && sides.some((side) => side > 0);

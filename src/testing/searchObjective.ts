@@ -4,10 +4,11 @@ import { type ComparedRow, comparedRows, type Directness } from '../simulation/c
 import { placeName, type Trial } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
+import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import { GLIMPSE, Sieve } from './candidateFilter.js';
 import type { Refuting } from './claimResult.js';
-import { decide, FLOAT_MARGIN } from './confirm.js';
+import { decide } from './confirm.js';
 import { runOf, samplesOf } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
 import { glimpse } from './sampled.js';

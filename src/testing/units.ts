@@ -1,6 +1,6 @@
-import { dimension, sameDimension, showDimension, standardDimensions } from '../language/check/dimension.js';
-import { FormulaError, freeSymbols } from '../language/check/formula.js';
-import { mending, unitsOf } from '../language/check/units.js';
+import { dimension, sameDimension, showDimension, standardDimensions } from '../language/ir/dimension.js';
+import { FormulaError, freeSymbols } from '../language/untyped/formula.js';
+import { mending, unitsOf } from '../language/untyped/units.js';
 import { claimFormulas, type Subject } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';

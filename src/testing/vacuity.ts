@@ -1,4 +1,4 @@
-import { compile, freeSymbols } from '../language/check/formula.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
 import type { Problem } from '../problems/problem.js';
 import { comparer, rowScope } from '../simulation/compare.js';
 import { buildWorld, type Trial } from '../simulation/experiment.js';

@@ -1,5 +1,5 @@
 import { DefinitionError } from '../common/errors.js';
-import { compile } from '../language/check/formula.js';
+import { compile } from '../language/untyped/formula.js';
 import { effortOf } from '../simulation/effort.js';
 import { assumedName, buildWorld, claimFormulas, floatField, type Subject, scopeOf } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';

@@ -42,6 +42,10 @@ export interface Counterexample {
   readonly bound: string;
   /** Significant digits of the arithmetic that confirmed it. */
   readonly digits: number;
+  /** Whether mathjs, an independent evaluator, has found the same two sides. */
+  readonly recomputed: boolean;
+  /** Why the counterexample is outside the reach of that evaluator. */
+  readonly notRecomputedBecause?: string;
   readonly relation: Relation;
   readonly description: CaseDescription;
   /** The options of the check that a replay must repeat. */
@@ -197,6 +201,8 @@ export interface Verdict {
   readonly title: string;
   /** The command-line arguments that select the theorem, if its id does not. */
   readonly argument?: string;
+  /** The method and the claims as they were understood, with all indices and initial values written out. */
+  readonly reading: readonly string[];
   readonly verdict: Outcome;
   readonly expected: 'holds' | 'violated';
   readonly seed: number;

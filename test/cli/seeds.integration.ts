@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
 import { seedProblems } from '../../src/api/seeds.js';
-import { on } from '../../src/language/check/testCase.js';
-import { theorem } from '../../src/language/check/theorem.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { on } from '../../src/library/theorem/testCase.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { library } from '../support/library.js';
 import { boundlab } from './boundlab.js';

@@ -5,9 +5,9 @@ import type { Samples } from '../../src/inference/regression/samples.js';
 import { FormulaFinder } from '../../src/inference/regression/symbolicRegression.js';
 import { asOneRate, tidied } from '../../src/inference/regression/tidy.js';
 import { valuesAt } from '../../src/inference/regression/trees.js';
-import { treeOf } from '../../src/language/check/scalarExpression.js';
-import { textOf } from '../../src/language/print/printer.js';
-import { read } from '../../src/language/syntax/parser.js';
+import { read } from '../../src/language/untyped/parser.js';
+import { textOf } from '../../src/language/untyped/printer.js';
+import { treeOf } from '../../src/language/untyped/scalarExpression.js';
 
 /** Places of h and m, each with two numbers of steps. */
 const places = Array.from({ length: 9 }, (_, i) => [0.1 + ((0.37 * i) % 0.9), 0.05 + ((0.23 * i) % 0.5)]);

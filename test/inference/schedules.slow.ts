@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type AnswerOptions, answerQuestions } from '../../src/inference/answers.js';
-import { theorem } from '../../src/language/check/theorem.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { type Subject, subject } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 

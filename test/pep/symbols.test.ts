@@ -88,9 +88,7 @@ describe('functions with letters of their own', () => {
 
   it('are not known of themselves', () => {
     const { assumes: _, ...rest } = mirror;
-    expect(() => worst({ ...rest, assumes: ['convex', 'minimizer'] })).toThrow(
-      /a function that has an assumption, got "r"/,
-    );
+    expect(() => worst({ ...rest, assumes: ['convex', 'minimizer'] })).toThrow(/the function "r" is not defined/);
   });
 
   it('have another letter than the proximal part', () => {

@@ -10,7 +10,7 @@ import { cubicBowl } from '../../scenarios/second-order/cubic-bowl.js';
 import { rotatedQuadratic } from '../../scenarios/strongly-convex/rotated-quadratic.js';
 import { separableLasso } from '../../scenarios/strongly-convex/separable-lasso.js';
 import { absoluteQuadratic } from '../../scenarios/weakly-convex/absolute-quadratic.js';
-import { dimension, scaleOf } from '../../src/language/check/dimension.js';
+import { dimension, scaleOf } from '../../src/language/ir/dimension.js';
 import { cubicNewton } from '../../src/library/methods/cubicNewton.js';
 import { steepestDirection } from '../../src/library/methods/directions.js';
 import { frankWolfe, newton, proximalGradient, proximalPoint } from '../../src/library/methods/gradientSteps.js';

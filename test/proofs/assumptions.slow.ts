@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { read } from '../../src/language/syntax/parser.js';
-import { parts, type Tree } from '../../src/language/syntax/tree.js';
+import { read } from '../../src/language/untyped/parser.js';
+import { parts, type Tree } from '../../src/language/untyped/tree.js';
 import { sampledPoints, scalars } from '../../src/library/assumptions/pairs.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { stream } from '../../src/numerics/random.js';

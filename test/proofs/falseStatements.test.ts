@@ -174,7 +174,16 @@ describe('a proof of another statement', () => {
     expect(statusOf(off('gap <= (1 - eta*me)^(2*k)*Delta'), proof('eps'))).toBe('proved');
     expect(statusOf(off('gap <= (1 - eta*mu)^(2*k)*Delta'), proof('eps'))).toBe('refused');
     expect(statusOf(off('dist <= (1 - eta*me)^k*D'), { ...proof('eps'), potential: { x: '1' } })).toBe('refused');
-    expect(statusOf(off('gap <= (1 - eta*me)^(2*k)*Delta', { assumes: strong.assumes }), proof('1/2'))).toBe('refused');
+    expect(
+      statusOf(
+        off('gap <= (1 - eta*me)^(2*k)*Delta', {
+          assumes: strong.assumes,
+          parameters: { me: 'mu/2', eta: '(0, 1/L]' },
+          when: undefined,
+        }),
+        proof('1/2'),
+      ),
+    ).toBe('refused');
     const sampled = { assumes: [...noisy.assumes, 'relative-error(eps)'], method: stochasticGradientDescent };
     expect(statusOf(off('E[gap] <= (1 - eta*me)^(2*k)*Delta', sampled), proof('eps'))).toBe('refused');
   });

@@ -3,8 +3,8 @@ import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { worstCase } from '../../src/api/worstCase.js';
-import { isReserved } from '../../src/language/check/reservedNames.js';
 import { gap } from '../../src/library/measures/gaps.js';
+import { isReserved } from '../../src/library/theorem/reservedNames.js';
 import { assumption } from '../../src/problems/assumption.js';
 import { vocabularyOf } from '../../src/proofs/lines/claim.js';
 import { MEANS } from '../../src/proofs/provableClaim.js';
@@ -41,10 +41,15 @@ describe('a reserved name', () => {
     ['parameters', 'Delta', { parameters: { Delta: 'L*D^2/1000' } }],
     ['parameters', 'D', { parameters: { D: '0.001' }, claim: 'gap <= L*D^2/(4*k + 2)' }],
     ['parameters', 'gap0', { parameters: { gap0: '0.001' }, claim: 'gap <= gap0' }],
-    ['where', 'gap', { where: { gap: '0' }, claim: 'f(x) - f* <= Delta/2' }],
     ['assumes', 'Delta', { assumes: ['convex', 'smooth(Delta)', 'minimizer'], method: 'x+ = x - ∇f(x)/Delta' }],
   ])('is rejected in %s: %s', (field, name, spec) => {
-    expect(() => build(spec)).toThrow(`${field}: expected a name that is not built in, got "${name}"`);
+    expect(() => build(spec)).toThrow(new RegExp(`${field}.*: the name "${name}" is built in`));
+  });
+
+  it('can be redefined in `where` without changing a quantity that is written out', () => {
+    const redefined = build({ where: { gap: '0' }, claim: 'f(x) - f* <= Delta/2' });
+    expect(resultOf(redefined).status).toBe('refused');
+    expect(check(redefined, { quick: true }).verdict).toBe('violated');
   });
 
   it.each<[string, Partial<Theorem>]>([

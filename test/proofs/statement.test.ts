@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UnsupportedError } from '../../src/common/errors.js';
-import { compile } from '../../src/language/check/formula.js';
+import { compile } from '../../src/language/untyped/formula.js';
 import { toNumber } from '../../src/numerics/exact/rational.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
 import { MEANS } from '../../src/proofs/provableClaim.js';

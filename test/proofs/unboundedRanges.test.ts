@@ -1,6 +1,6 @@
 /** Tests proofs for parameters whose hypothesis has no upper end. */
 import { expect, test } from 'vitest';
-import { theorem } from '../../src/language/check/theorem.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { provedClaim } from '../../src/proofs/verify.js';
 
 /** Checks the one-step proof of the descent lemma for a claim and a hypothesis on the step size. */

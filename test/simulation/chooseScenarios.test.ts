@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/language/check/theorem.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { chosen } from '../../src/simulation/chooseScenarios.js';
 import { subject } from '../../src/simulation/experiment.js';
 import { settings } from '../../src/simulation/generateTestCase.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { latexOfTree } from '../../src/language/print/latex.js';
-import { read } from '../../src/language/syntax/parser.js';
-import { shape } from '../../src/language/syntax/tree.js';
+import { latexOfTree } from '../../src/language/untyped/latex.js';
+import { read } from '../../src/language/untyped/parser.js';
+import { shape } from '../../src/language/untyped/tree.js';
 import { claimLatex, claimNumbers, claimTree, meaningsOf } from '../../src/simulation/claimLatex.js';
 import { library } from '../support/library.js';
 

@@ -1,5 +1,5 @@
-import { theorem } from '../../src/language/check/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/language/check/theoremSpec.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/library/theorem/theoremSpec.js';
 import { type Subject, subject } from '../../src/simulation/experiment.js';
 import type { Library } from '../../src/simulation/registry.js';
 import { library } from './library.js';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { ScenarioError } from '../../src/common/errors.js';
-import { theorem } from '../../src/language/check/theorem.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { square } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { real, record } from '../../src/problems/generators.js';
@@ -106,7 +106,7 @@ describe('check', () => {
   });
 
   it.each([
-    [{ claim: 'gap <= Lf*D^2' }, /"Lf".*Known here/],
+    [{ claim: 'gap <= Lf*D^2' }, /the symbol "Lf" is not defined/],
     [{ claim: 'gap <= L*D' }, /different units: F for "gap"/],
     [{ claim: 'gap <= 0*L*D^2/(k - k)' }, /the right side is (NaN|-?Infinity)/],
     [{ claim: 'gap <= -L*D^2' }, /is never negative/],
@@ -293,8 +293,8 @@ describe('sampled claims', () => {
 
 describe('a theorem', () => {
   it('is told apart from nonsense when it is written down', () => {
-    expect(() => theorem({ method: gradientDescent })).toThrow(/a claim, got none/);
-    expect(() => theorem({ method: gradientDescent, claims: {} })).toThrow(/a claim, got none/);
+    expect(() => theorem({ method: gradientDescent })).toThrow(/has no claim/);
+    expect(() => theorem({ method: gradientDescent, claims: {} })).toThrow(/has no claim/);
     expect(() => theorem({ claim: '1 <= 2' })).toThrow(/a method, an experiment, or data/);
   });
 });

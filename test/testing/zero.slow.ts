@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/language/check/theorem.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
 import { comparer } from '../../src/simulation/compare.js';
 import { floatField } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';

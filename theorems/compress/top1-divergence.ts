@@ -13,7 +13,7 @@ export default theorem({
     'f_i(x)': '<a_i, x>^2 + |x|^2/4',
     'C(v)': 'v if abs(v) = |v|_inf else 0',
     x_0: 's*1_3',
-    'x_{t+1}': 'x_t - gamma*mean_{i<=3} C(∇f_i(x_t))',
+    'x_{t+1}': 'x_t - gamma*mean_{i=1}^{3} C(∇f_i(x_t))',
   },
   symbols: {
     s: 'each coordinate of the start',
@@ -35,7 +35,7 @@ export default theorem({
         'e_{0,i}': '0_3',
         'p_{t,i}': 'e_{t,i} + ∇f_i(x_t)',
         'e_{t+1,i}': 'p_{t,i} - C(p_{t,i})',
-        'x_{t+1}': 'x_t - gamma*mean_{i<=3} C(p_{t,i})',
+        'x_{t+1}': 'x_t - gamma*mean_{i=1}^{3} C(p_{t,i})',
       },
       reason: 'with error feedback, what is held back comes later',
     },

@@ -10,8 +10,8 @@ export default theorem({
 
   where: { 'f(x)': 'g*<a, x>/|x|' },
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { d: '2..inf', g: '(0, inf)', a: '(-inf, inf)', x0: '(-inf, inf)', eta: '(0, inf)' },
-  testRanges: { T: '1..5', d: '2..5', g: '[0.1, 3]', eta: '[0.01, 10]', a: '[-3, 3]', x0: '[-3, 3]' },
+  parameters: { d: '2..inf', g: '(0, inf)', a: '(-inf, inf)^d', x0: '(-inf, inf)', eta: '(0, inf)' },
+  testRanges: { T: '1..5', d: '2..5', g: '[0.1, 3]', eta: '[0.01, 10]', a: '[-3, 3]^d', x0: '[-3, 3]' },
   when: '|x0| > 0.1',
   symbols: {
     g: 'norm of the weights',

@@ -1,4 +1,4 @@
-import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/untyped/formula.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { boundTerms, factorOf, fallOf } from './boundTerms.js';

@@ -18,9 +18,17 @@ export function counterexampleLines(heading: string, counterexample: Counterexam
   const { instance, description, relation, at } = counterexample;
   return [
     `  ${heading}${atText(at)} (${confirmation(counterexample)})`,
-    ...formatRows([...testCaseRows(instance, description), ...sideRows(counterexample, relation)], 4),
+    ...formatRows(
+      [...testCaseRows(instance, description), ...sideRows(counterexample, relation), recomputationRow(counterexample)],
+      4,
+    ),
   ];
 }
+
+const recomputationRow = ({ recomputed, notRecomputedBecause }: Counterexample): LabeledRow => [
+  'mathjs',
+  recomputed ? 'an independent evaluation gives the same values' : `not recomputed: ${notRecomputedBecause}`,
+];
 
 /** ' at k = 3', or nothing for a claim without an index. */
 export const atText = (at: Counterexample['at']): string =>

@@ -85,6 +85,8 @@ export function explainVerdict(verdict: Verdict, { name, inferred = [], highligh
   const header = [
     ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
     ...claimLines(verdict),
+    // The theorems of the handbook have no `argument`, and need no such check of their reading.
+    ...formatRows(verdict.argument === undefined ? [] : [['Read as:', ...verdict.reading]], 2),
     ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
   ];
   const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];

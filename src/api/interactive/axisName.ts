@@ -1,4 +1,4 @@
-import { knownLetter } from '../../language/check/symbolTable.js';
+import { knownLetter } from '../../language/ir/symbolTable.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { symbolText } from './symbols.js';
 

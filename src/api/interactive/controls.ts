@@ -1,5 +1,5 @@
-import { compile } from '../../language/check/formula.js';
-import { knownLetter } from '../../language/check/symbolTable.js';
+import { knownLetter } from '../../language/ir/symbolTable.js';
+import { compile } from '../../language/untyped/formula.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { AXES } from '../../problems/assumption.js';
 import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../../simulation/experiment.js';

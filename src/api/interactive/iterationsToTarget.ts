@@ -1,4 +1,4 @@
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { buildWorld, floatField, type Subject, scopeOf, type Trial } from '../../simulation/experiment.js';
 import { type ControlValues, mainSlider, valueAt } from './control.js';

@@ -1,5 +1,5 @@
 import { BoundlabError } from '../../common/errors.js';
-import { isPoint } from '../../language/syntax/tree.js';
+import { isPoint } from '../../language/untyped/tree.js';
 
 /** What a person typed, sorted: what is known of f, the method, its parameters, and what is claimed or asked. */
 export interface AskedText {

@@ -1,5 +1,5 @@
-import { isInfinite } from '../../language/check/parameters.js';
 import { hypothesisOf } from '../../simulation/hypotheses.js';
+import { isInfinite } from '../../simulation/parameterRules.js';
 import type { Ablation, Theorem } from '../../simulation/theorem.js';
 import { prose } from './prose.js';
 

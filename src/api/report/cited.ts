@@ -1,4 +1,4 @@
-import { toLatex } from '../../language/print/latex.js';
+import { toLatex } from '../../language/untyped/latex.js';
 import { meaningsOf } from '../../simulation/claimLatex.js';
 import { citation } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';

@@ -1,4 +1,4 @@
-import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/untyped/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { floatField } from '../../simulation/experiment.js';
 import { allFacts, type Library } from '../../simulation/registry.js';

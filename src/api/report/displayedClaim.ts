@@ -1,14 +1,13 @@
 import { under } from '../../common/suggestions.js';
-import { symbolOf, treeOf } from '../../language/check/scalarExpression.js';
-import { latexOfTree } from '../../language/print/latex.js';
-import { inFull, type Meanings, numbersIn } from '../../language/print/meanings.js';
-import { tidied } from '../../language/print/simplify.js';
-import { letter } from '../../language/syntax/astBuilders.js';
-import { read } from '../../language/syntax/parser.js';
-import { BIG, COMPARISONS, parts, type Tree } from '../../language/syntax/tree.js';
+import { letter } from '../../language/untyped/astBuilders.js';
+import { latexOfTree } from '../../language/untyped/latex.js';
+import { inFull, type Meanings, numbersIn } from '../../language/untyped/meanings.js';
+import { read } from '../../language/untyped/parser.js';
+import { symbolOf, treeOf } from '../../language/untyped/scalarExpression.js';
+import { tidied } from '../../language/untyped/simplify.js';
+import { BIG, COMPARISONS, parts, type Tree } from '../../language/untyped/tree.js';
 import { claimTree, isOfVectors, meaningsOf } from '../../simulation/claimLatex.js';
 import type { Claim, DefiningLine, Theorem } from '../../simulation/theorem.js';
-import { folder } from './refoldDefinitions.js';
 import { conditions, isOfRounding } from './typeset.js';
 
 /** A claim as a reader sees it: no word is a symbol, and short forms are written out where they are spoken of once. */
@@ -40,7 +39,7 @@ const SHORT = 32;
 
 export function writtenClaim(theorem: Theorem, claim: Claim): WrittenClaim {
   const { when } = claim;
-  const fold = folder(theorem);
+  const fold = (side: string): string => theorem.checked?.abbreviated(side) ?? side;
   const folded = { ...claim, left: fold(claim.left), right: fold(claim.right) };
   const sides = [folded.left, folded.right].map((side) => treeOf(side));
   const lines = linesOf(theorem);

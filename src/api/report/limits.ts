@@ -1,4 +1,4 @@
-import { freeSymbols } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import { anyFirstOrder } from '../../library/methods/anyFirstOrder.js';
 import { greedyFirstOrder } from '../../library/methods/greedyFirstOrder.js';
 import { requirement } from '../../problems/assumption.js';

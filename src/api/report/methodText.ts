@@ -1,8 +1,8 @@
-import { freeSymbols } from '../../language/check/formula.js';
-import { latexOfEach, toLatex } from '../../language/print/latex.js';
-import type { Meanings } from '../../language/print/meanings.js';
-import { type Line, parts, type Tree } from '../../language/syntax/tree.js';
-import { everyLine, partsIn } from '../../simulation/compile/nameResolution.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { latexOfEach, toLatex } from '../../language/untyped/latex.js';
+import type { Meanings } from '../../language/untyped/meanings.js';
+import { everyLine, partsIn } from '../../language/untyped/nameResolution.js';
+import { type Line, parts, type Tree } from '../../language/untyped/tree.js';
 import type { Tuned } from '../../simulation/method.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { parameterLatex } from './typeset.js';

@@ -1,5 +1,5 @@
-import { freeSymbols } from '../../language/check/formula.js';
-import { toLatex } from '../../language/print/latex.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { toLatex } from '../../language/untyped/latex.js';
 import { requirement } from '../../problems/assumption.js';
 import { type Argument, type ArgumentStep, argumentOf, type Factored, negated } from '../../proofs/argument.js';
 import { cellOf } from '../../proofs/cell.js';

@@ -1,6 +1,6 @@
-import { latexOfTree } from '../../language/print/latex.js';
-import { inFull } from '../../language/print/meanings.js';
-import { read } from '../../language/syntax/parser.js';
+import { latexOfTree } from '../../language/untyped/latex.js';
+import { inFull } from '../../language/untyped/meanings.js';
+import { read } from '../../language/untyped/parser.js';
 import { meaningsOf } from '../../simulation/claimLatex.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { WhyEntry } from './data.js';

@@ -1,4 +1,4 @@
-import { freeSymbols } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { areasOf, familyOf, OF_MANY } from './areas.js';
 import {

@@ -1,7 +1,7 @@
-import { latexOfTree, toLatex } from '../../language/print/latex.js';
-import type { Meanings } from '../../language/print/meanings.js';
-import { read } from '../../language/syntax/parser.js';
-import { parts } from '../../language/syntax/tree.js';
+import { latexOfTree, toLatex } from '../../language/untyped/latex.js';
+import type { Meanings } from '../../language/untyped/meanings.js';
+import { read } from '../../language/untyped/parser.js';
+import { parts } from '../../language/untyped/tree.js';
 import { isCondition, requirement } from '../../problems/assumption.js';
 import { closureOfNames } from '../../problems/facts.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';

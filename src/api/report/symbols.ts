@@ -1,8 +1,8 @@
-import { freeSymbols } from '../../language/check/formula.js';
-import { knownLetter } from '../../language/check/symbolTable.js';
-import { latexOfTree, toLatex } from '../../language/print/latex.js';
-import type { Meanings } from '../../language/print/meanings.js';
-import { read } from '../../language/syntax/parser.js';
+import { knownLetter } from '../../language/ir/symbolTable.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { latexOfTree, toLatex } from '../../language/untyped/latex.js';
+import type { Meanings } from '../../language/untyped/meanings.js';
+import { read } from '../../language/untyped/parser.js';
 import { requirement } from '../../problems/assumption.js';
 import { meaningsOf } from '../../simulation/claimLatex.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';

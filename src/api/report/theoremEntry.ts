@@ -1,4 +1,4 @@
-import { toLatex } from '../../language/print/latex.js';
+import { toLatex } from '../../language/untyped/latex.js';
 import { requirement } from '../../problems/assumption.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
 import { boundLatex, claimLatex, meaningsOf } from '../../simulation/claimLatex.js';

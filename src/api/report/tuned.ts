@@ -1,13 +1,12 @@
-import { symbolOf, treeOf } from '../../language/check/scalarExpression.js';
-import { latexOfTree, toLatex } from '../../language/print/latex.js';
-import { textOf } from '../../language/print/printer.js';
-import { tidied } from '../../language/print/simplify.js';
-import { letter, number } from '../../language/syntax/astBuilders.js';
-import { parts, replaced, type Tree } from '../../language/syntax/tree.js';
+import { letter, number } from '../../language/untyped/astBuilders.js';
+import { latexOfTree, toLatex } from '../../language/untyped/latex.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { symbolOf, treeOf } from '../../language/untyped/scalarExpression.js';
+import { tidied } from '../../language/untyped/simplify.js';
+import { parts, replaced, type Tree } from '../../language/untyped/tree.js';
 import { claimNumbers, claimTree, meaningsOf } from '../../simulation/claimLatex.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { type BoundOfClass, numberOf, type UnitValues } from './compared.js';
-import { folder } from './refoldDefinitions.js';
 
 /** A bound at the parameters that were chosen for it, as LaTeX. */
 export interface TunedBound {
@@ -25,7 +24,7 @@ const DISPLAY_ERROR = 0.02;
 
 /** @param scope  all letters of the theorem, as they were chosen */
 export function tunedBound({ theorem, claim }: BoundOfClass, scope: UnitValues): TunedBound {
-  const right = tidied(putIn(treeOf(folder(theorem)(claim.right)), theorem, scope));
+  const right = tidied(putIn(treeOf(theorem.checked?.abbreviated(claim.right) ?? claim.right), theorem, scope));
   const tuned = { ...claim, right: textOf(right) };
   const letters = meaningsOf(theorem);
   const left = new Set(parts(right).flatMap((part) => symbolOf(part) ?? []));

@@ -1,10 +1,10 @@
-import type { Formula } from '../../language/check/formula.js';
-import { isInfinite } from '../../language/check/parameters.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { toLatex } from '../../language/print/latex.js';
-import type { Meanings } from '../../language/print/meanings.js';
-import { conjunctsOf } from '../../language/syntax/tree.js';
+import type { Formula } from '../../language/untyped/formula.js';
+import { toLatex } from '../../language/untyped/latex.js';
+import type { Meanings } from '../../language/untyped/meanings.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { conjunctsOf } from '../../language/untyped/tree.js';
 import { hypothesisOf } from '../../simulation/hypotheses.js';
+import { isInfinite } from '../../simulation/parameterRules.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 
 /** 'h \in (0, 1]', '\eta = h/L', 'n \in \{2, 4, 8\}' */

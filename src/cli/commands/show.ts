@@ -53,6 +53,7 @@ function page(s: TheoremDescription, verbose = false): string {
           ? []
           : ['none; the theorem defines a custom experiment'],
     ),
+    section('Read as', s.reading.map(long)),
     section(
       'Measures',
       s.measures.map(

@@ -1,5 +1,5 @@
-import { textOf } from '../../language/print/printer.js';
-import { shape } from '../../language/syntax/tree.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { shape } from '../../language/untyped/tree.js';
 import { causeOf } from './gradientTransforms.js';
 import type { OptimizerText, SetLine } from './openRun.js';
 

@@ -1,7 +1,7 @@
-import type { Kind } from '../../language/check/kinds.js';
-import { called, letter, made, number, power } from '../../language/syntax/astBuilders.js';
-import { parts, shape, type Tree } from '../../language/syntax/tree.js';
-import { kindIn, namedIn } from '../../simulation/compile/nameResolution.js';
+import { called, letter, made, number, power } from '../../language/untyped/astBuilders.js';
+import type { Kind } from '../../language/untyped/kinds.js';
+import { kindIn, namedIn } from '../../language/untyped/nameResolution.js';
+import { parts, shape, type Tree } from '../../language/untyped/tree.js';
 import { isGradient, type OptimizerText, type SetLine } from './openRun.js';
 
 /** What a line may speak of, by kind. */

@@ -1,5 +1,5 @@
-import { read } from '../../language/syntax/parser.js';
-import { replaced, type Tree } from '../../language/syntax/tree.js';
+import { read } from '../../language/untyped/parser.js';
+import { replaced, type Tree } from '../../language/untyped/tree.js';
 import { FORMATS } from './floatPrecision.js';
 import { isGradient, type OptimizerText } from './openRun.js';
 

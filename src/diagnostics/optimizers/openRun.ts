@@ -1,8 +1,8 @@
 import { under } from '../../common/suggestions.js';
-import type { Line, Tree } from '../../language/syntax/tree.js';
+import { isPlace } from '../../language/untyped/nameResolution.js';
+import type { Line, Tree } from '../../language/untyped/tree.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import { applyEntry } from '../../simulation/compile/entries.js';
-import { isPlace } from '../../simulation/compile/nameResolution.js';
 import { FORMATS, roundedTo } from './floatPrecision.js';
 
 /** A run whose gradients are decided beforehand, whatever the weights are. */

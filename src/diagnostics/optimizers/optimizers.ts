@@ -1,4 +1,4 @@
-import { freeSymbols } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import { adamW, amsGrad, adam as handbookAdam } from '../../library/methods/adaptive.js';
 import { gradientDescent, stochasticGradientDescent } from '../../library/methods/gradientSteps.js';
 import {

@@ -1,4 +1,4 @@
-import { parts } from '../../language/syntax/tree.js';
+import { parts } from '../../language/untyped/tree.js';
 import { changesOf } from './changes.js';
 import { makesSteps, type ObservedRun, type Parting, partingFrom, ROUNDING, SINGLE } from './firstMismatch.js';
 import type { OptimizerText } from './openRun.js';

@@ -1,7 +1,7 @@
 import { known, under } from '../../common/suggestions.js';
-import { readLines } from '../../language/syntax/lines.js';
-import { read } from '../../language/syntax/parser.js';
-import { replaced, type Tree } from '../../language/syntax/tree.js';
+import { readLines } from '../../language/untyped/lines.js';
+import { read } from '../../language/untyped/parser.js';
+import { replaced, type Tree } from '../../language/untyped/tree.js';
 import type { Method } from '../../simulation/method.js';
 import { OutsideError } from './error.js';
 import type { OptimizerText, SetLine } from './openRun.js';

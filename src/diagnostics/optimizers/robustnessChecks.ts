@@ -1,4 +1,4 @@
-import { parts } from '../../language/syntax/tree.js';
+import { parts } from '../../language/untyped/tree.js';
 import { SINGLE } from './firstMismatch.js';
 import { FORMATS, formatOf, spacingOf } from './floatPrecision.js';
 import type { OpenRun, OptimizerText, RunWeights } from './openRun.js';

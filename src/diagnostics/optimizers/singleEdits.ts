@@ -1,6 +1,6 @@
-import { textOf } from '../../language/print/printer.js';
-import { called, letter, made, number } from '../../language/syntax/astBuilders.js';
-import { replaced, shape, type Tree } from '../../language/syntax/tree.js';
+import { called, letter, made, number } from '../../language/untyped/astBuilders.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { replaced, shape, type Tree } from '../../language/untyped/tree.js';
 import { editedLines } from './edits.js';
 import { treated } from './gradientTransforms.js';
 import type { OptimizerText, SetLine } from './openRun.js';

@@ -1,4 +1,4 @@
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import {
   constantRate,
   cosineDecay,

@@ -1,4 +1,4 @@
-import { called } from '../../language/syntax/astBuilders.js';
+import { called } from '../../language/untyped/astBuilders.js';
 import type { Sized } from './quotient.js';
 import { ACCURACY, agree } from './samples.js';
 import type { FormulaFinder } from './symbolicRegression.js';

@@ -1,5 +1,5 @@
-import { called, letter, made, number, power } from '../../language/syntax/astBuilders.js';
-import { replaced, type Tree } from '../../language/syntax/tree.js';
+import { called, letter, made, number, power } from '../../language/untyped/astBuilders.js';
+import { replaced, type Tree } from '../../language/untyped/tree.js';
 import type { Sized } from './quotient.js';
 import { ACCURACY, agree, meets } from './samples.js';
 import { FormulaFinder } from './symbolicRegression.js';

@@ -1,5 +1,5 @@
-import { made, number } from '../../language/syntax/astBuilders.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { made, number } from '../../language/untyped/astBuilders.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import type { FormulaTable } from './formulaTable.js';
 import type { Sized } from './quotient.js';
 import { ACCURACY, agree } from './samples.js';

@@ -1,5 +1,5 @@
-import { made, number, power } from '../../language/syntax/astBuilders.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { made, number, power } from '../../language/untyped/astBuilders.js';
+import type { Tree } from '../../language/untyped/tree.js';
 
 /** A product of powers with a whole coefficient, which is not 0. */
 export interface PolynomialTerm {

@@ -1,5 +1,5 @@
-import { letter } from '../../language/syntax/astBuilders.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { letter } from '../../language/untyped/astBuilders.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import { type PolynomialTerm, quotientOf } from './polynomial.js';
 import { ACCURACY, agree, type Samples } from './samples.js';
 

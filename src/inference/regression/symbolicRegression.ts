@@ -1,5 +1,5 @@
-import { called, letter, made, number, power } from '../../language/syntax/astBuilders.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { called, letter, made, number, power } from '../../language/untyped/astBuilders.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import { FormulaTable } from './formulaTable.js';
 import { meeting, meetingMultiple } from './meetInTheMiddle.js';
 import { quotientFor, type Sized } from './quotient.js';

@@ -1,6 +1,6 @@
-import { textOf } from '../../language/print/printer.js';
-import { called, made, number, power } from '../../language/syntax/astBuilders.js';
-import { replaced, shape, type Tree } from '../../language/syntax/tree.js';
+import { called, made, number, power } from '../../language/untyped/astBuilders.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { replaced, shape, type Tree } from '../../language/untyped/tree.js';
 import { type PolynomialTerm, quotientOf } from './polynomial.js';
 
 /** A sum of products of atoms with whole exponents, negative ones too, by the exponents as text. */

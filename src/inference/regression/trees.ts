@@ -1,6 +1,6 @@
-import { compile } from '../../language/check/formula.js';
-import { textOf } from '../../language/print/printer.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { compile } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import { float64 } from '../../numerics/arithmetic.js';
 
 /** The values of a formula at points. */

@@ -1,5 +1,5 @@
-import { called, letter, made, number, power } from '../../language/syntax/astBuilders.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { called, letter, made, number, power } from '../../language/untyped/astBuilders.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import { ACCURACY } from './samples.js';
 
 /** A simple formula in k that is nowhere below some values, and how many times them it is at most. */

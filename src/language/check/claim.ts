@@ -1,149 +1,228 @@
-import { DefinitionError } from '../../common/errors.js';
-import { everyRun, type Quantifier, type Relation } from '../../simulation/theorem.js';
-import { textOf } from '../print/printer.js';
-import { read } from '../syntax/parser.js';
-import { parts, type Tree } from '../syntax/tree.js';
-import { freeSymbols } from './formula.js';
+/** Checks a claim, and splits it into its two sides, its condition, and the sense in which it holds. */
 
-/** What the text of a claim says: both sides, where it speaks, and how often it holds. */
-export interface ClaimParts {
-  readonly left: string;
-  readonly is: Relation;
-  readonly right: string;
-  readonly when?: string;
-  readonly quantifier: Quantifier;
+import { apply, literal, magnitude } from '../ir/build.js';
+import type { Expr, ExprOf } from '../ir/nodes.js';
+import { contains, isApply, isLiteral, isScalar } from '../ir/traverse.js';
+import type { Node } from '../syntax/ast.js';
+import { parseClaim } from '../syntax/parser.js';
+import { fail, type Source, spanText, wholeSpan } from '../syntax/source.js';
+import { addOrSubtract, expectScalar } from './operators.js';
+import type { Scope } from './scope.js';
+
+export type ClaimRelation = '<=' | '>=' | '=' | '<=>';
+
+/** The sense in which a claim holds. In a claim about expectations, the sides are what is averaged. */
+export type Sense =
+  | { readonly kind: 'always' }
+  | { readonly kind: 'limit' }
+  | { readonly kind: 'expectation'; readonly isOfBothSides: boolean }
+  /** With `over`, the event must hold for all values of that symbol at once. */
+  | { readonly kind: 'probability'; readonly failure: Expr; readonly over?: string }
+  /** About the worst case over the function class, at the best value of the parameter `tuned`. */
+  | { readonly kind: 'worstCase'; readonly tuned?: string };
+
+export interface CheckedClaim {
+  readonly sense: Sense;
+  readonly left: Expr;
+  readonly relation: ClaimRelation;
+  readonly right: Expr;
+  readonly when?: Expr;
+  /** For an equality of vectors, which is stored as `|a - b| = 0`: the two vectors. */
+  readonly vectors?: readonly [Expr, Expr];
 }
+
+/** Expands the definitions in an expression, where expectations may hide. */
+type Prepare = (expr: Expr) => Expr;
 
 const FORMS =
-  "'gap <= ...', 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', 'P[for all Q: ...] >= 1 - delta', 'gap -> ...'";
-
-function refuse(where: string, expected: string, received: string): never {
-  throw new DefinitionError({ where, expected, received: `"${received}"` });
-}
+  "Write 'gap <= ...', 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', 'P[for all k: ...] >= 1 - delta' or 'gap -> ...'.";
 
 /**
- * Reads a claim as a paper writes it. ' when ' starts the condition.
- *
- * @throws DefinitionError or FormulaError that names the place in the theorem
+ * @throws {@link FormulaError} if the text is not a claim.
+ * @example
+ * checkClaim({ text: 'E[f(x) - f*] <= L*D^2/k when k >= 1', where: 'claim' }, scope).sense.kind; // 'expectation'
  */
-export function claimOf(text: string, where: string): ClaimParts {
-  const [statement, when] = split(text);
-  const said = { ...statementOf(statement, where), when };
-  // A formula that is none names the field it stands in.
-  for (const formula of [said.left, said.right, when ?? '1']) freeSymbols(formula, where);
-  return said;
-}
-
-function statementOf(text: string, where: string): ClaimParts {
-  const tree = read(text, { where });
-  const part = ({ from, to }: Tree): string => text.slice(from, to);
-  const { is, args } = tree;
-  const [left, right] = args;
-  if (is === '->') return { left: part(left), is: '=', right: part(right), quantifier: { kind: 'limit' } };
-  if (!isRelation(is)) refuse(where, `a claim such as ${FORMS}`, text);
-  if (left.is === 'P') {
-    const simultaneous = left.args[0].is === 'every';
-    const [inside] = simultaneous ? left.args[0].args : left.args;
-    // P[gap > c] <= delta says the same as P[gap <= c] >= 1 - delta.
-    const holding = is === '<=' ? OTHERWISE[inside.is] : inside.is;
-    if (!['<=', '>='].includes(is) || holding === undefined || !isRelation(holding))
-      refuse(where, "'P[gap <= ...] >= 1 - delta', 'P[gap <= ...] >= 0.9' or 'P[gap > ...] <= delta'", text);
-    const [a, b] = inside.args;
-    const delta = is === '<=' ? part(right) : failure(right, part);
-    if (!(Number(delta) > 0 && Number(delta) < 1) && !Number.isNaN(Number(delta)))
-      refuse(where, 'a probability between 0 and 1', text);
-    const over = simultaneous ? left.args[0].index?.[0].name : undefined;
-    const quantifier = {
-      kind: 'with-probability',
-      delta,
-      simultaneous,
-      ...(over && over !== 'k' && { over }),
-    } as const;
-    return { left: part(a), is: holding as Relation, right: part(b), quantifier };
-  }
-  if (left.is !== 'E') return { left: part(left), is: is as Relation, right: part(right), quantifier: everyRun };
-  const quantifier = { kind: 'in-expectation', ...(hasMean(right) && { isOfBothSides: true }) } as const;
-  return { left: part(left.args[0]), is: is as Relation, right: withinMean(part(right), where), quantifier };
-}
-
-const hasMean = (tree: Tree): boolean => parts(tree).some(({ is }) => is === 'E');
-
-/** What a right side is the mean of: c*V + s of c*E[V] + s. */
-function withinMean(text: string, where: string): string {
-  const inside = (tree: Tree): Tree => {
-    const { is, args } = tree;
-    if (!hasMean(tree)) return tree;
-    if (is === 'E') return args[0];
-    const isLinear =
-      /^([-+]|negative)$/.test(is) || (is === '*' && !args.every(hasMean)) || (is === '/' && !hasMean(args[1]));
-    if (!isLinear) refuse(where, 'a sum of multiples of means, such as c*E[V] + s', text);
-    return { ...tree, args: args.map(inside) };
+export function checkClaim(source: Source, scope: Scope, prepare: Prepare): CheckedClaim {
+  const { statement, when } = parseClaim(source);
+  if (statement?.kind === 'binary' && (statement.operator === '<' || statement.operator === '>'))
+    fail(statement.span, 'a strict inequality cannot be tested numerically', `Write ${statement.operator}= instead.`);
+  if (!statement || !isWholeClaim(statement))
+    return fail(statement?.span ?? wholeSpan(source), 'this is not a claim', FORMS);
+  return {
+    ...new ClaimChecker(scope, prepare).statement(statement),
+    when: when && expectScalar(prepare(scope.check(when))),
   };
-  const tree = read(text, { where });
-  return hasMean(tree) ? textOf(inside(tree)) : text;
 }
 
-const isRelation = (is: string): boolean => ['<=', '>=', '=', '<=>'].includes(is);
-
-/** What holds where a strict comparison does not. */
-const OTHERWISE: Readonly<Record<string, Relation | undefined>> = { '>': '<=', '<': '>=' };
-
-/** 1 minus a probability: delta of 1 - delta, 0.1 of 0.9. */
-function failure(likely: Tree, part: (tree: Tree) => string): string {
-  const { is, args, name } = likely;
-  if (is === 'number') return String(Number((1 - Number(name)).toPrecision(DIGITS)));
-  return is === '-' && args[0].name === '1' ? part(args[1]) : `1 - (${part(likely)})`;
+/** Checks a variant of a claim: a whole claim, or only another right side or condition. */
+export function checkVariant(
+  source: Source,
+  claim: CheckedClaim,
+  scope: Scope,
+  prepare: Prepare,
+): { claim: CheckedClaim; isWhole: boolean } {
+  const { statement, when } = parseClaim(source);
+  const checker = new ClaimChecker(scope, prepare);
+  const condition = when ? expectScalar(prepare(scope.check(when))) : claim.when;
+  const isWhole =
+    statement?.kind === 'binary' && (claim.relation === '<=>' ? statement.operator === '<=>' : isWholeClaim(statement));
+  if (isWhole) return { claim: { ...checker.statement(statement), when: condition }, isWhole };
+  if (!statement) return { claim: { ...claim, when: condition }, isWhole };
+  const right = prepare(scope.check(statement));
+  if (claim.vectors) return { claim: { ...vectorEquality(claim.vectors[0], right), when: condition }, isWhole: true };
+  return {
+    claim: {
+      ...claim,
+      right: expectScalar(claim.sense.kind === 'expectation' ? averaged(right) : right),
+      when: condition,
+    },
+    isWhole,
+  };
 }
 
-/** Fewer than a difference is off by. */
-const DIGITS = 12;
+const isWholeClaim = (node: Node): boolean =>
+  node.kind === 'group' ? false : node.kind === 'binary' && ['<=', '>=', '=', '<=>', '->'].includes(node.operator);
 
-function split(text: string): [statement: string, when?: string] {
-  const at = ` ${text}`.indexOf(' when ');
-  return at < 0 ? [text.trim()] : [text.slice(0, at).trim(), text.slice(at + 5).trim()];
+const isExpectation = (expr: Expr): boolean => expr.op === 'statistic' && expr.statistic === 'expectation';
+
+const hasExpectation = (expr: Expr): boolean => contains(expr, isExpectation);
+
+const REVERSED = { '<=': '>=', '>=': '<=', '=': '=' } as const;
+
+class ClaimChecker {
+  constructor(
+    private readonly scope: Scope,
+    private readonly prepare: Prepare,
+  ) {}
+
+  statement(node: Node): CheckedClaim {
+    if (node.kind !== 'binary') return fail(node.span, 'this is not a claim', FORMS);
+    const { operator, left, right } = node;
+    if (operator === '->')
+      return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
+    if (operator === '<=>')
+      return { sense: { kind: 'always' }, left: this.scalar(left), relation: operator, right: this.scalar(right) };
+    if (operator !== '<=' && operator !== '>=' && operator !== '=')
+      return fail(node.span, 'this is not a claim', FORMS);
+    if (left.kind === 'bracket' && left.callee.name === 'P')
+      return this.probability(left.args[0], operator, this.scalar(right));
+    const worstCase = worstCaseOf(left);
+    if (worstCase)
+      return {
+        sense: { kind: 'worstCase', tuned: worstCase.tuned },
+        left: this.scalar(worstCase.of),
+        relation: operator,
+        right: this.scalar(right),
+      };
+    const [a, b] = [left, right].map((side) => this.prepare(this.scope.check(side)));
+    if (operator === '=' && !(isScalar(a) && isScalar(b)) && ![a, b].some(hasExpectation)) return vectorEquality(a, b);
+    return comparison(expectScalar(a), operator, expectScalar(b));
+  }
+
+  private scalar(node: Node): Expr {
+    return expectScalar(this.prepare(this.scope.check(node)));
+  }
+
+  /** `P[gap > c] <= delta` is `P[gap <= c] >= 1 - delta`. */
+  private probability(written: Node, operator: '<=' | '>=' | '=', bound: Expr): CheckedClaim {
+    const isUniform = written.kind === 'reduce' && written.operator === 'all' && !written.binder.upper;
+    const event = isUniform ? written.body : written;
+    const relations: Readonly<Record<string, ClaimRelation>> =
+      operator === '>='
+        ? { '<=': '<=', '>=': '>=', '=': '=', '<=>': '<=>' }
+        : operator === '<=' && !isUniform
+          ? { '>': '<=', '<': '>=' }
+          : {};
+    const relation = event.kind === 'binary' && relations[event.operator];
+    if (!relation)
+      return fail(
+        written.span,
+        'this form of a claim about a probability is not supported',
+        "Write 'P[gap <= ...] >= 1 - delta' or 'P[gap > ...] <= delta'.",
+      );
+    const failure = operator === '<=' ? bound : complement(bound);
+    if (bound.op === 'literal' && !(Number(bound.digits) > 0 && Number(bound.digits) < 1))
+      fail(bound.span, 'this probability is not strictly between 0 and 1');
+    const sense = { kind: 'probability', failure, over: isUniform ? written.binder.variable.name : undefined } as const;
+    return { sense, left: this.scalar(event.left), relation, right: this.scalar(event.right) };
+  }
 }
 
-/** A claim about the exact worst case over all functions, at the best value of a parameter: 'min[c] sup[gap] >= 1.03*G*D'. */
-export function extremalOf(
-  text: string,
-  where: string,
-): Pick<ClaimParts, 'left' | 'is' | 'right'> & { text: string; best?: string } {
-  const form = /^(?:min\[(\w+)\] )?sup\[(.*?)\] (.*)$/;
-  const [, best, left, rest] = form.exec(text) ?? refuse(where, "'min[c] sup[gap] <= ...'", text);
-  const { quantifier: _, ...said } = statementOf(`${left} ${rest}`, where);
-  return { text, best, ...said };
+/** Reads `sup[gap]` and `min[c] sup[gap]`. */
+function worstCaseOf(node: Node): { of: Node; tuned?: string } | undefined {
+  const [last, first, extra] = (
+    node.kind === 'product' ? node.factors.map(({ operand }) => operand) : [node]
+  ).toReversed();
+  if (last.kind !== 'bracket' || last.callee.name !== 'sup') return undefined;
+  const tuned =
+    first?.kind === 'bracket' && first.callee.name === 'min' && first.args[0].kind === 'name'
+      ? first.args[0].name
+      : undefined;
+  if (extra || (first && !tuned) || last.args.length > 1)
+    fail(node.span, 'this is not a worst case', "Write 'sup[gap] <= ...' or 'min[c] sup[gap] <= ...'.");
+  return { of: last.args[0], tuned };
 }
 
-/** A wrong variant: a whole claim, or only what differs, a right side or a condition. */
-export function variantOf(text: string, claim: ClaimParts, where: string): Partial<ClaimParts> {
-  const [statement, when] = split(text);
-  const { is } = statement ? read(statement, { where }) : { is: undefined };
-  const isWhole = claim.is === '<=>' ? is === '<=>' : is !== undefined && (isRelation(is) || is === '->');
-  if (isWhole) return { when: claim.when, ...defined(claimOf(text, where)) };
-  const right = statement && claim.quantifier.kind === 'in-expectation' ? withinMean(statement, where) : statement;
-  for (const formula of [right || '1', when ?? '1']) freeSymbols(formula, where);
-  return defined({ right: right || undefined, when });
+/** Returns 1 - p: delta for 1 - delta, and 0.1 for 0.9. */
+function complement(p: Expr): Expr {
+  if (p.op === 'literal') return literal(Number((1 - Number(p.digits)).toPrecision(12)), p.span);
+  return isApply(p, 'subtract') && isLiteral(p.args[0], 1) ? p.args[1] : apply('subtract', [literal(1), p]);
 }
 
-/**
- * Adds to an expectation what bounds its left side.
- *
- * @param said  a bound, by the names that the engine knows
- */
-export function givenOf(
-  text: string,
-  quantifier: Quantifier,
-  where: string,
-  said: (bound: string) => string,
-): Quantifier {
-  const [, of, bound] = /^(E\[.*\^2\]|Var\[.*\]) <= (.*)$/.exec(text) ?? [];
-  if (of) return { ...quantifier, [of.startsWith('E') ? 'secondMoment' : 'variance']: said(bound) } as Quantifier;
-  const [, low, high] =
-    /^(.*) <= .* <= (.*)$/.exec(text) ?? refuse(where, "'E[x^2] <= ...', 'Var[x] <= ...' or 'a <= x <= b'", text);
-  return { ...quantifier, range: [said(low), said(high)] } as Quantifier;
+function vectorEquality(a: Expr, b: Expr): CheckedClaim {
+  const difference = addOrSubtract('subtract', a, b, apply('subtract', [a, b]).span);
+  return {
+    sense: { kind: 'always' },
+    left: magnitude(isLiteral(b, 0) ? a : difference),
+    relation: '=',
+    right: literal(0),
+    vectors: [a, b],
+  };
 }
 
-/** Without the fields that are undefined, which would hide others when spread. */
-export function defined<T extends object>(fields: T): T {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
+function comparison(left: Expr, relation: '<=' | '>=' | '=', right: Expr): CheckedClaim {
+  if (!hasExpectation(left))
+    return hasExpectation(right)
+      ? comparison(right, REVERSED[relation], left)
+      : { sense: { kind: 'always' }, left, relation, right };
+  const outside = findOutsideExpectation(left, isRandom);
+  if (outside)
+    fail(
+      outside.span,
+      `"${spanText(outside.span)}" may be random, but it is outside the expectation`,
+      'Move it into E[...].',
+    );
+  return {
+    sense: { kind: 'expectation', isOfBothSides: hasExpectation(right) },
+    left: averaged(left),
+    relation,
+    right: averaged(right),
+  };
+}
+
+/** Whether a node may differ between two runs on the same problem. */
+const isRandom = (expr: Expr): boolean =>
+  expr.op === 'variable' &&
+  ['state', 'local', 'measure', 'definition'].includes(expr.variable.role) &&
+  !(expr.args.length > 0 && isLiteral(expr.args.at(-1)!, 0));
+
+function findOutsideExpectation(expr: Expr, test: (part: Expr) => boolean): Expr | undefined {
+  if (isExpectation(expr)) return undefined;
+  return test(expr)
+    ? expr
+    : expr.args.map((arg) => findOutsideExpectation(arg, test)).find((found) => found !== undefined);
+}
+
+/** Returns what an affine function of expectations is the expectation of: `c*V + s` for `c*E[V] + s`. */
+function averaged(expr: Expr): Expr {
+  if (!hasExpectation(expr)) return expr;
+  if (isExpectation(expr)) return averaged(expr.args[0]);
+  const isLinear =
+    isApply(expr, 'add', 'subtract', 'negate') ||
+    (isApply(expr, 'multiply') && !expr.args.every(hasExpectation)) ||
+    (isApply(expr, 'divide') && !hasExpectation(expr.args[1])) ||
+    (expr.op === 'reduce' && (expr.by === 'sum' || expr.by === 'mean'));
+  if (!isLinear)
+    fail(expr.span, 'only sums and multiples of expectations are supported', 'Write E[min_{j<k} gap_j] or c*E[V] + s.');
+  return { ...expr, args: expr.args.map(averaged) } as ExprOf<'apply'>;
 }

@@ -1,6 +1,4 @@
-import { compile } from '../../language/check/formula.js';
-import { type Fields, type Instance, shapeOf } from '../../language/check/shapes.js';
-import type { Place } from '../../language/check/testCase.js';
+import { compile } from '../../language/untyped/formula.js';
 import type { Stream, Streams } from '../../numerics/random.js';
 import { matrices } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
@@ -10,7 +8,9 @@ import type { World } from '../../problems/problemSetup.js';
 import type { Method, Oracle } from '../../simulation/method.js';
 import type { Observation, ObserveContext, ObservedRow } from '../../simulation/theorem.js';
 import { stepMap } from '../methods/stepMap.js';
+import type { Place } from '../theorem/testCase.js';
 import { apply, stationaryCovariance } from './matrices.js';
+import { type Fields, type Instance, shapeOf } from './shapes.js';
 import { addScaled, product, type Rows, sum } from './vectors.js';
 
 /** What a run is given beside its instance. */

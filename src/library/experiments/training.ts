@@ -1,4 +1,4 @@
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Objective } from '../../problems/problem.js';

@@ -1,5 +1,5 @@
 import { againstSchedule } from '../../../scenarios/index.generated.js';
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { ScenarioInstance } from '../../problems/scenario.js';
 import { tabulate } from './vectors.js';

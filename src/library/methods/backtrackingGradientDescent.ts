@@ -10,6 +10,7 @@ export const backtrackingGradientDescent = method({
     'x_{k+1} = x_k - \\eta_k \\nabla f(x_k),\\; \\eta_k = \\max\\{s b^j : f(x_{k+1}) \\le f(x_k) - c\\,\\eta_k \\|\\nabla f(x_k)\\|^2\\}',
   parameters: { s: ['scalar', 's'], b: ['scalar', 'b'], c: ['scalar', 'c'] },
 
+  variables: { 'd-': 'vector', s: 'scalar' },
   init({ space, oracle }, { s: firstTrial, b: shrink, c: decrease }) {
     const { scalar } = space;
     const gradient = space.zeros();

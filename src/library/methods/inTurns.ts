@@ -7,6 +7,7 @@ export const roundRobinEasgd = method({
   latex: '(x^i, x) \\leftarrow (x^i - \\eta g^i - \\alpha (x^i - x),\\; x + \\alpha (x^i - x)),\\; i = 1, \\dots, p',
   parameters: { eta: ['schedule', 'eta'], al: ['scalar', 'al'], p: ['integer', 'p'] },
 
+  variables: { x_i: 'family' },
   init({ space, oracle, start }, { eta: stepSize, al: elasticity, p: count }) {
     const one = space.scalar.of(1);
     const [grad, away] = [space.zeros(), space.zeros()];
@@ -33,6 +34,7 @@ export const roundRobinLinearizedAdmm = method({
     '\\lambda^i \\leftarrow \\lambda^i - (x^i - x),\\; x^i \\leftarrow \\frac{x^i - \\eta g^i + \\eta\\rho(\\lambda^i + x)}{1 + \\eta\\rho},\\; x \\leftarrow \\frac1p \\sum_j (x^j - \\lambda^j)',
   parameters: { eta: ['scalar', 'eta'], rho: ['scalar', 'rho'], p: ['integer', 'p'] },
 
+  variables: { x_i: 'family', v_i: 'family' },
   init({ space, oracle, start }, { eta: stepSize, rho: penalty, p: count }) {
     const { scalar } = space;
     const one = scalar.of(1);

@@ -6,6 +6,7 @@ export const leaderSgd = method({
   latex: 'x^i_{k+1} = x^i_k - \\eta (g^i_k + \\lambda (x^i_k - z_k)),\\; z_k = \\arg\\min_i f(x^i_k)',
   parameters: { eta: ['schedule', 'eta'], lambda: ['scalar', 'lambda'], p: ['integer', 'p'] },
 
+  variables: { x_i: 'family' },
   init({ space, oracle, start, streams }, { eta: stepSize, lambda: pull, p: count }) {
     const { scalar } = space;
     const [grad, leader] = [space.zeros(), space.zeros()];

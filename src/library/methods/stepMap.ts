@@ -1,9 +1,11 @@
 import { DefinitionError } from '../../common/errors.js';
+import { COUNTER } from '../../language/ir/build.js';
+import { allStatements, expressionsOf, offsetFrom, references, timeOf } from '../../language/ir/traverse.js';
 import type { Streams } from '../../numerics/random.js';
 import { matrices, type SquareMatrix } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../problems/oracle.js';
-import { keyOf, partsIn } from '../../simulation/compile/nameResolution.js';
+import { viewName } from '../../simulation/compile/updateRule.js';
 import type { Method, Views } from '../../simulation/method.js';
 import type { Machine } from '../../simulation/theorem.js';
 
@@ -109,13 +111,19 @@ export function stepMap(
   };
 }
 
-/** The vectors that a method shows, or those whose value before the step its lines speak of. */
-function rememberedBy({ lines }: Method, views: Views): string[] {
-  if (!lines) return Object.keys(views).filter((name) => name !== 'x' && typeof views[name] !== 'function');
-  const spoken = lines.flatMap(partsIn).filter(({ is }) => is === 'name');
-  const set = new Set(lines.flatMap((line) => (line.is === 'set' && line.what.mark === '+' ? keyOf(line.what) : [])));
-  const carried = spoken.flatMap((part) => (!part.mark && set.has(keyOf(part)) ? keyOf(part) : []));
-  const before = spoken.flatMap((part) => (part.mark === '-' ? `${keyOf(part)}-` : []));
-  const isVector = (name: string): boolean => name !== 'x' && name in views && typeof views[name] !== 'function';
-  return [...new Set([...carried, ...before])].filter(isVector);
+/** Returns the views of the vectors, other than the iterate, that an iteration takes over from earlier ones. */
+function rememberedBy({ checked }: Method, views: Views): string[] {
+  const isVector = (name: string): boolean => name !== 'x' && typeof views[name] !== 'function';
+  if (!checked) return Object.keys(views).filter(isVector);
+  const uses = allStatements(checked.statements).flatMap(expressionsOf).flatMap(references);
+  const ages = uses.flatMap((use) =>
+    use.variable.role === 'state'
+      ? { name: viewName(use.variable), age: -(offsetFrom(timeOf(use)!, COUNTER) ?? 1) }
+      : [],
+  );
+  // x_{k-2} needs x_{k-1} and x_k as well.
+  const names = ages.flatMap(({ name, age }) =>
+    Array.from({ length: Math.max(0, age + 1) }, (_, i) => name + '-'.repeat(i)),
+  );
+  return [...new Set(names)].filter(isVector).toSorted((a, b) => Number(a.endsWith('-')) - Number(b.endsWith('-')));
 }

@@ -1,4 +1,4 @@
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import type { AddressKernels, Arena } from '../arena.js';
 import { float64 } from '../arithmetic.js';
 import { floatLoops } from './floatLoops.js';

@@ -1,4 +1,4 @@
-import { applyOf } from '../../language/check/formula.js';
+import { applyOf } from '../../language/untyped/formula.js';
 import type { Arena } from '../arena.js';
 import { float64 } from '../arithmetic.js';
 import type { Program } from '../loops.js';

@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import { keptNumber } from './float64.js';
 import type { CoordinateOperations, Field, Scalar, Scalars, Space, Vector } from './space.js';
 

@@ -1,4 +1,4 @@
-import type { Formula, Scope } from '../../language/check/formula.js';
+import type { Formula, Scope } from '../../language/untyped/formula.js';
 import type { Arithmetic } from '../arithmetic.js';
 import type { Program } from '../loops.js';
 

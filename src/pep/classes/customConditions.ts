@@ -1,10 +1,10 @@
-import { unread } from '../../language/syntax/syntaxError.js';
-import { COMPARISONS, parts, type Tree } from '../../language/syntax/tree.js';
+import { checkCondition } from '../../language/check/condition.js';
+import { COMPARISONS, parts, type Tree } from '../../language/untyped/tree.js';
 import { seededStreams } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { type AssumedCondition, type Assumption, conditionsOf } from '../../problems/assumption.js';
 import type { Oracle } from '../../problems/oracle.js';
-import { ConditionCode } from '../../simulation/compile/condition.js';
+import { CompiledCondition } from '../../simulation/compile/condition.js';
 import { frameOf } from '../../simulation/compile/frame.js';
 import { Affine, comparable, inside, simple } from '../gram/affine.js';
 import { type GramSpace, gramSpace } from '../gram/gramSpace.js';
@@ -56,8 +56,8 @@ export function writtenConditions(
 }
 
 /** The forms of one condition, made by running it on what is known of f at two points. */
-function formsOf({ text, tree }: AssumedCondition, letters: Readonly<Record<string, () => Scalar>>, space: GramSpace) {
-  const code = new ConditionCode(tree, new Set(Object.keys(letters)), false, unread(text, 'condition'));
+function formsOf({ text }: AssumedCondition, letters: Readonly<Record<string, () => Scalar>>, space: GramSpace) {
+  const code = new CompiledCondition(checkCondition({ text, where: 'condition' }, Object.keys(letters)), false);
   const known = new Map<Vector, InterpolationPoint>();
   const oracle = {
     value: (x: Vector) => simple(known.get(x)!.f) as unknown as Scalar,
@@ -69,15 +69,15 @@ function formsOf({ text, tree }: AssumedCondition, letters: Readonly<Record<stri
   } as unknown as Oracle;
   const star = [1] as unknown as Vector;
   const run = frameOf(code.room, { space, oracle, start: star, streams: seededStreams('conditions') }, letters);
-  if (code.star !== undefined) run.vectors[code.star] = star;
+  if (code.minimizerSlot !== undefined) run.vectors[code.minimizerSlot] = star;
   return (points: readonly InterpolationPoint[]): Omit<SaidForm, 'says'>[] => {
-    if (code.free.length !== points.length) return [];
+    if (code.quantifiers.length !== points.length) return [];
     known.clear();
     code.stages[0](run);
-    code.free.forEach(({ at }, i) => {
+    code.quantifiers.forEach(({ slot }, i) => {
       const x = [1, ...points[i].x] as unknown as Vector;
       known.set(x, points[i]);
-      run.vectors[at] = x;
+      run.vectors[slot] = x;
       code.stages[i + 1](run);
     });
     return code.relations.map(({ is, lesser, greater }) => {

@@ -1,5 +1,5 @@
 import { oncePerText } from '../../common/lazy.js';
-import { conditionSense } from '../../language/check/canonicalCondition.js';
+import { conditionSense } from '../../language/untyped/canonicalCondition.js';
 import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
 import { CLASSES } from './index.js';
 

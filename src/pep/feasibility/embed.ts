@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { dimension, scaleOf } from '../../language/check/dimension.js';
+import { dimension, scaleOf } from '../../language/ir/dimension.js';
 import type { Field } from '../../numerics/spaces/space.js';
 import {
   buildWorld,

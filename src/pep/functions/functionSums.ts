@@ -1,7 +1,7 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { textOf } from '../../language/print/printer.js';
-import { read } from '../../language/syntax/parser.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { read } from '../../language/untyped/parser.js';
+import { textOf } from '../../language/untyped/printer.js';
+import type { Tree } from '../../language/untyped/tree.js';
 import { type Symbols, valueIn } from '../query/symbols.js';
 import type { Summand } from './functions.js';
 import type { LinearMap } from './linearMap.js';

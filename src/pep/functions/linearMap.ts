@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import type { SaidOfMap } from '../../language/check/derivedSymbol.js';
+import type { SaidOfMap } from '../../language/untyped/derivedSymbol.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
 import { accumulate, type GramRow, times } from '../gram/gramRow.js';

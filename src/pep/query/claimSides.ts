@@ -1,5 +1,5 @@
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { compile, freeSymbols } from '../../language/check/formula.js';
+import { compile, freeSymbols } from '../../language/untyped/formula.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { enumeratePaths } from '../../simulation/enumerate.js';

@@ -1,4 +1,4 @@
-import { freeSymbols } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import type { Subject } from '../../simulation/experiment.js';
 import { valueIn } from './symbols.js';
 

@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { linearMapIn } from '../../language/check/derivedSymbol.js';
-import { parts } from '../../language/syntax/tree.js';
+import { linearMapIn } from '../../language/untyped/derivedSymbol.js';
+import { parts } from '../../language/untyped/tree.js';
 import { type Assumption, conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';
 import { allFacts, following } from '../../simulation/registry.js';

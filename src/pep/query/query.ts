@@ -1,5 +1,5 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { freeSymbols } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Subject } from '../../simulation/experiment.js';
 import type { Claim } from '../../simulation/theorem.js';

@@ -1,5 +1,5 @@
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { type Formula, freeSymbols } from '../../language/check/formula.js';
+import { type Formula, freeSymbols } from '../../language/untyped/formula.js';
 import { type Assumption, type Requirement, requirement } from '../../problems/assumption.js';
 import type { Subject } from '../../simulation/experiment.js';
 import type { Measure } from '../../simulation/measure.js';

@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { compile, type Formula } from '../../language/check/formula.js';
+import { compile, type Formula } from '../../language/untyped/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Measure } from '../../simulation/measure.js';

@@ -1,11 +1,11 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
-import { dimension, isPure } from '../../language/check/dimension.js';
-import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
-import { endValue } from '../../language/check/parameters.js';
+import { dimension, isPure } from '../../language/ir/dimension.js';
+import { compile, type Formula, freeSymbols } from '../../language/untyped/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { hypothesisOf } from '../../simulation/hypotheses.js';
+import { endValue } from '../../simulation/parameterRules.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 import type { GramUnits } from '../gram/gramSpace.js';
 import type { ReadClaim } from './readClaim.js';

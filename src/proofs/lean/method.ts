@@ -1,10 +1,7 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { type Formula, freeSymbols } from '../../language/check/formula.js';
-import type { Kind } from '../../language/check/kinds.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { textOf } from '../../language/print/printer.js';
-import { number } from '../../language/syntax/astBuilders.js';
-import { type Line, parts, replaced, type Tree } from '../../language/syntax/tree.js';
+import { number } from '../../language/untyped/astBuilders.js';
+import { type Formula, freeSymbols } from '../../language/untyped/formula.js';
+import type { Kind } from '../../language/untyped/kinds.js';
 import {
   isPlace,
   kindIn,
@@ -12,7 +9,10 @@ import {
   namedIn,
   partsIn,
   proximalStep,
-} from '../../simulation/compile/nameResolution.js';
+} from '../../language/untyped/nameResolution.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { type Line, parts, replaced, type Tree } from '../../language/untyped/tree.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { type FormulaNames, formulaText, written } from './formulaText.js';
 import { applicationText, atom, bare, functionName, later } from './polynomialText.js';

@@ -1,8 +1,8 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { type Formula, freeSymbols } from '../../language/check/formula.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { textOf } from '../../language/print/printer.js';
-import { parts } from '../../language/syntax/tree.js';
+import { type Formula, freeSymbols } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { parts } from '../../language/untyped/tree.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Proof, Theorem } from '../../simulation/theorem.js';
 import type { ByName, Inequality, ProofFilePart, WrittenFormula } from '../checker/read.js';

@@ -1,9 +1,9 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { type Formula, freeSymbols } from '../../language/check/formula.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { textOf } from '../../language/print/printer.js';
-import { number } from '../../language/syntax/astBuilders.js';
-import { parts, replaced, type Tree } from '../../language/syntax/tree.js';
+import { number } from '../../language/untyped/astBuilders.js';
+import { type Formula, freeSymbols } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { parts, replaced, type Tree } from '../../language/untyped/tree.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import { type FormulaNames, formulaText, written } from './formulaText.js';
 import { NumberText } from './numberText.js';

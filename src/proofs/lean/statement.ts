@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import type { Formula } from '../../language/check/formula.js';
+import type { Formula } from '../../language/untyped/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';

@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { parts, type Tree } from '../../language/syntax/tree.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { parts, type Tree } from '../../language/untyped/tree.js';
 import type { Claim } from '../../simulation/theorem.js';
 import type { CheckerFraction } from '../checker/fractions.js';
 import type { Claimed, ProofFilePart } from '../checker/read.js';

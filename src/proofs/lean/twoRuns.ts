@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../../common/errors.js';
-import type { Formula } from '../../language/check/formula.js';
-import { textOf } from '../../language/print/printer.js';
+import type { Formula } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
 import { method } from '../../simulation/method.js';
 import type { Proof, Theorem } from '../../simulation/theorem.js';
 import type { LeftOver } from '../checker/form.js';

@@ -1,11 +1,11 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { findAmbiguousName } from '../../language/check/reservedNames.js';
-import { textOf } from '../../language/print/printer.js';
-import { readLines } from '../../language/syntax/lines.js';
-import { read } from '../../language/syntax/parser.js';
-import { type Line, replaced, type Tree } from '../../language/syntax/tree.js';
+import { readLines } from '../../language/untyped/lines.js';
+import { partsIn } from '../../language/untyped/nameResolution.js';
+import { read } from '../../language/untyped/parser.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { type Line, replaced, type Tree } from '../../language/untyped/tree.js';
+import { findAmbiguousName } from '../../library/theorem/reservedNames.js';
 import { ONE, ZERO } from '../../numerics/exact/rational.js';
-import { partsIn } from '../../simulation/compile/nameResolution.js';
 import type { Method } from '../../simulation/method.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { isSum, MEANS } from '../provableClaim.js';
@@ -141,4 +141,4 @@ export function claimInTerms(theorem: Theorem, claim: Claim, region: LinesRegion
 }
 
 /** Whether a claim speaks of k = 1 only. */
-export const isOfFirstStep = (claim: Claim): boolean => conditionsOf(claim).includes('k == 1');
+export const isOfFirstStep = (claim: Claim): boolean => conditionsOf(claim).includes('k = 1');

@@ -1,8 +1,8 @@
 import { UnsupportedError } from '../../common/errors.js';
-import type { Formula } from '../../language/check/formula.js';
-import { textOf } from '../../language/print/printer.js';
-import { read } from '../../language/syntax/parser.js';
-import type { Line } from '../../language/syntax/tree.js';
+import type { Formula } from '../../language/untyped/formula.js';
+import { read } from '../../language/untyped/parser.js';
+import { textOf } from '../../language/untyped/printer.js';
+import type { Line } from '../../language/untyped/tree.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import type { ByName, PartInTerms } from '../checker/read.js';
 import type { RationalFunction } from '../rationalFunctions.js';

@@ -1,7 +1,7 @@
-import type { Formula } from '../../language/check/formula.js';
-import { latexOfLines, latexOfTree, toLatex } from '../../language/print/latex.js';
-import { read } from '../../language/syntax/parser.js';
-import { replaced, type Tree } from '../../language/syntax/tree.js';
+import type { Formula } from '../../language/untyped/formula.js';
+import { latexOfLines, latexOfTree, toLatex } from '../../language/untyped/latex.js';
+import { read } from '../../language/untyped/parser.js';
+import { replaced, type Tree } from '../../language/untyped/tree.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { factorLatex, isSum } from '../argument.js';
 import { choicesOf } from '../statement.js';

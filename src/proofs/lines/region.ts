@@ -1,8 +1,8 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { textOf } from '../../language/print/printer.js';
-import { parts, replaced, type Tree } from '../../language/syntax/tree.js';
+import { compile, type Formula, freeSymbols } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { parts, replaced, type Tree } from '../../language/untyped/tree.js';
 import { ONE } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';

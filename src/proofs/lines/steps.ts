@@ -1,8 +1,8 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { textOf } from '../../language/print/printer.js';
-import type { Line, Tree } from '../../language/syntax/tree.js';
+import { everyLine, isPlace, keyOf, namedIn, partsIn } from '../../language/untyped/nameResolution.js';
+import { textOf } from '../../language/untyped/printer.js';
+import type { Line, Tree } from '../../language/untyped/tree.js';
 import { ONE } from '../../numerics/exact/rational.js';
-import { everyLine, isPlace, keyOf, namedIn, partsIn } from '../../simulation/compile/nameResolution.js';
 import type { SymbolicScope } from '../loop.js';
 import type { RationalFunction } from '../rationalFunctions.js';
 import type { Row } from './randomTables.js';

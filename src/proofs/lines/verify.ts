@@ -1,7 +1,7 @@
 import { UnsupportedError } from '../../common/errors.js';
-import type { Formula } from '../../language/check/formula.js';
-import { read } from '../../language/syntax/parser.js';
-import type { Line, Tree } from '../../language/syntax/tree.js';
+import type { Formula } from '../../language/untyped/formula.js';
+import { read } from '../../language/untyped/parser.js';
+import type { Line, Tree } from '../../language/untyped/tree.js';
 import { ONE } from '../../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { SymbolicForm } from '../form.js';

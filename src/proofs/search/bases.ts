@@ -1,5 +1,5 @@
-import { type Dimension, dimension, pure, standardDimensions } from '../../language/check/dimension.js';
-import { freeSymbols } from '../../language/check/formula.js';
+import { type Dimension, dimension, pure, standardDimensions } from '../../language/ir/dimension.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import { exactly, ONE, type Rational, ratio } from '../../numerics/exact/rational.js';
 import { requirement } from '../../problems/assumption.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';

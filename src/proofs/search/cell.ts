@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { compile } from '../../language/check/formula.js';
+import { compile } from '../../language/untyped/formula.js';
 import {
   exactly,
   minus,

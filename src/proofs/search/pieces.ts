@@ -1,5 +1,5 @@
-import { compile } from '../../language/check/formula.js';
-import { textOf } from '../../language/print/printer.js';
+import { compile } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
 import { ONE } from '../../numerics/exact/rational.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';

@@ -1,5 +1,5 @@
 import { UnsupportedError } from '../../common/errors.js';
-import { compile, type Formula, freeSymbols } from '../../language/check/formula.js';
+import { compile, type Formula, freeSymbols } from '../../language/untyped/formula.js';
 import { ONE, type Rational, toNumber } from '../../numerics/exact/rational.js';
 import type { Claim, Proof, Theorem } from '../../simulation/theorem.js';
 import { Blocks, type PotentialScope } from '../blocks.js';

@@ -1,6 +1,6 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { dimension, standardDimensions } from '../../language/check/dimension.js';
-import { freeSymbols } from '../../language/check/formula.js';
+import { dimension, standardDimensions } from '../../language/ir/dimension.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
 import { exactly, type Rational } from '../../numerics/exact/rational.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { isRooted } from '../statement.js';

@@ -1,10 +1,10 @@
-import { type Dimension, isPure, pure, standardDimensions } from '../../language/check/dimension.js';
-import { type Formula, freeSymbols } from '../../language/check/formula.js';
-import { treeOf } from '../../language/check/scalarExpression.js';
-import { unitsOf } from '../../language/check/units.js';
-import { textOf } from '../../language/print/printer.js';
-import { made } from '../../language/syntax/astBuilders.js';
-import { parts, type Tree } from '../../language/syntax/tree.js';
+import { type Dimension, isPure, pure, standardDimensions } from '../../language/ir/dimension.js';
+import { made } from '../../language/untyped/astBuilders.js';
+import { type Formula, freeSymbols } from '../../language/untyped/formula.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { treeOf } from '../../language/untyped/scalarExpression.js';
+import { parts, type Tree } from '../../language/untyped/tree.js';
+import { unitsOf } from '../../language/untyped/units.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 
 /** What formulas of a proof may speak of as if it were one letter. */

@@ -1,5 +1,5 @@
-import { type Dimension, dimension, product, pure, standardDimensions } from '../../language/check/dimension.js';
-import type { Formula } from '../../language/check/formula.js';
+import { type Dimension, dimension, product, pure, standardDimensions } from '../../language/ir/dimension.js';
+import type { Formula } from '../../language/untyped/formula.js';
 import type { Proof } from '../../simulation/theorem.js';
 import type { ProofStatement } from '../statement.js';
 import type { Quantity } from '../terms.js';

@@ -1,217 +1,211 @@
-import { made, number } from '../../language/syntax/astBuilders.js';
-import type { Unread } from '../../language/syntax/syntaxError.js';
-import { BIG, conjunctsOf, parts, type Tree } from '../../language/syntax/tree.js';
-import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import { isRandom } from './blocks.js';
-import { COUNT } from './componentCount.js';
-import { type Code, placeOf, type RunFrame } from './frame.js';
-import { roundingOf } from './rounding.js';
-import { Vectors } from './vectors.js';
+/** Compiles an assumption that holds for all points, such as `|∇f(x) - ∇f(y)| <= L*|x - y|`, so that it can be tried at many. */
 
-/** One comparison of a condition: what the lesser side is to the greater one. Vectors that are equal are 0 apart. */
+import type { CheckedCondition, QuantifiedKind } from '../../language/check/condition.js';
+import { apply, literal, magnitude } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
+import { conjuncts, contains, isApply, isQuery, isScalar } from '../../language/ir/traverse.js';
+import { fail } from '../../language/syntax/source.js';
+import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { isRandomQuery } from './builder.js';
+import { createCompiler } from './compiler.js';
+import { COUNT_SLOT, type Code, placeOf, type RunFrame, startOf } from './frame.js';
+import { bindIndex, compileCondition, isRelation } from './integers.js';
+import { roundingError } from './rounding.js';
+import { inCase } from './scalars.js';
+
+/** One comparison of a condition. Two vectors are compared by their distance, which is `apart` from 0. */
 export interface ComparedSides {
   readonly is: 'at most' | 'less than' | 'equal to' | 'apart';
   readonly lesser: Code<Scalar>;
   readonly greater: Code<Scalar>;
-  /** What rounding takes from or adds to the two together, in units in the last place. */
-  readonly off?: Code<Scalar>;
-  /** Places among the numbers of a frame: how far means over draws, of which the sides are made, may be off by chance. */
-  readonly chances: readonly number[];
+  /** The rounding error of both sides together, in units of the machine precision. */
+  readonly roundingError?: Code<Scalar>;
+  /** The slots of `run.numbers` that hold the sampling errors of the expectations in the two sides. */
+  readonly samplingErrors: readonly number[];
 }
 
-/** What stands for anything of its kind: any round, component, point, direction or number above 0, and any draw. */
-const FREE = { round: /^k$/, index: /^i$/, point: /^[xyz]$/, direction: /^[uv]$/, number: /^[cst]$/ } as const;
-
-export interface FreeLetter {
+/** A variable that the condition holds for all values of, or the random draw. */
+export interface Quantifier {
   readonly name: string;
-  readonly is: keyof typeof FREE | 'draw';
-  /** Where a frame holds its index or its vector. */
-  readonly at: number;
+  readonly kind: QuantifiedKind | 'draw';
+  /** The slot of the frame that holds an index or a vector. */
+  readonly slot: number;
 }
 
-const VECTORS = new Map([...'xyzuv'].map((name) => [name, 'vector'] as const));
+/** The slot of `run.indices` that holds the number of draws of an expectation. */
+export const DRAWS_SLOT = COUNT_SLOT + 1;
 
-/** Where a frame is told how many draws a mean is over. */
-export const DRAWS = COUNT + 1;
+/** The sampling error is this many standard errors. */
+const STANDARD_ERRORS = 6;
 
-/** How many standard errors chance may make. */
-const LIKELY = 6;
+const isExpectation = (expr: Expr): boolean => expr.op === 'statistic' && expr.statistic === 'expectation';
 
-/** A condition that is to hold for every x, y and whatever else it speaks of, ready to be tried. */
-export class ConditionCode extends Vectors {
-  /** What stands for anything; the last one changes most often. */
-  readonly free: FreeLetter[] = [];
-  /** What is to be run once, and then whenever the first of them, the second, ... has another value. */
+const isRandom = (expr: Expr): boolean => !isExpectation(expr) && (isRandomQuery(expr) || expr.args.some(isRandom));
+
+export class CompiledCondition {
+  private readonly c = createCompiler({
+    scalar: (expr) => (isExpectation(expr) ? this.scalarMean(expr) : undefined),
+    vector: (expr) => this.vector(expr),
+  });
+  readonly room = this.c.builder.room;
+  /** The last one changes most often. */
+  readonly quantifiers: Quantifier[] = [];
+  /** Stage 0 runs once, and stage i whenever quantifier i - 1 has a new value. */
   readonly stages: Code[] = [];
-  /** Whether the condition says anything where the letters are. */
-  applies: Code<boolean> = () => true;
   readonly relations: ComparedSides[] = [];
-  /** Where x* is held, if anything is said of it. */
-  readonly star: number | undefined;
-  private readonly vectors = new Map<string, Code<Vector>>();
-  private chances: number[] = [];
+  /** Whether the premise of the condition holds. */
+  applies: Code<boolean> = () => true;
+  /** The slot of x*, if the condition uses it. */
+  readonly minimizerSlot: number | undefined;
+  /** Whether the condition projects onto the feasible set. */
+  readonly usesProjection: boolean;
+  private readonly vectors = new Map<Variable | 'minimizer', Code<Vector>>();
+  private samplingErrors: number[] = [];
 
-  /**
-   * @param constants  letters that are numbers told beforehand
-   * @param isRounded  whether it is to say what rounding does, of which only known numbers tell
-   */
+  /** @param withRounding - Whether to bound the rounding errors, which needs numbers that are known. */
   constructor(
-    readonly tree: Tree,
-    constants: ReadonlySet<string>,
-    private readonly isRounded: boolean,
-    refuse: Unread,
+    private readonly condition: CheckedCondition,
+    private readonly withRounding: boolean,
   ) {
-    super({ kinds: VECTORS, whole: new Set(), open: [] }, refuse);
-    this.room.indices = DRAWS + 1;
-    if (parts(tree).some(({ is, name, mark }) => is === 'name' && name === 'x' && mark === '*'))
-      this.star = this.placed('x*');
-    this.stage(undefined, freeIn(tree, constants));
+    const parts = [condition.holds, condition.when ?? condition.holds];
+    this.room.indices = DRAWS_SLOT + 1;
+    this.usesProjection = parts.some((expr) => contains(expr, (part) => isQuery(part, 'project')));
+    if (parts.some((expr) => contains(expr, (part) => isQuery(part, 'minimizer'))))
+      this.minimizerSlot = this.allocate('minimizer');
+    this.stage([...condition.quantified, ...(parts.some(isRandom) ? [{ kind: 'draw' } as const] : [])]);
   }
 
-  /** Makes the code of what one letter changes, and within it that of the others. */
-  private stage(letter: Letter | undefined, [next, ...others]: readonly Letter[]): void {
-    this.stages[letter ? this.free.length + 1 : 0] = this.block(() => {
-      if (letter) this.take(letter);
-      if (next) this.stage(next, others);
-      else this.compare();
+  /** Compiles nested blocks, one for each quantifier, so that each value is computed as rarely as possible. */
+  private stage(
+    remaining: readonly { kind: Quantifier['kind']; variable?: Variable }[],
+    current?: (typeof remaining)[number],
+  ): void {
+    const { builder } = this.c;
+    this.stages[current ? this.quantifiers.length + 1 : 0] = builder.block(() => {
+      if (current) this.quantify(current.kind, current.variable);
+      if (remaining.length > 0) return this.stage(remaining.slice(1), remaining[0]);
+      if (this.condition.when) this.applies = compileCondition(this.c, this.condition.when);
+      this.relations.push(...conjuncts(this.condition.holds).map((one) => this.relation(one)));
     });
   }
 
-  private take({ name, is }: Letter): void {
-    const isVector = is === 'point' || is === 'direction';
-    const at = is === 'index' ? this.index(name) : isVector ? this.placed(name) : -1;
-    this.free.push({ name, is, at });
-    if (is === 'draw') this.drawing = this.level;
-    else this.changed(name);
+  private quantify(kind: Quantifier['kind'], variable?: Variable): void {
+    const { builder } = this.c;
+    const slot =
+      kind === 'index'
+        ? bindIndex(this.c, variable!)
+        : kind === 'point' || kind === 'direction'
+          ? this.allocate(variable!)
+          : -1;
+    this.quantifiers.push({ name: variable?.name ?? 'draw', kind, slot });
+    if (variable) builder.assigned(variable);
+    else builder.samplingLevel = builder.level;
   }
 
-  private placed(name: string): number {
-    const held = this.vector();
-    this.vectors.set(name, held);
-    return placeOf(held)!;
+  private allocate(key: Variable | 'minimizer'): number {
+    this.vectors.set(key, this.c.builder.newVector());
+    return placeOf(this.vectors.get(key)!)!;
   }
 
-  private compare(): void {
-    const [claimed, premise] = this.tree.is === 'when' ? this.tree.args : [this.tree];
-    if (premise) this.applies = this.condition(premise);
-    for (const one of conjunctsOf(claimed)) this.relations.push(this.relation(one));
+  private relation(expr: Expr): ComparedSides {
+    const isOfVectors = !expr.args.every(isScalar);
+    if (!isRelation(expr) || isApply(expr, '!=') || (isOfVectors && !isApply(expr, '=')))
+      fail(expr.span, 'an assumption compares two numbers, or says that two vectors are equal');
+    const { primitive, args } = expr as ExprOf<'apply'>;
+    const sides = isOfVectors ? [magnitude(apply('subtract', args)), literal(0)] : args;
+    const [lesser, greater] = primitive.startsWith('>') ? sides.toReversed() : sides;
+    const samplingErrors = (this.samplingErrors = []);
+    const compiled = { lesser: this.c.scalar(lesser), greater: this.c.scalar(greater), samplingErrors };
+    this.samplingErrors = [];
+    const error = this.withRounding
+      ? inCase(
+          this.c,
+          apply(
+            'add',
+            sides.map((side) => roundingError(side, this.condition.start)),
+          ),
+        )
+      : undefined;
+    const is = isOfVectors
+      ? 'apart'
+      : primitive === '='
+        ? 'equal to'
+        : primitive.endsWith('=')
+          ? 'at most'
+          : 'less than';
+    return { ...compiled, is, roundingError: error };
   }
 
-  private relation(tree: Tree): ComparedSides {
-    const { is, args } = tree;
-    // Of vectors that are equal nothing is left.
-    const isApart = args.some(this.isVector);
-    if (isApart && is !== '=') this.refuse('numbers on both sides, or two vectors that are equal', tree);
-    const [a, b] = isApart ? [made('length', made('-', ...args)), number(0)] : args;
-    const off = this.isRounded ? made('+', roundingOf(a, this.isVector), roundingOf(b, this.isVector)) : undefined;
-    const [lesser, greater] = /^>/.test(is) ? [b, a] : [a, b];
-    this.chances = [];
-    const sides = { lesser: this.number(lesser), greater: this.number(greater), chances: this.chances };
-    this.chances = [];
-    return {
-      ...sides,
-      is: isApart ? 'apart' : is === '=' ? 'equal to' : /=/.test(is) ? 'at most' : 'less than',
-      off: off && this.inCase(off),
-    };
+  private vector(expr: Expr): Code<Vector> | undefined {
+    if (isExpectation(expr)) return this.vectorMean(expr);
+    if (expr.op === 'variable')
+      return expr.variable === this.condition.start ? startOf : this.vectors.get(expr.variable);
+    return isQuery(expr, 'minimizer') ? this.vectors.get('minimizer') : undefined;
   }
 
-  protected held(): undefined {
-    return undefined;
-  }
-
-  protected heldVector({ name, mark, index }: Tree): Code<Vector> | undefined {
-    return index ? undefined : this.vectors.get(`${name}${mark ?? ''}`);
-  }
-
-  // --- Means over draws ----------------------------------------------------------------------------------------------------
-
-  protected override number(tree: Tree): Code<Scalar> {
-    if (tree.is !== 'E') return super.number(tree);
-    return this.measured(tree, () => {
+  private scalarMean(expr: Expr): Code<Scalar> {
+    const { builder } = this.c;
+    return builder.stored(expr, () => {
       const [sum, squares] = [this.room.numbers++, this.room.numbers++];
       const draws = this.draws(() => {
-        const value = this.number(tree.args[0]);
-        this.emit((run) => {
-          const a = value(run);
-          run.numbers[sum] = run.scalar.add(run.numbers[sum], a);
-          run.numbers[squares] = run.scalar.add(run.numbers[squares], run.scalar.mul(a, a));
+        const value = this.c.scalar(expr.args[0]);
+        builder.emit((run) => {
+          const { scalar, numbers } = run;
+          const drawn = value(run);
+          numbers[sum] = scalar.add(numbers[sum], drawn);
+          numbers[squares] = scalar.add(numbers[squares], scalar.mul(drawn, drawn));
         });
       });
-      this.chances.push(squares);
+      this.samplingErrors.push(squares);
       return (run) => {
         const { scalar, numbers } = run;
         numbers[sum] = numbers[squares] = scalar.of(0);
         draws(run);
-        const mean = scalar.div(numbers[sum], scalar.of(run.indices[DRAWS]));
-        numbers[squares] = likelyError(run, numbers[squares], scalar.mul(mean, mean));
+        const mean = scalar.div(numbers[sum], scalar.of(run.indices[DRAWS_SLOT]));
+        numbers[squares] = samplingError(run, numbers[squares], scalar.mul(mean, mean));
         return mean;
       };
     });
   }
 
-  protected override fill(tree: Tree, out: Code<Vector>, level = this.level): void {
-    if (tree.is !== 'E') {
-      super.fill(tree, out, level);
-      return;
-    }
-    const squares = this.room.numbers++;
-    const draws = this.draws(() => {
-      const value = this.vectorOf(tree.args[0]);
-      this.emit((run) => {
-        const { space, scalar, numbers, one } = run;
-        space.addScaled(out(run), one, value(run));
-        numbers[squares] = scalar.add(numbers[squares], space.dot(value(run), value(run)));
+  private vectorMean(expr: Expr): Code<Vector> {
+    const { builder } = this.c;
+    return builder.once(expr, 'vector', (level) => {
+      const [out, squares] = [builder.newVector(), this.room.numbers++];
+      const draws = this.draws(() => {
+        const value = this.c.vector(expr.args[0]);
+        builder.emit((run) => {
+          run.space.addScaled(out(run), run.one, value(run));
+          run.numbers[squares] = run.scalar.add(run.numbers[squares], run.space.dot(value(run), value(run)));
+        });
       });
+      this.samplingErrors.push(squares);
+      this.room.hasZero = true;
+      builder.emit((run) => {
+        const { space, scalar, numbers } = run;
+        space.copy(out(run), run.zero!);
+        numbers[squares] = scalar.of(0);
+        draws(run);
+        space.scale(out(run), scalar.div(run.one, scalar.of(run.indices[DRAWS_SLOT])));
+        numbers[squares] = samplingError(run, numbers[squares], space.dot(out(run), out(run)));
+      }, level);
+      return out;
     });
-    this.chances.push(squares);
-    this.room.hasZero = true;
-    this.emit((run) => {
-      const { space, scalar, numbers, one } = run;
-      space.copy(out(run), run.zero!);
-      numbers[squares] = scalar.of(0);
-      draws(run);
-      space.scale(out(run), scalar.div(one, scalar.of(run.indices[DRAWS])));
-      numbers[squares] = likelyError(run, numbers[squares], space.dot(out(run), out(run)));
-    }, level);
   }
 
-  /** Code that runs for each draw. */
-  private draws(inside: () => void): Code {
-    const outside = this.drawing;
-    const draw = this.block(() => {
-      this.drawing = this.level;
-      inside();
-    });
-    this.drawing = outside;
+  /** Compiles code that runs once for each draw. */
+  private draws(compile: () => void): Code {
+    const draw = this.c.builder.samplingBlock(compile);
     return (run) => {
-      for (let i = 0; i < run.indices[DRAWS]; i++) draw(run);
+      for (let i = 0; i < run.indices[DRAWS_SLOT]; i++) draw(run);
     };
   }
 }
 
-/** How far a mean over draws may well be off, by the sum of their squares and its own. */
-function likelyError({ scalar, indices }: RunFrame, squares: Scalar, own: Scalar): Scalar {
-  const count = scalar.of(indices[DRAWS]);
-  const variance = scalar.sub(scalar.div(squares, count), own);
+/** Bounds the error of a sample mean, given the sum of the squares of the draws and the square of the mean. */
+function samplingError({ scalar, indices }: RunFrame, squares: Scalar, squaredMean: Scalar): Scalar {
+  const count = scalar.of(indices[DRAWS_SLOT]);
+  const variance = scalar.sub(scalar.div(squares, count), squaredMean);
   const isPositive = scalar.compare(variance, scalar.of(0)) > 0;
-  return isPositive ? scalar.mul(scalar.of(LIKELY), scalar.sqrt(scalar.div(variance, count))) : scalar.of(0);
+  return isPositive ? scalar.mul(scalar.of(STANDARD_ERRORS), scalar.sqrt(scalar.div(variance, count))) : scalar.of(0);
 }
-
-type Letter = Omit<FreeLetter, 'at'>;
-
-/** What stands for anything in a condition, in the order of its kinds. */
-function freeIn(tree: Tree, constants: ReadonlySet<string>): Letter[] {
-  const all = parts(tree);
-  const bound = new Set(all.flatMap(({ is, index = [] }) => (BIG.has(is) ? index.map(({ name }) => name!) : [])));
-  const names = new Set(all.flatMap(({ is, name, mark }) => (is === 'name' && !mark ? name! : [])));
-  // The loss l is that of a round.
-  if (all.some(({ is, name }) => (is === 'call' || is === 'gradient') && name === 'l')) names.add('k');
-  const letters = [...names].filter((name) => !constants.has(name) && !bound.has(name)).sort();
-  const free = Object.entries(FREE).flatMap(([is, known]): Letter[] =>
-    letters.filter((name) => known.test(name)).map((name) => ({ name, is: is as FreeLetter['is'] })),
-  );
-  return [...free, ...(isDrawn(tree) ? [{ name: 'draw', is: 'draw' as const }] : [])];
-}
-
-/** Whether something random is spoken of outside of means. */
-const isDrawn = (tree: Tree): boolean => tree.is !== 'E' && (isRandom(tree) || tree.args.some(isDrawn));

@@ -1,24 +1,28 @@
-import type { Formula } from '../../language/check/formula.js';
-import { textOf } from '../../language/print/printer.js';
-import { isPoint, type Line, parts } from '../../language/syntax/tree.js';
-import { everyLine, partsIn } from './nameResolution.js';
+/** Finds the divisors of an update rule that are the same in all iterations, so that a test case can avoid their zeros. */
 
-const ARITHMETIC = new Set(['number', 'name', 'negative', '+', '-', '*', '/', '^']);
-const known = new WeakMap<readonly Line[], readonly Formula[]>();
+import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
+import { allStatements, expressionsOf, isApply, references, subexpressions } from '../../language/ir/traverse.js';
+import { toTree } from '../../language/untyped/fromIr.js';
+import { textOf } from '../../language/untyped/printer.js';
+import { isParametric } from './scalars.js';
 
-/** What the lines of a method divide by, where it is the same at every step: L of `x+ = x - ∇f(x)/L`. */
-export function divisorsIn(lines: readonly Line[]): readonly Formula[] {
-  let found = known.get(lines);
-  if (!found) {
-    const all = everyLine(lines)
-      .flatMap(partsIn)
-      .flatMap(({ is, args }) => (is === '/' ? args[1] : []))
-      .filter((divisor) =>
-        parts(divisor).every(
-          ({ is, name = '', index, mark }) => ARITHMETIC.has(is) && !index && !mark && !isPoint(name) && name !== 'k',
-        ),
-      );
-    known.set(lines, (found = [...new Set(all.map(textOf))]));
+const known = new WeakMap<UpdateRule, readonly string[]>();
+
+/** Returns ['L'] for `x+ = x - ∇f(x)/L`. */
+export function constantDivisors(rule: UpdateRule | undefined): readonly string[] {
+  if (!rule) return [];
+  if (!known.has(rule)) {
+    const quotients = allStatements(rule.statements)
+      .flatMap(expressionsOf)
+      .flatMap((expr) => subexpressions(expr))
+      .filter((part) => isApply(part, 'divide'));
+    const divisors = quotients
+      .map(({ args }) => args[1])
+      .filter((divisor) => isParametric(divisor) && !usesOtherIteration(divisor));
+    known.set(rule, [...new Set(divisors.map((divisor) => textOf(toTree(divisor))))]);
   }
-  return found;
+  return known.get(rule)!;
 }
+
+const usesOtherIteration = (expr: Expr): boolean =>
+  references(expr).some((use) => use.args.some((time) => time.op !== 'variable'));

@@ -1,19 +1,8 @@
-import { applyOf } from '../../language/check/formula.js';
-import type { Tree } from '../../language/syntax/tree.js';
+import { applyOf } from '../../language/untyped/formula.js';
 import type { Arithmetic } from '../../numerics/arithmetic.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Code } from './frame.js';
 import type { VectorEntry } from './loops.js';
-
-/** @param leafOf  for parts that are computed before */
-export function entryOf(tree: Tree, leafOf: (part: Tree) => VectorEntry | undefined): VectorEntry {
-  const leaf = leafOf(tree);
-  if (leaf) return leaf;
-  const { is, args, name = '' } = tree;
-  const isSquare = is === '^' && args[1].name === '2';
-  const entries = (isSquare ? [args[0]] : args).map((arg) => entryOf(arg, leafOf));
-  return { apply: isSquare ? 'square' : is === 'call' ? name : is, args: entries };
-}
 
 /** Writes what entries are by the coordinates of a space, in any arithmetic. */
 export function written(out: Code<Vector>, entry: VectorEntry): Code {

@@ -41,6 +41,8 @@ export interface RunFrame {
   readonly given: Readonly<Record<string, unknown>>;
   /** Those of the room, in its order: a name takes longer to look up than a short step to make. */
   readonly letters: readonly Letter[];
+  /** For a quantity: earlier values of the method's variables. */
+  readonly histories: unknown[][];
   k: number;
   /** For a quantity: the run of a method that it is read off. */
   seen: RunView | undefined;
@@ -89,6 +91,23 @@ export interface Room {
   /** Parameters that are asked for step by step. */
   readonly letters: string[];
 }
+
+/** The slot of `indices` that holds the number of components, workers or nodes. */
+export const COUNT_SLOT = 0;
+
+export const emptyRoom = (): Room => ({
+  ...{
+    isCounted: false,
+    hasZero: false,
+    vectors: 0,
+    numbers: 0,
+    indices: COUNT_SLOT + 1,
+    kept: 0,
+    samples: 0,
+    schedules: 0,
+  },
+  ...{ tables: [], streams: [], formulas: [], literals: [], letters: [] },
+});
 
 /** Several pieces as one. */
 export function inOrder(code: readonly Code[]): Code {
@@ -176,6 +195,7 @@ export function frameOf(
     schedules,
     given,
     letters: room.letters.map((name) => given[name] as Letter),
+    histories: [],
     k: 0,
     seen: undefined,
   };

@@ -1,101 +1,137 @@
-import { lazyRecord } from '../../common/lazy.js';
-import { BETWEEN, readLines } from '../../language/syntax/lines.js';
-import { unread } from '../../language/syntax/syntaxError.js';
-import type { Line } from '../../language/syntax/tree.js';
+/** Turns a checked update rule into the `init` and the parameters of a method. */
+
+import { COUNTER } from '../../language/ir/build.js';
+import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
+import { inexactGradientOf } from '../../language/ir/rewrites.js';
+import {
+  allStatements,
+  expressionsOf,
+  indicesOf,
+  isQuery,
+  isVariable,
+  references,
+  subexpressions,
+} from '../../language/ir/traverse.js';
 import type { Vector } from '../../numerics/spaces/space.js';
+import type { Oracle } from '../../problems/oracle.js';
 import type { MethodContext, MethodParameters, Step, Views } from '../methodContext.js';
-import type { Code, RunFrame } from './frame.js';
-import { Frames } from './frames.js';
-import { Lines } from './lines.js';
-import { everyLine, type Named, namedIn, partsIn } from './nameResolution.js';
-import { validateUpdateRule } from './validation.js';
+import { COUNT_SLOT, type Code, filled, frameOf, RoomTexts, type RunFrame } from './frame.js';
+import { CompiledRule } from './updateRule.js';
 
-export interface MethodOfLines {
-  readonly lines: readonly Line[];
-  readonly parameters: MethodParameters;
-  init(context: MethodContext, given: Readonly<Record<string, unknown>>): { step: Step; views: Views };
+type Init = (context: MethodContext, given: Readonly<Record<string, unknown>>) => { step: Step; views: Views };
+
+const compiledInits = new WeakSet<object>();
+
+/** Tests whether a method runs an update rule, which remembers nothing but its variables. */
+export const isOfLines = (init: object): boolean => compiledInits.has(init);
+
+/** Returns the `init` of a method. The rule is checked and compiled when it first runs, because most methods are only listed. */
+export function compileMethod(rule: () => UpdateRule): Init {
+  let runner: Runner | undefined;
+  const init: Init = (context, given) => (runner ??= new Runner(rule())).start(context, given);
+  compiledInits.add(init);
+  return init;
 }
 
-/** What lines mean, and the code that they become. */
-interface LinesRead {
-  readonly lines: readonly Line[];
-  readonly named: Named;
-  readonly parameters: MethodParameters;
-  readonly compiled: { readonly code: Lines; readonly frames: Frames; readonly Seen: new (run: RunFrame) => object };
+const operandsOf = ({ statements }: UpdateRule): Expr[] =>
+  // The bound on the error of an inexact gradient is a constant of the problem.
+  allStatements(statements).flatMap((statement) =>
+    inexactGradientOf(statement)?.assumption ? inexactGradientOf(statement)!.gradient : expressionsOf(statement),
+  );
+
+/** Tests whether an expression uses the value of the counter, and not only the current value of a variable or the current loss. */
+const countsIterations = (expr: Expr): boolean =>
+  isVariable(expr, COUNTER) ||
+  (expr.op === 'variable'
+    ? indicesOf(expr)
+    : expr.op === 'oracle' && expr.of?.role === 'loss'
+      ? expr.args.slice(0, 1)
+      : expr.args
+  ).some(countsIterations);
+
+export function parametersOf(rule: UpdateRule): MethodParameters {
+  const operands = operandsOf(rule);
+  const used = new Set(operands.flatMap(references).map(({ variable }) => variable));
+  return Object.fromEntries([
+    ...rule.parameters
+      .filter((one) => used.has(one))
+      .map(({ name, symbol, isInteger }) => [name, [isInteger ? 'integer' : 'schedule', symbol] as const]),
+    // Proofs know the counter as a symbol.
+    ...(operands.some(countsIterations) ? [['k', ['schedule', 'k'] as const]] : []),
+  ]);
 }
 
-/**
- * The lines of a method as something that runs: ['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)']. Letters that are left open
- * are its parameters.
- *
- * Most methods of a library are only listed: lines are read when somebody asks what they say, who gets a FormulaError if that is
- * nothing, and compiled when they first run.
- */
-export function methodOfLines(texts: string | readonly string[], where = 'method'): MethodOfLines {
-  const text = [texts].flat().join(BETWEEN);
-  const read: LinesRead = lazyRecord<LinesRead>({
-    lines: () => {
-      const lines = readLines(texts, { where });
-      validateUpdateRule(lines, namedIn(lines), text, where);
-      return lines;
-    },
-    named: () => namedIn(read.lines),
-    parameters: () => parametersOf(read.lines, read.named),
-    compiled: () => {
-      const code = new Lines(read.lines, read.named, unread(text, where));
-      return { code, frames: new Frames(code, read.lines), Seen: seen(code.views()) };
-    },
-  });
-  const init = (context: MethodContext, given: Readonly<Record<string, unknown>>): { step: Step; views: Views } => {
-    const { code, frames, Seen } = read.compiled;
-    const run = frames.begin(context, given);
-    const once = code.step;
+/** Starts runs of a rule. Many runs have few iterations, so what they have in common is computed once. */
+class Runner {
+  private readonly code: CompiledRule;
+  private readonly texts: RoomTexts;
+  private readonly count: (oracle: Oracle) => number;
+  private readonly schedules = new WeakMap<object, Pick<RunFrame, 'changes' | 'schedules'>>();
+  private readonly Views: new (
+    run: RunFrame,
+  ) => object;
+
+  constructor(rule: UpdateRule) {
+    this.code = new CompiledRule(rule);
+    this.texts = new RoomTexts(this.code.builder.room);
+    this.count = countOf(operandsOf(rule));
+    this.Views = lazyViews(this.code.views());
+  }
+
+  start(context: MethodContext, given: Readonly<Record<string, unknown>>): ReturnType<Init> {
+    const { space, oracle } = context;
+    const { room, loops } = this.code.builder;
+    const { changes, schedules } = this.schedulesOf(given);
+    const { formulas, literals } = this.texts.in(space.scalar);
+    const run = frameOf(room, context, given, { changes, schedules: space.loops && schedules, formulas, literals });
+    if (room.isCounted) run.indices[COUNT_SLOT] = this.count(oracle);
+    for (const size of room.tables) run.tables.push(filled(size(run), (): Vector => space.zeros()));
+    run.loops = loops.begin(run);
+    this.code.begin(run);
+    const iterate = this.code.step;
     const step = (x: Vector, k: number): void => {
       run.k = k;
       if (run.vectors[0] !== x) {
         run.vectors[0] = x;
-        code.loops.moved(run);
+        loops.moved(run);
       }
-      once(run);
+      iterate(run);
     };
-    return { step, views: new Seen(run) as Views };
-  };
-  made.add(init);
-  return {
-    get lines() {
-      return read.lines;
-    },
-    get parameters() {
-      return read.parameters;
-    },
-    init,
-  };
+    return { step, views: new this.Views(run) as Views };
+  }
+
+  private schedulesOf(given: object): Pick<RunFrame, 'changes' | 'schedules'> {
+    let known = this.schedules.get(given);
+    if (!known) {
+      // A parameter that takes no iteration is constant.
+      const changes = Object.entries(given).some(
+        ([name, value]) => name !== 'k' && typeof value === 'function' && value.length > 0,
+      );
+      this.schedules.set(given, (known = { changes, schedules: filled(this.code.builder.room.schedules, () => []) }));
+    }
+    return known;
+  }
 }
 
-const made = new WeakSet<object>();
-
-/** Whether a method runs lines of mathematics, which remember nothing but what they name. */
-export const isOfLines = (init: object): boolean => made.has(init);
-
-function parametersOf(lines: readonly Line[], { open, whole }: Named): MethodParameters {
-  const counted = everyLine(lines).some((line) => partsIn(line).some(({ name }) => name === 'k'));
-  return Object.fromEntries([
-    ...open.map((letter) => [letter, [whole.has(letter) ? 'integer' : 'schedule', letter] as const]),
-    // What a formula says of the number of the step, proofs know as a letter.
-    ...(counted ? [['k', ['schedule', 'k'] as const]] : []),
-  ]);
+/** Returns what n counts in some expressions: the nodes of a network, the coordinates, or the components. */
+export function countOf(operands: readonly Expr[]): (oracle: Oracle) => number {
+  const parts = operands.flatMap((expr) => subexpressions(expr));
+  if (parts.some((part) => isQuery(part, 'mixingWeight'))) return (oracle) => oracle.weights.length;
+  return parts.some((part) => isQuery(part, 'partial'))
+    ? (oracle) => oracle.coordinates
+    : (oracle) => oracle.components;
 }
 
-/** What can be seen of a run, each found when somebody looks: most runs have few steps, and few readers. */
-function seen(views: Readonly<Record<string, Code<unknown>>>): new (run: RunFrame) => object {
-  class Seen {
+/** Returns a class whose properties read the variables of a run on demand. */
+function lazyViews(views: Readonly<Record<string, Code<unknown>>>): new (run: RunFrame) => object {
+  class LazyViews {
     constructor(readonly run: RunFrame) {}
   }
   for (const [name, view] of Object.entries(views))
-    Object.defineProperty(Seen.prototype, name, {
-      get(this: Seen) {
+    Object.defineProperty(LazyViews.prototype, name, {
+      get(this: LazyViews) {
         return view(this.run);
       },
     });
-  return Seen;
+  return LazyViews;
 }

@@ -1,280 +1,272 @@
-import type { Unread } from '../../language/syntax/syntaxError.js';
-import { parts, replaced, shape, type Tree } from '../../language/syntax/tree.js';
+/** Compiles a quantity of a run, such as `|x - x*|^2` or `mean_{j<k} f(x_j)`, to an observer of the run. */
+
+import { COUNTER, NOW } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
+import { availableAfter } from '../../language/ir/time.js';
+import {
+  constantIndex,
+  contains,
+  freeVariables,
+  indicesOf,
+  isLiteral,
+  isQuery,
+  isScalar,
+  keyOf,
+  mentions,
+  offsetFrom,
+  plus,
+  references,
+  subexpressions,
+  substitute,
+  timeOf,
+} from '../../language/ir/traverse.js';
+import { fail } from '../../language/syntax/source.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { RunView } from '../methodContext.js';
-import { atNow, isOverSteps, laterIn, stepLetterOf } from './aggregates.js';
-import { type Code, type RunFrame, startOf } from './frame.js';
-import { isPlace, keyOf, type Named } from './nameResolution.js';
-import { JOINED } from './numbers.js';
-import { AT_HORIZON, subscriptHint, Vectors } from './vectors.js';
+import type { Observer, Read, RunView } from '../methodContext.js';
+import { createCompiler } from './compiler.js';
+import { COUNT_SLOT, type Code, frameOf, RoomTexts, type RunFrame, startOf } from './frame.js';
+import { History, type Retention, type Snapshot } from './history.js';
+import { compileInteger, compilePosition } from './integers.js';
+import { countOf } from './method.js';
+import { COMBINE, NEUTRAL } from './scalars.js';
+import { viewName } from './updateRule.js';
 
-const seen = (run: RunFrame): RunView => run.seen!;
+const isOfMethod = ({ role }: Variable): boolean => role === 'state' || role === 'local';
 
-/** What a sum over steps adds. */
-interface Summand {
-  readonly tree: Tree;
-  /** Whether that of step j is known only after it, as <g_j, x_{j+1}> is: then `tree` says it from there, <g-, x>. */
-  readonly isLate: boolean;
+/** A local variable of iteration k can be read only after k + 1 iterations. */
+const lagOf = ({ role }: Variable): number => Number(role === 'local');
+
+/** Compiles a scalar expression whose variables exist after k iterations. Returns the `start` of a measure. */
+export function compileQuantity(expr: Expr): (view: RunView) => Read | Observer {
+  const code = new CompiledQuantity(expr);
+  const { room } = code.c.builder;
+  const texts = new RoomTexts(room);
+  const family = references(expr).find(({ variable }) => isOfMethod(variable) && variable.axes.length > 1)?.variable;
+  const count = countOf([expr]);
+  let last: (Pick<RunView, 'scope' | 'parameters'> & { readonly given: Record<string, unknown> }) | undefined;
+  return (view) => {
+    const { scope, parameters, space, views } = view;
+    if (last?.scope !== scope || last.parameters !== parameters)
+      last = { scope, parameters, given: parameterValues(expr, view) };
+    const { formulas, literals } = texts.in(space.scalar);
+    const run = frameOf(room, view, last.given, { changes: true, schedules: undefined, formulas, literals });
+    run.seen = view;
+    const members = family && (views[viewName(family) + '-'.repeat(lagOf(family))] as readonly Vector[] | undefined);
+    if (room.isCounted) run.indices[COUNT_SLOT] = members?.length ?? count(view.oracle);
+    code.begin(run);
+    const at =
+      (compiled: Code<unknown>): Read =>
+      (x, k) => {
+        run.vectors[0] = x;
+        run.k = k;
+        return compiled(run) as Scalar;
+      };
+    return code.each ? { each: at(code.each), read: at(code.read) } : at(code.read);
+  };
 }
 
-/** A number that is read off a run: |x - x*|^2, or mean_{j<k} (f(x_j) - f*). */
-export class QuantityCode extends Vectors {
-  /** Means, sums and least values over the steps so far, by what they are. */
-  private readonly past = new Map<string, Code<Scalar> | Code<Vector>>();
-  private readonly iterate = this.vector();
-  private star?: Code<Vector>;
-  /** What names were one step before and at the start: y-, t0. */
-  private readonly earlier = new Map<string, Code<Vector> | Code<Scalar>>();
-  readonly begin: Code;
-  /** To be run at every x_k. */
-  readonly each: Code;
-  readonly isFollowed: boolean;
-  readonly read: Code<Scalar>;
+/** Returns the parameters of an expression as functions of the iteration. A constant of the theorem wins over one of the method. */
+function parameterValues(expr: Expr, { scope, parameters, space }: RunView): Record<string, unknown> {
+  const given: Record<string, unknown> = { k: (k: number) => space.scalar.of(k) };
+  for (const { variable, span, type } of references(expr)) {
+    const name = variable.role === 'schedule' ? variable.name : variable.symbol;
+    if ((variable.role !== 'parameter' && variable.role !== 'schedule') || type.kind !== 'scalar') continue;
+    const isOfTheorem = name in scope && (variable.role === 'parameter' || !(name in parameters));
+    const value = isOfTheorem
+      ? scope[name]
+      : (parameters[name] ??
+        fail(
+          span,
+          `the symbol "${name}" has no value in this run`,
+          `Known here: ${Object.keys({ ...parameters, ...scope })
+            .filter((one) => /^\w/.test(one))
+            .join(', ')}.`,
+        ));
+    // The integer parameters of a method are JavaScript numbers in every arithmetic.
+    given[name] =
+      typeof value === 'function'
+        ? value
+        : () => (typeof value === 'number' && !isOfTheorem ? space.scalar.of(value) : value);
+  }
+  return given;
+}
 
-  /** @param ofStep  names of the method that last for one step */
-  constructor(
-    tree: Tree,
-    named: Named,
-    private readonly ofStep: ReadonlySet<string>,
-    refuse: Unread,
-  ) {
-    super(named, refuse);
-    this.room.indices = 1;
-    const sums = parts(tree)
-      .filter(isOverSteps)
-      .map((sum) => [sum, this.summandOf(sum)] as const);
-    const all = [tree, ...sums.map(([, summand]) => summand.tree)].flatMap((one) => parts(one));
-    const marked = (mark: string): readonly Tree[] => all.filter((part) => part.is === 'name' && part.mark === mark);
-    const isKept = ({ name = '', index }: Tree): boolean => !index && named.kinds.has(name) && !ofStep.has(name);
-    this.begin = this.block(() => {
-      if (marked('*').some(({ name }) => name === 'x')) this.emit(this.copiesStar());
-      for (const one of marked('0').filter(isKept)) if (one.name !== 'x') this.keepsFirst(one);
+class CompiledQuantity {
+  readonly c = createCompiler({ scalar: (expr) => this.scalar(expr), vector: (expr) => this.vector(expr) });
+  readonly begin: Code;
+  /** Runs after every iteration. It is missing if the quantity needs only the newest values. */
+  readonly each?: Code;
+  readonly read: Code<Scalar>;
+  private readonly iterate = this.c.builder.newVector();
+  private minimizer?: Code<Vector>;
+  private readonly histories = new Map<string, History>();
+  /** The sums over iterations that are accumulated as the run proceeds, by key. */
+  private readonly running = new Map<string, Code<Scalar> | Code<Vector>>();
+
+  constructor(expr: Expr) {
+    const { builder } = this.c;
+    this.begin = builder.block(() => {
+      if (!contains(expr, (part) => isQuery(part, 'minimizer'))) return;
+      const minimizer = (this.minimizer = builder.newVector());
+      builder.emit((run) => run.space.copy(minimizer(run), run.seen!.minimizer()));
     });
-    const before = marked('-').filter(isKept);
-    this.isFollowed = sums.length > 0 || before.length > 0;
-    this.each = this.block(() => {
-      for (const one of before) this.remembers(one);
-      for (const [sum, summand] of sums) this.follow(sum, summand);
-    });
-    let value: Code<Scalar> | undefined;
-    const made = this.block(() => {
-      value = this.number(tree);
+    const accumulate = builder.block(() => this.accumulateSums(expr));
+    let value: Code<Scalar>;
+    const prepare = builder.block(() => {
+      value = this.c.scalar(expr);
     });
     this.read = (run) => {
-      made(run);
-      return value!(run);
+      prepare(run);
+      return value(run);
+    };
+    const histories = [...this.histories.values()];
+    if (histories.length + this.running.size === 0) return;
+    this.each = (run) => {
+      for (let i = 0; i < histories.length; i++) histories[i].record(run);
+      accumulate(run);
     };
   }
 
-  private copiesStar(): Code {
-    const star = this.vector();
-    this.star = star;
-    return (run) => run.space.copy(star(run), seen(run).minimizer());
+  private scalar(expr: Expr): Code<Scalar> | undefined {
+    if (isQuery(expr, 'minimum') && expr.indexCount === 0 && expr.of!.role === 'objective')
+      return (run) => run.seen!.minimum();
+    if (expr.op === 'reduce') return this.running.get(keyOf(expr)) as Code<Scalar> | undefined;
+    return expr.op === 'variable' && isOfMethod(expr.variable) ? (this.valueOf(expr) as Code<Scalar>) : undefined;
   }
 
-  /** x_{k-1}, which is x_0 before the first step. */
-  private remembers({ mark: _, ...name }: Tree): void {
-    const key = `${name.name}-`;
-    if (this.earlier.has(key)) return;
-    if (!this.isVector(name)) {
-      const [before, latest, now] = [this.room.numbers++, this.room.numbers++, this.number(name)];
-      this.earlier.set(key, (run: RunFrame) => run.numbers[before]);
-      this.emit((run) => {
-        run.numbers[before] = run.k === 0 ? now(run) : run.numbers[latest];
-        run.numbers[latest] = now(run);
+  private vector(expr: Expr): Code<Vector> | undefined {
+    if (isQuery(expr, 'minimizer')) return this.minimizer;
+    if (expr.op === 'reduce') return this.running.get(keyOf(expr)) as Code<Vector> | undefined;
+    if (expr.op !== 'variable' || !isOfMethod(expr.variable)) return undefined;
+    const value = this.valueOf(expr);
+    const [index] = indicesOf(expr);
+    if (!index) return value as Code<Vector>;
+    const position = compilePosition(this.c, index);
+    return (run) =>
+      (value(run) as readonly Vector[])[position(run)] ??
+      fail(expr.span, `the subscript of ${expr.variable.name} is out of range`);
+  }
+
+  private valueOf(use: Reference): Code<Snapshot> {
+    const { variable } = use;
+    const iterations = plus(timeOf(use)!, lagOf(variable));
+    const [offset, fixed] = [offsetFrom(iterations, COUNTER), constantIndex(iterations)];
+    if (offset === 0) return this.newest(use);
+    if (fixed !== undefined && fixed <= 0 && variable.symbol === 'x' && variable.axes.length === 1) return startOf;
+    const retention: Retention =
+      offset !== undefined ? { last: 1 - offset } : fixed !== undefined ? { at: Math.max(fixed, 0) } : 'all';
+    const key = `${variable.id} ${JSON.stringify(retention)}`;
+    const kind = isScalar(use) ? 'scalar' : variable.axes.length > 1 ? 'family' : 'vector';
+    const history = this.histories.get(key) ?? new History(this.histories.size, kind, retention, this.newest(use));
+    this.histories.set(key, history);
+    const time = compileInteger(this.c, iterations);
+    return (run) => history.read(run, time(run));
+  }
+
+  private newest(use: Reference): Code<Snapshot> {
+    const { variable } = use;
+    const name = viewName(variable) + '-'.repeat(lagOf(variable));
+    if (name === 'x') return this.iterate;
+    const missing = (): never => fail(use.span, `the method has no variable ${variable.name}`);
+    if (!isScalar(use)) return (run) => (run.seen!.views[name] as Snapshot | undefined) ?? missing();
+    // Before the first iteration a local variable has no value.
+    return (run) => ((run.seen!.views[name] ?? missing()) as () => Scalar | undefined)() ?? run.scalar.of(0);
+  }
+
+  /** Finds the sums from iteration 0 whose terms do not depend on k, the inner ones first. */
+  private accumulateSums(expr: Expr): void {
+    if (expr.op === 'minimize' && expr.gives === 'value') return;
+    if (expr.op === 'reduce' && this.accumulate(expr)) return;
+    for (const arg of expr.args) this.accumulateSums(arg);
+  }
+
+  private accumulate(sum: ExprOf<'reduce'>): boolean {
+    const [first, last, body] = sum.args;
+    const isClosed = [...freeVariables(sum)].every(({ role }) => role !== 'index' && role !== 'argument');
+    if (
+      sum.index.sort !== 'iteration' ||
+      !isLiteral(first, 0) ||
+      !isClosed ||
+      mentions(body, COUNTER) ||
+      !COMBINE[sum.by]
+    )
+      return false;
+    // After k iterations the newest term that exists is that of j = k - lag.
+    const lag = Math.max(0, availableAfter(substitute(body, sum.index, NOW)).offset);
+    const end = offsetFrom(last, COUNTER);
+    const hasFixedTime = references(body).some(
+      (use) => isOfMethod(use.variable) && (constantIndex(timeOf(use)!) ?? 0) > 0,
+    );
+    if ((end !== -lag && end !== -lag - 1) || hasFixedTime) return false;
+    if (this.running.has(keyOf(sum))) return true;
+    const term = substitute(body, sum.index, plus(NOW, -lag));
+    this.accumulateSums(term);
+    const accumulated = { sum, term, lag, includesNewest: end === -lag };
+    this.running.set(keyOf(sum), isScalar(sum) ? this.runningScalar(accumulated) : this.runningVector(accumulated));
+    return true;
+  }
+
+  /** Emits code that adds the previous term to the total, and then computes the newest term. */
+  private emitTerm(lag: number, add: Code, compileTerm: () => void): void {
+    const { builder } = this.c;
+    builder.emit((run) => run.k > lag && add(run));
+    if (lag === 0) {
+      compileTerm();
+      return;
+    }
+    const term = builder.block(compileTerm, true);
+    builder.emit((run) => run.k >= lag && term(run));
+  }
+
+  private runningScalar({ sum: { by }, term, lag, includesNewest }: Accumulated): Code<Scalar> {
+    const { builder } = this.c;
+    const combine = COMBINE[by]!;
+    const [total, newest] = [builder.room.numbers++, builder.room.numbers++];
+    const withNewest = (run: RunFrame, count: number): Scalar =>
+      count === 1 ? run.numbers[newest] : combine(run, run.numbers[total], run.numbers[newest]);
+    const add: Code = (run) => {
+      run.numbers[total] = withNewest(run, run.k - lag);
+    };
+    this.emitTerm(lag, add, () => {
+      const value = this.c.scalar(term);
+      builder.emit((run) => {
+        run.numbers[newest] = value(run);
       });
-      return;
-    }
-    const [before, latest, now] = [this.vector(), this.vector(), this.vectorOf(name)];
-    this.earlier.set(key, before);
-    this.emit((run) => {
-      run.space.copy(before(run), run.k === 0 ? now(run) : latest(run));
-      run.space.copy(latest(run), now(run));
-    });
-  }
-
-  /** z_0, where the method has moved z on. */
-  private keepsFirst({ mark: _, ...name }: Tree): void {
-    const key = `${name.name}0`;
-    if (this.earlier.has(key)) return;
-    if (this.isVector(name)) {
-      const [first, now] = [this.vector(), this.vectorOf(name)];
-      this.earlier.set(key, first);
-      this.emit((run) => run.space.copy(first(run), now(run)));
-      return;
-    }
-    const [first, now] = [this.room.numbers++, this.number(name)];
-    this.earlier.set(key, (run: RunFrame) => run.numbers[first]);
-    this.emit((run) => {
-      run.numbers[first] = now(run);
-    });
-  }
-
-  // --- What names are ------------------------------------------------------------------------------------------------------
-
-  /** Under what the method shows a name, unless it is one of another step. */
-  private viewOf(tree: Tree): string | undefined {
-    const [key, { name, mark = 'k' }] = [keyOf(tree), tree];
-    if (!this.ofStep.has(key)) return mark === 'k' ? key : undefined;
-    if (mark === '-') return `${key}-`;
-    return this.refuse(
-      'what is known after k steps',
-      tree,
-      `${name} is found within a step: write ${name}- for that of the last one, or ${name}_j in a sum over j < k.`,
-    );
-  }
-
-  protected held(tree: Tree): Code<Scalar> | undefined {
-    const { name = '', mark, index } = tree;
-    if (mark === '*' && !index) return Object.hasOwn(LEAST, name) ? LEAST[name] : undefined;
-    if (this.named.kinds.get(keyOf(tree)) !== 'number') return undefined;
-    const view = this.viewOf(tree);
-    if (!view) return this.earlier.get(`${name}${mark}`) as Code<Scalar> | undefined;
-    const now: Code<Scalar> = (run) => (seen(run).views[view] as () => Scalar)();
-    // Before the first step there is no last one.
-    return mark === '-' ? (run) => now(run) ?? run.scalar.of(0) : now;
-  }
-
-  refuseUnknown(letter: Tree, known: readonly string[]): never {
-    return this.refuse(
-      `a constant of the theorem or a parameter of its method, among ${known.join(', ')}`,
-      letter,
-      subscriptHint(letter),
-    );
-  }
-
-  /** Constants of the run that it speaks of. */
-  readonly letters: Tree[] = [];
-
-  protected override letter(tree: Tree): Code<Scalar> {
-    if (!this.held(tree) && !tree.index && /^[A-Za-z]/.test(tree.name!) && !/^(k|n|pi|Infinity)$/.test(tree.name!))
-      this.letters.push(tree);
-    return super.letter(tree);
-  }
-
-  protected heldVector(tree: Tree): Code<Vector> | undefined {
-    const { name, mark, index } = tree;
-    if (name === 'x' && !index && mark !== '-') {
-      if (mark === '0') return (run) => run.start;
-      return mark === '*' ? this.star : mark === '+' ? undefined : this.iterate;
-    }
-    if (mark === '*' || this.named.kinds.get(keyOf(tree)) !== 'vector') return undefined;
-    const view = this.viewOf(tree);
-    if (!view) return index ? undefined : (this.earlier.get(`${name}${mark}`) as Code<Vector> | undefined);
-    if (!index) return (run) => seen(run).views[view] as Vector;
-    const i = this.place(index[0]);
-    return (run) => (seen(run).views[view] as readonly Vector[])[i(run)];
-  }
-
-  // --- Over the steps so far -----------------------------------------------------------------------------------------------
-
-  private summandOf(sum: Tree): Summand {
-    const [{ is: relation, args: ends }] = sum.index!;
-    const j = stepLetterOf(sum);
-    if (ends[1].name !== 'k') this.refuse('steps up to k, as in mean_{j<k}', sum, AT_HORIZON);
-    // Each step is added once, when it comes.
-    const later = laterIn(sum);
-    if (later)
-      this.refuse(`what is known at step ${j}`, later, later.name === 'x' ? `The iterate there is x_${j}.` : '');
-    const tree = atNow(sum.args[0], j);
-    const changes = (part: Tree): boolean => part.is === 'name' && this.named.kinds.has(keyOf(part));
-    const late = parts(tree).find(
-      (part) => changes(part) && (part.mark === '+' || (!part.mark && this.ofStep.has(keyOf(part)))),
-    );
-    if (!late) return { tree, isLate: false };
-    if (relation === '<=') this.refuse('what is known after k steps', late, `Let the steps end before k: ${j} < k.`);
-    const back = (part: Tree): Tree | undefined => {
-      if (!changes(part) || part.mark === '0' || part.mark === '*') return undefined;
-      if (part.mark === '-') this.refuse('quantities of a step and the one after it', part);
-      return { ...part, mark: part.mark === '+' ? undefined : '-' };
-    };
-    return { tree: replaced(tree, back), isLate: true };
-  }
-
-  private follow(sum: Tree, summand: Summand): void {
-    const isNow = sum.index![0].is === '<=';
-    const found = this.isVector(summand.tree)
-      ? this.meanVector(sum.is, summand, isNow)
-      : this.gathered(sum, summand, isNow);
-    this.past.set(shape(sum), found);
-  }
-
-  /** Finds the summand of each step when it is known, and adds it when the step has ended. */
-  private adds({ isLate }: Summand, finds: () => void, add: Code): void {
-    if (!isLate) {
-      this.emit((run) => run.k > 0 && add(run));
-      finds();
-      return;
-    }
-    const find = this.block(finds, true);
-    this.emit((run) => {
-      if (run.k === 0) return;
-      // Its letters are those of the step that has ended.
-      run.k--;
-      find(run);
-      run.k++;
-      add(run);
-    });
-  }
-
-  private gathered(sum: Tree, summand: Summand, isNow: boolean): Code<Scalar> {
-    const { is } = sum;
-    const join = JOINED[is] ?? this.refuse('a sum, mean, least or largest value', sum);
-    const [total, latest] = [this.room.numbers++, this.room.numbers++];
-    const finds = (): void => {
-      const value = this.number(summand.tree);
-      this.emit((run) => {
-        run.numbers[latest] = value(run);
-      });
-    };
-    this.adds(summand, finds, (run) => {
-      const { numbers } = run;
-      numbers[total] = run.k === 1 ? numbers[latest] : join(run, numbers[total], numbers[latest]);
     });
     return (run) => {
-      const { numbers, k, scalar } = run;
-      // Over no steps a sum is 0, and a mean or least value that at the start.
-      if (k === 0) return (is === 'sum' && !isNow) || summand.isLate ? scalar.of(0) : numbers[latest];
-      const all = isNow ? join(run, numbers[total], numbers[latest]) : numbers[total];
-      return is === 'mean' ? scalar.div(all, scalar.of(isNow ? k + 1 : k)) : all;
+      const count = run.k - lag + Number(includesNewest);
+      // A mean, minimum or maximum over no iterations is the first term, if that exists yet.
+      if (count <= 0) return by in NEUTRAL || run.k < lag ? run.scalar.of(NEUTRAL[by] ?? 0) : run.numbers[newest];
+      const all = includesNewest ? withNewest(run, count) : run.numbers[total];
+      return by === 'mean' ? run.scalar.div(all, run.scalar.of(count)) : all;
     };
   }
 
-  private meanVector(is: Tree['is'], summand: Summand, isNow: boolean): Code<Vector> {
-    if (is !== 'mean' && is !== 'sum') this.refuse('a mean or a sum of vectors', summand.tree);
-    const [total, latest, out] = [this.vector(), this.vector(), this.vector()];
-    this.adds(
-      summand,
-      () => this.fill(summand.tree, latest),
-      (run) => run.space.addScaled(total(run), run.one, latest(run)),
+  private runningVector({ sum: { by }, term, lag, includesNewest }: Accumulated): Code<Vector> {
+    const { builder } = this.c;
+    const [total, newest, out] = [builder.newVector(), builder.newVector(), builder.newVector()];
+    this.emitTerm(
+      lag,
+      (run) => run.space.addScaled(total(run), run.one, newest(run)),
+      () => this.c.write(term, newest),
     );
-    const startsAt: Code<Vector> = parts(summand.tree).some(({ is, name = '' }) => is === 'name' && isPlace(name))
-      ? startOf
-      : total;
+    const isOfPositions = subexpressions(term).some((part) => part.op === 'variable' && part.variable.isPosition);
     return (run) => {
-      const { space, scalar, k, one } = run;
-      const isAlone = k === 0 && (is === 'mean' || isNow);
-      // A mean of points over no steps is the start.
-      if (isAlone && summand.isLate) return startsAt(run);
-      space.copy(out(run), isAlone ? latest(run) : total(run));
-      if (isNow && k > 0) space.addScaled(out(run), one, latest(run));
-      if (is === 'mean' && k > 0) space.scale(out(run), scalar.div(one, scalar.of(isNow ? k + 1 : k)));
+      const { space, scalar, one } = run;
+      const count = run.k - lag + Number(includesNewest);
+      if (count <= 0 && by === 'mean') return run.k >= lag ? newest(run) : isOfPositions ? run.start : total(run);
+      space.copy(out(run), total(run));
+      if (includesNewest && count > 0) space.addScaled(out(run), one, newest(run));
+      if (by === 'mean') space.scale(out(run), scalar.div(one, scalar.of(count)));
       return out(run);
     };
   }
-
-  protected override total(tree: Tree): Code<Scalar> {
-    return (this.past.get(shape(tree)) as Code<Scalar> | undefined) ?? super.total(tree);
-  }
-
-  protected override vectorOf(tree: Tree): Code<Vector> {
-    return (this.past.get(shape(tree)) as Code<Vector> | undefined) ?? super.vectorOf(tree);
-  }
 }
 
-/** Least values that only the problem knows: f*, and what the best fixed decision loses in all rounds so far and in each. */
-const LEAST: Readonly<Record<string, Code<Scalar>>> = {
-  f: (run) => seen(run).minimum(),
-  l: ({ oracle, k }) => oracle.bestLoss(k),
-  lbar: ({ oracle, scalar, k }) => scalar.div(oracle.bestLoss(k || 1), scalar.of(k || 1)),
-};
+interface Accumulated {
+  readonly sum: ExprOf<'reduce'>;
+  /** The newest term, as an expression in k. */
+  readonly term: Expr;
+  readonly lag: number;
+  readonly includesNewest: boolean;
+}

@@ -1,68 +1,99 @@
-import { made, number } from '../../language/syntax/astBuilders.js';
-import { BIG, type Tree } from '../../language/syntax/tree.js';
-import { atNow, isOverSteps, stepLetterOf } from './aggregates.js';
+/** Derives a first-order bound on the rounding error of an expression, in units of the machine precision. */
+
+import { apply, conditional, literal, magnitude, NOW, oracle, reference, SCALAR } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
+import { availableAfter } from '../../language/ir/time.js';
+import {
+  constantIndex,
+  isApply,
+  isLiteral,
+  isQuery,
+  isScalar,
+  plus,
+  substitute,
+  timeOf,
+} from '../../language/ir/traverse.js';
+
+const ZERO = literal(0);
+
+const size = (expr: Expr): Expr =>
+  expr.op === 'literal' || expr.op === 'norm' || (isApply(expr, 'abs') && isScalar(expr)) ? expr : magnitude(expr);
+const sum = (a: Expr, b: Expr): Expr => (isLiteral(a, 0) ? b : isLiteral(b, 0) ? a : apply('add', [a, b]));
+const product = (a: Expr, b: Expr): Expr => (isLiteral(a, 0) || isLiteral(b, 0) ? ZERO : apply('multiply', [a, b]));
+const ratio = (a: Expr, b: Expr): Expr => apply('divideOrZero', [a, b]);
 
 /**
- * What a value is off by, in units in the last place: each operation passes on what its parts are off by as its derivative says, and
- * rounds its own result.
+ * Each operation passes on the errors of its operands as its derivative says.
+ *
+ * @param iterate - A vector that a method has moved was rounded while it was as large as this variable's initial value.
  */
-export function roundingOf(tree: Tree, isVector: (tree: Tree) => boolean): Tree {
-  const size = (one: Tree): Tree => (one.is === 'number' || one.is === 'length' ? one : made('length', one));
-  const plus = (a: Tree, b: Tree): Tree => (isZero(a) ? b : isZero(b) ? a : made('+', a, b));
-  const times = (a: Tree, b: Tree): Tree => (isZero(a) || isZero(b) ? number(0) : made('*', a, b));
-  const off = (one: Tree): Tree => {
-    const { is, args, name = '', mark } = one;
-    const [a, b, c] = args;
-    if (isOverSteps(one)) {
-      // What was added up is about as large as what comes next.
-      const now = atNow(a, stepLetterOf(one));
-      return isVector(now) ? off(now) : plus(size(now), off(now));
-    }
-    if (isVector(one) && isMadeByEntry(one, isVector)) return size(one);
-    if (BIG.has(is)) return { ...one, is: is === 'min' ? 'max' : is, args: [off(a)] };
-    switch (is) {
-      case 'E':
-        return { ...one, args: [off(a)] };
-      case 'number':
-        return number(0);
-      case 'name':
-        // What a method moves was rounded where it was as large as at the start.
-        return isVector(one) && mark !== '*' && mark !== '0' ? plus(size(one), size(START)) : size(one);
-      case '+':
-      case '-':
-        return plus(off(a), off(b));
-      case 'negative':
-      case 'length':
-        return off(a);
-      case '*':
-      case 'inner':
-        return plus(times(off(a), size(b)), times(size(a), off(b)));
-      case '/':
-        return made('/', plus(off(a), times(size(one), off(b))), size(b));
-      case '^':
-        return times(times(b, b.name === '2' ? size(a) : size(made('^', a, made('-', b, number(1))))), off(a));
+export function roundingError(expr: Expr, iterate: Variable): Expr {
+  const start = magnitude(
+    reference(
+      iterate,
+      iterate.axes.map(() => ZERO),
+    ),
+  );
+  const error = (part: Expr): Expr => {
+    const [a, b, c] = part.args;
+    switch (part.op) {
+      case 'literal':
+        return ZERO;
+      case 'variable':
+        return isScalar(part) || constantIndex(timeOf(part) ?? NOW) === 0 ? size(part) : sum(size(part), start);
+      case 'apply':
+        return applied(part, error);
+      case 'norm':
+        return a.type.kind === 'vector' ? error(a) : size(part);
       case 'if':
-        return made('if', off(a), b, off(c));
-      case 'call':
-        if (name === 'abs') return off(a);
-        if (name === 'sqrt')
-          return made('if', made('/', off(a), times(number(2), one)), made('>', a, number(0)), number(0));
-        if (name === 'f') return plus(size(one), times(size({ ...one, is: 'gradient' }), off(a)));
-        return size(one);
+        return isScalar(a) ? conditional(a, error(b), error(c)) : size(part);
+      case 'reduce':
+        return reduced(part, error);
+      case 'statistic':
+        return { ...part, args: [error(a)], type: SCALAR };
+      case 'oracle':
+        if (!isQuery(part, 'value') || part.of!.role !== 'objective') return size(part);
+        return sum(
+          size(part),
+          product(
+            size(oracle('gradient', [a], { of: part.of, indices: part.args.slice(1), type: a.type, span: part.span })),
+            error(a),
+          ),
+        );
       default:
-        return size(one);
+        return size(part);
     }
   };
-  return off(tree);
+  return error(expr);
 }
 
-/** Roots and quotients of vectors, and what a Hessian makes of them. */
-function isMadeByEntry({ is, args, name = '' }: Tree, isVector: (tree: Tree) => boolean): boolean {
-  if (is === 'call' || is === '^') return !/^(g|d|A|B|C|T|prox|proj|lmo|steepest)$/.test(name);
-  const [a, b] = args;
-  if (is === '*') return a.is === 'hessian' || a.args[0]?.is === 'hessian' || (isVector(a) && isVector(b));
-  return is === '/' && isVector(b);
+function applied(expr: ExprOf<'apply'>, error: (part: Expr) => Expr): Expr {
+  const [a, b] = expr.args;
+  if (expr.args.some(({ type }) => type.kind === 'matrix')) return size(expr);
+  if (isApply(expr, 'add', 'subtract')) return sum(error(a), error(b));
+  if (isApply(expr, 'negate')) return error(a);
+  if (isApply(expr, 'inner') || (isApply(expr, 'multiply') && expr.args.some(isScalar)))
+    return sum(product(error(a), size(b)), product(size(a), error(b)));
+  if (isApply(expr, 'divide', 'divideOrZero') && isScalar(b))
+    return ratio(sum(error(a), product(size(expr), error(b))), size(b));
+  if (!isScalar(expr)) return size(expr);
+  if (isApply(expr, 'power'))
+    return product(
+      product(b, isLiteral(b, 2) ? size(a) : size(apply('power', [a, apply('subtract', [b, literal(1)])]))),
+      error(a),
+    );
+  if (isApply(expr, 'sqrt'))
+    return conditional(apply('>', [a, ZERO]), ratio(error(a), product(literal(2), expr)), ZERO);
+  return isApply(expr, 'abs') ? error(a) : size(expr);
 }
 
-const START: Tree = { is: 'name', name: 'x', mark: '0', args: [], from: 0, to: 0 };
-const isZero = ({ is, name }: Tree): boolean => is === 'number' && Number(name) === 0;
+function reduced(expr: ExprOf<'reduce'>, error: (part: Expr) => Expr): Expr {
+  const [first, last, body] = expr.args;
+  if (expr.by.startsWith('arg') || expr.by === 'prod' || expr.by === 'all') return size(expr);
+  if (expr.index.sort !== 'iteration')
+    return { ...expr, by: expr.by === 'min' ? 'max' : expr.by, args: [first, last, error(body)], type: SCALAR };
+  // The terms so far are taken to be about as large as the newest one.
+  const lag = Math.max(0, availableAfter(substitute(body, expr.index, NOW)).offset);
+  const newest = substitute(body, expr.index, plus(NOW, -lag));
+  return isScalar(newest) ? sum(size(newest), error(newest)) : error(newest);
+}

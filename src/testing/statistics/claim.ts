@@ -1,4 +1,5 @@
 import { DefinitionError } from '../../common/errors.js';
+import { FLOAT_SLACK } from '../../simulation/tolerances.js';
 import { BettingTest, type EProcess, SecondMomentTest, SpreadTest, VarianceTest } from './betting.js';
 
 /** What is certain of X before any run. Lower sides and signed measures can't be tested without it. */
@@ -42,9 +43,6 @@ export interface Side {
   observation(x: number): number;
 }
 
-/** Relative rounding of a bound. */
-const SLACK = 1e-9;
-
 export function scaleOf({ is, bound, margin, floor, known }: MeanClaim): MeanScale {
   const signed = 'variance' in known;
   const [least, most] = 'range' in known ? known.range : [signed ? -Infinity : 0, Infinity];
@@ -60,7 +58,7 @@ export function scaleOf({ is, bound, margin, floor, known }: MeanClaim): MeanSca
     least,
     most,
     unit,
-    tolerance: margin + SLACK + (unit > 0 ? floor / unit : 0),
+    tolerance: margin + FLOAT_SLACK + (unit > 0 ? floor / unit : 0),
     blind: is !== '<=' && 'range' in known && most === Infinity,
   };
 }
@@ -73,7 +71,7 @@ export function share(excess: number, room: number): number {
 
 /** The tests of all parts of a claim that can be tested. Each is valid by itself; their average is the evidence. */
 export function sidesOf({ is, bound, margin, floor, known }: MeanClaim, { least, most, unit }: MeanScale): Side[] {
-  const slack = (margin + SLACK) * unit + floor;
+  const slack = (margin + FLOAT_SLACK) * unit + floor;
   const high = bound + slack;
   const low = bound - slack;
   const upper = is !== '>=';
@@ -96,7 +94,7 @@ export function sidesOf({ is, bound, margin, floor, known }: MeanClaim, { least,
     sides.push({ suspect: below, evidence: new BettingTest(), observation: (x) => share(most - x, most - low) });
   }
   if (lower && low > 0 && 'secondMoment' in known) {
-    const V = known.secondMoment * (1 + SLACK);
+    const V = known.secondMoment * (1 + FLOAT_SLACK);
     const ruledOut = 'the declared second moment rules out such a mean (Jensen)';
     sides.push({
       suspect: V < low ** 2 ? ruledOut : below,

@@ -5,9 +5,9 @@ import { sideRows, sidesText } from '../../../src/api/format/counterexample.js';
 import { explainVerdict, verdictStatus } from '../../../src/api/format/explain.js';
 import { formatNumber, formatRatio } from '../../../src/api/format/layout.js';
 import { replay } from '../../../src/api/replay.js';
-import { theorem } from '../../../src/language/check/theorem.js';
 import { experiment } from '../../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../../src/library/methods/index.generated.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 
 const explain = (subject: Theorem | string): string => explainVerdict(check(subject, { quick: true }));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../../../src/api/report/mathml.js';
 import { outlineFor, whyEntry } from '../../../src/api/report/proofOutline.js';
-import { theorem } from '../../../src/language/check/theorem.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 import { library } from '../../support/library.js';
 
 const first = (id: string) => [library.theorems[id], library.theorems[id].claims[0]] as const;

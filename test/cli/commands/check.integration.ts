@@ -105,7 +105,7 @@ describe('boundlab check', () => {
     const { status, stdout } = await boundlab(['check', path, '--quick'], folder);
     expect(status).toBe(1);
     expect(stdout).toMatch(/^MUTANT SURVIVED {2}blunt\.ts .*Mutants +2 of 3 killed/s);
-    expect(stdout).toContain('survived: "L*D^2 / (4*k*h + 1)"');
+    expect(stdout).toContain('survived: "L*D^2/(4*k*h + 1)"');
   });
 
   it('passes a true claim that declares no mutant', async () => {

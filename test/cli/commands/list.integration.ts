@@ -7,7 +7,7 @@ describe('boundlab list', () => {
   it('prints expectations as E[...], and expands abbreviations', async () => {
     const { stdout } = await boundlab(['list', 'sgd/strongly-convex-*']);
     expect(stdout).toContain('E[distSquared] <= G^2/(mu^2*k) when k >= 1');
-    expect(stdout).toContain('E[distSquared] <= (((1 - eta*mu)^(2*k))*D^2)');
+    expect(stdout).toContain('E[distSquared] <= (1 - eta*mu)^(2*k)*D^2');
   });
 
   it('gives every theorem with what a program wants to know of it', async () => {

@@ -33,7 +33,7 @@ describe('boundlab prove --out', () => {
     expect(await boundlab(['verify', 'proof.json', './lookalike.ts'], folder)).toMatchObject({
       status: 2,
       stdout: '',
-      stderr: expect.stringContaining('a name that is not built in, got "gap"'),
+      stderr: expect.stringContaining('the name "gap" is built in'),
     });
     const beyond = await verify('beyond.json', text.replace('"claim": 0', '"claim": 7'));
     expect(beyond).toMatchObject({ status: 1, stdout: expect.stringMatching(/has no claim 7/) });

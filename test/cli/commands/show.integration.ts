@@ -5,7 +5,7 @@ describe('boundlab show', () => {
   it('states claims, assumptions, method, tight case, mutants, source and LaTeX', async () => {
     const { status, stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact']);
     expect(status).toBe(0);
-    expect(stdout).toContain('0: gap <= L*D^2 / (4*k*h + 2)  in every run');
+    expect(stdout).toContain('0: gap <= L*D^2/(4*k*h + 2)  in every run');
     expect(stdout).toContain('smooth(L): Smoothness: the gradient is L-Lipschitz');
     expect(stdout).toContain('h in (0, 1]');
     expect(stdout).toContain('x_{k+1} = x_k - \\eta \\nabla f(x_k)');
@@ -35,7 +35,7 @@ describe('boundlab show', () => {
   it('gives tight cases as commands that can be run', async () => {
     const { stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact', '--json']);
     const { tightCases, claims } = JSON.parse(stdout);
-    expect(claims[0]).toMatchObject({ left: 'gap', is: '<=', right: 'L*D^2 / (4*k*h + 2)' });
+    expect(claims[0]).toMatchObject({ left: 'gap', is: '<=', right: 'L*D^2/(4*k*h + 2)' });
     const [{ instance, params }] = tightCases;
     const given = [
       '--instance',

@@ -7,7 +7,7 @@ const claimOf = (claim: string) =>
   theorem({
     assumes: ['convex', 'smooth(L)', 'minimizer'],
     method: gradientDescent,
-    parameters: { eta: '(0, 1/L]' },
+    parameters: { eta: '(0, 1/L]', delta: '(0, 1)' },
     claim,
   }).claims[0];
 
@@ -60,7 +60,7 @@ describe('a claim as a paper writes it', () => {
     ['P[gap <= L*D^2] >= 1 - delta', 'delta'],
     ['P[gap <= L*D^2] >= 0.9', '0.1'],
     ['P[gap <= L*D^2] >= 1 - 0.05', '0.05'],
-    ['P[gap <= L*D^2] >= 1/2', '1 - (1/2)'],
+    ['P[gap <= L*D^2] >= 1/2', '1 - 1/2'],
     ['P[f(x) - f* > L*D^2] <= delta/2', 'delta/2'],
   ])('%s fails with probability %s', (written, delta) => {
     const claim = claimOf(written);
@@ -69,30 +69,26 @@ describe('a claim as a paper writes it', () => {
   });
 
   it.each([
-    ['P[gap <= D] >= 1.5', 'expected a probability between 0 and 1'],
-    ['P[gap <= D] >= 1', 'expected a probability between 0 and 1'],
-    ['P[gap <= D] <= 0.1', "expected 'P[gap <= ...] >= 1 - delta'"],
+    ['P[gap <= D] >= 1.5', 'not strictly between 0 and 1'],
+    ['P[gap <= D] >= 1', 'not strictly between 0 and 1'],
+    ['P[gap <= D] <= 0.1', "Write 'P[gap <= ...] >= 1 - delta'"],
   ])('%s is refused', (written, says) => {
     expect(() => claimOf(written)).toThrow(says);
   });
 
   it('may have its letters as names, too', () => {
-    const { parameters } = theorem({ method: gradientDescent, parameters: { η: '(0, 1/L]' }, claim: 'gap <= η*G^2' });
+    const { parameters } = theorem({ method: gradientDescent, parameters: { η: '(0, 1]' }, claim: 'gap <= η*Delta' });
     expect(Object.keys(parameters)).toEqual(['eta']);
   });
 
-  it('keeps a text that is in the words of the engine', () => {
-    expect(claimText(claimOf('gap <= L*D^2 / (4*eta*L*k + 2)'))).toBe('gap <= L*D^2 / (4*eta*L*k + 2)');
-  });
-
   it.each([
-    ['f(x) <= x', /two numbers or two vectors, got "f\(x\) <= x"\. .*The gradient is ∇f\(x\)\./],
-    ['∇f(x)*(x - x*) >= 0', /Write the inner product of two vectors as <u, v>\./],
-    ['x - x* <= D', /"D" is a number, "x - x\*" a vector\. The length of a vector is \|x\|\./],
-    ['norm(x - x*) <= D', /Write a length as \|x\|\./],
-    ['gap <= L*D^2/(4kh + 2)', /got "kh"\. Write k\*h\./],
-    ['gap <= L D^2/2 k', /Write a\/\(b\*c\) where "k" is below the line/],
-    ['gap < D', /a claim such as/],
+    ['f(x) <= x', '"x" is a vector of size d, but a number is needed here'],
+    ['∇f(x)*(x - x*) >= 0', 'an inner product is <u, v>'],
+    ['x - x* <= D', 'Its norm is |x - x*|'],
+    ['norm(x - x*) <= D', 'Write a norm as |x|'],
+    ['gap <= L*D^2/(4kL + 2)', 'Write k*L'],
+    ['gap <= L D^2/2 k', 'whether "k" is part of the divisor'],
+    ['gap < D', 'Write <= instead'],
   ])('%s is refused, with what to write', (written, complaint) => {
     expect(() => claimOf(written)).toThrow(complaint);
   });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compile, FormulaError, freeSymbols, isAffine } from '../../../src/language/check/formula.js';
+import { compile, FormulaError, freeSymbols, isAffine } from '../../../src/language/untyped/formula.js';
 import { type Arithmetic, float64, precise } from '../../../src/numerics/arithmetic.js';
 
 const scope = (values: Record<string, number>, A: Arithmetic<unknown>) =>

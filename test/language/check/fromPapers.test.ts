@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { completed } from '../../../src/language/check/inferAssumptions.js';
-import { theorem } from '../../../src/language/check/theorem.js';
+import { completed } from '../../../src/library/theorem/inferAssumptions.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 import { check } from '../../../src/testing/check.js';
 import { library } from '../../support/library.js';
 

@@ -3,8 +3,8 @@ import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import { writtenClaim } from '../../../src/api/report/displayedClaim.js';
 import { run } from '../../../src/api/run.js';
-import { on } from '../../../src/language/check/testCase.js';
-import { theorem } from '../../../src/language/check/theorem.js';
+import { on } from '../../../src/library/theorem/testCase.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 import { check as judge } from '../../../src/testing/check.js';
 import { library } from '../../support/library.js';
@@ -67,7 +67,7 @@ describe('a formula of vectors and matrices', () => {
     ['sum_i y_i*y_{i*}', { 'i*': 'argmin_j y_j' }, 2],
     ['y_{k*}', { 'k*': '2' }, -2],
     ["u*'*y + u^*_2", { 'u*': '2*y' }, 6],
-    ['sum_{i<=2} y_{i_1}', { i_t: 't' }, 2],
+    ['sum_{i=1}^{2} y_{p_1}', { p_t: 't' }, 2],
     ['f(1)', { 'f(n)': 'y_n' }, 1],
   ])('tells the index in %s from another of its letter', (formula, where, expected) => {
     expect(value(formula, where)).toBe(expected);
@@ -98,26 +98,26 @@ describe('a formula of vectors and matrices', () => {
   });
 
   it.each([
-    ['|A*w|', /factors that fit, not a matrix of n x n entries and a vector of d entries/],
-    ['|y + w|', /one form, not a vector of n entries and a vector of d entries/],
+    ['|A*w|', /a matrix of size n x n, and .* a vector of size d/],
+    ['|y + w|', /a vector of size n, and .* a vector of size d/],
     ['<y, 1>', /1_n/],
     ['tr(A + 1)', /Write c\*I/],
     ['|A|', /\|A\|_F, \|A\|_2 or \|A\|_\*/],
     ['tr(exp(A))', /expm\(A\)/],
-    ['tr(X)', /something that has a tr, not a matrix of n x d/],
+    ['tr(X)', /tr is not defined for a matrix of size n x d/],
     ['tr(X^-1)', /pinv\(A\)/],
-    ['|y/A|', /An inverse is A\^-1/],
-    ['A*y', /a number, not a vector of n entries/],
-    ['lambdaMax(A*diag(y))', /a symmetric matrix/],
-    ['y_3', /an index from 1 to 2, not 3/],
-    ['y_{1/2}', /a whole number/],
-    ['trace(A)', /functions among/],
-    ['tr(I_{1.5})', /I_n for a length n/],
+    ['|y/A|', /The inverse of A is A\^-1/],
+    ['A*y', /a vector of size n, but a number is needed/],
+    ['lambdaMax(A*diag(y))', /not symmetric/],
+    ['y_3', /the index 3 is not between 1 and 2/],
+    ['y_{1/2}', /must be an integer/],
+    ['trace(A)', /"trace" is not defined/],
+    ['tr(I_{1.5})', /is not a size/],
     ["|A^-1'*y|", /The transpose of a power/],
     ['|y - max(y)|', /max_i v_i/],
-    ['exp_n(y_1)', /without a subscript/],
-    ['sum_i y_i*w_i', /all of one length/],
-    ['sum_{k<=2} |1_k|_1', /1_n for a length n/],
+    ['exp_n(y_1)', /takes no subscript/],
+    ['sum_i y_i*w_i', /objects of different sizes/],
+    ['sum_{k<=2} |1_k|_1', /is not a size/],
   ])('is refused where it is %s', (formula, message) => {
     expect(() => value(formula)).toThrow(message);
   });
@@ -150,18 +150,18 @@ describe('a sequence of data', () => {
   });
 
   it.each([
-    ['x_1', { 'x_{t+1}': 'x_t + 1' }, /A start is told as x_0/],
-    ['a', { a: 'b + 1', b: '2*a' }, /not made of itself/],
-    ['x_{k-4}', { x_0: '1', 'x_{t+1}': '2*x_t' }, /a step from 0 on, not -1/],
-    ['|x_1|', { x_0: 'y', 'x_{t+1}': 'w' }, /one form/],
-    ['|x|', { x_t: 't' }, /all its indices/],
-    ['|e|', { m: '2*n', 'e_{i<=m}': 'i' }, /to a parameter such as n/],
-    ['1', { y_i: '1' }, /a new letter/],
-    ['sum_i g_i(w)', { 'g_i(y)': 'y_i' }, /an entry for each i/],
-    ['x_3', { x_t: 'x_{t-1} + 1' }, /go back to a start/],
-    ['D_{1,2}', { D_ii: 'y_i' }, /indices and parameters that differ/],
-    ['x_1', { x_0: '1', 'x_{t+1}': 'x_t', 'x_{0}': '2' }, /told once/],
-    ['|p|', { p_i: 'y_i*w_i' }, /all its indices/],
+    ['x_1', { 'x_{t+1}': 'x_t + 1' }, /x has no value at/],
+    ['a', { a: 'b + 1', b: '2*a' }, /defined in terms of itself/],
+    ['x_{k-4}', { x_0: '1', 'x_{t+1}': '2*x_t' }, /x has no value at/],
+    ['|x_1|', { x_0: 'y', 'x_{t+1}': 'w' }, /the shapes do not match/],
+    ['|x|', { x_t: 't' }, /needs a subscript/],
+    ['|e|', { m: '2*n', 'e_{i<=m}': 'i' }, /is not a size/],
+    ['1', { y_i: '1' }, /both a parameter and a definition/],
+    ['sum_i g_i(w)', { 'g_i(y)': 'i*|y|' }, /the range of i cannot be inferred/],
+    ['x_3', { x_t: 'x_{t-1} + 1' }, /a recurrence never reaches/],
+    ['D_{1,2}', { D_ii: 'y_i' }, /occurs twice/],
+    ['x_1', { x_0: '1', 'x_{t+1}': 'x_t', 'x_{0}': '2' }, /is defined twice/],
+    ['|p|', { p_i: 'y_i*w_i' }, /needs a subscript/],
   ])('is refused in %s of %j', (formula, where, message) => {
     expect(() => value(formula, where)).toThrow(message);
   });
@@ -209,15 +209,15 @@ describe('a function of data', () => {
 
   it.each([
     ['|∇F(A, X)|_F', /∇_U F/],
-    ['|∇L(0)|', /Write 0_d/],
-    ['L(w, w)', /L\(v\)/],
-    ['L', /at a point/],
-    ['L(0)', /Write 0_d/],
+    ['|∇L(0)|', /the shapes do not match/],
+    ['L(w, w)', /L takes 1 argument/],
+    ['L', /Write L\(x\) for its value/],
+    ['L(0)', /the shapes do not match/],
     ['∇^3 q(2)', /the Hessian ∇²/],
-    ['∇²_{a,b} p(2, 1)', /in one of a, b/],
-    ['|∇_{v_1} L(w)|', /in one of v/],
-    ['∇m(2)', /no spectrum inside a gradient/],
-    ['|∇s(A)|_F', /no spectrum inside a gradient/],
+    ['∇²_{a,b} p(2, 1)', /takes one subscript/],
+    ['|∇_{v_1} L(w)|', /must be one of v/],
+    ['∇m(2)', /needs eigenvalues or singular values/],
+    ['|∇s(A)|_F', /needs eigenvalues or singular values/],
   ])('is refused in %s', (formula, message) => {
     expect(() => value(formula, { ...where, 's(U)': '|U|_2' })).toThrow(message);
   });
@@ -265,7 +265,7 @@ describe('a theorem in matrices', () => {
       attainedAt: on({ G: [[[1, 0]], [[1, 0]]] }),
     });
     expect(check(triangle).verdict).toBe('holds');
-    expect(() => theorem({ parameters: of, claim: '|G|_F >= 0' })).toThrow(/more indices/);
+    expect(() => theorem({ parameters: of, claim: '|G|_F >= 0' })).toThrow(/a family of matrices/);
   });
 
   it('measures each equality against a scale that stands beside the claims', () => {
@@ -345,7 +345,7 @@ describe('a letter that is drawn', () => {
   });
 
   it('is refused where there is nothing to draw from', () => {
-    expect(() => value('i', { i: '~ 1..k' }, { k: 0 })).toThrow(/something to draw from/);
+    expect(() => value('i', { i: '~ 1..k' }, { k: 0 })).toThrow(/is empty/);
   });
 
   it('is refused of a law that nobody knows', () => {

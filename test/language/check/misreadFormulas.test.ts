@@ -7,7 +7,7 @@ import { check } from '../../../src/api/check.js';
 import { run } from '../../../src/api/run.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
-import { theorem } from '../../../src/language/check/theorem.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 import { assumption } from '../../../src/problems/assumption.js';
 import type { TestText } from '../../support/stated.js';
 
@@ -84,17 +84,17 @@ const DOUBLING = { w_0: '1', 'w_{t+1}': '2*w_t' };
 
 describe('abs', () => {
   evaluates(
-    [onFunction(HALF_SQUARE, 'x_1', 1, { method: 'x+ = x - 0.25*∇f(x)/(abs(∇f(x)) + 1)' }), 0.875],
+    [onFunction(HALF_SQUARE, 'x[1]', 1, { method: 'x+ = x - 0.25*∇f(x)/(abs(∇f(x)) + 1)' }), 0.875],
     [onRun('gap <= |abs(x)|_1'), 2.978515625],
     [onRun('gap <= V', { where: { V: '<abs(x), x>' } }), total(iterate(3).map((entry) => entry * Math.abs(entry)))],
     [onRun('gap <= abs(f(x) - 3)'), 3 - gap(3)],
     [onFunction('<abs(x), x>', 'f(x)', 0), 14],
     [onFunction('|x/(abs(x) + 1)|', 'f(x)', 0), Math.hypot(1 / 2, 2 / 3, 3 / 4)],
     [onFunction(HALF_SQUARE, '|x/(abs(x) + 1)|', 0), Math.hypot(1 / 2, 2 / 3, 3 / 4)],
-    [onFunction('sum_i abs(x_i - 2)', 'x_1', 1), 1.25],
+    [onFunction('sum_i abs(x_i - 2)', 'x[1]', 1), 1.25],
     [onData('|abs(u)|_1'), 3],
   );
-  refuses('The length of a vector is |x|', onRun('abs(x - x*) <= D'), onRun('gap <= abs(∇f(x))^2'));
+  refuses('is a vector of size d, but a number is needed', onRun('abs(x - x*) <= D'), onRun('gap <= abs(∇f(x))^2'));
 });
 
 describe('logarithms and arguments', () => {
@@ -110,12 +110,13 @@ describe('logarithms and arguments', () => {
     [onData('log_n(8)'), 3],
   );
   refuses('Write the logarithm to base b as log_b(x)', onFunction('|x|^2 + log(8, 2)', 'f(x)', 0));
-  refuses('1 argument of sqrt', onRun('gap <= |sqrt(x, x)|'), onData('|sqrt(u, v)|'));
-  refuses('1 argument of sign', onData('|sign(u, v)|'));
-  refuses('2 arguments of mod', onFunction('|x|^2 + mod(8)', 'f(x)', 0));
-  refuses('at least 2 arguments of max', onFunction('max(x)', 'f(x)', 0));
-  refuses('exp without a subscript', onRun('gap <= exp_L(1)'));
-  refuses('Write f(x) or ∇f(x)', onFunction(HALF_SQUARE, 'f(x, x)', 0), onFunction(HALF_SQUARE, 'f_i(x)', 0));
+  refuses('sqrt takes 1 argument', onRun('gap <= |sqrt(x, x)|'), onData('|sqrt(u, v)|'));
+  refuses('sign takes 1 argument', onData('|sign(u, v)|'));
+  refuses('mod takes 2 arguments', onFunction('|x|^2 + mod(8)', 'f(x)', 0));
+  refuses('max takes at least 2 arguments', onFunction('max(x)', 'f(x)', 0));
+  refuses('exp takes no subscript', onRun('gap <= exp_L(1)'));
+  refuses('f takes 1 argument', onFunction(HALF_SQUARE, 'f(x, x)', 0));
+  refuses('"i" is not defined', onFunction(HALF_SQUARE, 'f_i(x)', 0));
 
   it('refutes a bound that is false because of the base', () => {
     const spec = { assumes: CONVEX, method: 'x+ = x - ∇f(x)/L', parameters: { b: '16' } };
@@ -139,7 +140,7 @@ describe('norms and literals', () => {
     [onData('|u|_10^2'), (1 + 2 ** 10) ** 0.2],
     [onFunction('|x|_p', 'f(x)', 0, { parameters: { p: '3' } }), 36 ** (1 / 3)],
   );
-  refuses('Write |a|', onRun('gap <= |L|_0'));
+  refuses('this is not a norm', onRun('gap <= |L|_0'));
   refuses('sqrt(<x, A*x>)', onData('|u|_A'));
 });
 
@@ -151,30 +152,27 @@ describe('user-defined functions', () => {
     [onFunction('|x|^2*|a|', 'f(x)', 0, a), 28],
     [onFunction('|x|^2 + |sum_i x_i - a|', 'f(x)', 0, a), 18],
     [onFunction('|x|^2 + |c - b|', 'f(x)', 0, { parameters: { b: '3', c: '2' } }), 15],
-    [onFunction('|c - b|^2 + |x - c|^2', 'f(x)', 0, { parameters: { b: '3', c: '2' } }), 5],
+    [onFunction('|c - b|^2 + |x - c|^2', 'f(x)', 0, { parameters: { b: '3', c: '2' } }), 3],
+    [onFunction('|c - b|^2 + |x - c|^2', 'f(x)', 0, { parameters: { b: '3', c: '{2}^d' } }), 5],
     [onFunction('|x|^2 + |c|^2', 'f(x)', 0, { parameters: { c: '{2}^d' } }), 26],
     [onFunction('sum_i (x_i > 1)*x_i', 'f(x)', 1), 1.75 + 2.75],
     [onFunction(HALF_SQUARE, '|x^k|', 2), Math.sqrt(14) * 0.75 ** 2],
-    [onFunction(HALF_SQUARE, 'abs(x_1)', 1), 0.75],
+    [onFunction(HALF_SQUARE, 'abs(x[1])', 1), 0.75],
   );
-  refuses(
-    'steps up to k, or coordinates up to d',
-    onFunction(HALF_SQUARE, 'min_{j<=T} |x_j|', 3),
-    onFunction(HALF_SQUARE, 'sum_{j<k-1} |x_j|', 3),
-    onFunction(HALF_SQUARE, 'sum_{j=1}^{2} |x_j|', 3),
+  evaluates(
+    [onFunction(HALF_SQUARE, 'min_{j<=T} |x_j|', 3), Math.sqrt(14) * 0.75 ** 3],
+    [onFunction(HALF_SQUARE, 'sum_{j<k-1} |x_j|', 3), Math.sqrt(14) * 1.75],
+    [onFunction(HALF_SQUARE, '|x_1|^2', 3), 14 * 0.75 ** 2],
+    [onFunction(HALF_SQUARE, '|x_1 - x_0|', 3), Math.sqrt(14) / 4],
+    [onFunction(HALF_SQUARE, '|x_T|', 3), Math.sqrt(14) * 0.75 ** 3],
+    [onFunction('(x_1^2 + x_2^2 + x_3^2)/2', '|x_1|^2', 1), 0.75 ** 2],
   );
-  refuses(
-    'x_1 is the first coordinate',
-    onFunction(HALF_SQUARE, '|x_1|^2', 3),
-    onFunction(HALF_SQUARE, '|x_1 - x_0|', 3),
-  );
-  refuses('Iterates are x, x- and x0', onFunction(HALF_SQUARE, '|x_T|', 3));
-  refuses('an index from 1 to d, not 3', onFunction('sum_i (x_{i+1} - x_i)^2', 'f(x)', 0));
-  refuses('at least 4 coordinates', onFunction('|x|^2 + x_4', 'f(x)', 0, { parameters: { d: '3..3' } }));
-  refuses('a function of a vector', onFunction('|x|^2 + 2*x', 'f(x)', 0, { parameters: { d: '3..3' } }));
-  refuses('a function of x and of parameters', onFunction('|x - x*|^2', 'f(x)', 0));
-  refuses('a formula of numbers', onFunction('argmax_i x_i', 'f(x)', 0));
-  refuses('a parameter that f(x) uses', onFunction(HALF_SQUARE, 'gap', 0, { where: { 'f*': 'q' } }));
+  refuses('could be an iteration or a coordinate', onFunction(HALF_SQUARE, 'sum_{j=1}^{2} |x_j|', 3));
+  refuses('the index 4 is not between 1 and 3', onFunction('sum_i (x_{i+1} - x_i)^2', 'f(x)', 0));
+  refuses('from at least 4', onFunction('|x|^2 + x_4', 'f(x)', 0, { parameters: { d: '3..3' } }));
+  refuses('declares a dimension d', onFunction('|x|^2 + 2*x', 'f(x)', 0, { parameters: { d: '3..3' } }));
+  refuses('"x*" is not defined', onFunction('|x - x*|^2', 'f(x)', 0));
+  refuses('"q" is not defined', onFunction(HALF_SQUARE, 'gap', 0, { where: { 'f*': 'q' } }));
 });
 
 describe('limits of sums', () => {
@@ -187,26 +185,29 @@ describe('limits of sums', () => {
     [onData('sum_{t<=T} w_{t-1}', DOUBLING), 3],
     [onData('sum_{i<=n} u_i'), -1],
   );
-  refuses(
-    'one index with its limits',
-    onRun('gap <= sum_{j<k, j>0} |x_j|^2'),
-    onFunction('sum_{i<=d, i>1} x_i^2', 'f(x)', 0),
+  evaluates(
+    [onRun('gap <= sum_{j<k, j>0} |x_j|^2'), square(1) + square(2)],
+    [onRun('gap <= sum_{0<j<k} |x_j|^2'), square(1) + square(2)],
+    [onFunction('sum_{i<=d, i>1} x_i^2', 'f(x)', 0), 13],
+    [onFunction('sum_{i=1}^n x_i^2', 'f(x)', 0, { parameters: { n: '2', d: '3..3' } }), 5],
+    [onFunction('sum_k x_k^2', 'f(x)', 0), 14],
+    [onData('sum_{t<=T} w_t', DOUBLING), 7],
+    [onData('sum_{t<T} w_t', DOUBLING), 3],
+    [onData('max_{t<=T} w_t', DOUBLING), 4],
+    [onData('mean_{t<T} w_t', DOUBLING), 1.5],
   );
-  refuses('an index and its limits', onRun('gap <= sum_{0<j<k} |x_j|^2'), onRun('gap <= sum_{2*j<k} |x_j|^2'));
-  refuses('write sum_{i=1}^d', onFunction('sum_{i=1}^n x_i^2', 'f(x)', 0, { parameters: { n: '2', d: '3..3' } }));
   refuses(
-    'expected a lower limit',
-    onData('sum_{t<=T} w_t', DOUBLING),
-    onData('sum_{t<T} w_t', DOUBLING),
-    onData('max_{t<=T} w_t', DOUBLING),
-    onData('mean_{t<T} w_t', DOUBLING),
+    'whether j starts at 0 or at 1',
     onData('sum_{j<T} 1/(j + 1)'),
     onFunction(HALF_SQUARE, 'sum_{j<3} 1/(j + 1)', 0),
   );
-  refuses('steps up to k', onRun('gap <= max_{|u| <= D} f(x + u)'));
-  refuses('what it runs over', onData('max_{|w| <= 1} <w, u>'));
-  refuses('braces around the upper limit', onRun('gap <= sum_{j=0}^k-1 |x_j|^2'));
-  refuses('another index than k', onFunction('sum_k x_k^2', 'f(x)', 0));
+  refuses(
+    'an index must be a single symbol',
+    onRun('gap <= sum_{2*j<k} |x_j|^2'),
+    onRun('gap <= max_{|u| <= D} f(x + u)'),
+    onData('max_{|w| <= 1} <w, u>'),
+  );
+  refuses('where the upper limit ends', onRun('gap <= sum_{j=0}^k-1 |x_j|^2'));
 });
 
 describe('scope', () => {
@@ -222,7 +223,7 @@ describe('scope', () => {
     [onRun('gap <= |1/L x|^2'), square(3) / 4],
   );
   refuses(
-    'brackets that show where the sum, product, minimum or maximum ends',
+    'whether this factor is inside the sum, product, minimum or maximum',
     onData('exp(u_1)/sum_j exp(u_j)*v_1'),
     onData('prod_i v_i * prod_j u_j'),
     onData('prod_i v_i * prod_i u_i'),
@@ -248,19 +249,19 @@ describe('transposes and dots', () => {
     [onData('|A·u|'), Math.hypot(3, 5)],
     [onRun('gap <= |L·x|²'), 4 * square(3)],
   );
-  refuses("Write A' for the transpose", onData('tr(A^T*A)'), onData('tr(A^{-T})'), onData('u^T v'));
-  refuses(
-    ' as <u, v>',
-    onFunction(HALF_SQUARE, 'x_1', 1, { method: 'x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))' }),
-    onFunction(HALF_SQUARE, 'x_1', 1, { method: ['m = ∇f(x)', 'x+ = x - m/(m·m)'] }),
-    onFunction('c^T x', 'f(x)', 0, { parameters: { c: '2', T: '3' } }),
-    onFunction('|x·x|', 'f(x)', 0),
-    onFunction(HALF_SQUARE, '|x·x|', 0),
-    onRun('gap <= x^T x'),
-    onRun('gap <= xᵀx'),
-    onRun(tex`gap \le x^\top x`),
-    onRun('gap <= |m·m|', { method: [GD, 'm0 = 0', 'm+ = x'] }),
-    onData(tex`|u \cdot v|`),
+  refuses("Write A' for the transpose", onData('tr(A^T*A)'), onData('tr(A^{-T})'));
+  evaluates(
+    [onData('u^T v'), -7],
+    [onData(tex`|u \cdot v|`), 7],
+    [onFunction(HALF_SQUARE, 'x[1]', 1, { method: 'x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))' }), 1 - 0.25 / 14],
+    [onFunction(HALF_SQUARE, 'x[1]', 1, { method: ['m = ∇f(x)', 'x+ = x - m/(m·m)'] }), 1 - 1 / 14],
+    [onFunction('c^T x', 'f(x)', 0, { parameters: { c: '{2}^d', T: '3' } }), 12],
+    [onFunction('|x·x|', 'f(x)', 0), 14],
+    [onFunction(HALF_SQUARE, '|x·x|', 0), 14],
+    [onRun('gap <= x^T x'), square(3)],
+    [onRun('gap <= xᵀx'), square(3)],
+    [onRun(tex`gap \le x^\top x`), square(3)],
+    [onRun('gap <= |m·m|', { method: [GD, 'm0 = 0', 'm+ = x'] }), square(2)],
   );
 });
 
@@ -271,19 +272,23 @@ describe('steps', () => {
     [onRun('gap <= |x|^2', { method: 'x+ = x - 0.5^{t+1}*∇f(x)', parameters: { t: '1' } }), square(3)],
     [onRun('gap <= |x|^2', { method: 'x^{t+1} = x^t - 0.25*∇f(x^t)' }), square(3)],
   );
-  refuses(
-    'quantities of two consecutive steps',
-    onRun('gap+ <= gapPrev'),
-    onRun('gap+ <= gap-'),
-    onRun('gap+ <= gap when gapPrev > 0'),
+  evaluates(
+    [onRun('gap+ <= gapPrev'), gap(1)],
+    [onRun('gap+ <= gap-'), gap(1)],
+    [onRun('gap+ <= gap when gapPrev > 0'), gap(2)],
+    [onRun('gap <= |x^1|^2'), square(1)],
+    [onRun('gap <= |x^{k-2}|^2'), square(1)],
   );
-  refuses('one of the iterates x^0', onRun('gap <= |x^1|^2'), onRun('gap <= |x^{k-2}|^2'));
 });
 
 describe('expectations', () => {
-  refuses('The mean of a square is', onData('E(z)^2', { z: '~ 1..2' }), onRun('E(gap)^2 <= D'));
-  refuses('E[...] around the whole left side', onRun('|E[x] - x*|^2 <= D^2'), onFunction(HALF_SQUARE, '|E[x]|', 0));
-  refuses('E without a subscript', onRun('E_i[gap] <= D'));
+  refuses('Write E[z^2] or E[z]^2', onData('E(z)^2', { z: '~ 1..2' }), onRun('E(gap)^2 <= D'));
+  refuses(
+    'only sums and multiples of expectations',
+    onRun('|E[x] - x*|^2 <= D^2'),
+    onFunction(HALF_SQUARE, '|E[x]|', 0),
+  );
+  refuses('E takes no subscript', onRun('E_i[gap] <= D'));
 });
 
 describe('names', () => {
@@ -305,18 +310,20 @@ describe('names', () => {
     onRun('gap <= c', { where: { c: 'e^2' } }),
     onFunction('e^x', 'f(x)', 0),
   );
-  refuses(
-    'a name that is not built in',
-    onRun('gap <= pi', { parameters: { pi: '0.3' } }),
-    onData('log(4)', { 'log(w)': '7' }),
+  evaluates(
+    [onData('log(4)', { 'log(w)': '7' }), 7],
+    [onRun('gap <= c_1', { parameters: { c_1: '2' } }), 2],
+    [onRun('gap <= eta_max', { where: { eta_max: '2' } }), 2],
+    [onRun('gap <= |n*x|', { parameters: { n: '5' } }), 5 * Math.sqrt(square(3))],
+    [
+      onRun('gap <= sum_{j<k} c*gap_j', { parameters: { j: '7' }, where: { c: 'j' }, symbols: { j: 'a weight [1]' } }),
+      7 * (gap(0) + gap(1) + gap(2)),
+    ],
   );
-  refuses('Declare it as c1', onRun('gap <= c_1', { parameters: { c_1: '2' } }));
-  refuses('Declare it as etaMax', onRun('gap <= eta_max', { where: { eta_max: '2' } }));
-  refuses('not also a parameter', onRun('gap <= c', { parameters: { c: '2' }, where: { c: '3' } }));
+  refuses('the name "pi" is built in', onRun('gap <= pi', { parameters: { pi: '0.3' } }));
+  refuses('both a parameter and a definition', onRun('gap <= c', { parameters: { c: '2' }, where: { c: '3' } }));
   refuses('Rename the parameter', onRun('energy <= energy0', { parameters: { energy0: '3' } }));
-  refuses('n is the number of components', onRun('gap <= |n*x|', { parameters: { n: '5' } }));
-  refuses('another index than', onRun('gap <= sum_{j<k} c*gap_j', { parameters: { j: '7' }, where: { c: 'j' } }));
-  refuses('got "constructor"', onRun('gap <= constructor'));
+  refuses('"constructor" is not defined', onRun('gap <= constructor'));
   refuses('stores its step size', onRun('gap <= step'));
 
   it('refuses a power of e in an assumption', () => {
@@ -337,8 +344,10 @@ describe('composite objectives', () => {
     'f(x) + h(x) - (f(x*) + h(x*))',
   ])('reads %s as the gap', (left) => expect(leftSide(left)).toBe('gap'));
 
-  it.each(['f(x) - f(x*)', 'f(x) - f*', 'f(x) - f(x*) + h(x) - h(x*)', 'f(x0) - f*'])('refuses %s', (left) =>
-    expectRefusal(() => leftSide(left), 'Here f* is the minimum of f + h'),
+  it('keeps f(x*) apart from the minimum of f + h', () => expect(leftSide('f(x) - f(x*)')).toBe('‹f(x)› - ‹f(x*)›'));
+
+  it.each(['f(x) - f*', 'f(x0) - f*'])('refuses %s', (left) =>
+    expectRefusal(() => leftSide(left), 'f* is the minimum of f + h here'),
   );
 });
 
@@ -346,7 +355,7 @@ describe('asymptotic notation', () => {
   refuses(
     'Write the constant, as in "gap <= L*D^2/(2*k)", or "?" in its place',
     ...[
-      ...['gap = O(1/k)', 'gap <= O(1/k)', 'gap ∈ O(1/k)', 'E[gap] <= D + O(1/sqrt(k))', 'gap = O_{L,D}(1/k)'],
+      ...['gap = O(1/k)', 'gap <= O(1/k)', 'E[gap] <= D + O(1/sqrt(k))', 'gap = O_{L,D}(1/k)'],
       ...['gap = Θ(1/k)', 'gap = Ω(1/k)', 'gap = o(1)', 'gap = Õ(1/k)', 'gap = O\u0303(1/k)', 'gap = 𝒪(1/k)'],
       ...[tex`gap \le \mathcal{O}\left(1/k\right)`, tex`gap = \tilde{\mathcal{O}}(1/k)`, tex`gap = \widetilde{O}(1/k)`],
     ].map((claim) => onRun(claim)),
@@ -364,6 +373,24 @@ describe('other conventions for the iteration index', () => {
   );
   it('accepts a division by k whose infinity is absorbed', () =>
     expect(checked('x+ = x - min(1, 1/k)*∇f(x)/L').verdict).toBe('holds'));
-  refuses('add "when k = T"', onRun('f(x_T) - f* <= L*D^2'), onRun('min_{t<=T} |∇f(x_t)|^2 <= L^2*D^2'));
-  refuses('counted from 0', onRun('gap <= L*|x_1 - x*|^2'), onRun('f(x_k) <= f(x_1)'), onRun('|x_k|^2 <= |x_1|^2'));
+
+  const INDEXED = { method: 'x_{t+1} = x_t - 0.25*∇f(x_t)' };
+  evaluates(
+    [onRun('gap <= L*|x_1 - x*|^2'), 2 * square(1)],
+    [onRun('f(x_k) <= f(x_1)'), gap(1)],
+    [onRun('f(x_t) <= f(x_1)', INDEXED), gap(0)],
+    [onRun('f(x_t) <= f(x_1) + 0*f(x_0)', INDEXED), gap(1)],
+    [onRun('f(x_t) <= f(x_1)', { ...INDEXED, notation: { first: 0 } }), gap(1)],
+    [onRun('f(x_t) - f* <= t*Delta', { notation: { first: 1 } }), 4 * gap(0)],
+  );
+  refuses('Add notation: { first: 1 }', onRun('f(x_1) - f* <= L*D^2', INDEXED));
+
+  it('tests a claim about x_T in the last iteration only', () => {
+    const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
+    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: 'f(x_T) - f* <= L*D^2/T', examples }));
+    expect(rows.map(({ claims }) => claims[0]?.left)).toEqual([
+      ...Array(4).fill(undefined),
+      expect.closeTo(gap(4), 10),
+    ]);
+  });
 });

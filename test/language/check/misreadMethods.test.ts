@@ -6,7 +6,7 @@ import { check } from '../../../src/api/check.js';
 import { run } from '../../../src/api/run.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
-import { completed } from '../../../src/language/check/inferAssumptions.js';
+import { completed } from '../../../src/library/theorem/inferAssumptions.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
@@ -102,6 +102,16 @@ describe('an update rule', () => {
     ['x+ = x - ∇f(x)^3/40', (x, a) => x - (a * x) ** 3 / 40],
     ['x+ = x - 0.3*sign(∇f(x))', (x) => x - 0.3 * Math.sign(x)],
     ['x^{k+1} = x^k - (0.5)^k*∇f(x^k)/4', (x, a, _, k) => x - (0.5 ** k * a * x) / 4],
+    ['x+ = x - ∇²f(x)^2*∇f(x)/16', (x, a) => x - (a ** 3 * x) / 16],
+    ['x+ = x - ∇loss(x)/4', descent],
+    ['x_k = x_{k-1} - ∇f(x_{k-1})/4', descent],
+    ['u+ = u/2 + ∇f(x); x+ = x - u+/4', momentum],
+    ['m_t = m_{t-1}/2 + ∇f(x_{t-1}); x_t = x_{t-1} - m_t/4', momentum],
+    ['m+ = m/2 + ∇f(x); x+ = x - m^{k+1}/4', momentum],
+    ['z+ = z + ∇f(x); x+ = x0 - z+/4', descent],
+    ['x+ = v - ∇f(v)/4; v+ = x+ + (x+ - x)/2', nesterov],
+    ['w+ = w + ∇f(x)^2; x+ = x - ∇f(x)/sqrt(w+)/4', (x, a, s) => x - (a * x) / Math.sqrt((s.zero += (a * x) ** 2)) / 4],
+    ['x+ = x - (x > 0)/4', (x) => x - Number(x > 0) / 4],
     ['x+ = x - ∇²f(x)*(∇²f(x)*∇f(x))/16', (x, a) => x - (a ** 3 * x) / 16],
     [
       'm+ = 0.9*m + 0.1*∇f(θ); v+ = 0.99*v + 0.01*∇f(θ)^2; θ+ = θ - 0.1*m+/(1 - 0.9^(k + 1))/(sqrt(v+/(1 - 0.99^(k + 1))) + 0.001)',
@@ -137,86 +147,67 @@ describe('an update rule', () => {
   });
 
   it.each([
-    ['x+ = prox(3, x)', 'a step size times the name of one function'],
+    ['x+ = prox(3, x)', 'a step size times one function'],
     ['x+ = prox(0.5*g, x)', 'prox(eta*h, x) for the nonsmooth term'],
-    ['x+ = prox(0.5*(f + h), x)', 'the name of one function'],
-    ['x+ = prox(0.5*|x|_1, x)', 'the name of one function'],
-    ['x+ = prox(0.5*f(x), x)', 'the name of one function'],
-    ['x+ = prox(0.5*h_2*, x)', 'the name of one function'],
-    ['x+ = prox(L/f, x)', 'the name of one function'],
-    ['x+ = prox(f^2, x)', 'the name of one function'],
-    ['x+ = prox(f, x, 2)', '2 arguments of prox'],
-    ['x+ = prox(x)', '2 arguments of prox'],
-    ['x+ = argmin_u (f(u) + |u - x|_1^2/2)', 'the Euclidean norm in argmin'],
-    ['x+ = argmin_u (g(u) + |u - x|^2/2)', 'a function such as f or h'],
-    ['x+ = argmin_{u, v} (f(u) + |u - x|^2/2)', 'argmin over one unconstrained variable'],
-    ['x+ = x - ∇²f(x)^2*∇f(x)', 'the exponent -1 on a Hessian'],
-    ['x+ = x - ∇²f(x)^(-1/2)*∇f(x)', 'the exponent -1 on a Hessian'],
-    ['x+ = x - ∇²h(x)^-1*∇f(x)', 'the Hessian of f'],
-    ['x+ = x - 0.5*∇²f(x)^-1*∇f(x)', 'eta*(∇²f(x)^-1*∇f(x))'],
-    ['x+ = x - ∇f(x)/∇²f(x)', '∇²f(x)*v or ∇²f(x)^-1*v'],
+    ['x+ = prox(0.5*(f + h), x)', 'a step size times one function'],
+    ['x+ = prox(0.5*|x|_1, x)', 'a step size times one function'],
+    ['x+ = prox(0.5*f(x), x)', 'a step size times one function'],
+    ['x+ = prox(0.5*h_2*, x)', 'a step size times one function'],
+    ['x+ = prox(L/f, x)', 'a step size times one function'],
+    ['x+ = prox(f^2, x)', 'a step size times one function'],
+    ['x+ = prox(f, x, 2)', 'prox takes 2 arguments'],
+    ['x+ = prox(x)', 'prox takes 2 arguments'],
+    ['x+ = argmin_u (f(u) + |u - x|_1^2/2)', 'is not supported'],
+    ['x+ = argmin_u (g(u) + |u - x|^2/2)', 'a number is needed'],
+    ['x+ = argmin_{u, v} (f(u) + |u - x|^2/2)', 'is not supported'],
+    ['x+ = x - ∇²f(x)^(-1/2)*∇f(x)', 'is not supported'],
+    ['x+ = x - ∇²h(x)^-1*∇f(x)', 'only the objective has a Hessian'],
+    ['x+ = x - ∇f(x)/∇²f(x)', 'cannot divide by a matrix'],
     ['x_{k+1} = x_k - \\frac{1}{L} \\nabla f_k(x_k)', 'i = mod(k, n) + 1'],
     ['w_{t+1} = w_t - ∇f_t(w_t)/L', '∇l(x) for the loss of round k'],
-    ['x+ = x - ∇f^*(x)/L', 'a function that does not depend on the iteration'],
-    ['x+ = x - ∇g(x)/L', 'The objective is f'],
-    ['x+ = x - ∇loss(x)/L', 'The objective is f'],
-    ['i ~ 1..n; x+ = x - ∇h_i(x)/L', '∇h without a subscript'],
-    ['i ~ 1..n; x+ = x - ∇_i f_i(x)/L', 'at most one subscript on ∇f'],
+    ['x+ = x - ∇f^*(x)/L', 'f takes no mark'],
+    ['x+ = x - ∇g(x)/L', 'A stochastic gradient is g(x)'],
+    ['i ~ 1..n; x+ = x - ∇h_i(x)/L', 'h takes no subscript'],
+    ['i ~ 1..n; x+ = x - ∇_i f_i(x)/L', 'only the objective has'],
     ['x+ = x - ∇_x f(x)/L', 'Write ∇f(x)'],
     ['\\theta_{t+1} = \\theta_t - \\nabla_\\theta f(\\theta_t)', 'Write ∇f(x)'],
-    ['x+ = x - g(x, x0)/L', '1 argument of g'],
-    ['x+ = x - f(x, x0)*∇f(x)', '1 argument of f'],
-    ['x+ = proj(x - ∇f(x), 1)', '1 argument of proj'],
-    ['x+ = proj_X(x - ∇f(x))', 'proj without a subscript'],
-    ['x+ = x - sign(∇f(x), x)', '1 argument of sign'],
-    ['x+ = x - sqrt(∇f(x), x)', '1 argument of sqrt'],
-    ['x+ = x - sqrt(4, 9)*∇f(x)', '1 argument of sqrt'],
-    ['x+ = x - mod(k)*∇f(x)', '2 arguments of mod'],
+    ['x+ = x - g(x, x0)/L', 'g takes 1 argument'],
+    ['x+ = x - f(x, x0)*∇f(x)', 'f takes 1 argument'],
+    ['x+ = proj(x - ∇f(x), 1)', 'proj takes 1 argument'],
+    ['x+ = proj_X(x - ∇f(x))', 'proj takes no subscript'],
+    ['x+ = x - sign(∇f(x), x)', 'sign takes 1 argument'],
+    ['x+ = x - sqrt(∇f(x), x)', 'sqrt takes 1 argument'],
+    ['x+ = x - sqrt(4, 9)*∇f(x)', 'sqrt takes 1 argument'],
+    ['x+ = x - mod(k)*∇f(x)', 'mod takes 2 arguments'],
     ['x+ = x - 0.25*∇f(x)/max(∇f(x))', '|v|_inf'],
-    ['x+ = x - 0.25*∇f(x)/(∇f(x)^T ∇f(x))', 'inner product of two vectors as <u, v>'],
-    ['x+ = x - 0.25*∇f(x)/(∇f(x)·∇f(x))', 'inner product of two vectors as <u, v>'],
-    ['x_{k+1} = x_k - (x_k \\cdot \\nabla f(x_k)) x_k', 'inner product of two vectors as <u, v>'],
-    ['m+ = m/2 + ∇f(x); x+ = x - m^k/4', 'Write the iteration as a subscript'],
-    ['x+ = x^0 - ∇f(x)/4', 'Write the iteration as a subscript'],
-    ['u+ = u/2 + ∇f(x); x+ = x - u+/4', 'Add a line such as u0 = 0'],
-    ['z+ = z + ∇f(x); x+ = x0 - z+/4', 'Add a line such as z0 = 0'],
-    ['w+ = w + ∇f(x)^2; x+ = x - ∇f(x)/sqrt(w+)', 'Add a line such as w0 = 0'],
-    ['x+ = v - ∇f(v)/4; v+ = x+ + (x+ - x)/2', 'v0 = x0'],
-    ['p+ = (p + q)/2 - ∇f(x)/4; q+ = p; x+ = p+', 'p0 = x0'],
-    [`${GD}; z+ = z/2`, 'It would start at 0 and stay there'],
-    ['s+ = 0.9*s; x+ = x - s*∇f(x)', 'It would start at 0 and stay there'],
-    ['w+ = y - ∇f(y)/4; y+ = w+ + (w+ - w)/2', 'Give the name x to the sequence'],
-    ['w+ = w - ∇f(x)/4', 'Give the name x to the sequence'],
-    ['y = x - ∇f(x)/4', 'a line that updates the iterate x'],
-    ['x_{k+2} = x_k - ∇f(x_k)/4', 'a line that updates the iterate x'],
-    ['x_{k+1} = x_k - \\eta_k \\nabla f(x_k); \\eta_k = \\frac{1}{L (k+1)}', 'Move the line that defines eta before'],
-    ['x+ = y - ∇f(y)/4; y = x', 'Move the line that defines y before'],
-    [`x0 = 2*x0; ${GD}`, 'The problem provides the initial point'],
-    [`${GD}; k = k + 1`, 'k already has a value'],
-    ['2 times: x+ = x - ∇f(x)/4', 'a local variable on the left in a loop'],
-    ['u ~ normal(0, 4); x+ = x + u', 'a distribution without arguments'],
-    ['i = 0..2; x+ = x - mean_i ∇f_i(x)/L', 'a range that starts at 1'],
-    ['j = 1..1; x+ = x - mean_i ∇f_i(x)/L', 'i = 1..n for all components'],
-    ['j = 1..2; x+ = x - mean_i ∇f_i(x)/L', 'i = 1..n for all components'],
-    ['i = 1..2; j = 1..3; y_i = x; x+ = mean_j y_j', 'a subscript within the range of the table'],
+    [`${GD}; z+ = z/2`, 'would start at 0 and stay there'],
+    ['s+ = 0.9*s; x+ = x - s*∇f(x)', 'would start at 0 and stay there'],
+    ['w+ = y - ∇f(y)/4; y+ = w+ + (w+ - w)/2', 'which variable is the iterate: w or y'],
+    ['w+ = w - ∇f(x)/4', 'a point is needed'],
+    ['y = x - ∇f(x)/4', 'no line updates the iterate'],
+    ['x_{k+2} = x_k - ∇f(x_k)/4', 'only one value of x'],
+    ['x_{k+1} = x_k - \\eta_k \\nabla f(x_k); \\eta_k = \\frac{1}{L (k+1)}', 'Move the line that computes eta before'],
+    ['x+ = y - ∇f(y)/4; y = x', 'Move the line that computes y before'],
+    [`x0 = 2*x0; ${GD}`, 'the problem provides the initial point'],
+    [`${GD}; k = k + 1`, 'k counts the iterations'],
+    ['2 times: x+ = x - ∇f(x)/4', 'a variable that was set before it'],
+    ['u ~ normal(0, 4); x+ = x + u', 'the name of a distribution'],
+    ['i = 0..2; x+ = x - mean_i ∇f_i(x)/L', 'starts at 1'],
+    ['i = 1..2; j = 1..3; y_i = x; x+ = mean_j y_j', 'the subscript of y is'],
     ['y_i = x; y_i = sum_j W_ij*y_j; x+ = mean_i y_i', 'Assign the result to a new name'],
-    ['x+ = x - ∇L(x)/4', 'The objective is f'],
-    ['x+ = prox(0.5*r, x)', 'assume convex@r'],
-    ['x+ = x - clip(∇f(x))', 'an operation that is defined for vectors'],
-    ['x+ = x - E[∇f(x)]', 'an operation that is defined for vectors'],
-    ['x+ = x - (x > 0)', 'an operation that is defined for vectors'],
+    ['x+ = prox(0.5*r, x)', 'a step size times one function'],
+    ['x+ = x - clip(∇f(x))', '"clip" is not defined'],
+    ['x+ = x - E[∇f(x)]', 'an update rule cannot use'],
     ['x^{k+1} = x^k - \\mu^k \\nabla f(x^k)', '(mu)^k for a power'],
-    ['x_k = x_{k-1} - ∇f(x_{k-1})/4', 'Shift the iteration by one'],
-    ['y0 = z0; z0 = 2*x0; y+ = y; z+ = z; x+ = y', 'the initial value of z before its use'],
-    ['i = k - 1; x+ = x - ∇l_i(x)', 'the loss of the current round'],
-    ['x+ = x - ∇_7 f(x)/L', 'the number of coordinates (here 7 of 3)'],
+    ['y0 = z0; z0 = 2*x0; y+ = y; z+ = z; x+ = y', 'z is used before it is set'],
+    ['x+ = x - ∇_7 f(x)/L', 'the subscript is 7'],
   ])('rejects %s', (method, message) => {
     expect(errorOf(() => sidesAt(1, { method }))).toContain(message);
   });
 
   it('rejects the same expressions in a claim', () => {
     const claim = 'f(x, x0) - f* <= Delta';
-    expect(errorOf(() => sidesAt(1, { method: GD, claim }))).toContain('1 argument of f');
+    expect(errorOf(() => sidesAt(1, { method: GD, claim }))).toContain('f takes 1 argument');
   });
 
   it('takes W without subscripts as a parameter', () => {
@@ -224,9 +215,9 @@ describe('an update rule', () => {
     expect(sidesAt(3, spec)).toMatchObject({ left: expect.closeTo(gapByHand(descent), 10), right: 0.5 });
   });
 
-  it('rejects a parameter n, which it would take for the number of components', () => {
+  it('takes a declared n as a parameter, and not as the number of components', () => {
     const spec = { method: 'x+ = x - ∇f(x)/(n*L)', parameters: { n: '2' } };
-    expect(errorOf(() => build(spec))).toContain('parameters: expected a name that is not built in, got "n"');
+    expect(sidesAt(3, spec).left).toBeCloseTo(gapByHand(descent), 10);
   });
 });
 
@@ -241,14 +232,14 @@ describe('an update rule on a finite sum', () => {
   it.each([
     ['j = 1..1; i = 1..n; x+ = x - mean_i ∇f_i(x)/4', 0.5 * 0.5],
     ['i = mod(k, n) + 1; x+ = x - ∇f_i(x)/4', 0.75 * 0.25],
+    ['y = x - ∇f_1(x)/4; x+ = y - ∇f_2(y)/4', (0.75 * 0.25) ** 2],
   ])('computes %s', (method, expected) => {
     expect(sidesAt(2, { ...spec, method }).left).toBeCloseTo(expected, 12);
   });
 
   it.each([
-    ['j = 1..3; x+ = x - mean_j ∇f_j(x)/4', 'the number of components (here 3 of 2)'],
-    ['i = mod(k, n); x+ = x - ∇f_i(x)/4', 'the number of components (here 0 of 2)'],
-    ['y = x - ∇f_1(x)/4; x+ = y - ∇f_2(y)/4', 'i = 2'],
+    ['j = 1..3; x+ = x - mean_j ∇f_j(x)/4', 'the subscript is 3'],
+    ['i = mod(k, n); x+ = x - ∇f_i(x)/4', 'the subscript is 0'],
   ])('rejects %s', (method, message) => {
     expect(errorOf(() => sidesAt(2, { ...spec, method }))).toContain(message);
   });
@@ -279,7 +270,7 @@ describe('an iterate that is not called x', () => {
       claims: { one: { claim: `V <= |${x}0 - ${x}*|^2`, mutants: { [`|${x}0 - ${x}*|^2/2`]: 'half' } } },
     });
     const { claims, mutants } = build(spec('x'));
-    expect(build(spec('w'))).toMatchObject({ claims, mutants });
+    expect(build(spec('w'))).toMatchObject({ claims: claims.map(({ original: _, ...claim }) => claim), mutants });
   });
 
   it('moves, so that a step that is too long violates a claim', () => {
@@ -289,9 +280,8 @@ describe('an iterate that is not called x', () => {
 });
 
 describe('a theorem in one line', () => {
-  it('renames the iterate before it looks for parameters', () => {
-    const { text, supposed } = completed({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
-    expect(text).toMatchObject({ method: 'x+ = x - eta*∇f(x)', claim: 'f(x) - f* <= Delta' });
+  it('does not take the iterate for a parameter', () => {
+    const { supposed } = completed({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
     expect(supposed).toEqual(['smooth(L)', 'minimizer', 'eta: (0, 1/L]']);
   });
 

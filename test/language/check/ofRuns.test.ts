@@ -42,11 +42,11 @@ describe('what a claim says of the names in a method', () => {
   });
 
   it.each([
-    ['|q - ∇f(x)|^2 <= L^2*D^2', /q is found within a step: write q- for that of the last one/],
-    ['s <= L^2*D^2', /s is found within a step/],
-    ['sum_{j<=k} |q_j|^2 <= k*L^2*D^2', /Let the steps end before k/],
-    ['sum_{j<k} |x_j - x|^2 <= k*D^2', /expected what is known at step j, got "x"/],
-  ])('refuses %s, which would be about another step', (claim, why) => expect(() => verdictOf(claim)).toThrow(why));
+    '|q|^2 = |∇f(x)|^2',
+    's = |∇f(x)|^2',
+    'sum_{j<=k} |q_j|^2 = sum_{j<=k} |∇f(x_j)|^2',
+    'sum_{j<k} |x_j - x|^2 = sum_{j<k} (|x_j - x0|^2 - 2*<x_j - x0, x - x0>) + k*|x - x0|^2',
+  ])('waits until all values in %s exist', (claim) => expect(verdictOf(claim)).toBe('holds'));
 });
 
 it('a wrong bound beside a claim about x+ is about the same step', () => {
@@ -72,7 +72,7 @@ it('an index that is no whole number is refused', () => {
     parameters: { p: '0.5' },
     claim: 'gap <= Delta',
   });
-  expect(() => check('mine', said, library)).toThrow(/expected a whole number.*m counts/);
+  expect(() => check('mine', said, library)).toThrow(/the subscript of z is/);
 });
 
 describe('a sequence', () => {
@@ -83,8 +83,8 @@ describe('a sequence', () => {
   ])('%s', (S, is) => expect(verdictOf(`S*dist = (${is})*dist`, { S })).toBe('holds'));
 
   it('goes one way', () => {
-    expect(() => saying('S <= 1', { S: 'S0 = 0, S = S + 1' })).toThrow(/expected a sequence, 'S0 = ..., S\+ = ...'/);
-    expect(() => saying('S <= 1', { S: 'S_T = 0, S = S + 1' })).toThrow(/expected S\+, the value next to it/);
+    expect(() => saying('S <= 1', { S: 'S0 = 0, S = S + 1' })).toThrow(/this is not a sequence/);
+    expect(() => saying('S <= 1', { S: 'S_T = 0, S = S + 1' })).toThrow(/can only use the next values.*Write S\+/);
   });
 });
 

@@ -22,7 +22,7 @@ describe('a quantity', () => {
   };
 
   it('may have a part that has a short name', () => {
-    expect(verdictOf('x+ = x - ∇f(x)/L', '|∇f(x) - <∇f(x), x>/|x|^2*x| <= 1.1*|∇f(x)|')).toBe('holds');
+    expect(verdictOf('x+ = x - ∇f(x)/L', '|∇f(x) - <∇f(x), x>/|x|^2*x| <= 1.1*|∇f(x)| when |x| > 0')).toBe('holds');
   });
 
   it('knows pi, a pure number', () => {
@@ -41,11 +41,8 @@ describe('a short form that speaks of x-', () => {
       claim,
     });
 
-  it('has no step before: that would be another claim', () => {
-    expect(claiming('V+ <= V')).toThrow(
-      /a step and the one before, got "V\+ <= V", two steps before where V has an x-/,
-    );
-    expect(claiming('V <= V0')).toThrow(/got "V <= V0"/);
-    expect(claiming('V <= 2*Delta')).not.toThrow();
+  it('can be moved in time like any other', () => {
+    const verdictOf = (claim: string) => check(claiming(claim)(), { quick: true }).claims[0].verdict;
+    expect(['V+ <= V', 'V <= V0', 'V <= V+'].map(verdictOf)).toEqual(['holds', 'holds', 'violated']);
   });
 });

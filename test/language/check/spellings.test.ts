@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../../../src/api/run.js';
-import { latexOfTree } from '../../../src/language/print/latex.js';
-import { meaningOf } from '../../../src/language/print/meanings.js';
+import { latexOfTree } from '../../../src/language/untyped/latex.js';
+import { meaningOf } from '../../../src/language/untyped/meanings.js';
 import { expectClose } from '../../support/expectClose.js';
 import { stated, type TestText } from '../../support/stated.js';
 
@@ -16,12 +16,12 @@ function readAs(text: TestText): string[] {
 
 describe('what speaks of the next step', () => {
   it.each<[TestText, ...string[]]>([
-    [{ where: { V: 'k*gap' }, claim: 'V+ <= V' }, '(k*gap) <= ((k - 1)*gapPrev)'],
-    [{ where: { V: '(k + 1)*gap' }, claim: 'V <= V0' }, '((k + 1)*gap) <= ((0 + 1)*gap0)'],
-    [{ where: { A: 'A0 = 0, A+ = A + 1', V: 'A*gap' }, claim: 'V+ <= V' }, '(A*gap) <= (APrev*gapPrev)'],
+    [{ where: { V: 'k*gap' }, claim: 'V+ <= V' }, 'k*gap <= (k - 1)*gapPrev'],
+    [{ where: { V: '(k + 1)*gap' }, claim: 'V <= V0' }, '(k + 1)*gap <= 1*gap0'],
+    [{ where: { A: 'A0 = 0, A+ = A + 1', V: 'A*gap' }, claim: 'V+ <= V' }, 'A*gap <= APrev*gapPrev'],
     [
       { where: { c: '1/k' }, claim: 'gap+ <= c*gap', mutants: { 'c^2*gap': 'less' } },
-      'gap <= (1/(k - 1))*gapPrev',
+      'gap <= 1/(k - 1)*gapPrev',
       '(1/(k - 1))^2*gapPrev',
     ],
     [
@@ -49,8 +49,10 @@ describe('what speaks of the next step', () => {
     expect(claims[0].scale).toBe('distPrev');
   });
 
-  it('is no part of a claim that does not', () =>
-    expect(() => readAs({ claim: 'gap <= gapPrev', mutants: { 'gap+': 'later' } })).toThrow('Write the whole claim'));
+  it('moves the whole claim if only a mutant has it', () =>
+    expect(stated({ ...descent, claim: 'gap <= Delta', mutants: { 'gap+': 'later' } }).theorem.mutants).toMatchObject([
+      { left: 'gapPrev', right: 'gap' },
+    ]));
 });
 
 describe('a claim as papers write it', () => {
@@ -64,10 +66,7 @@ describe('a claim as papers write it', () => {
     expect(readAs({ claim: `${written} <= D` })).toEqual(readAs({ claim: `${plain} <= D` })),
   );
 
-  it.each([
-    ['gap <= L*D^2*1/2k', 'below the line'],
-    ['sum_{j=2}^k gap_j <= Delta', 'steps from 0 to k'],
-  ])('refuses %s', (claim, why) => expect(() => readAs({ claim })).toThrow(why));
+  it('refuses 1/2k', () => expect(() => readAs({ claim: 'gap <= L*D^2*1/2k' })).toThrow('part of the divisor'));
 
   it.each(['x(\\eta)', 'p_{T,2}', 'A_{1,2}', 'R(2 \\eta)'])('keeps the symbol %s', (latex) =>
     expect(latexOfTree(meaningOf(latex))).toBe(latex),
@@ -103,12 +102,14 @@ describe('a theorem about data', () => {
   });
 
   it('refuses vectors of two lengths', () =>
-    expect(() => stated({ parameters: { ...parameters, y: '[0, 1]^n' }, claim: '<x, y> <= 1' })).toThrow('one form'));
+    expect(() => stated({ parameters: { ...parameters, y: '[0, 1]^n' }, claim: '<x, y> <= 1' })).toThrow(
+      'the shapes do not match',
+    ));
 });
 
 describe('a claim about a function of its own', () => {
   it.each([
-    ['|x_1/x0_1|', 1 / 4],
+    ['|x[1]/x0_1|', 1 / 4],
     ['sum_{j<k} x_{j,2}/x0_2', 3 / 2],
     ['prod_{j<=k} x_{j,1}', 27 / 8],
     ['|x|_2', 5 / 4],
@@ -125,11 +126,14 @@ describe('a claim about a function of its own', () => {
     expectClose(rows[2].claims[0]!.left, value, { scale: value });
   });
 
-  it.each(['sum_{j<k} k*x_j', 'sum_{j<k} (x_j - x)', 'sum_{j<k} y*x_j'])('refuses %s, in which k would be j', (left) =>
-    expect(() => stated({ parameters: { x0: '1' }, method: ['y+ = x', 'x+ = x/2'], claim: `${left} <= 9` })).toThrow(
-      'at step j',
-    ),
-  );
+  it.each([
+    ['sum_{j<k} k*x_j', 2 * 1.5],
+    ['sum_{j<k} (x_j - x)', 1.5 - 2 * 0.25],
+    ['sum_{j<k} y*x_j', 0.5 * 1.5],
+  ])('keeps the current iteration apart from the index in %s', (left, value) => {
+    const { theorem } = stated({ parameters: { x0: '1' }, method: ['y+ = x', 'x+ = x/2'], claim: `${left} <= 9` });
+    expectClose(run(theorem, { set: { T: 2 } }).rows[2].claims[0]!.left, value, { scale: value });
+  });
 });
 
 describe('values of a letter', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { unitsOf } from '../../../src/language/check/units.js';
+import { unitsOf } from '../../../src/language/untyped/units.js';
 
 describe('dimensionOf', () => {
   const symbols = { L: 'F/X^2', D: 'X', eta: 'X^2/F', k: '1', mu: 'F/X^2', G: 'F/X' };

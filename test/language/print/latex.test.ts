@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { toLatex } from '../../../src/language/print/latex.js';
-import { meaningOf } from '../../../src/language/print/meanings.js';
+import { toLatex } from '../../../src/language/untyped/latex.js';
+import { meaningOf } from '../../../src/language/untyped/meanings.js';
 
 describe('latexOf', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { all, create } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
-import { compile, freeSymbols } from '../../../src/language/check/formula.js';
+import { compile, freeSymbols } from '../../../src/language/untyped/formula.js';
 import { float64 } from '../../../src/numerics/arithmetic.js';
 import { claimFormulas } from '../../../src/simulation/experiment.js';
 import { library } from '../../support/library.js';

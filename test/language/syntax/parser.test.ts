@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { latexOfLines, latexOfTree } from '../../../src/language/print/latex.js';
-import { textOf } from '../../../src/language/print/printer.js';
-import { readLines } from '../../../src/language/syntax/lines.js';
-import { read } from '../../../src/language/syntax/parser.js';
-import { isPoint, type Line, parts, shape, type Tree } from '../../../src/language/syntax/tree.js';
+import { latexOfLines, latexOfTree } from '../../../src/language/untyped/latex.js';
+import { readLines } from '../../../src/language/untyped/lines.js';
+import { read } from '../../../src/language/untyped/parser.js';
+import { textOf } from '../../../src/language/untyped/printer.js';
+import { isPoint, type Line, parts, shape, type Tree } from '../../../src/language/untyped/tree.js';
 import { assumptions, examples, experiments, measures, methods } from './corpus.js';
 
 const formulas = [

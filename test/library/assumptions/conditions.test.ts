@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { namedAssumption } from '../../../src/language/check/conditions.js';
-import { directionsIn } from '../../../src/language/check/directions.js';
+import { directionsIn } from '../../../src/language/untyped/directions.js';
+import { namedAssumption } from '../../../src/library/theorem/namedAssumptions.js';
 import { stream } from '../../../src/numerics/random.js';
 import { sample } from '../../../src/problems/generators.js';
 import type { Problem } from '../../../src/problems/problem.js';

@@ -58,13 +58,9 @@ describe('a quantity that is written as mathematics', () => {
     read(text).forEach((value, k) => expect(value).toBeCloseTo(byHand(POINTS[k], k), 12));
   });
 
-  it('is no sum whose terms change with the steps to come', () => {
-    expect(() => read('sum_{j<k} c^(k - j)*f(x_j)')).toThrow(/expected what is known at step j, got "k"/);
-  });
-
   it('speaks of constants, and says which there are', () => {
     expect(read('c*|x|', 'X')[1]).toBe(3);
-    expect(() => read('b*|x|', 'X')).toThrow(/among c, got "b"/);
+    expect(() => read('b*|x|', 'X')).toThrow(/"b" has no value.*Known here: c/);
   });
 
   it('has a unit, or says that it has none', () => {

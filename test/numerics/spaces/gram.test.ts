@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UnsupportedError } from '../../../src/common/errors.js';
-import { compile } from '../../../src/language/check/formula.js';
+import { compile } from '../../../src/language/untyped/formula.js';
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
 import { heavyBall, nesterov } from '../../../src/library/methods/momentum.js';
 import { seededStreams } from '../../../src/numerics/random.js';

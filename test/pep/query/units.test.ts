@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dimension, scaleOf } from '../../../src/language/check/dimension.js';
+import { dimension, scaleOf } from '../../../src/language/ir/dimension.js';
 import { certify } from '../../../src/pep/certificate/certify.js';
 import type { Symbols } from '../../../src/pep/query/symbols.js';
 import { answer, type WorstCase } from '../../../src/pep/worstCase.js';

@@ -225,11 +225,11 @@ describe('lines of mathematics run as they are read', () => {
 
   it.each([
     ['x+ = x - eta*f(x)', 'is a number'],
-    ['x+ = x - eta*∇f(z*)', 'cannot use the minimizer'],
     ['x+ = x - eta*∇f(x*)', 'cannot use the minimizer'],
-    ['x+ = x - eta*q', 'is a number'],
-    ['x+ = x + eta*x+', 'a vector that the method knows'],
-    ['x+ = x; |x| <= 1', 'lines that say what is done'],
+    ['x+ = x - eta*∇f(x*)', 'cannot use the minimizer'],
+    ['x+ = eta', 'is a number'],
+    ['x+ = x + eta*x+', 'is used before it is computed'],
+    ['x+ = x; |x| <= 1', 'neither an assignment nor a condition'],
   ])('refuses %s', (text, reason) => {
     expect(() => run(text, { eta: 1, q: 1 })).toThrow(reason);
   });

@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** The root of the condition number belongs to accelerated methods. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { nesterov } from '../../../src/library/methods/momentum.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** Accelerated methods do not descend: near the minimum they overshoot. */
 export default theorem({

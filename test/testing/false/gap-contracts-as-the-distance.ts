@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** What contracts the distance bounds the gap by L/2 of it, not by mu/2. */
 export default theorem({

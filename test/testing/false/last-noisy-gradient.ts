@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** The last gradient is not as small as the mean of all: without noise already. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { nesterov } from '../../../src/library/methods/momentum.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** L D^2/(k + 1)^2 is beyond Nesterov; it takes ten steps to see. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { muon } from '../../../src/library/methods/muon.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** On diagonal matrices it is sign descent. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** PL functions have the gap shrink, not the distance to a minimizer: a valley may lead around it. */
 export default theorem({

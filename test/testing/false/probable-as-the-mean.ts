@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** The constant is that of k + 1 steps; what fails without noise holds with no probability. */
 export default theorem({

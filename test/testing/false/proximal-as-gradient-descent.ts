@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** A proximal part costs more than nothing: L D^2/(4 k), not the 4 k + 2 of gradient descent. */
 export default theorem({

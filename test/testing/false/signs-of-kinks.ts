@@ -1,5 +1,5 @@
-import { theorem } from '../../../src/language/check/theorem.js';
 import { signDescent } from '../../../src/library/methods/directions.js';
+import { theorem } from '../../../src/library/theorem/theorem.js';
 
 /** Between two kinks that are askew the signs lead nowhere. */
 export default theorem({

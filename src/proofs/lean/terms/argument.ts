@@ -1,10 +1,10 @@
 import { UnsupportedError } from '../../../common/errors.js';
-import { treeOf } from '../../../language/check/scalarExpression.js';
-import { textOf } from '../../../language/print/printer.js';
-import { read } from '../../../language/syntax/parser.js';
-import { parts, type Tree } from '../../../language/syntax/tree.js';
+import { partsIn } from '../../../language/untyped/nameResolution.js';
+import { read } from '../../../language/untyped/parser.js';
+import { textOf } from '../../../language/untyped/printer.js';
+import { treeOf } from '../../../language/untyped/scalarExpression.js';
+import { parts, type Tree } from '../../../language/untyped/tree.js';
 import { ONE } from '../../../numerics/exact/rational.js';
-import { partsIn } from '../../../simulation/compile/nameResolution.js';
 import { hypothesesOf } from '../../../simulation/hypotheses.js';
 import type { Claim, Proof, Theorem } from '../../../simulation/theorem.js';
 import type { SymbolicForm } from '../../form.js';

@@ -1,6 +1,6 @@
 import { UnsupportedError } from '../../../common/errors.js';
-import { textOf } from '../../../language/print/printer.js';
-import { read } from '../../../language/syntax/parser.js';
+import { read } from '../../../language/untyped/parser.js';
+import { textOf } from '../../../language/untyped/printer.js';
 import { requirement } from '../../../problems/assumption.js';
 import { hypothesesOf } from '../../../simulation/hypotheses.js';
 import type { Claim, Theorem } from '../../../simulation/theorem.js';

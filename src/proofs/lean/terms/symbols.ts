@@ -1,7 +1,7 @@
 import { UnsupportedError } from '../../../common/errors.js';
-import { treeOf } from '../../../language/check/scalarExpression.js';
-import { textOf } from '../../../language/print/printer.js';
-import { parts, type Tree } from '../../../language/syntax/tree.js';
+import { textOf } from '../../../language/untyped/printer.js';
+import { treeOf } from '../../../language/untyped/scalarExpression.js';
+import { parts, type Tree } from '../../../language/untyped/tree.js';
 import type { Theorem } from '../../../simulation/theorem.js';
 import type { LinesRegion } from '../../lines/region.js';
 import { Polynomial } from '../../polynomial.js';

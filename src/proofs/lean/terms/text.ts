@@ -1,9 +1,9 @@
 import { UnsupportedError } from '../../../common/errors.js';
-import { treeOf } from '../../../language/check/scalarExpression.js';
-import { textOf } from '../../../language/print/printer.js';
-import { read } from '../../../language/syntax/parser.js';
-import { type Line, parts, type Tree } from '../../../language/syntax/tree.js';
-import { isPlace, keyOf, partsIn, proximalStep } from '../../../simulation/compile/nameResolution.js';
+import { isPlace, keyOf, partsIn, proximalStep } from '../../../language/untyped/nameResolution.js';
+import { read } from '../../../language/untyped/parser.js';
+import { textOf } from '../../../language/untyped/printer.js';
+import { treeOf } from '../../../language/untyped/scalarExpression.js';
+import { type Line, parts, type Tree } from '../../../language/untyped/tree.js';
 import type { Theorem } from '../../../simulation/theorem.js';
 import { linesOf, vocabularyOf } from '../../lines/claim.js';
 import { withoutCounters } from '../../lines/steps.js';

@@ -1,0 +1,350 @@
+/** Checks calls of built-in functions, of the user's functions, and of the problem's oracles. */
+
+import { didYouMean, under } from '../../common/suggestions.js';
+import { apply, literal, oracle, SCALAR } from '../ir/build.js';
+import { functions, isScalarFunction, scalarFunction } from '../ir/functions.js';
+import type { Expr, OracleFunction, Query, Type } from '../ir/nodes.js';
+import { isMatrixFunction, type MatrixFunction, matrixFunctions, matrixSignature } from '../ir/primitives.js';
+import { contains, isApply, isLiteral, isScalar, mentions, plus, sizesOf } from '../ir/traverse.js';
+import { bareName, type Factor, type NameNode, type Node, type NodeOf, ungrouped } from '../syntax/ast.js';
+import { fail, type Span, spanText } from '../syntax/source.js';
+import { ifDetermined } from './inference.js';
+import {
+  describeType,
+  entry,
+  entrywise,
+  expectScalar,
+  isColumn,
+  isOneDimensional,
+  isSquare,
+  widen,
+} from './operators.js';
+import { checkName, dependsOnIteration, resolveName } from './references.js';
+import type { FunctionTemplate, Scope } from './scope.js';
+
+/** Oracles that map a vector to a vector. The random ones may have the subscript of a worker or a sample. */
+const VECTOR_ORACLES: Readonly<Record<string, { readonly query: Query; readonly isRandom?: boolean }>> = {
+  g: { query: 'sample', isRandom: true },
+  d: { query: 'inexactGradient', isRandom: true },
+  C: { query: 'compress', isRandom: true },
+  proj: { query: 'project' },
+  lmo: { query: 'linearMinimizer' },
+  steepest: { query: 'steepest' },
+};
+
+const INSTEAD: Readonly<Record<string, string>> = {
+  norm: 'Write a norm as |x|.',
+  dot: 'Write an inner product as <u, v>.',
+  inner: 'Write an inner product as <u, v>.',
+  gradient: 'Write the gradient as ∇f(x).',
+  ln: 'The natural logarithm is log.',
+};
+
+/** Functions that papers apply to a matrix as a whole, and how to write that. */
+const OF_MATRICES: Readonly<Record<string, string>> = {
+  exp: 'expm(A)',
+  sqrt: 'A^(1/2)',
+  square: 'A^2',
+  log: 'log(det(A))',
+};
+
+const ASYMPTOTIC = new Set(['O', 'o', 'Theta', 'Omega'].flatMap((name) => [name, `${name}tilde`]));
+
+/** Checks `a(b)`. Returns the value of the call, or the two factors a and b if it is a product. */
+export function checkCall(node: NodeOf<'call'>, scope: Scope): Expr[] {
+  const { callee, span } = node;
+  const { name } = callee;
+  const declared = scope.function(name);
+  if (declared && 'instantiate' in declared) return [definedCall(node, declared, scope)];
+  if (isScalarFunction(name)) return [scalarCall(node, scope)];
+  if (name === 'prox' && scope.context.point) return [proximalStep(node, scope)];
+  const isValue = resolveName(callee, scope) !== undefined || scope.context.isDeclared?.(name) === true;
+  if (!isValue && !declared) rejectUnsupported(node);
+  const args = node.args.map((arg) => ifDetermined(() => scope.check(arg)));
+  // A name can be both a number and a function, as h often is. The type of the argument decides.
+  const [first] = args;
+  const matrixName = name.replace(/\d+$/, '');
+  if (isMatrixFunction(matrixName) && (isValue || !node.isTight ? first?.type.kind === 'matrix' : true))
+    return [matrixCall(node, matrixName, known(args, node, scope), scope)];
+  const isOfPoint = !first || !isScalar(first) || scope.context.hasScalarPoints || (!isValue && node.isTight);
+  const call = scope.context.point && isOfPoint ? oracleCall(node, args, isValue, scope) : undefined;
+  if (call) return [call];
+  if (args.length > 1 || (!isValue && (node.isTight || !scope.context.implicitValue))) {
+    const names = [...Object.keys(functions), ...Object.keys(matrixFunctions), ...scope.functionNames()];
+    fail(callee.span, `the function "${name}" is not defined`, `${didYouMean(name, names)}A product needs a *.`);
+  }
+  return [checkName(callee, scope), { ...known(args, node, scope)[0], span: { ...span, from: callee.span.to } }];
+}
+
+/** Checks again the arguments whose type was unknown, which abandons the expression. */
+const known = (args: readonly (Expr | undefined)[], node: NodeOf<'call'>, scope: Scope): Expr[] =>
+  args.map((arg, i) => arg ?? scope.check(node.args[i]));
+
+function rejectUnsupported({ callee: { name }, span }: NodeOf<'call'>): void {
+  if (ASYMPTOTIC.has(name))
+    fail(
+      span,
+      'asymptotic notation cannot be checked: a bound needs an explicit constant',
+      'Write the constant, as in "gap <= L*D^2/(2*k)", or "?" in its place for `boundlab ask`: "gap <= ?*L*D^2/k".',
+    );
+  if (Object.hasOwn(INSTEAD, name)) fail(span, `the function "${name}" is not defined`, INSTEAD[name]);
+}
+
+function expectArguments(
+  name: string,
+  node: Pick<NodeOf<'call'>, 'args' | 'span'>,
+  count: number,
+  hint?: string,
+): void {
+  if (node.args.length !== count)
+    fail(node.span, `${name} takes ${count} argument${count === 1 ? '' : 's'}, not ${node.args.length}`, hint);
+}
+
+function checkSubscripts({ name, subscripts, span }: NameNode, most: number, scope: Scope): Expr[] {
+  if (subscripts.length > most)
+    fail(
+      span,
+      `${name} takes ${most === 0 ? 'no subscript' : `at most ${most === 1 ? 'one subscript' : `${most} subscripts`}`}`,
+    );
+  return subscripts.map((subscript) => expectScalar(scope.check(subscript)));
+}
+
+function scalarCall(node: NodeOf<'call'>, scope: Scope): Expr {
+  const { callee, span } = node;
+  const name = callee.name as keyof typeof functions;
+  const { arity } = scalarFunction(name);
+  if (arity !== 'any')
+    expectArguments(name, node, arity, name === 'log' ? 'Write the logarithm to base b as log_b(x).' : undefined);
+  else if (node.args.length < 2)
+    fail(
+      span,
+      `${name} takes at least 2 arguments`,
+      `Over the entries of a vector it is ${name}_i v_i. The largest absolute entry is |v|_inf.`,
+    );
+  const [base] = checkSubscripts(callee, Number(name === 'log'), scope);
+  const args = node.args.map((arg) => scope.check(arg));
+  if (args[0].type.kind === 'matrix' && Object.hasOwn(OF_MATRICES, name))
+    fail(
+      span,
+      `it is not clear whether ${name} of a matrix is taken entry by entry`,
+      `Write ${OF_MATRICES[name]}, or define the result entry by entry.`,
+    );
+  if (!base) return entrywise(name, args, span);
+  if (isLiteral(base, 2)) return entrywise('log2', args, span);
+  return entrywise('divide', [entrywise('log', args, span), apply('log', [base])], span);
+}
+
+function matrixCall(node: NodeOf<'call'>, name: MatrixFunction, args: readonly Expr[], scope: Scope): Expr {
+  const { callee, span } = node;
+  const { takes, gives, means } = matrixSignature(name);
+  expectArguments(name, node, 1);
+  const digits = callee.name.slice(name.length);
+  const indices = [...(digits ? [literal(Number(digits))] : []), ...checkSubscripts(callee, 1, scope)];
+  if (indices.length !== Number(gives === 'list'))
+    fail(span, `${name} takes ${gives === 'list' ? 'one' : 'no'} subscript`, `It is the ${means}.`);
+  const [{ type }] = args;
+  const [rows, columns] = sizesOf(type);
+  if (name === 'diag' && isSquare(type)) return apply(name, args, { kind: 'vector', size: rows }, span);
+  if (takes === 'square' ? !isSquare(type) : takes === 'vector' ? !isColumn(args[0]) : type.kind !== takes)
+    fail(span, `${name} is not defined for ${describeType(type)}`, `It is the ${means}.`);
+  const results: Readonly<Record<string, Type>> = {
+    scalar: SCALAR,
+    same: type,
+    square: { kind: 'matrix', rows, columns: rows },
+    transposed: { kind: 'matrix', rows: columns, columns: rows },
+    list: { kind: 'vector', size: rows },
+  };
+  const result = apply(name, args, results[gives], span);
+  return gives === 'list' ? entry(result, indices[0], span) : result;
+}
+
+function instantiate(node: NodeOf<'call' | 'derivative'>, template: FunctionTemplate, scope: Scope) {
+  expectArguments(template.name, node, template.parameters.length);
+  const indices = checkSubscripts(node.callee, template.indexCount, scope);
+  if (indices.length < template.indexCount) fail(node.callee.span, `${template.name} needs a subscript`);
+  const args = node.args.map((arg) => scope.check(arg));
+  return {
+    callee: template.instantiate(
+      args.map(({ type }) => type),
+      node.span,
+    ),
+    indices,
+    args,
+  };
+}
+
+function definedCall(node: NodeOf<'call'>, template: FunctionTemplate, scope: Scope): Expr {
+  const { callee, indices, args } = instantiate(node, template, scope);
+  return { op: 'call', callee, args: [...indices, ...args], type: callee.body.type, span: node.span };
+}
+
+/** Checks the argument of an oracle. While its type is unknown, any point stands in for it. */
+function asPoint(arg: Expr | undefined, scope: Scope): Expr {
+  const point = scope.context.point!;
+  if (!arg) return widen(literal(0), point);
+  if (isColumn(arg)) return arg;
+  if (isScalar(arg) && (isLiteral(arg, 0) || isOneDimensional(point))) return widen(arg, point);
+  return fail(arg.span, `"${spanText(arg.span)}" is ${describeType(arg.type)}, but a point is needed here`);
+}
+
+const asResult = (expr: Expr, scope: Scope): Expr =>
+  scope.context.hasScalarPoints && isOneDimensional(expr.type) ? entry(expr, literal(1)) : expr;
+
+/** Returns the subscripts of a function: a component of the objective, or the round of a loss. */
+function functionIndices(callee: NameNode, of: OracleFunction, scope: Scope): Expr[] {
+  if (callee.mark) fail(callee.span, `${callee.name} takes no mark`);
+  const indices = checkSubscripts(callee, Number(of.role === 'objective' || of.role === 'loss'), scope);
+  const { time } = scope.context;
+  if (of.role === 'loss' && time) return [plus(indices[0] ?? time.now, -time.first)];
+  if (indices.some((index) => dependsOnIteration(index) && !contains(index, (part) => isApply(part, 'mod'))))
+    fail(
+      callee.span,
+      `${callee.name} does not depend on the iteration`,
+      `Write i = mod(k, n) + 1 and ∇${callee.name}_i(x) for the components in turn, or ∇l(x) for the loss of round k.`,
+    );
+  return indices;
+}
+
+function oracleCall(
+  node: NodeOf<'call'>,
+  args: readonly (Expr | undefined)[],
+  isValue: boolean,
+  scope: Scope,
+): Expr | undefined {
+  const { callee, span } = node;
+  const builtin = under(VECTOR_ORACLES, callee.name);
+  const declared = scope.function(callee.name) as OracleFunction | undefined;
+  const of =
+    declared ?? (builtin || isValue || !node.isTight ? undefined : scope.context.implicitFunction?.(callee.name));
+  if (!of && !builtin) return undefined;
+  expectArguments(callee.name, node, 1, `Write ${callee.name}(x).`);
+  const point = asPoint(args[0], scope);
+  const indices = of
+    ? functionIndices(callee, of, scope)
+    : checkSubscripts(callee, Number(builtin!.isRandom ?? false), scope);
+  const query = !of ? builtin!.query : of.role === 'operator' ? 'operator' : 'value';
+  return asResult(oracle(query, [point], { of, indices, type: query === 'value' ? SCALAR : point.type, span }), scope);
+}
+
+/** Removes the parentheses around products, other than those of a divisor. */
+function flatFactors({ operator, operand }: Factor): Factor[] {
+  const inner = ungrouped(operand);
+  if (operator === '/' || operator === 'mod' || inner.kind === 'binary') return [{ operator, operand }];
+  if (inner.kind !== 'product') return [{ operator, operand: inner }];
+  return inner.factors.flatMap((factor, i) => flatFactors(i === 0 ? { ...factor, operator: operator || '*' } : factor));
+}
+
+/** Checks `prox(eta*h, x)` or `prox_{eta h}(x)`. */
+function proximalStep(node: NodeOf<'call'>, scope: Scope): Expr {
+  const hint = 'Write prox(eta*h, x) for the nonsmooth term h, or prox(eta*f, x) for the objective.';
+  const args = [...node.callee.subscripts, ...node.args];
+  expectArguments('prox', { args, span: node.span }, 2, hint);
+  const scaled = ungrouped(args[0]);
+  const factors = flatFactors({ operator: '', operand: scaled });
+  const isCandidate = ({ operator, operand }: Factor): boolean =>
+    operator !== '/' && operand.kind === 'name' && !operand.mark;
+  const nameOf = ({ operand }: Factor): string => (operand as NameNode).name;
+  const candidates = factors.filter(isCandidate);
+  // If several factors name a function, as in prox(h*f, x), the others are numbers.
+  const declared = candidates.filter((factor) => scope.function(nameOf(factor)));
+  const chosen =
+    declared.find((factor) => nameOf(factor) === scope.context.objective) ?? declared.at(-1) ?? candidates.at(-1);
+  const of = chosen && (scope.function(nameOf(chosen)) ?? scope.context.implicitFunction?.(nameOf(chosen)));
+  if (!of || !('role' in of) || of.role === 'loss')
+    return fail(scaled.span, 'the first argument of prox must be a step size times one function', hint);
+  const one: Node = { kind: 'number', digits: '1', subscripts: [], span: chosen.operand.span };
+  const others = factors.flatMap((factor, i) =>
+    factor !== chosen
+      ? [factor]
+      : i === 0 && factors[1]?.operator !== '*'
+        ? [{ operator: '' as const, operand: one }]
+        : [],
+  );
+  const step =
+    ifDetermined(() => expectScalar(scope.check({ kind: 'product', factors: others, span: scaled.span }))) ??
+    literal(1);
+  const point = asPoint(
+    ifDetermined(() => scope.check(args[1])),
+    scope,
+  );
+  const indices = functionIndices(chosen.operand as NameNode, of, scope);
+  return asResult(oracle('prox', [point, step], { of, indices, type: point.type, span: node.span }), scope);
+}
+
+/** Checks `∇f(x)`, `∇_i f(x)`, `∇²f(x)` or `∇_u L(u, v)`. */
+export function checkDerivative(node: NodeOf<'derivative'>, scope: Scope): Expr {
+  const { callee, order, subscript, span } = node;
+  const of =
+    scope.function(callee.name) ??
+    (Object.hasOwn(VECTOR_ORACLES, callee.name) ? undefined : scope.context.implicitFunction?.(callee.name));
+  if (of && 'instantiate' in of) return definedDerivative(node, of, scope);
+  if (!of || of.role === 'operator') {
+    const hint = scope.context.point
+      ? 'A stochastic gradient is g(x).'
+      : "Define it in `where`, as in 'L(w)': '|X*w - y|^2/2'.";
+    return fail(callee.span, `"${callee.name}" is not a function with a gradient`, hint);
+  }
+  expectArguments(`∇${callee.name}`, node, 1, 'A stochastic gradient is g(x).');
+  const point = asPoint(
+    ifDetermined(() => scope.check(node.args[0])),
+    scope,
+  );
+  const indices = functionIndices(callee, of, scope);
+  if ((order === 2 || subscript) && (of.role !== 'objective' || indices.length > 0 || (order === 2 && subscript)))
+    fail(span, 'only the objective has a Hessian and partial derivatives', 'Write ∇²f(x) or ∇_i f(x).');
+  const [size] = sizesOf(point.type);
+  if (order === 2) return oracle('hessian', [point], { of, type: { kind: 'matrix', rows: size, columns: size }, span });
+  if (!subscript) return asResult(oracle('gradient', [point], { of, indices, type: point.type, span }), scope);
+  const coordinate = scope.check(subscript);
+  if (!isScalar(coordinate)) fail(subscript.span, 'the subscript of ∇ must be a coordinate', 'Write ∇f(x).');
+  return asResult(oracle('partial', [point, coordinate], { of, type: point.type, span }), scope);
+}
+
+function definedDerivative(node: NodeOf<'derivative'>, template: FunctionTemplate, scope: Scope): Expr {
+  const { order, subscript, span } = node;
+  const { name, parameters } = template;
+  const position = subscript ? parameters.indexOf(bareName(subscript) ?? '') : parameters.length === 1 ? 0 : -1;
+  if (position < 0)
+    fail(span, `the subscript of ∇ must be one of ${parameters.join(', ')}`, `Write ∇_${parameters[0]} ${name}(...).`);
+  const { callee, indices, args } = instantiate(node, template, scope);
+  const { type } = args[position];
+  if (!isScalar(callee.body))
+    fail(span, `${name} has no gradient, because its value is ${describeType(callee.body.type)}`);
+  if (type.kind === 'identity' || (order === 2 && type.kind === 'matrix'))
+    fail(span, `cannot differentiate ${order === 2 ? 'twice ' : ''}with respect to ${describeType(type)}`);
+  expectDifferentiable(callee.body, (part) => callee.parameters.some((parameter) => mentions(part, parameter)), span);
+  const result: Type =
+    order === 2 && type.kind === 'vector' ? { kind: 'matrix', rows: type.size, columns: type.size } : type;
+  return { op: 'derivative', callee, position, order, args: [...indices, ...args], type: result, span };
+}
+
+/** Rejects a function that differentiates through an iterative algorithm, whose steps do not give its derivative. */
+export function expectDifferentiable(expr: Expr, varies: (part: Expr) => boolean, span: Span): void {
+  if (!varies(expr)) return;
+  const isIterative =
+    (expr.op === 'norm' && (expr.norm === 'spectral' || expr.norm === 'nuclear')) ||
+    (expr.op === 'apply' && isMatrixFunction(expr.primitive) && matrixSignature(expr.primitive).isIterative) ||
+    (expr.op === 'apply' &&
+      expr.primitive === 'matrixPower' &&
+      contains(
+        expr.args[1],
+        (part) =>
+          part.op === 'variable' ||
+          (part.op === 'literal'
+            ? !Number.isInteger(Number(part.digits))
+            : part.op === 'apply' && part.primitive !== 'negate'),
+      ));
+  if (isIterative)
+    fail(
+      span,
+      `cannot differentiate "${spanText(expr.span)}", which needs eigenvalues or singular values`,
+      'Define the gradient as a function of its own.',
+    );
+  if (expr.op === 'call')
+    expectDifferentiable(
+      expr.callee.body,
+      (part) => expr.callee.parameters.some((parameter) => mentions(part, parameter)),
+      span,
+    );
+  for (const arg of expr.args) expectDifferentiable(arg, varies, span);
+}

@@ -1,0 +1,109 @@
+/** Checks an expression: resolves its names and infers its type, which turns a syntax tree into IR. */
+
+import { apply, SCALAR } from '../ir/build.js';
+import type { Expr, ExprOf, Primitive, Type } from '../ir/nodes.js';
+import { foldOffsets, isLiteral, isScalar, sizesOf } from '../ir/traverse.js';
+import { bareName, type Node, type NodeOf } from '../syntax/ast.js';
+import { fail, wholeSpan } from '../syntax/source.js';
+import { checkDerivative } from './calls.js';
+import { abandon, ifDetermined } from './inference.js';
+import { addOrSubtract, entrywise, expectScalar, inner, list, norm, select } from './operators.js';
+import { checkProduct, mixingWeight } from './products.js';
+import { checkReduction } from './reductions.js';
+import { checkName, filled } from './references.js';
+import { type Context, Scope } from './scope.js';
+
+/** Returns a scope with the mathematical constants, which every declaration may override. */
+export function rootScope(context: Context = {}): Scope {
+  const scope = new Scope(checkNode, context);
+  const constant = (name: ExprOf<'constant'>['name'], type: Type): { value: Expr } => ({
+    value: { op: 'constant', name, args: [], type, span: wholeSpan({ text: name, where: 'formula' }) },
+  });
+  scope.declare('pi', constant('pi', SCALAR));
+  scope.declare('Infinity', constant('infinity', SCALAR));
+  scope.declare('I', constant('identity', { kind: 'identity' }));
+  return scope.child();
+}
+
+function checkNode(node: Node, scope: Scope): Expr {
+  const { span } = node;
+  switch (node.kind) {
+    case 'number': {
+      const value: Expr = { op: 'literal', digits: node.digits, args: [], type: SCALAR, span };
+      if (node.subscripts.length === 0) return value;
+      if (!isLiteral(value, 0) && !isLiteral(value, 1)) fail(span, 'only 0 and 1 can have a size as a subscript');
+      return filled(value, node.subscripts, scope, span);
+    }
+    case 'name':
+      return mixingWeight(node, scope) ?? checkName(node, scope);
+    case 'group':
+      return { ...scope.check(node.operand), span };
+    case 'product':
+      return checkProduct(node.factors, scope);
+    case 'call':
+    case 'bracket':
+    case 'negate':
+    case 'prime':
+    case 'power':
+      return checkProduct([{ operator: '', operand: node }], scope);
+    case 'derivative':
+      return checkDerivative(node, scope);
+    case 'binary':
+      return checkBinary(node, scope);
+    case 'not':
+      return entrywise('not', [scope.check(node.operand)], span);
+    case 'list':
+      return list(
+        node.items.map((item) => scope.check(item)),
+        span,
+      );
+    case 'bars':
+      return checkBars(node, scope);
+    case 'inner':
+      return inner(scope.check(node.left), scope.check(node.right), span);
+    case 'if':
+      return checkConditional(node, scope);
+    case 'reduce':
+      return checkReduction(node, scope);
+    case 'placeholder':
+      if (
+        node.subscripts.length > 1 ||
+        node.subscripts.some((one) => bareName(one) !== (scope.context.time?.counter ?? 'k'))
+      )
+        fail(span, 'only the counter can be the subscript of ?', 'Write ?_k for one unknown in each iteration.');
+      return { op: 'placeholder', isSchedule: node.subscripts.length > 0, args: [], type: SCALAR, span };
+  }
+}
+
+function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: Scope): Expr {
+  if (operator === '+' || operator === '-') {
+    const [a, b] = [left, right].map((side) => ifDetermined(() => scope.check(side)));
+    if (a && b) return foldOffsets(addOrSubtract(operator === '+' ? 'add' : 'subtract', a, b, span));
+    // While one term has an unknown type, a vector or matrix term stands in for the sum.
+    return [a, b].find((term) => term && sizesOf(term.type).length > 0) ?? abandon();
+  }
+  const [a, b] = [scope.check(left), scope.check(right)];
+  if (operator === '->') return apply('tendsTo', [a, b], SCALAR, span);
+  if (operator === '<=>') return apply('iff', [a, b].map(expectScalar), SCALAR, span);
+  const operands = [a, b].some(({ type }) => type.kind === 'identity')
+    ? addOrSubtract('subtract', a, b, span).args
+    : [a, b];
+  return entrywise(operator satisfies Primitive, operands, span);
+}
+
+function checkBars({ operand, subscript, span }: NodeOf<'bars'>, scope: Scope): Expr {
+  const label = !subscript
+    ? ''
+    : subscript.kind === 'number'
+      ? subscript.digits
+      : bareName(subscript)?.replace('Infinity', 'inf');
+  return norm(scope.check(operand), label, () => scope.check(subscript!), span);
+}
+
+function checkConditional(node: NodeOf<'if'>, scope: Scope): Expr {
+  const [yes, test, no] = [node.yes, node.test, node.no].map((part) => ifDetermined(() => scope.check(part)));
+  if (yes && test && no) return select(test, yes, no, node.span);
+  // While a type is unknown, a case that has one stands in for the whole.
+  const cases = [yes, no].filter((one) => one !== undefined).filter((one) => !isLiteral(one, 0));
+  return cases.find((one) => !isScalar(one)) ?? cases[0] ?? abandon();
+}

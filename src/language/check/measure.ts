@@ -1,0 +1,66 @@
+/** Checks the text of a measure that is defined on its own, and so learns the method's variables only when it runs. */
+
+import { COUNT, NOW, POINT, reference, SCALAR, TIME, variable } from '../ir/build.js';
+import type { Expr, Variable } from '../ir/nodes.js';
+import { withoutRows } from '../ir/rewrites.js';
+import { availableAfter } from '../ir/time.js';
+import type { Node } from '../syntax/ast.js';
+import { fail } from '../syntax/source.js';
+import { expectScalar } from './operators.js';
+import { DEFAULT_NOTATION, otherFunction, problemScope } from './prelude.js';
+import type { Binding } from './scope.js';
+
+/** Describes a variable of a method. A family has one vector for each component. */
+export type VariableKind = 'scalar' | 'vector' | 'family';
+
+/**
+ * Returns the bindings of the iterate x and of other variables of a method.
+ *
+ * @param kinds - The variables by the names of their views: 'v', 'x_i', or 'd-' for a value of the last iteration.
+ */
+export function viewBindings(
+  kinds: Readonly<Record<string, VariableKind>>,
+): Map<string, Binding & { variables: Variable[] }> {
+  const bindings = new Map([
+    ['x', { variables: [variable('x', 'state', { axes: [TIME], type: POINT, isPosition: true })] }],
+  ]);
+  for (const [view, kind] of Object.entries(kinds)) {
+    const isLocal = view.endsWith('-');
+    const name = view.slice(0, view.length - Number(isLocal) - (kind === 'family' ? '_i'.length : 0));
+    const axes = kind === 'family' ? [{ first: 1, size: reference(COUNT) }, TIME] : [TIME];
+    const declared = variable(name, isLocal ? 'local' : 'state', { axes, type: kind === 'scalar' ? SCALAR : POINT });
+    bindings.set(name, { variables: [...(bindings.get(name)?.variables ?? []), declared] });
+  }
+  return bindings;
+}
+
+/** Every other symbol is a constant of the theorem or a parameter of the method. */
+export function checkMeasure(
+  node: Node,
+  kinds: Readonly<Record<string, VariableKind>>,
+): { expr: Expr; iterate: Variable } {
+  const parameters = new Map<string, Variable>();
+  const implicitValue = (name: string): Binding => {
+    if (!parameters.has(name)) parameters.set(name, variable(name, 'parameter'));
+    return { variables: [parameters.get(name)!] };
+  };
+  const time = { counter: 'k', first: 0, now: NOW };
+  const scope = problemScope(DEFAULT_NOTATION, {
+    point: POINT,
+    time,
+    isZeroSafe: true,
+    implicitValue,
+    implicitFunction: otherFunction,
+  });
+  const bindings = viewBindings(kinds);
+  for (const [name, binding] of bindings) scope.declare(name, binding);
+  const expr = withoutRows(expectScalar(scope.check(node)));
+  const { offset, horizonOffset, unbounded } = availableAfter(expr);
+  if (offset > 0 || horizonOffset > -Infinity || unbounded)
+    fail(
+      node.span,
+      'a measure can only use values that exist after k iterations',
+      'Write y- for a value that the last iteration has computed.',
+    );
+  return { expr, iterate: bindings.get('x')!.variables[0] };
+}

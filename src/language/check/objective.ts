@@ -1,0 +1,164 @@
+/** Checks an objective that a theorem defines by a formula, and infers its dimension. */
+
+import { DIMENSION, literal, POINT, reference, SCALAR, variable } from '../ir/build.js';
+import { expand } from '../ir/expand.js';
+import type { Expr, Type, Variable } from '../ir/nodes.js';
+import {
+  constantIndex,
+  isScalar,
+  isVariable,
+  mentions,
+  references,
+  subexpressions,
+  substitute,
+} from '../ir/traverse.js';
+import { parseExpression } from '../syntax/parser.js';
+import { FormulaError, fail, type Source, spanText } from '../syntax/source.js';
+import { expectDifferentiable } from './calls.js';
+import { type DefinitionSource, Definitions } from './definitions.js';
+import { rootScope } from './expression.js';
+import { commonType, entry, expectScalar, widen } from './operators.js';
+
+/** The entries of `where` that describe the objective. */
+export const FUNCTION_FIELDS = ['f(x)', 'f*', 'x*'] as const;
+
+export interface ObjectiveSources {
+  /** It is missing for a method that uses no function, such as `x+ = (3*x - x^3)/2`. */
+  readonly value?: Source;
+  readonly minimizer?: Source;
+  readonly minimum?: Source;
+  /** The coordinates of the initial point, if they are formulas. */
+  readonly start?: readonly Source[];
+  readonly definitions: readonly DefinitionSource[];
+  readonly parameters: readonly { readonly name: string; readonly isVector: boolean }[];
+  /** Whether the theorem declares a dimension d other than 1. */
+  readonly hasDimension: boolean;
+}
+
+export interface CheckedFunction {
+  /** It is missing if the formula makes sense in any dimension. */
+  readonly dimension?: number;
+  /** The largest coordinate that the formula names: 2 for x_1*x_2. */
+  readonly largestCoordinate: number;
+  /** The argument x, which is a vector also in one dimension. */
+  readonly point: Variable;
+  /** The parameters that the formula uses, the scalars first. */
+  readonly parameters: readonly Variable[];
+  readonly value: Expr;
+  readonly gradient: Expr;
+  readonly minimizer?: Expr;
+  readonly minimum?: Expr;
+  /** It is missing unless the initial point depends on the parameters. */
+  readonly start?: readonly Expr[];
+}
+
+const ONE_DIMENSIONAL: Type = { kind: 'vector', size: literal(1) };
+
+/** @throws {@link FormulaError} if a formula has no meaning. */
+export function checkObjective(sources: ObjectiveSources): CheckedFunction {
+  const source = sources.value ?? { text: '0*x', where: 'f(x)' };
+  // The argument is a number if the formula is not a scalar for a vector, as log(1 + exp(-x)) is not.
+  let ofVector: Expr | FormulaError;
+  try {
+    const checker = new ObjectiveChecker(sources, POINT);
+    ofVector = checker.check(source);
+    if (isScalar(ofVector)) return checker.complete(ofVector);
+  } catch (error) {
+    if (!(error instanceof FormulaError)) throw error;
+    ofVector = error;
+  }
+  if (sources.hasDimension && ofVector instanceof FormulaError) throw ofVector;
+  if (sources.hasDimension)
+    fail(
+      (ofVector as Expr).span,
+      'x is a number in this function, but the theorem declares a dimension d',
+      'Write x_i in a sum, |x| or <c, x>, or leave out d.',
+    );
+  try {
+    const checker = new ObjectiveChecker(sources, SCALAR);
+    return checker.complete(expectScalar(checker.check(source)));
+  } catch (error) {
+    throw ofVector instanceof FormulaError ? ofVector : error;
+  }
+}
+
+class ObjectiveChecker {
+  private readonly scope = rootScope({ suggestions: { e: "Euler's number is exp(1). Write exp(a) for e^a." } });
+  private readonly x: Variable;
+  private readonly definitions: Definitions;
+
+  constructor(
+    private readonly sources: ObjectiveSources,
+    type: Type,
+  ) {
+    this.x = variable('x', 'argument', { type });
+    const parameters = sources.parameters.map(({ name, isVector }) =>
+      variable(name, 'parameter', { type: isVector ? type : SCALAR }),
+    );
+    // Many authors call the dimension n. A parameter with this name wins.
+    this.scope.declare('n', { variables: [DIMENSION] });
+    for (const one of [DIMENSION, ...parameters, this.x]) this.scope.declare(one.name, { variables: [one] });
+    this.definitions = new Definitions(sources.definitions, this.scope, new Set());
+  }
+
+  check(source: Source): Expr {
+    const node = parseExpression(source);
+    return expand(this.definitions.checkWith(() => this.scope.check(node)));
+  }
+
+  complete(body: Expr): CheckedFunction {
+    const { x, sources } = this;
+    const coordinates = subexpressions(body).flatMap((part) =>
+      part.op === 'entry' && isVariable(part.args[0], x) ? (constantIndex(part.args[1]) ?? []) : [],
+    );
+    const largestCoordinate = Math.max(0, ...coordinates);
+    const dimension = x.type === SCALAR ? 1 : (!sources.hasDimension && largestCoordinate) || undefined;
+    const point = variable('x', 'argument', { type: x.type === SCALAR ? ONE_DIMENSIONAL : POINT });
+    const argument = x.type === SCALAR ? entry(reference(point), literal(1)) : reference(point);
+    const value = substitute(body, x, argument);
+    expectDifferentiable(value, (part) => mentions(part, point), value.span);
+    const used = [...new Set(references(value).map((use) => use.variable))].filter(({ role }) => role === 'parameter');
+    const constant = (source: Source): Expr => {
+      const expr = this.check(source);
+      const other = references(expr).find(
+        (use) => use.variable === x || (use.variable.role === 'parameter' && !used.includes(use.variable)),
+      );
+      return other
+        ? fail(
+            other.span,
+            `"${spanText(other.span)}" is not a parameter of f(x)`,
+            'Write a number, or a parameter that f(x) uses.',
+          )
+        : expr;
+    };
+    const minimizer = sources.minimizer && constant(sources.minimizer);
+    const start = sources.start?.map((source) => expectScalar(constant(source)));
+    const callee = { name: 'f', indices: [], parameters: [point], body: value };
+    return {
+      dimension,
+      largestCoordinate,
+      point,
+      parameters: [
+        ...used.filter(({ type }) => type.kind === 'scalar'),
+        ...used.filter(({ type }) => type.kind !== 'scalar'),
+      ],
+      value,
+      gradient: {
+        op: 'derivative',
+        callee,
+        position: 0,
+        order: 1,
+        args: [reference(point)],
+        type: point.type,
+        span: value.span,
+      },
+      minimizer:
+        minimizer &&
+        (minimizer.op === 'list'
+          ? minimizer
+          : widen(minimizer, commonType([reference(point), minimizer], minimizer.span))),
+      minimum: sources.minimum && expectScalar(constant(sources.minimum)),
+      start: start?.some((coordinate) => references(coordinate).length > 0) ? start : undefined,
+    };
+  }
+}

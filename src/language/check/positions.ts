@@ -1,0 +1,187 @@
+/**
+ * Infers which vectors of a method are positions. Translating the problem by c moves a position by c, and leaves a
+ * gradient or a momentum unchanged. Call these factors 1 and 0 the weights. The positions are the set of states with
+ * which the fewest lines and oracle calls have an unexpected weight.
+ */
+
+import type { Expr, Query, Statement, Variable } from '../ir/nodes.js';
+import { allStatements, expressionsOf, isInitial, isScalar, keyOf, targetsOf } from '../ir/traverse.js';
+import { fail, type Span } from '../syntax/source.js';
+
+/** All subsets of the states are compared, so their number is limited. */
+const MAX_STATES = 12;
+
+const TAKES_DIRECTION = new Set<Query>(['linearMinimizer', 'steepest', 'compress']);
+const GIVES_POSITION = new Set<Query>(['prox', 'project', 'linearMinimizer', 'minimizer']);
+
+/**
+ * Sets `isPosition` of the variables, and returns the iterate.
+ *
+ * @param known - The iterate, if its name or the notation tells. Otherwise it is the only state that is a position.
+ * @throws {@link FormulaError} if the iterate, or the initial value of a state, is ambiguous.
+ */
+export function inferPositions(
+  statements: readonly Statement[],
+  variables: readonly Variable[],
+  known: Variable | undefined,
+  span: Span,
+): Variable {
+  const all = allStatements(statements);
+  const steps = all.filter((statement) => !isInitial(statement));
+  const chosen = new Set(
+    all.flatMap((one) => (one.kind === 'choose' ? one.targets.map(({ variable }) => variable) : [])),
+  );
+  const open = variables.filter(
+    (one) => one.type.kind === 'vector' && one.name !== known?.name && (one.role === 'state' || chosen.has(one)),
+  );
+  const fixed = variables.filter(({ name, role }) => name === known?.name && role === 'state');
+  const initialized = new Set(
+    all
+      .filter(isInitial)
+      .flatMap(targetsOf)
+      .map(({ variable }) => variable),
+  );
+  const candidates = open.length > MAX_STATES ? [new Set<Variable>(), new Set(open)] : likeliest(steps, fixed, open);
+  const iterate = known ?? soleIterate(candidates, open, span);
+  const unclear = open.find(
+    (one) =>
+      one !== iterate &&
+      one.role === 'state' &&
+      !initialized.has(one) &&
+      candidates.some((set) => set.has(one) !== candidates[0].has(one)),
+  );
+  if (unclear) {
+    const initial = `${unclear.name}${unclear.axes.length > 1 ? '_i' : ''}0`;
+    const target = steps.flatMap(targetsOf).find(({ variable }) => variable === unclear)!;
+    fail(
+      target.span,
+      `it is not clear whether ${unclear.name} starts at 0 or at the initial point`,
+      `Add a line such as ${initial} = 0 or ${initial} = ${iterate.name}0.`,
+    );
+  }
+  const weights = new Weights([...fixed, ...candidates[0]], steps);
+  for (const one of variables) one.isPosition = one.type.kind === 'vector' && Math.abs(weights.of(one) - 1) < TOLERANCE;
+  return iterate;
+}
+
+function soleIterate(candidates: readonly ReadonlySet<Variable>[], open: readonly Variable[], span: Span): Variable {
+  const singles = open.filter(({ role, axes }) => role === 'state' && axes.length === 1);
+  const possible = singles.length === 1 ? singles : singles.filter((one) => candidates.some((set) => set.has(one)));
+  if (possible.length === 1) return possible[0];
+  const names = (possible.length > 0 ? possible : singles).map(({ name }) => name);
+  return fail(
+    span,
+    `it is not clear which variable is the iterate${names.length > 0 ? `: ${names.join(' or ')}` : ''}`,
+    `Call it x, or add notation: { iterate: '${names[0] ?? 'w'}' }.`,
+  );
+}
+
+/** Returns the subsets of `open` with the fewest mismatches. */
+function likeliest(
+  steps: readonly Statement[],
+  fixed: readonly Variable[],
+  open: readonly Variable[],
+): Set<Variable>[] {
+  const subsets = Array.from(
+    { length: 2 ** open.length },
+    (_, bits) => new Set(open.filter((_, i) => (bits >> i) & 1)),
+  );
+  if (subsets.length === 1) return subsets;
+  const counts = subsets.map((subset) => new Weights([...fixed, ...subset], steps).mismatches);
+  const least = Math.min(...counts);
+  return subsets.filter((_, i) => counts[i] === least);
+}
+
+const TOLERANCE = 1e-9;
+
+/** The weights of all variables after one iteration, given the states that are positions. */
+class Weights {
+  mismatches = 0;
+  private readonly weights: Map<Variable, number>;
+  private readonly numbers = new GenericValues();
+
+  constructor(positions: readonly Variable[], steps: readonly Statement[]) {
+    this.weights = new Map(positions.map((one) => [one, 1]));
+    for (const statement of steps) {
+      const weight =
+        expressionsOf(statement)
+          .map((expr) => this.weightOf(expr))
+          .at(-1) ?? 0;
+      if (statement.kind !== 'assign') continue;
+      const { variable } = statement.target;
+      if (isScalar(statement.target)) {
+        if (variable.role === 'local') this.numbers.set(variable, this.numbers.of(statement.value));
+      } else if (variable.role === 'state') this.expect(weight, this.of(variable));
+      else this.weights.set(variable, weight);
+    }
+  }
+
+  of(variable: Variable): number {
+    return this.weights.get(variable) ?? 0;
+  }
+
+  private expect(actual: number, expected: number): void {
+    if (!(Math.abs(actual - expected) < TOLERANCE)) this.mismatches++;
+  }
+
+  private weightOf(expr: Expr): number {
+    const [a, b, c] = expr.args;
+    if (expr.op === 'variable') return this.of(expr.variable);
+    if (expr.op === 'minimize') return Number(!isScalar(expr));
+    if (expr.op === 'reduce') return this.weightOf(c);
+    if (expr.op === 'if') {
+      const weight = this.weightOf(b);
+      this.expect(this.weightOf(c), weight);
+      return weight;
+    }
+    if (expr.op === 'oracle') {
+      if (a && !isScalar(a)) this.expect(this.weightOf(a), Number(!TAKES_DIRECTION.has(expr.query)));
+      // The operator T has fixed points, and A and B have zeros.
+      return Number(GIVES_POSITION.has(expr.query) || (expr.query === 'operator' && expr.of!.symbol === 'T'));
+    }
+    const linear = expr.op === 'apply' ? this.linearWeight(expr.primitive, a, b) : undefined;
+    if (linear === undefined) for (const arg of expr.args) this.expect(this.weightOf(arg), 0);
+    return linear ?? 0;
+  }
+
+  private linearWeight(primitive: string, a: Expr, b: Expr): number | undefined {
+    if (primitive === 'add') return this.weightOf(a) + this.weightOf(b);
+    if (primitive === 'subtract') return this.weightOf(a) - this.weightOf(b);
+    if (primitive === 'negate') return -this.weightOf(a);
+    if (primitive === 'multiply' && isScalar(a)) return this.weightOf(a) + this.numbers.of(a) * this.weightOf(b);
+    if (primitive === 'multiply' && isScalar(b)) return this.weightOf(b) + this.numbers.of(b) * this.weightOf(a);
+    const isQuotient = (primitive === 'divide' || primitive === 'divideOrZero') && isScalar(b);
+    return isQuotient ? this.weightOf(b) + this.weightOf(a) / this.numbers.of(b) : undefined;
+  }
+}
+
+/** Evaluates arithmetic with an arbitrary but fixed value in (0.1, 0.9) for every other subexpression. */
+export class GenericValues {
+  private readonly variables = new Map<Variable, number>();
+  private readonly others = new Map<string, number>();
+
+  set(variable: Variable, value: number): void {
+    this.variables.set(variable, value);
+  }
+
+  of(expr: Expr): number {
+    if (expr.op === 'literal') return Number(expr.digits);
+    if (expr.op === 'variable' && this.variables.has(expr.variable)) return this.variables.get(expr.variable)!;
+    // The rows of a mixing matrix sum to 1.
+    if (expr.op === 'oracle' && expr.query === 'mixingWeight') return 1;
+    const operation = expr.op === 'apply' ? ARITHMETIC[expr.primitive] : undefined;
+    if (operation) return operation(this.of(expr.args[0]), expr.args[1] ? this.of(expr.args[1]) : 0);
+    const key = keyOf(expr);
+    if (!this.others.has(key)) this.others.set(key, 0.1 + 0.8 * Math.abs(Math.sin(1 + this.others.size ** 2)));
+    return this.others.get(key)!;
+  }
+}
+
+const ARITHMETIC: Readonly<Partial<Record<string, (a: number, b: number) => number>>> = {
+  negate: (a) => -a,
+  add: (a, b) => a + b,
+  subtract: (a, b) => a - b,
+  multiply: (a, b) => a * b,
+  divide: (a, b) => a / b,
+  divideOrZero: (a, b) => a / b,
+};

@@ -1,0 +1,41 @@
+/** The names that every formula about an optimization problem can use without declaring them. */
+
+import { COUNT, COUNTER, DIMENSION, NOWHERE, oracle } from '../ir/build.js';
+import type { Notation, OracleFunction, Type } from '../ir/nodes.js';
+import { rootScope } from './expression.js';
+import type { Context, Scope } from './scope.js';
+
+export const DEFAULT_NOTATION: Notation = { iterate: 'x', counter: 'k', objective: 'f', horizon: 'T', first: 0 };
+
+const BUILT_IN: readonly OracleFunction[] = [
+  { name: 'h', symbol: 'h', role: 'regularizer' },
+  { name: 'l', symbol: 'l', role: 'loss' },
+  ...['A', 'B', 'T'].map((name) => ({ name, symbol: name, role: 'operator' }) as const),
+];
+
+export const objectiveNamed = (name: string): OracleFunction => ({ name, symbol: 'f', role: 'objective' });
+
+export const otherFunction = (name: string): OracleFunction => ({ name, symbol: name, role: 'other' });
+
+export const isBuiltInFunction = (name: string): boolean => BUILT_IN.some((one) => one.name === name);
+
+/**
+ * Returns a scope with the oracles, the minimizer, n, d and the counter.
+ *
+ * @param functions - Further functions, which assumptions such as `convex@p` have introduced.
+ */
+export function problemScope(
+  notation: Notation,
+  context: Context & { readonly point: Type },
+  functions: readonly string[] = [],
+): Scope {
+  const scope = rootScope({ objective: notation.objective, ...context });
+  for (const one of [...functions.map(otherFunction), ...BUILT_IN]) scope.declareFunction(one.name, one);
+  // Assumptions and the library call the objective f, whatever the method calls it.
+  for (const name of ['f', notation.objective]) scope.declareFunction(name, objectiveNamed(name));
+  scope.declare('n', { variables: [COUNT] });
+  scope.declare('d', { variables: [DIMENSION] });
+  scope.declare(`${notation.iterate}*`, { value: oracle('minimizer', [], { type: context.point, span: NOWHERE }) });
+  scope.declare(notation.counter, context.time ? { value: context.time.now } : { variables: [COUNTER] });
+  return scope.child();
+}

@@ -1,0 +1,245 @@
+/** Checks products and powers, where the types of the operands decide how the text is read. */
+
+import { apply, oracle, SCALAR, variable } from '../ir/build.js';
+import type { Expr, ExprOf } from '../ir/nodes.js';
+import { constantIndex, contains, hasTime, isScalar } from '../ir/traverse.js';
+import { bareName, type Factor, type Node, type NodeOf } from '../syntax/ast.js';
+import { fail, spanning, spanText } from '../syntax/source.js';
+import { checkCall } from './calls.js';
+import {
+  divide,
+  entry,
+  entrywise,
+  expectScalar,
+  inner,
+  isOneDimensional,
+  multiply,
+  power,
+  transpose,
+} from './operators.js';
+import { checkName, isIteration, resolveName } from './references.js';
+import type { Scope } from './scope.js';
+
+interface Operand {
+  readonly operator: Factor['operator'];
+  readonly value: Expr;
+}
+
+/** Checks the factors of a product, and multiplies them from left to right. */
+export function checkProduct(factors: readonly Factor[], scope: Scope): Expr {
+  const operands: Operand[] = [];
+  for (let i = 0; i < factors.length; i++) {
+    const { operator, operand } = factors[i];
+    rejectStarMinus(operand, factors[i + 1], scope);
+    const isMean = bareName(operand) === 'E' && !scope.value('E') && factors[i + 1]?.operator === '';
+    const hasPartner = i + 1 < factors.length || operands.some(({ value }) => !isScalar(value));
+    const values = isMean
+      ? [expectation(scope.check(factors[++i].operand), operand)]
+      : juxtaposed(operand, scope, hasPartner);
+    operands.push(...values.map((value, j) => ({ operator: j === 0 ? operator : '', value })));
+  }
+  return operands.reduce((product, operand, i) => {
+    if (i === 0) return product;
+    if (operand.operator === '') expectClearDivisor(product, operands[i - 1], operand.value);
+    return combine(product, operand, scope);
+  }, operands[0].value);
+}
+
+/** Rejects `x*-y`, which is a product if x is a number, and `x* - y` if x is the iterate. */
+function rejectStarMinus(operand: Node, next: Factor | undefined, scope: Scope): void {
+  const name = bareName(operand);
+  const isGlued =
+    next?.operator === '*' && next.operand.kind === 'negate' && next.operand.span.from === operand.span.to + 1;
+  if (
+    isGlued &&
+    name &&
+    (scope.value(`${name}*`) || (scope.function(name) && !scope.value(name) && name === scope.context.objective))
+  )
+    fail(
+      spanning(operand.span, next.operand.span),
+      `"${name}*-" could be a difference or a product`,
+      `Write ${name}* - ... or ${name}*(-...).`,
+    );
+}
+
+/** Rejects `a/b c` for numbers, which some read as a/(b c). `1/2 c` and `1/L ∇f(x)` are clear. */
+function expectClearDivisor(quotient: Expr, divisor: Operand, next: Expr): void {
+  if (divisor.operator !== '/' || (!isScalar(next) && !isOneDimensional(next.type))) return;
+  const isFraction = quotient.args.every(({ op }) => op === 'literal') && divisor.value.span.to < next.span.from;
+  const text = spanText(next.span);
+  if (!isFraction)
+    fail(
+      next.span,
+      `it is not clear whether "${text}" is part of the divisor`,
+      'Write a/(b*c) if it is, or a/b*c if it is not.',
+    );
+}
+
+function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
+  const span = spanning(left.span, value.span);
+  const areVectors = [left, value].every(
+    ({ type }) => type.kind === 'vector' && !type.isRow && !isOneDimensional(type),
+  );
+  switch (operator) {
+    case '/':
+      return divide(scope.context.isZeroSafe && dependsOnRun(value) ? 'divideOrZero' : 'divide', left, value);
+    case 'mod':
+      return entrywise('mod', [left, value], span);
+    case '⊙':
+      return entrywise('multiply', [left, value], span);
+    case '·':
+      return areVectors ? inner(left, value, span) : multiply(left, value);
+    case '':
+      if (areVectors)
+        fail(
+          span,
+          'it is not clear which product of two vectors this is',
+          'Write <u, v> for the inner product, or u ⊙ v for the entrywise product.',
+        );
+      return multiply(left, value);
+    case '*':
+      return multiply(left, value);
+  }
+}
+
+const dependsOnRun = (expr: Expr): boolean =>
+  contains(
+    expr,
+    (part) =>
+      part.op === 'oracle' ||
+      (part.op === 'variable' && (part.variable.role === 'state' || part.variable.role === 'local')),
+  );
+
+const expectation = (of: Expr, node: Node): Expr => ({
+  op: 'statistic',
+  statistic: 'expectation',
+  args: [of],
+  type: of.type,
+  span: spanning(node.span, of.span),
+});
+
+/**
+ * Checks one operand of a product. It gives two factors if it has the form `a(b)` for a number a. A power or a
+ * transpose then applies to the second factor.
+ *
+ * @param hasPartner - Whether the product has another factor that a transpose could be multiplied with.
+ */
+function juxtaposed(node: Node, scope: Scope, hasPartner: boolean): Expr[] {
+  switch (node.kind) {
+    case 'call':
+      if (!isExpectation(node, scope)) return checkCall(node, scope);
+      return [expectation(scope.check(node.args[0]), node)];
+    case 'bracket':
+      return checkBracket(node, scope);
+    case 'negate': {
+      const [first, ...others] = juxtaposed(node.operand, scope, hasPartner);
+      return [
+        apply('negate', [first], first.type, spanning({ ...node.span, to: node.span.from }, first.span)),
+        ...others,
+      ];
+    }
+    case 'prime': {
+      const derivative = scope.context.timeDerivative?.(node.operand, scope);
+      if (derivative) return [{ ...derivative, span: node.span }];
+      const primed = node.operand.kind === 'name' && {
+        ...node.operand,
+        name: `${node.operand.name}'`,
+        span: node.span,
+      };
+      if (primed && scope.value(primed.name)) return [checkName(primed, scope)];
+      const factors = juxtaposed(node.operand, scope, hasPartner);
+      return factors.with(-1, transpose(factors.at(-1)!, { ...node.span, from: factors.at(-1)!.span.from }));
+    }
+    case 'power':
+      return checkPower(node, scope, hasPartner);
+    default:
+      return [scope.check(node)];
+  }
+}
+
+const isExpectation = (node: Node, scope: Scope): boolean =>
+  node.kind === 'call' &&
+  bareName(node.callee) === 'E' &&
+  node.args.length === 1 &&
+  !scope.value('E') &&
+  !scope.function('E');
+
+function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): Expr[] {
+  const { base, exponent } = node;
+  if (isExpectation(base, scope))
+    fail(node.span, 'it is not clear whether the power is inside the expectation', 'Write E[z^2] or E[z]^2.');
+  const isT = bareName(exponent.kind === 'negate' ? exponent.operand : exponent) === 'T';
+  const timed = isT && hasPartner && !scope.context.time?.hasSuperscripts ? undefined : withSuperscript(node, scope);
+  if (timed) return [timed];
+  const factors = juxtaposed(base, scope, false);
+  const last = factors.at(-1)!;
+  const span = { ...node.span, from: last.span.from };
+  if (!isT || isScalar(last) || isOneDimensional(last.type))
+    return factors.with(-1, power(last, scope.check(exponent), span));
+  if (exponent.kind === 'negate' || (last.type.kind === 'matrix' && scope.value('T')))
+    fail(
+      span,
+      'it is not clear whether ^T is a transpose or a power',
+      "Write A' for the transpose, or A^(T) for the power.",
+    );
+  return factors.with(-1, transpose(last, span));
+}
+
+/** Checks `x^{k+1}` as x in iteration k + 1. Returns undefined if the superscript is an exponent. */
+function withSuperscript({ base, exponent, span }: NodeOf<'power'>, scope: Scope): Expr | undefined {
+  const { time } = scope.context;
+  if (!time || base.kind !== 'name' || base.mark) return undefined;
+  const resolved = resolveName(base, scope);
+  const variables =
+    resolved && 'variables' in resolved.binding && resolved.suffix === undefined ? resolved.binding.variables : [];
+  const [of] = variables.filter((one) => hasTime(one) && (one.role === 'state' || one.role === 'local'));
+  if (!of && (resolved || !time.hasSuperscripts || !scope.context.implicitValue)) return undefined;
+  if (exponent.kind === 'number' && Number(exponent.digits) > 1) return undefined;
+  const index = scope.check(exponent);
+  if (!isIteration(index) && constantIndex(index) !== 0 && constantIndex(index) !== 1) return undefined;
+  if (!of && isIteration(index))
+    fail(
+      span,
+      `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`,
+      `Write ${base.name}_${time.counter} for its value in an iteration, or (${base.name})^${time.counter} for a power.`,
+    );
+  if (!of) return undefined;
+  const value = time.hasSuperscripts ? undefined : checkName(base, scope);
+  return value && (isScalar(value) || isOneDimensional(value.type))
+    ? undefined
+    : checkName({ ...base, span }, scope, index);
+}
+
+const STATISTICS = new Map<string, ExprOf<'statistic'>['statistic']>([
+  ['E', 'expectation'],
+  ['P', 'probability'],
+  ['Var', 'variance'],
+]);
+
+/** Checks `E[z]`, `P[z > 0]`, `Var[x]`, the coordinate `x[1]`, or the product `a[b + c]`. */
+function checkBracket({ callee, args, span }: NodeOf<'bracket'>, scope: Scope): Expr[] {
+  const statistic = STATISTICS.get(callee.name);
+  if (statistic) {
+    if (callee.subscripts.length > 0)
+      fail(callee.span, `${callee.name} takes no subscript`, `${callee.name}[...] is over all that is random.`);
+    if (args.length > 1) fail(span, `${callee.name}[...] takes one argument`);
+    // Var[x_i] is the variance of any one x_i.
+    const [free] =
+      statistic === 'variance' && args[0].kind === 'name'
+        ? args[0].subscripts.flatMap((one) => bareName(one) ?? [])
+        : [];
+    const of = scope.with(free ? [variable(free, 'index', { isInteger: true, sort: 'component' })] : []).check(args[0]);
+    return [{ op: 'statistic', statistic, args: [of], type: statistic === 'expectation' ? of.type : SCALAR, span }];
+  }
+  const whole = checkName(callee, scope.child({ hasScalarPoints: false }));
+  const indices = args.map((arg) => scope.check(arg));
+  if (isScalar(whole) && indices.length === 1 && indices[0].op === 'apply') return [whole, indices[0]];
+  return [indices.reduce((of, index) => entry(of, index, span), whole)];
+}
+
+/** Checks the weight `W_ij` with which node i averages the vector of node j. */
+export function mixingWeight(node: NodeOf<'name'>, scope: Scope): Expr | undefined {
+  if (node.name !== 'W' || node.subscripts.length !== 2 || node.mark || !scope.context.point) return undefined;
+  const indices = node.subscripts.map((subscript) => expectScalar(scope.check(subscript)));
+  return oracle('mixingWeight', [], { indices, type: SCALAR, span: node.span });
+}

@@ -1,0 +1,119 @@
+/** Checks sums, products, minima and maxima, and makes both limits of their index explicit. */
+
+import { COUNT, literal, reference, SCALAR, variable } from '../ir/build.js';
+import type { Expr, Variable } from '../ir/nodes.js';
+import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
+import { constantIndex, contains, isScalar, mentions, plus, substitute } from '../ir/traverse.js';
+import { allNodes, bareName, childNodes, type Limit, type Node, type NodeOf } from '../syntax/ast.js';
+import { fail, spanText } from '../syntax/source.js';
+import { describeType, expectScalar } from './operators.js';
+import { dependsOnIteration } from './references.js';
+import type { Scope } from './scope.js';
+
+export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
+  const { operator, binder, span } = node;
+  const { name } = binder.variable;
+  const { time, point } = scope.context;
+  if (
+    point &&
+    !binder.upper &&
+    !binder.lower &&
+    (operator === 'min' || operator === 'argmin') &&
+    !isSubscript(name, node.body)
+  )
+    return checkMinimization(node, scope);
+  const limit = (of: Limit | undefined, inward: number): Expr | undefined => {
+    const value = of && expectScalar(scope.check(of.value));
+    return value && of.isStrict ? plus(value, inward) : value;
+  };
+  const [lower, upper] = [limit(binder.lower, 1), limit(binder.upper, -1)];
+  if (
+    time &&
+    name === time.counter &&
+    !(
+      upper &&
+      dependsOnIteration(upper) &&
+      !contains(upper, (part) => part.op === 'variable' && part.variable.role === 'counter')
+    )
+  )
+    fail(
+      binder.variable.span,
+      `${name} counts the iterations, and cannot be the index here`,
+      `Write sum_{j<${name}} over iterations, or sum_i over components.`,
+    );
+  const index = variable(name, 'index', { isInteger: true, sort: time && sortOf(lower, upper) });
+  const body = scope.with([index]).check(node.body);
+  if (operator !== 'sum' && operator !== 'mean' && !isScalar(body))
+    fail(
+      body.span,
+      `the terms of ${operator} must be numbers, but "${spanText(body.span)}" is ${describeType(body.type)}`,
+    );
+  const last = upper ?? scope.context.declaredRange?.(name) ?? impliedLast(node, index, body, scope);
+  const first =
+    lower ?? literal(index.sort === 'iteration' ? time!.first : upper ? impliedLower(node, index, body, upper) : 1);
+  // Sums over iterations start at 0, so that sum_{j=1}^{k} x_j and sum_{j<k} x_{j+1} are the same.
+  const shift = index.sort === 'iteration' && !operator.startsWith('arg') ? (constantIndex(first) ?? 0) : 0;
+  const shifted = shift === 0 ? body : substitute(body, index, plus(reference(index), shift));
+  return {
+    op: 'reduce',
+    by: operator,
+    index,
+    args: [plus(first, -shift), plus(last, -shift), shifted],
+    type: body.type,
+    span,
+  };
+}
+
+/** An index counts iterations if a limit does, or if it starts at 0. */
+function sortOf(lower: Expr | undefined, upper: Expr | undefined): Variable['sort'] {
+  if (!upper) return 'component';
+  if (dependsOnIteration(upper) || (lower && (dependsOnIteration(lower) || constantIndex(lower) === 0)))
+    return 'iteration';
+  return contains(upper, (part) => part.op === 'variable' && part.variable.sort === 'component')
+    ? 'component'
+    : undefined;
+}
+
+function impliedLast({ operator, binder, span }: NodeOf<'reduce'>, index: Variable, body: Expr, scope: Scope): Expr {
+  const { name } = binder.variable;
+  const uses = usesOf(index, [body]);
+  const sizes = impliedSizes(uses);
+  if (sizes.length === 1) return sizes[0];
+  // Workers that only draw samples or compress are as many as the problem has components.
+  if (sizes.length === 0 && scope.context.point && uses.length > 0 && mentions(body, index)) return reference(COUNT);
+  const problem =
+    sizes.length > 1 ? `${name} selects from objects of different sizes` : `the range of ${name} cannot be inferred`;
+  return fail(span, problem, `Write ${operator}_{${name}=1}^{n}.`);
+}
+
+function impliedLower({ operator, binder, span }: NodeOf<'reduce'>, index: Variable, body: Expr, upper: Expr): number {
+  const { name } = binder.variable;
+  const [fromZero, fromOne] = [0, 1].map(
+    (first) => `${operator}_{${name}=${first}}^{${spanText(upper.span)}${binder.upper!.isStrict ? ' - 1' : ''}}`,
+  );
+  return (
+    impliedFirst(usesOf(index, [body])) ??
+    fail(span, `it is not clear whether ${name} starts at 0 or at 1`, `Write ${fromZero} or ${fromOne}.`)
+  );
+}
+
+function isSubscript(name: string, body: Node): boolean {
+  const subscripts = allNodes(body).flatMap((node) => {
+    if (node.kind === 'bracket' || node.kind === 'name') return childNodes(node);
+    return node.kind === 'call' || node.kind === 'derivative' ? childNodes(node).slice(0, -node.args.length) : [];
+  });
+  return subscripts.some((subscript) => allNodes(subscript).some((node) => bareName(node) === name));
+}
+
+/** Checks `argmin_u (...)`. The variable is a step size if it only scales something, and otherwise a point. */
+function checkMinimization({ operator, binder, body, span }: NodeOf<'reduce'>, scope: Scope): Expr {
+  const { name } = binder.variable;
+  const nodes = allNodes(body);
+  const isUse = (node: Node): boolean => bareName(node) === name;
+  const asFactor = nodes.flatMap((node) => (node.kind === 'product' ? childNodes(node).filter(isUse) : []));
+  const type = asFactor.length === nodes.filter(isUse).length ? SCALAR : scope.context.point!;
+  const unknown = variable(name, 'argument', { type, isPosition: type !== SCALAR });
+  const objective = expectScalar(scope.with([unknown]).check(body));
+  const gives = operator === 'argmin' ? 'point' : 'value';
+  return { op: 'minimize', variable: unknown, gives, args: [objective], type: gives === 'point' ? type : SCALAR, span };
+}

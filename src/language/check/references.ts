@@ -1,0 +1,217 @@
+/** Resolves a name, and assigns each of its subscripts to an iteration, a component or a coordinate. */
+
+import { GREEK } from '../../common/greek.js';
+import { meantBy, under } from '../../common/suggestions.js';
+import { literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
+import type { Expr, Variable } from '../ir/nodes.js';
+import { constantIndex, freeVariables, hasTime, plus, splitOffset } from '../ir/traverse.js';
+import { bareName, type Mark, type NameNode, type Node } from '../syntax/ast.js';
+import { fail, type Span, spanText } from '../syntax/source.js';
+import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.js';
+import type { Binding, Scope } from './scope.js';
+
+type VariableBinding = Extract<Binding, { variables: unknown }>;
+
+/** A name that is in scope, with the parts of the node that are not part of the name. */
+interface Resolved {
+  readonly binding: Binding;
+  readonly subscripts: readonly Node[];
+  readonly mark?: Mark;
+  /** The digits of `x0` or `z1`. */
+  readonly suffix?: number;
+}
+
+/** Returns the part that a subscript adds to a name: `beta_1` is `beta1`, and `lambda_min` is `lambdaMin`. */
+function namePart(subscript: Node | undefined, isDeclared: (name: string) => boolean): string | undefined {
+  if (subscript?.kind === 'number') return /^\d+$/.test(subscript.digits) ? subscript.digits : undefined;
+  const word = bareName(subscript);
+  const isWord = word && word.length > 1 && !Object.hasOwn(GREEK, word) && !isDeclared(word);
+  return isWord ? word[0].toUpperCase() + word.slice(1) : undefined;
+}
+
+/** Returns the ways to split a name from its subscripts, the longest name first. */
+export function spellings(
+  { name, subscripts }: NameNode,
+  isDeclared: (name: string) => boolean = () => false,
+): { name: string; subscripts: readonly Node[] }[] {
+  const all = [{ name, subscripts }];
+  for (let part: string | undefined; (part = namePart(all[0].subscripts[0], isDeclared)) && !/\d$/.test(all[0].name); )
+    all.unshift({ name: all[0].name + part, subscripts: all[0].subscripts.slice(1) });
+  return all;
+}
+
+/** Finds the declaration of a name. It never declares a new one. */
+export function resolveName(node: NameNode, scope: Scope): Resolved | undefined {
+  for (const { name, subscripts } of spellings(node, (word) => scope.value(word) !== undefined)) {
+    const starred = node.mark === '*' && scope.value(`${name}*`);
+    if (starred) return { binding: starred, subscripts };
+    const binding = node.mark !== '*' && scope.value(name);
+    if (binding) return { binding, subscripts, mark: node.mark };
+  }
+  const [, base, suffix] = /^(.+?)(Prev|\d+)$/.exec(node.name) ?? [];
+  const binding = base !== undefined && !node.mark && scope.value(base);
+  if (!binding || 'value' in binding) return undefined;
+  const [first] = binding.variables;
+  if (first.role === 'definition') binding.prepare?.(first, node.span);
+  if (suffix === 'Prev') return hasTime(first) ? { binding, subscripts: node.subscripts, mark: '-' } : undefined;
+  const isIndexed = first.axes.length > 0 || first.type.kind === 'vector' || first.type.kind === 'matrix';
+  return isIndexed ? { binding, subscripts: node.subscripts, suffix: Number(suffix) } : undefined;
+}
+
+/**
+ * Checks a use of a name.
+ *
+ * @param superscript - The iteration, if it is written as in x^{k+1}.
+ */
+export function checkName(node: NameNode, scope: Scope, superscript?: Expr): Expr {
+  const resolved = resolveName(node, scope) ?? implicitName(node, scope);
+  const result = resolved ? checkResolved(resolved, scope, node.span, superscript) : checkOptimalValue(node, scope);
+  return scope.context.hasScalarPoints && isOneDimensional(result.type) ? entry(result, literal(1)) : result;
+}
+
+function implicitName(node: NameNode, scope: Scope): Resolved | undefined {
+  if (node.mark === '*' && scope.function(node.name)) return undefined;
+  const [{ name, subscripts }] = spellings(node, (word) => scope.value(word) !== undefined);
+  const binding = node.mark === '*' ? undefined : scope.context.implicitValue?.(name, node.span);
+  return binding && { binding, subscripts, mark: node.mark };
+}
+
+/** Checks `f*` and `f_i*`, and rejects every other name that is not declared. */
+function checkOptimalValue(node: NameNode, scope: Scope): Expr {
+  const of = scope.function(node.name);
+  const isObjective = of && 'role' in of && (of.role === 'objective' || of.role === 'other');
+  if (node.mark === '*' && isObjective && node.subscripts.length <= Number(of.role === 'objective')) {
+    const indices = node.subscripts.map((subscript) => expectScalar(scope.check(subscript)));
+    return oracle('minimum', [], { of, indices, type: SCALAR, span: node.span });
+  }
+  const text = spanText(node.span);
+  if (node.mark === '*')
+    return fail(
+      node.span,
+      `"${text}" is not defined`,
+      'A star marks the minimizer or the minimum. A product needs an operand after the *.',
+    );
+  const [{ name }] = spellings(node);
+  const known = scope.valueNames().filter((one) => !one.endsWith('*'));
+  const hint =
+    under(scope.context.suggestions ?? {}, name) ??
+    (of ? `Write ${name}(x) for its value.` : meantBy(name, known).trim());
+  return fail(node.span, `the symbol "${name}" is not defined`, hint || 'Declare it in `parameters` or `where`.');
+}
+
+function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript?: Expr): Expr {
+  const { binding, subscripts, mark, suffix } = resolved;
+  if ('value' in binding) {
+    if (mark) fail(span, `"${spanText(span)}" does not change between iterations`, `Put a space before the ${mark}.`);
+    const value = { ...binding.value, span };
+    if (value.type.kind === 'identity' && subscripts.length === 1)
+      return filled(value, [subscripts[0], subscripts[0]], scope, span);
+    return subscripts.reduce<Expr>((of, subscript) => entry(of, scope.check(subscript), span), value);
+  }
+  const [first] = binding.variables;
+  if (first.role === 'definition') binding.prepare?.(first, span);
+  const indices = subscripts.map((subscript) => expectScalar(scope.check(subscript)));
+  const { time } = scope.context;
+  if (time && hasTime(first)) {
+    const written = mark ? plus(time.now, mark === '+' ? 1 : -1) : suffix === undefined ? superscript : literal(suffix);
+    if (mark && superscript) fail(span, 'the iteration is given twice');
+    // x0 is the initial point however the iterations are counted.
+    return timedReference(binding, indices, suffix === 0 ? literal(time.first) : written, scope, span);
+  }
+  const isConstantSequence = binding.isSequence && time && first.axes.length === 0;
+  if (mark && !isConstantSequence)
+    fail(span, `${first.name} does not change between iterations`, `Put a space before the ${mark}.`);
+  const own = isConstantSequence && indices.length === 1 && isIteration(indices[0]) ? [] : indices;
+  return familyReference(first, suffix === undefined ? own : [literal(suffix, span), ...own], span);
+}
+
+/** Checks `0_d`, `1_{n,d}` or `I_n`. */
+export function filled(value: Expr, sizes: readonly Node[], scope: Scope, span: Span): Expr {
+  const checked = sizes.map((size) => scope.check(size));
+  const other = checked.find((size) => !isSize(size));
+  if (other)
+    fail(
+      other.span,
+      `"${spanText(other.span)}" is not a size`,
+      'A size is a positive integer or an integer parameter.',
+    );
+  return { op: 'fill', isWritten: true, args: [value], type: typeOfSizes(checked, span), span };
+}
+
+export const isSize = (expr: Expr): boolean =>
+  expr.op === 'variable'
+    ? expr.variable.isInteger === true && expr.variable.role !== 'index'
+    : (constantIndex(expr) ?? 0) > 0;
+
+/** Fills the axes of a family in order. Further subscripts select entries, and missing ones make a vector or a matrix. */
+function familyReference(of: Variable, indices: readonly Expr[], span: Span): Expr {
+  if (indices.length >= of.axes.length) {
+    const member: Expr = reference(of, indices.slice(0, of.axes.length), span);
+    return indices.slice(of.axes.length).reduce((whole, index) => entry(whole, index, span), member);
+  }
+  const { size } = of.axes[indices.length];
+  if (!size)
+    return fail(
+      span,
+      `${of.name} needs ${of.axes.length === 1 ? 'a subscript' : `${of.axes.length} subscripts`}`,
+      `To use it as a vector, give its size in the definition, as in ${of.name}_{i<=n}.`,
+    );
+  const index = variable('i', 'index', { isInteger: true, sort: 'component' });
+  const body = familyReference(of, [...indices, reference(index)], span);
+  return { op: 'tabulate', index, args: [size, body], type: stacked(size, body.type, span), span };
+}
+
+/** Tests whether an index is a counter of iterations plus a constant. */
+export function isIteration(index: Expr): boolean {
+  const { base } = splitOffset(index);
+  return base?.op === 'variable' && base.variable.sort === 'iteration';
+}
+
+/** Tests whether an index is computed from a counter of iterations. A variable that merely changes between them is not. */
+export const dependsOnIteration = (index: Expr): boolean =>
+  index.op === 'variable' ? index.variable.sort === 'iteration' : index.args.some(dependsOnIteration);
+
+/** Returns the position of the subscript that is the iteration, or -1. A numeral is an iteration unless an axis needs it. */
+function timePosition(indices: readonly Expr[], hasFamily: boolean, hasSingle: boolean, scope: Scope): number {
+  const counted = indices.findLastIndex(isIteration);
+  if (counted >= 0) return counted;
+  const isCandidate = (index: Expr): boolean =>
+    dependsOnIteration(index) || (constantIndex(index) !== undefined && !scope.context.numbersCoordinates);
+  if (!hasFamily)
+    return indices.length > 0 && isCandidate(indices[0]) ? 0 : indices.findIndex((index) => constantIndex(index) === 0);
+  if (indices.length > 1) return isCandidate(indices[1]) ? 1 : -1;
+  return hasSingle && indices.length === 1 && constantIndex(indices[0]) !== undefined ? 0 : -1;
+}
+
+function timedReference(
+  binding: VariableBinding,
+  subscripts: readonly Expr[],
+  given: Expr | undefined,
+  scope: Scope,
+  span: Span,
+): Expr {
+  const { first, now } = scope.context.time!;
+  const [single, family] = [1, 2].map((count) => binding.variables.find(({ axes }) => axes.length === count));
+  const position = given ? -1 : timePosition(subscripts, family !== undefined, single !== undefined, scope);
+  const written = given ?? subscripts[position];
+  const indices = subscripts.filter((_, i) => i !== position);
+  const of = (indices.length > 0 && family) || single;
+  if (!of) return fail(span, `${family!.name} has one value for each component`, `Write ${family!.name}_i.`);
+  const coordinates = indices.slice(of.axes.length - 1);
+  if (coordinates.some(isIteration)) fail(span, 'the iteration is given twice');
+  if (of.role !== 'definition') binding.prepare?.(of, span);
+  const unclear = coordinates.find((index) => [...freeVariables(index)].some(({ sort }) => !sort));
+  if (unclear && !written && of.type.kind === 'vector')
+    fail(
+      span,
+      `"${spanText(unclear.span)}" could be an iteration or a coordinate`,
+      `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
+    );
+  const time = written
+    ? plus(written, (binding.shift?.(of) ?? 0) - first)
+    : (binding.defaultTime?.(of) ?? plus(now, (binding.shift?.(of) ?? 0) - first));
+  if ((constantIndex(time) ?? 0) < -1 || (first > 0 && constantIndex(time) === -1))
+    fail(span, `"${spanText(span)}" is before the start`, `The initial value has the index ${first}.`);
+  const member: Expr = reference(of, [...indices.slice(0, of.axes.length - 1), time], span);
+  return coordinates.reduce((whole, index) => entry(whole, index, span), member);
+}

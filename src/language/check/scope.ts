@@ -1,0 +1,125 @@
+/** The names that a formula can use. Values and functions have separate name spaces, and an inner scope wins. */
+
+import type { DefinedFunction, Expr, OracleFunction, Type, Variable } from '../ir/nodes.js';
+import type { Node } from '../syntax/ast.js';
+import type { Span } from '../syntax/source.js';
+
+export type Binding =
+  /** A name for an expression: `pi`, `x*`, or a counter that starts at 1. */
+  | { readonly value: Expr }
+  | {
+      /** One variable, or two if a method has both x and x_i. */
+      readonly variables: readonly Variable[];
+      /** Completes the variable's type and axes before a use. See `inference.ts`. */
+      readonly prepare?: (of: Variable, span: Span) => void;
+      /** Whether a constant may be written as a sequence, as in eta_k. */
+      readonly isSequence?: boolean;
+      /** The iteration that the name refers to if none is written. The default is the current one. */
+      readonly defaultTime?: (of: Variable) => Expr | undefined;
+      /** Added to a written iteration. In `m_k = beta*m_{k-1} + g`, m_k is the state after iteration k. */
+      readonly shift?: (of: Variable) => number;
+    };
+
+/** A function from `where`. Its body is checked once for each list of argument types. */
+export interface FunctionTemplate {
+  readonly name: string;
+  readonly indexCount: number;
+  readonly parameters: readonly string[];
+  instantiate(types: readonly Type[], span: Span): DefinedFunction;
+}
+
+export type FunctionBinding = OracleFunction | FunctionTemplate;
+
+/** What all scopes of a formula share. */
+export interface Context {
+  /** The type of the problem's points. It is missing if the formula is not about a problem. */
+  readonly point?: Type;
+  /** The index of the initial point, and the value of the user's counter. They are missing if there are no iterations. */
+  readonly time?: {
+    readonly counter: string;
+    readonly first: number;
+    readonly now: Expr;
+    readonly hasSuperscripts?: boolean;
+  };
+  /** The name of the objective. */
+  readonly objective?: string;
+  /** Whether points in one dimension are used as scalars. */
+  readonly hasScalarPoints?: boolean;
+  /** Whether x_1 is a coordinate, because the theorem's own function uses it as one. Otherwise it is an iterate. */
+  readonly numbersCoordinates?: boolean;
+  /** Whether 0/0 is 0 when the divisor depends on the run, as it is in an update rule. */
+  readonly isZeroSafe?: boolean;
+  /** Finds a name that no scope declares, such as a quantity of the library. */
+  readonly fallback?: (name: string) => Binding | undefined;
+  /** Declares a symbol by its use, as the parameters of a method are. */
+  readonly implicitValue?: (name: string, span: Span) => Binding | undefined;
+  /** Tests whether `implicitValue` knows a name from a declaration, and not only from its use. */
+  readonly isDeclared?: (name: string) => boolean;
+  readonly implicitFunction?: (name: string) => OracleFunction | undefined;
+  /** Returns the last value of an index whose range was declared by a line such as `i = 1..M`. */
+  readonly declaredRange?: (name: string) => Expr | undefined;
+  /** Checks the V of `V'` along a flow, and returns its derivative in time. */
+  readonly timeDerivative?: (node: Node, scope: Scope) => Expr | undefined;
+  /** Hints for symbols that are not defined. */
+  readonly suggestions?: Readonly<Record<string, string>>;
+}
+
+export class Scope {
+  private readonly values = new Map<string, Binding | undefined>();
+  private readonly functions = new Map<string, FunctionBinding>();
+
+  constructor(
+    private readonly checker: (node: Node, scope: Scope) => Expr,
+    readonly context: Context,
+    private readonly parent?: Scope,
+  ) {}
+
+  /** Resolves the names of an expression in this scope, and infers its type. */
+  check(node: Node): Expr {
+    return this.checker(node, this);
+  }
+
+  child(changes?: Context): Scope {
+    return new Scope(this.checker, changes ? { ...this.context, ...changes } : this.context, this);
+  }
+
+  /** Returns an inner scope with some more variables. */
+  with(variables: readonly Variable[]): Scope {
+    const inner = this.child();
+    for (const one of variables) inner.declare(one.name, { variables: [one] });
+    return inner;
+  }
+
+  declare(name: string, binding: Binding): void {
+    this.values.set(name, binding);
+  }
+
+  /** Removes a name of an outer scope from view. */
+  hide(name: string): void {
+    this.values.set(name, undefined);
+  }
+
+  declareFunction(name: string, binding: FunctionBinding): void {
+    this.functions.set(name, binding);
+  }
+
+  value(name: string): Binding | undefined {
+    return this.values.has(name)
+      ? this.values.get(name)
+      : this.parent
+        ? this.parent.value(name)
+        : this.context.fallback?.(name);
+  }
+
+  function(name: string): FunctionBinding | undefined {
+    return this.functions.get(name) ?? this.parent?.function(name);
+  }
+
+  valueNames(): string[] {
+    return [...new Set([...this.values.keys(), ...(this.parent?.valueNames() ?? [])])];
+  }
+
+  functionNames(): string[] {
+    return [...new Set([...this.functions.keys(), ...(this.parent?.functionNames() ?? [])])];
+  }
+}

@@ -1,0 +1,65 @@
+/** Checks a sequence of numbers in `where`: 'S0 = 0, S+ = S + eta^2', or from the end 'S_T = 0, S = S+ + eta^2'. */
+
+import { COUNTER, HORIZON } from '../ir/build.js';
+import type { Expr, Variable } from '../ir/nodes.js';
+import { constantIndex, isVariable, offsetFrom, references, timeOf } from '../ir/traverse.js';
+import type { StatementNode } from '../syntax/ast.js';
+import { fail, type Source, wholeSpan } from '../syntax/source.js';
+import { parseStatements } from '../syntax/statements.js';
+import { expectScalar } from './operators.js';
+import type { Scope } from './scope.js';
+
+export interface CheckedSequence {
+  readonly isForward: boolean;
+  /** The first value, or the last one of a backward sequence. */
+  readonly boundary: Expr;
+  /** The value at k + 1 in terms of those at k, or the other way round. */
+  readonly rule: Expr;
+}
+
+/** Tests whether an entry of `where` has several statements, and so is a sequence. */
+export const isSequence = (source: Source): boolean =>
+  /[,;]/.test(source.text) &&
+  source.text.includes('=') &&
+  !source.text.trimStart().startsWith('~') &&
+  parseStatements(source).length > 1;
+
+/** @param prepare - Expands the definitions in an expression. */
+export function checkSequence(
+  of: Variable,
+  source: Source,
+  scope: Scope,
+  prepare: (expr: Expr) => Expr,
+): CheckedSequence {
+  const { name } = of;
+  const reject = (): never =>
+    fail(
+      wholeSpan(source),
+      'this is not a sequence',
+      `Write '${name}0 = ..., ${name}+ = ...', or from the end '${name}_T = ..., ${name} = ...'.`,
+    );
+  const equation = (statement?: StatementNode): { time: Expr; value: Expr } => {
+    const target = statement?.kind === 'assign' ? scope.check(statement.target) : reject();
+    if (statement?.kind !== 'assign' || target.op !== 'variable' || target.variable !== of) return reject();
+    return { time: timeOf(target)!, value: expectScalar(prepare(scope.check(statement.value))) };
+  };
+  const statements = parseStatements(source);
+  const [boundary, rule] = statements.slice(0, 2).map(equation);
+  const isForward = constantIndex(boundary.time) === 0;
+  if (
+    statements.length > 2 ||
+    !(isForward || isVariable(boundary.time, HORIZON)) ||
+    offsetFrom(rule.time, COUNTER) !== Number(isForward)
+  )
+    reject();
+  const other = references(rule.value).find(
+    (use) => use.variable.role === 'measure' && offsetFrom(timeOf(use)!, COUNTER) !== Number(!isForward),
+  );
+  if (other)
+    fail(
+      other.span,
+      `a sequence can only use the ${isForward ? 'previous' : 'next'} values`,
+      `Write ${other.variable.name}${isForward ? '' : '+'}.`,
+    );
+  return { isForward, boundary: boundary.value, rule: rule.value };
+}

@@ -1,0 +1,163 @@
+/** Reads the left sides of an update rule: which symbol counts the iterations, and which variables are kept between them. */
+
+import { allNodes, bareName, type NameNode, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
+import { fail } from '../syntax/source.js';
+import { spellings } from './references.js';
+
+/** The left side of a statement. */
+export interface Target {
+  readonly node: Node;
+  readonly name: string;
+  /** The subscript i of x_i. */
+  readonly index?: Node;
+  /** The iteration as an offset from the counter. It is missing if none is written. */
+  readonly offset?: number;
+  /** The iteration of an initial value. */
+  readonly start?: number;
+}
+
+/** How a rule counts its iterations. */
+export interface Counting {
+  readonly counter: string;
+  readonly hasSuperscripts: boolean;
+  readonly targets: ReadonlyMap<Node, Target>;
+}
+
+export const flattened = (statements: readonly StatementNode[]): StatementNode[] =>
+  statements.flatMap((one) => (one.kind === 'repeat' ? [one, ...flattened(one.body)] : [one]));
+
+export const targetNodes = (statement: StatementNode): readonly Node[] =>
+  statement.kind === 'choose'
+    ? statement.targets
+    : statement.kind === 'assign' || statement.kind === 'draw'
+      ? [statement.target]
+      : [];
+
+/** Returns the expressions of a statement other than its targets. */
+export function operandNodes(statement: StatementNode): readonly Node[] {
+  switch (statement.kind) {
+    case 'assign':
+      return [statement.value];
+    case 'range':
+      return [statement.first, statement.last];
+    case 'draw':
+      return statement.distribution.kind === 'integers'
+        ? [statement.distribution.first, statement.distribution.last]
+        : [];
+    case 'choose':
+    case 'suppose':
+      return statement.condition ? [statement.condition] : [];
+    case 'repeat':
+      return [statement.count];
+  }
+}
+
+/** Splits `t + 1` into t and 1, and `-1` into no symbol and -1. */
+function offsetOf(written: Node): { symbol?: string; offset: number } | undefined {
+  const node = ungrouped(written);
+  if (node.kind === 'number') return { offset: Number(node.digits) };
+  if (node.kind === 'negate' && node.operand.kind === 'number') return { offset: -Number(node.operand.digits) };
+  if (node.kind === 'name') return bareName(node) ? { symbol: node.name, offset: 0 } : undefined;
+  if (node.kind !== 'binary' || node.right.kind !== 'number' || !bareName(node.left)) return undefined;
+  const sign = node.operator === '+' ? 1 : node.operator === '-' ? -1 : undefined;
+  return sign && { symbol: bareName(node.left), offset: sign * Number(node.right.digits) };
+}
+
+/** Returns the name of `x_{i,k}` or `x_i^k`, and its subscripts and superscript. */
+function scriptsOf(node: Node): { head: NameNode; scripts: readonly Node[] } | undefined {
+  const head = node.kind === 'power' ? node.base : node;
+  if (head.kind !== 'name') return undefined;
+  return { head, scripts: node.kind === 'power' ? [...head.subscripts, node.exponent] : head.subscripts };
+}
+
+/** Returns the offsets from a symbol at which some expressions use a variable. `x-` has the offset -1. */
+export function offsetsUsed(name: string, symbol: string, nodes: readonly Node[]): number[] {
+  return nodes
+    .flatMap((node) => allNodes(node))
+    .flatMap((node) => {
+      const use = scriptsOf(node);
+      if (use?.head.name !== name) return [];
+      if (use.head.mark === '-') return [-1];
+      return use.scripts.map(offsetOf).flatMap((one) => (one?.symbol === symbol ? one.offset : []));
+    });
+}
+
+/** The counter is the t of `x_{t+1} = ...`, or of `x_t = x_{t-1} - ...`. */
+function inferCounter(statements: readonly StatementNode[]): string {
+  const written = statements.flatMap((statement) =>
+    targetNodes(statement).flatMap((node) => {
+      const use = scriptsOf(node);
+      const scripts = use && !use.head.mark ? use.scripts.map(offsetOf) : [];
+      return scripts.flatMap((one) =>
+        one?.symbol ? { symbol: one.symbol, offset: one.offset, name: use!.head.name, statement } : [],
+      );
+    }),
+  );
+  const ahead = written.filter(({ offset }) => offset > 0);
+  const recursive = written.filter(({ name, symbol, statement }) =>
+    offsetsUsed(name, symbol, operandNodes(statement)).some((offset) => offset < 0),
+  );
+  const [first, ...others] = ahead.length > 0 ? ahead : recursive;
+  const other = others.find(({ symbol }) => symbol !== first.symbol);
+  if (other)
+    fail(
+      other.statement.span,
+      `this line counts by ${other.symbol}, but an earlier one by ${first.symbol}`,
+      'Use one counter in all lines.',
+    );
+  return first?.symbol ?? 'k';
+}
+
+/**
+ * Reads the left sides of all statements.
+ *
+ * @param declared - The counter, if the user has named it.
+ */
+export function readTargets(statements: readonly StatementNode[], declared?: string): Counting {
+  const counter = declared ?? inferCounter(statements);
+  const nodes = statements.flatMap(targetNodes);
+  const uses = nodes.map((node) => scriptsOf(node) ?? fail(node.span, 'only a variable can be given a value here'));
+  // A numeral is an initial iteration only for a variable that has other values as well. Otherwise it is part of the name.
+  const changing = new Set(
+    uses.flatMap(({ head, scripts }) =>
+      scripts.some((script) => offsetOf(script)?.symbol === undefined && offsetOf(script)) ? [] : head.name,
+    ),
+  );
+  const targets = nodes.map((node, i): [Node, Target] => [node, readTarget(node, uses[i], counter, changing)]);
+  return { counter, hasSuperscripts: nodes.some(({ kind }) => kind === 'power'), targets: new Map(targets) };
+}
+
+function readTarget(
+  node: Node,
+  { head, scripts }: NonNullable<ReturnType<typeof scriptsOf>>,
+  counter: string,
+  changing: ReadonlySet<string>,
+): Target {
+  if (head.mark === '-' || head.mark === '*')
+    fail(node.span, 'this value cannot be assigned', `Write ${head.name}+ = ... for the next value.`);
+  const offsets = scripts.map(offsetOf);
+  let position = offsets.findIndex((one) => one?.symbol === counter);
+  if (position < 0 && !head.mark && changing.has(head.name))
+    position = offsets.findLastIndex((one) => one && one.symbol === undefined);
+  if (node.kind === 'power' && position !== scripts.length - 1)
+    fail(node.span, 'only a variable can be given a value here', `Write ${head.name}^{${counter}+1} = ...`);
+  const { name, subscripts } = spellings({ ...head, subscripts: scripts.filter((_, i) => i !== position) })[0];
+  const [index, extra] = subscripts;
+  if (extra) fail(extra.span, 'a variable of a method has at most one subscript besides the iteration');
+  const time = offsets[position];
+  if (time && head.mark) fail(node.span, 'the iteration is given twice');
+  if (time) return { node, name, index, ...(time.symbol ? { offset: time.offset } : { start: time.offset }) };
+  if (head.mark) return { node, name, index, offset: 1 };
+  const base = name.slice(0, -1);
+  return name.endsWith('0') && changing.has(base)
+    ? { node, name: base, index, start: Number.NEGATIVE_INFINITY }
+    : { node, name, index };
+}
+
+/** Returns the names of the values and functions that a statement mentions. */
+export const symbolsOfStatement = (statement: StatementNode): string[] =>
+  flattened([statement])
+    .flatMap((one) => [...targetNodes(one), ...operandNodes(one)])
+    .flatMap((node) => allNodes(node))
+    .flatMap((node) => (node.kind === 'name' ? node : node.kind === 'call' ? node.callee : []))
+    .flatMap((node) => spellings(node).map(({ name }) => name));

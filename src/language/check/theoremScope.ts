@@ -1,0 +1,117 @@
+/** Builds the scope in which the formulas of a theorem are checked. */
+
+import { HORIZON, literal, NOW, NOWHERE, reference, TIME, variable } from '../ir/build.js';
+import type { Expr, Notation, Type, Variable } from '../ir/nodes.js';
+import { plus } from '../ir/traverse.js';
+import { allNodes, bareName, type Node } from '../syntax/ast.js';
+import { rootScope } from './expression.js';
+import { typeOfSizes } from './operators.js';
+import { problemScope } from './prelude.js';
+import type { Binding, Context, Scope } from './scope.js';
+
+/** Hints for symbols that papers use and that have another name here. */
+const SUGGESTIONS: Readonly<Record<string, string>> = {
+  e: "Euler's number is exp(1). Write exp(a) for e^a.",
+  R: "The initial distance |x_0 - x*| is D. For another name, add where: { R: 'D' }.",
+  sigma: 'The assumption bounded-variance(sigma2) names the variance sigma2.',
+  L: 'Add the assumption smooth(L).',
+  mu: 'Add the assumption strongly-convex(mu).',
+  G: 'Add the assumption lipschitz(G).',
+};
+
+const declare = (scope: Scope, variables: readonly Variable[], isSequence = false): Scope => {
+  for (const one of variables) scope.declare(one.name, { variables: [one], isSequence });
+  return scope.child();
+};
+
+/** What the formulas of a theorem about a method can refer to, from the outermost scope to the innermost. */
+export interface RunDeclarations {
+  readonly notation: Notation;
+  readonly context: Context & { readonly point: Type };
+  readonly hasSuperscripts: boolean;
+  readonly functions: readonly string[];
+  /** The quantities of the library, and constants that only a scenario supplies. */
+  readonly lookUp: (name: string) => Variable | undefined;
+  /** The parameters of the method. */
+  readonly schedules: readonly Variable[];
+  /** The constants of the assumptions and of the problem. */
+  readonly constants: readonly Variable[];
+  readonly methodVariables: ReadonlyMap<string, Binding>;
+  readonly parameters: readonly Variable[];
+}
+
+export function runScope(declarations: RunDeclarations): Scope {
+  const { notation, context, hasSuperscripts, functions, lookUp, schedules, constants, methodVariables, parameters } =
+    declarations;
+  const time = { counter: notation.counter, first: notation.first, now: plus(NOW, notation.first), hasSuperscripts };
+  const fallback = (name: string): Binding | undefined => {
+    const found = lookUp(name);
+    return found ? { variables: [found] } : name === 'k' ? { value: time.now } : undefined;
+  };
+  const builtIn = problemScope(
+    notation,
+    { ...context, time, fallback, suggestions: { ...SUGGESTIONS, ...context.suggestions } },
+    functions,
+  );
+  const outer = declare(builtIn, schedules);
+  outer.declare(notation.horizon, { variables: [HORIZON] });
+  const ofMethod = declare(outer, constants);
+  for (const [name, binding] of methodVariables) ofMethod.declare(name, binding);
+  return declare(ofMethod.child(), parameters, true);
+}
+
+/** Returns the undeclared symbols that some formulas use as the subscript of a variable, as t is in `f(x_t) - f*`. */
+export function freeSubscripts(
+  nodes: readonly Node[],
+  isVariable: (name: string) => boolean,
+  isDeclared: (name: string) => boolean,
+): string[] {
+  const all = nodes.flatMap((node) => allNodes(node));
+  const bound = new Set(all.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : [])));
+  const limits = all.flatMap((node) => (node.kind === 'reduce' && node.binder.upper ? node.binder.upper.value : []));
+  const subscripts = all.flatMap((node) => (node.kind === 'name' && isVariable(node.name) ? node.subscripts : []));
+  const symbols = [...subscripts, ...limits].flatMap(
+    (node) => bareName(node.kind === 'binary' ? node.left : node) ?? [],
+  );
+  return [...new Set(symbols)].filter((name) => name.length === 1 && !bound.has(name) && !isDeclared(name));
+}
+
+/** A number, vector, matrix or family of matrices that a theorem about data is about. */
+export interface DataDeclaration {
+  readonly name: string;
+  /** Each is the name of an integer parameter, or a numeral. */
+  readonly sizes: readonly string[];
+  readonly isInteger: boolean;
+}
+
+export function dataScope(declarations: readonly DataDeclaration[]): Scope {
+  const scalars = new Map(
+    declarations.flatMap(({ name, sizes, isInteger }) =>
+      sizes.length === 0 ? [[name, variable(name, 'parameter', { isInteger })] as const] : [],
+    ),
+  );
+  const sizeOf = (name: string): Expr => (scalars.has(name) ? reference(scalars.get(name)!) : literal(Number(name)));
+  const arrays = declarations
+    .filter(({ sizes }) => sizes.length > 0)
+    .map(({ name, sizes }) => {
+      const all = sizes.map(sizeOf);
+      const axes = all.slice(0, -2).map((size) => ({ first: 1, size }));
+      return variable(name, 'parameter', { axes, type: typeOfSizes(all.slice(axes.length), NOWHERE) });
+    });
+  return declare(rootScope({ suggestions: { e: SUGGESTIONS.e } }), [...scalars.values(), ...arrays]);
+}
+
+/** The scope of a theorem with an experiment in code, whose outputs are known only when it runs. */
+export function experimentScope(): Scope {
+  const outputs = new Map<string, Variable>();
+  const implicitValue = (name: string): Binding => {
+    if (!outputs.has(name)) outputs.set(name, variable(name, 'parameter'));
+    return { variables: [outputs.get(name)!] };
+  };
+  const scope = rootScope({ implicitValue });
+  scope.hide('I');
+  return scope.child();
+}
+
+/** Returns the variable for a quantity that is measured after every iteration. */
+export const measuredVariable = (name: string): Variable => variable(name, 'measure', { axes: [TIME] });

@@ -1,0 +1,420 @@
+/** Checks the lines of a method. The symbols that they leave open become its parameters. */
+
+import { COUNT, COUNTER, literal, NOW, POINT, reference, TIME, variable } from '../ir/build.js';
+import type { Expr, Notation, Reference, Statement, Type, UpdateRule, Variable } from '../ir/nodes.js';
+import { withoutRows } from '../ir/rewrites.js';
+import { isApply, isLiteral, isScalar, mapExpressions, plus, substitute } from '../ir/traverse.js';
+import { allNodes, bareName, type Node, type StatementNode } from '../syntax/ast.js';
+import { fail, type Source, type Span, spanText, wholeSpan } from '../syntax/source.js';
+import { parseStatements } from '../syntax/statements.js';
+import { checkDistribution } from './definitions.js';
+import { ifDetermined, TypeInference } from './inference.js';
+import { markIntegers } from './integers.js';
+import { commonType, describeType, expectScalar, widen } from './operators.js';
+import { inferPositions } from './positions.js';
+import { DEFAULT_NOTATION, isBuiltInFunction, otherFunction, problemScope } from './prelude.js';
+import type { Binding, Scope } from './scope.js';
+import {
+  type Counting,
+  flattened,
+  offsetsUsed,
+  operandNodes,
+  readTargets,
+  symbolsOfStatement,
+  type Target,
+  targetNodes,
+} from './targets.js';
+import { validateRule } from './validateRule.js';
+
+/** What a theorem tells the checker of its method. */
+export interface RuleSetting {
+  readonly notation?: Partial<Notation>;
+  /** The names of the theorem's numbers. They win over built-in names. */
+  readonly numbers?: readonly string[];
+  /** The names of the functions that the assumptions introduce. Without this list, any name may be such a function. */
+  readonly functions?: readonly string[];
+  readonly point?: Type;
+  readonly numbersCoordinates?: boolean;
+}
+
+/** An update rule, with the bindings that let a claim refer to its variables. */
+export interface CheckedRule extends UpdateRule {
+  readonly hasSuperscripts: boolean;
+  /** Whether the lines write the counter, as x_{t+1} does and x+ does not. */
+  readonly namesCounter: boolean;
+  readonly bindings: ReadonlyMap<string, Binding>;
+  readonly declaredRange: (name: string) => Expr | undefined;
+}
+
+/**
+ * Parses and checks an update rule.
+ *
+ * @throws {@link FormulaError} for a line that has no meaning, or more than one.
+ * @example
+ * checkUpdateRule([{ text: 'w_{t+1} = w_t - eta*∇F(w_t)', where: 'method' }]).notation.iterate; // 'w'
+ */
+export function checkUpdateRule(sources: readonly Source[], setting: RuleSetting = {}): CheckedRule {
+  const nodes = sources.flatMap(parseStatements);
+  const span = wholeSpan({ text: sources.map(({ text }) => text).join('; '), where: sources[0]?.where ?? 'method' });
+  return new RuleChecker(nodes, setting, span).check();
+}
+
+const simplified = (statement: Statement): Statement => mapExpressions(statement, withoutRows);
+
+/** The engines know these by name, so a variable with such a name gets another symbol. */
+const ENGINE_NAMES = new Set(['x', 'k', 'n', 'W', 'f', 'pi']);
+
+class RuleChecker {
+  private readonly all: readonly StatementNode[];
+  private readonly counting: Counting;
+  private readonly inference = new TypeInference();
+  private readonly variables = new Map<Target, Variable>();
+  private readonly byName = new Map<string, Variable[]>();
+  private readonly parameters = new Map<string, Variable>();
+  /** States that are written `m_k = beta*m_{k-1} + ...`, and states that are written `m = beta*m + ...`. */
+  private readonly shifted = new Set<Variable>();
+  private readonly updatedInPlace = new Set<Variable>();
+  /** 1 if iteration t computes x_t from x_{t-1}. */
+  private readonly lead: number;
+  private readonly first: 0 | 1;
+  private readonly objective: string;
+  private iterate?: Variable;
+  /** What the current round has seen so far. */
+  private assigned = new Map<Variable, Expr[]>();
+  private readonly ranges = new Map<string, Expr>();
+
+  constructor(
+    private readonly nodes: readonly StatementNode[],
+    private readonly setting: RuleSetting,
+    private readonly span: Span,
+  ) {
+    this.all = flattened(nodes);
+    this.counting = readTargets(this.all, setting.notation?.counter);
+    const targets = [...this.counting.targets.values()];
+    const { counter } = this.counting;
+    if (
+      setting.numbers?.includes(counter) &&
+      (counter === 'k' ||
+        targets.some(
+          ({ offset, node }) =>
+            (offset !== undefined && node.kind !== 'name') || allNodes(node).some((one) => bareName(one) === counter),
+        ))
+    )
+      fail(span, `${counter} counts the iterations, and is also declared as a parameter`, 'Rename the parameter.');
+    this.lead = Number(!targets.some(({ offset = 0 }) => offset > 0) && targets.some(({ offset }) => offset === 0));
+    const starts = targets.flatMap(({ start }) => (start !== undefined && Number.isFinite(start) ? start : []));
+    this.first = setting.notation?.first ?? (starts.length > 0 && starts.every((start) => start === 1) ? 1 : 0);
+    this.objective = setting.notation?.objective ?? this.inferObjective();
+    this.declareVariables();
+    const states = this.singleStates();
+    const name = setting.notation?.iterate ?? 'x';
+    this.iterate =
+      states.find((state) => state.name === name) ??
+      (setting.notation?.iterate || states.length !== 1 ? undefined : states[0]);
+    if (!this.iterate && (setting.notation?.iterate || states.length === 0))
+      fail(
+        span,
+        `no line updates the iterate${setting.notation?.iterate ? ` ${name}` : ''}`,
+        `Write ${name}+ = ${name} - eta*∇f(${name}), or ${name}_{k+1} = ${name}_k - ...`,
+      );
+  }
+
+  check(): CheckedRule {
+    const variables = [...new Set(this.variables.values())];
+    if (this.iterate) this.inference.determine(this.iterate, this.point);
+    const inGradients = this.all
+      .flatMap(operandNodes)
+      .flatMap((node) => allNodes(node))
+      .flatMap((node) => (node.kind === 'derivative' ? node.args.flatMap((arg) => allNodes(arg)) : []));
+    const mayBeVector = ({ name }: Variable): boolean =>
+      inGradients.some((node) => node.kind === 'name' && node.name === name);
+    const statements = this.inference
+      .solve(() => this.round(), variables.length, this.span, mayBeVector)
+      .map(simplified);
+    const iterate = inferPositions(statements, variables, this.iterate, this.span);
+    for (const one of variables) one.symbol = this.symbolOf(one, iterate);
+    markIntegers(statements);
+    const { counter, hasSuperscripts } = this.counting;
+    const notation = {
+      ...DEFAULT_NOTATION,
+      ...this.setting.notation,
+      iterate: iterate.name,
+      counter,
+      objective: this.objective,
+      first: this.first,
+    };
+    const rule = { notation, iterate, variables, parameters: [...this.parameters.values()], statements };
+    validateRule(rule);
+    const shift = (of: Variable): number => Number(this.shifted.has(of));
+    const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, shift }]));
+    const namesCounter = this.all.flatMap(symbolsOfStatement).includes(counter);
+    return { ...rule, hasSuperscripts, namesCounter, bindings, declaredRange: (name) => this.ranges.get(name) };
+  }
+
+  private get point(): Type {
+    return this.setting.point ?? POINT;
+  }
+
+  private singleStates(): Variable[] {
+    return [...new Set(this.variables.values())].filter(({ role, axes }) => role === 'state' && axes.length === 1);
+  }
+
+  /** The objective is f if the rule uses it, and otherwise the only unknown function that is differentiated. */
+  private inferObjective(): string {
+    const nodes = this.all.flatMap(operandNodes).flatMap((node) => allNodes(node));
+    if (nodes.some((node) => (node.kind === 'call' || node.kind === 'derivative') && node.callee.name === 'f'))
+      return 'f';
+    const names = new Set(nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.name : [])));
+    const unknown = [...names].filter(
+      (name) => name !== 'g' && !isBuiltInFunction(name) && !this.setting.functions?.includes(name),
+    );
+    return unknown.length === 1 ? unknown[0] : 'f';
+  }
+
+  private symbolOf(of: Variable, iterate: Variable): string {
+    if (of.name === iterate.name) return 'x';
+    let symbol = of.name;
+    while (ENGINE_NAMES.has(symbol) || (symbol !== of.name && (this.byName.has(symbol) || this.parameters.has(symbol))))
+      symbol += 'hat';
+    return symbol;
+  }
+
+  /** Creates one variable for each name on a left side, and one more if the name also occurs with a subscript. */
+  private declareVariables(): void {
+    const groups = new Map<string, { target: Target; statement: StatementNode }[]>();
+    for (const statement of this.all)
+      for (const target of targetNodes(statement).map((node) => this.counting.targets.get(node)!)) {
+        const key = `${target.name}${target.index ? '_i' : ''}`;
+        groups.set(key, [...(groups.get(key) ?? []), { target, statement }]);
+      }
+    for (const group of groups.values()) {
+      const { name, index, node } = group[0].target;
+      if (name === this.counting.counter)
+        fail(node.span, `${name} counts the iterations, and cannot be assigned`, 'Choose another name.');
+      const updates = group.filter(({ target }) => target.start === undefined);
+      const kind = this.storageOf(updates, group.length > updates.length);
+      const declared = variable(name, kind === 'local' ? 'local' : 'state', {
+        axes: index ? [{ first: 1, size: reference(COUNT) }, TIME] : [TIME],
+        sort: 'component',
+      });
+      if (kind === 'shifted') this.shifted.add(declared);
+      if (kind === 'in place') this.updatedInPlace.add(declared);
+      for (const { target } of group) this.variables.set(target, declared);
+      this.byName.set(name, [...(this.byName.get(name) ?? []), declared]);
+    }
+  }
+
+  /** Decides from its updates whether a variable is kept between iterations. */
+  private storageOf(updates: readonly { target: Target; statement: StatementNode }[], hasInitialValue: boolean) {
+    const offsetOf = ({ offset }: Target): number => (offset === undefined ? 0 : offset + this.lead);
+    if (updates.length === 0) return 'state';
+    const [{ target, statement }] = updates;
+    const { name, index } = target;
+    const other = updates.find(
+      (update) => offsetOf(update.target) !== offsetOf(target) || ![0, 1].includes(offsetOf(update.target)),
+    );
+    if (other)
+      fail(
+        other.target.node.span,
+        `an iteration can compute only one value of ${name}: the next one, or one for this iteration alone`,
+        `Write ${name}+ = ... in every line, or use a second name.`,
+      );
+    if (offsetOf(target) === 1) return 'state';
+    const operands = this.all.flatMap(operandNodes);
+    if (offsetsUsed(name, this.counting.counter, operands).some((offset) => offset < 0)) return 'shifted';
+    const isOwnValue = (node: Node): boolean =>
+      node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0);
+    if (
+      target.offset === undefined &&
+      operandNodes(statement).some((node) => statement.kind === 'assign' && allNodes(node).some(isOwnValue))
+    )
+      return 'in place';
+    if (hasInitialValue)
+      fail(target.node.span, `${name} has an initial value, so it is kept between iterations`, `Write ${name}+ = ...`);
+    return 'local';
+  }
+
+  /** Checks all statements once, with the types that are known so far. */
+  private round(): Statement[] {
+    this.assigned = new Map();
+    this.parameters.clear();
+    const [initial, step] = [true, false].map((isInitial) => this.scope(isInitial));
+    for (const node of this.all) this.inference.attempt(() => this.noteRange(node, step));
+    const check = (node: StatementNode): Statement[] => {
+      const isInitial = targetNodes(node).some((target) => this.counting.targets.get(target)!.start !== undefined);
+      if (node.kind !== 'repeat')
+        return this.inference.attempt(() => [this.statement(node, isInitial ? initial : step)]) ?? [];
+      const count = this.inference.attempt(() => expectScalar(step.check(node.count))) ?? literal(0);
+      return [{ kind: 'repeat', count, body: node.body.flatMap(check) }];
+    };
+    return this.nodes.flatMap(check);
+  }
+
+  private scope(isInitial: boolean): Scope {
+    const { counter, hasSuperscripts } = this.counting;
+    const { notation, functions, numbers = [] } = this.setting;
+    const now = plus(isInitial ? literal(0) : NOW, this.first + (isInitial ? 0 : this.lead));
+    const context = {
+      point: this.point,
+      time: { counter, first: this.first, now, hasSuperscripts },
+      isZeroSafe: true,
+      numbersCoordinates: this.setting.numbersCoordinates,
+      implicitValue: (name: string) => (name === 'k' ? { value: now } : { variables: [this.parameter(name)] }),
+      isDeclared: (name: string) => numbers.includes(name),
+      implicitFunction: functions ? undefined : otherFunction,
+      declaredRange: (name: string) => this.ranges.get(name),
+    };
+    const scope = problemScope(
+      { ...DEFAULT_NOTATION, ...notation, counter, objective: this.objective },
+      context,
+      functions,
+    );
+    for (const state of this.iterate ? [this.iterate] : this.singleStates())
+      scope.declare(`${state.name}*`, scope.value('x*') ?? scope.value(`${notation?.iterate}*`)!);
+    // A declared number hides a built-in name, and becomes a parameter when it is used.
+    for (const name of numbers) if (name !== counter) scope.hide(name);
+    for (const [name, variables] of this.byName) {
+      const visible = variables.filter(({ role }) => !isInitial || role === 'state');
+      if (visible.length > 0)
+        scope.declare(name, {
+          variables: visible,
+          prepare: this.inference.use,
+          shift: (of) => Number(this.shifted.has(of)),
+          defaultTime: (of) => (isInitial ? literal(0) : this.defaultTime(of)),
+        });
+    }
+    return scope;
+  }
+
+  private defaultTime(of: Variable): Expr | undefined {
+    if (this.updatedInPlace.has(of))
+      return plus(NOW, Number(this.assigned.get(of)?.some((value) => !this.initialValues.has(value)) ?? false));
+    return of.role === 'local' || this.shifted.has(of) ? plus(NOW, Number(this.shifted.has(of))) : undefined;
+  }
+
+  private readonly initialValues = new WeakSet<Expr>();
+
+  /** The same variable in every round, so that sizes stay comparable. */
+  private readonly created = new Map<string, Variable>();
+
+  private parameter(name: string): Variable {
+    const isHorizon = name === (this.setting.notation?.horizon ?? 'T');
+    const found =
+      this.created.get(name) ?? variable(name, 'schedule', { axes: [TIME], symbol: isHorizon ? 'T' : name });
+    this.created.set(name, found);
+    this.parameters.set(name, found);
+    return found;
+  }
+
+  /** Notes the last value of i in `i = 1..M`, `i ~ 1..M` and `i = mod(k, M) + 1`. It is the size of a family x_i. */
+  private noteRange(node: StatementNode, scope: Scope): void {
+    const name = 'target' in node ? bareName(node.target) : undefined;
+    let last: Node | undefined;
+    if (node.kind === 'range') last = node.last;
+    else if (node.kind === 'draw' && node.distribution.kind === 'integers') last = node.distribution.last;
+    else if (node.kind === 'assign' && node.value.kind === 'binary' && node.value.operator === '+') {
+      const { left, right } = node.value;
+      if (left.kind === 'call' && left.callee.name === 'mod' && right.kind === 'number' && right.digits === '1')
+        last = left.args[1];
+    }
+    if (name && last) this.ranges.set(name, substitute(expectScalar(scope.check(last)), COUNTER, literal(0)));
+  }
+
+  private statement(node: Exclude<StatementNode, { kind: 'repeat' }>, scope: Scope): Statement {
+    switch (node.kind) {
+      case 'assign':
+        return this.assignment(node.target, scope, (inner) => inner.check(node.value));
+      case 'draw':
+        return this.assignment(node.target, scope, (inner) => checkDistribution(node.distribution, inner, this.point));
+      case 'range': {
+        const name =
+          bareName(node.target) ?? fail(node.target.span, 'an index must be a single symbol', 'Write i = 1..n.');
+        if (!isLiteral(scope.check(node.first), 1))
+          fail(node.first.span, 'the range of an index starts at 1', `Write ${name} = 1..n.`);
+        return {
+          kind: 'range',
+          index: variable(name, 'index', { isInteger: true }),
+          last: expectScalar(scope.check(node.last)),
+        };
+      }
+      case 'choose': {
+        const targets = node.targets.map(
+          (target) => this.assignment(target, scope, () => widen(literal(0), this.point)).target,
+        );
+        return { kind: 'choose', targets, condition: node.condition && expectScalar(scope.check(node.condition)) };
+      }
+      case 'suppose': {
+        const condition = scope.check(node.condition);
+        if (!isScalar(condition) || !isApply(condition, '<=', '>=', '=', 'and'))
+          fail(
+            node.span,
+            'this line is neither an assignment nor a condition on chosen vectors',
+            'Write x+ = x - eta*∇f(x).',
+          );
+        return { kind: 'suppose', condition };
+      }
+    }
+  }
+
+  private assignment(
+    node: Node,
+    scope: Scope,
+    checkValue: (scope: Scope) => Expr,
+  ): Extract<Statement, { kind: 'assign' }> {
+    const target = this.counting.targets.get(node)!;
+    const assigned = this.variables.get(target)!;
+    const indexName = bareName(target.index);
+    // A subscript runs over all components, unless a line has drawn or computed it.
+    const isRunning =
+      indexName !== undefined &&
+      !(this.byName.has(indexName) && scope.value(indexName) && 'prepare' in scope.value(indexName)!);
+    const each = isRunning ? variable(indexName, 'index', { isInteger: true, sort: 'component' }) : undefined;
+    const size = indexName === undefined ? undefined : this.ranges.get(indexName);
+    const axes = size && !this.assigned.has(assigned) ? [{ first: 1, size }, TIME] : assigned.axes;
+    const inner = each ? scope.with([each]) : scope;
+    const earlier = this.assigned.get(assigned) ?? [];
+    const value = ifDetermined(() => checkValue(inner));
+    const values = value ? [...earlier, value] : earlier;
+    this.assigned.set(assigned, [...earlier, value ?? literal(0)]);
+    if (target.start !== undefined) this.initialValues.add(this.assigned.get(assigned)!.at(-1)!);
+    if (
+      value &&
+      !isLiteral(value, 0) &&
+      (!this.inference.isKnown(assigned) || (isScalar(reference(assigned)) && !isScalar(value)))
+    )
+      this.inference.determine(assigned, commonType(values, node.span), axes);
+    this.inference.use(assigned, node.span);
+    this.inference.determine(assigned, assigned.type, axes);
+    const result = value ?? checkValue(inner);
+    this.expectAssignable(assigned, result);
+    const indices = target.index ? [expectScalar(inner.check(target.index))] : [];
+    const left: Reference = reference(assigned, [...indices, this.timeOf(target, assigned)], node.span);
+    return { kind: 'assign', target: left, value: widen(result, assigned.type), each };
+  }
+
+  private expectAssignable(assigned: Variable, value: Expr): void {
+    const isPointwise = value.type.kind === 'vector' && !value.type.isRow;
+    const isWidened =
+      isScalar(value) &&
+      (isLiteral(value, 0) || !isScalar(reference(assigned)) === false || this.setting.point !== undefined);
+    if (isPointwise) commonType([widen(literal(0), this.point), value], value.span);
+    else if (!isWidened)
+      fail(
+        value.span,
+        `"${spanText(value.span)}" is ${describeType(value.type)}, but ${assigned.name} ${isScalar(value) ? 'is a vector' : 'can only be a number or a vector'}`,
+        isScalar(value) ? 'The gradient is ∇f(x), and the vector of ones is 1_d.' : undefined,
+      );
+  }
+
+  private timeOf({ node, start }: Target, assigned: Variable): Expr {
+    if (start === undefined) return plus(NOW, Number(assigned.role === 'state'));
+    const expected = this.first - Number(this.shifted.has(assigned));
+    if (start !== expected && (Number.isFinite(start) || this.shifted.has(assigned)))
+      fail(
+        node.span,
+        `the initial value of ${assigned.name} has the index ${expected}`,
+        `Write ${assigned.name}_{${expected}} = ...`,
+      );
+    return literal(0);
+  }
+}

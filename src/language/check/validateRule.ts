@@ -1,0 +1,175 @@
+/** Rejects update rules that are well typed but cannot run as written: a value is used before it exists, or is 0 forever. */
+
+import { COUNTER } from '../ir/build.js';
+import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.js';
+import { explicitStep } from '../ir/rewrites.js';
+import {
+  allStatements,
+  constantIndex,
+  expressionsOf,
+  indicesOf,
+  isApply,
+  isInitial,
+  isQuery,
+  isSame,
+  isScalar,
+  isVariable,
+  offsetFrom,
+  references,
+  subexpressions,
+  targetsOf,
+  timeOf,
+} from '../ir/traverse.js';
+import { fail, spanText } from '../syntax/source.js';
+import { GenericValues } from './positions.js';
+
+/** @throws {@link FormulaError} at the first such use. */
+export function validateRule(rule: UpdateRule): void {
+  const all = allStatements(rule.statements);
+  const initial = all.filter(isInitial);
+  const steps = all.filter((statement) => !isInitial(statement));
+  validateInitialValues(initial, rule);
+  validateOrder(steps, new Set(all.flatMap((one) => (one.kind === 'repeat' ? one.body : []))));
+  for (const statement of all) for (const expr of expressionsOf(statement)) rejectUnavailable(expr);
+  rejectZeroState(steps, initial);
+  rejectZeroDivisor(steps, rule);
+  const condition = all.find((one) => one.kind === 'suppose');
+  const isAboutFunction = (expr: Expr): boolean =>
+    subexpressions(expr).some((part) => isQuery(part, 'value', 'gradient'));
+  if (condition && !all.some(({ kind }) => kind === 'choose') && !isAboutFunction(condition.condition))
+    fail(
+      condition.condition.span,
+      'this line is neither an assignment nor a condition on chosen vectors',
+      'Write x+ = x - eta*∇f(x).',
+    );
+}
+
+function validateInitialValues(initial: readonly Statement[], { iterate }: UpdateRule): void {
+  const start = initial.flatMap(targetsOf).find(({ variable }) => variable === iterate);
+  if (start)
+    fail(start.span, 'the problem provides the initial point', "To choose it, write parameters: { x0: '...' }.");
+  const pending = new Set(initial.flatMap(targetsOf).map(({ variable }) => variable));
+  for (const statement of initial) {
+    const early = expressionsOf(statement)
+      .flatMap(references)
+      .find(({ variable }) => pending.has(variable));
+    if (early)
+      fail(
+        early.span,
+        `the initial value of ${early.variable.name} is used before it is set`,
+        'Move the line that sets it before this one.',
+      );
+    const later = expressionsOf(statement)
+      .flatMap(references)
+      .find((use) => use.variable.role === 'state' && (constantIndex(timeOf(use)!) ?? 1) > 0);
+    if (later) fail(later.span, `"${spanText(later.span)}" does not exist before the first iteration`);
+    for (const { variable } of targetsOf(statement)) pending.delete(variable);
+  }
+}
+
+function validateOrder(steps: readonly Statement[], repeated: ReadonlySet<Statement>): void {
+  const assigned = new Set<Variable>();
+  for (const statement of steps) {
+    if (statement.kind === 'choose') for (const { variable } of statement.targets) assigned.add(variable);
+    const operands =
+      statement.kind === 'assign'
+        ? [...indicesOf(statement.target), explicitStep(statement.target, statement.value)]
+        : expressionsOf(statement);
+    for (const use of operands.flatMap(references)) validateUse(use, assigned);
+    if (statement.kind !== 'assign') continue;
+    const { target, value, each } = statement;
+    if (target.variable.role === 'state' && repeated.has(statement) && !assigned.has(target.variable))
+      fail(
+        target.span,
+        'a loop can only update a variable that was set before it',
+        'Write y = x; m times: y = y - eta*∇f(y); x+ = y.',
+      );
+    const other =
+      each &&
+      references(value).find(
+        (use) => use.variable === target.variable && isSame(timeOf(use)!, timeOf(target)!) && !isSame(use, target),
+      );
+    if (other)
+      fail(
+        other.span,
+        `"${spanText(other.span)}" may already have been overwritten by this line`,
+        'Assign the result to a new name.',
+      );
+    assigned.add(target.variable);
+  }
+}
+
+function validateUse(use: Reference, assigned: ReadonlySet<Variable>): void {
+  const { variable, span } = use;
+  if (variable.role !== 'state' && variable.role !== 'local') return;
+  const offset = offsetFrom(timeOf(use)!, COUNTER);
+  const newest = Number(variable.role === 'state');
+  if (offset !== undefined && offset > newest) fail(span, `"${spanText(span)}" belongs to a later iteration`);
+  if (offset === newest && !assigned.has(variable))
+    fail(
+      span,
+      `"${spanText(span)}" is used before it is computed`,
+      `Move the line that computes ${variable.name} before this one.`,
+    );
+}
+
+/** A method may use f_i(x*), which some step sizes assume to be known, but not the minimizer itself. */
+function rejectUnavailable(expr: Expr): void {
+  if (isQuery(expr, 'value') && expr.indexCount === 1 && isQuery(expr.args[0], 'minimizer')) return;
+  if (isQuery(expr, 'minimizer')) fail(expr.span, 'an update rule cannot use the minimizer');
+  if (expr.op === 'statistic' || expr.op === 'placeholder' || isApply(expr, 'tendsTo', 'iff'))
+    fail(expr.span, `an update rule cannot use "${spanText(expr.span)}"`);
+  for (const arg of expr.args) rejectUnavailable(arg);
+}
+
+/** `z+ = z/2` without an initial value is most likely meant as a vector. */
+function rejectZeroState(steps: readonly Statement[], initial: readonly Statement[]): void {
+  const updates = steps.filter((one) => one.kind === 'assign');
+  for (const { target, value } of updates) {
+    const { variable } = target;
+    const writes = [...initial, ...updates].flatMap(targetsOf).filter((other) => other.variable === variable);
+    if (variable.role !== 'state' || !isScalar(target) || writes.length > 1) continue;
+    const values = new GenericValues();
+    values.set(variable, 0);
+    const initialValue = `${variable.name}${indicesOf(target).length > 0 ? '_i' : ''}0`;
+    if (values.of(value) === 0)
+      fail(
+        target.span,
+        `${variable.name} would start at 0 and stay there`,
+        `Add a line such as ${initialValue} = 1 or ${initialValue} = x0.`,
+      );
+  }
+}
+
+/** Rejects a step size such as 1/k, which is infinite in the first iteration. */
+function rejectZeroDivisor(steps: readonly Statement[], { iterate, notation }: UpdateRule): void {
+  const assignments = steps.filter((one) => one.kind === 'assign');
+  const valuesOf = (expr: Expr): Expr[] => {
+    const writes =
+      expr.op === 'variable' && expr.variable.role === 'local'
+        ? assignments.filter(({ target }) => target.variable === expr.variable)
+        : [];
+    return writes.length === 1 ? [writes[0].value] : [];
+  };
+  // A conditional, a minimum or a second division can absorb an infinity, so the search stops there.
+  const divisors = (expr: Expr): Expr[] => {
+    if (isApply(expr, 'divide', 'divideOrZero')) return [...divisors(expr.args[0]), expr.args[1]];
+    return (isApply(expr, 'add', 'subtract', 'multiply', 'negate') ? expr.args : valuesOf(expr)).flatMap(divisors);
+  };
+  const isZeroAtStart = (expr: Expr): boolean => {
+    if (isApply(expr, 'multiply', 'sqrt')) return expr.args.some(isZeroAtStart);
+    if (isApply(expr, 'power'))
+      return expr.args[1].op === 'literal' && Number(expr.args[1].digits) > 0 && isZeroAtStart(expr.args[0]);
+    return isVariable(expr, COUNTER) || valuesOf(expr).some(isZeroAtStart);
+  };
+  const zero = assignments
+    .filter(({ target }) => target.variable === iterate)
+    .flatMap(({ value }) => divisors(value))
+    .find(isZeroAtStart);
+  if (zero)
+    fail(
+      zero.span,
+      `the divisor "${spanText(zero.span)}" is 0 in the first iteration`,
+      `Iterations are counted from 0. If your source counts from 1, add notation: { first: 1 } or write ${notation.counter} + 1.`,
+    );
+}

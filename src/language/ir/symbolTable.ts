@@ -1,0 +1,53 @@
+import type { Tree } from '../untyped/tree.js';
+
+/** What the letters of the handbook mean, in words and with their unit over F (function value) and X (length). */
+export const letters = {
+  k: 'iteration',
+  T: 'horizon: total number of iterations',
+  d: 'dimension',
+  n: 'number of components, workers or examples',
+  D: 'initial distance to the minimizer [X]',
+  Delta: 'initial optimality gap [F]',
+  L: 'smoothness constant [F/X^2]',
+  L0: '$L_0$ smoothness constant at stationary points [F/X^2]',
+  L1: '$L_1$ growth of the smoothness constant with the gradient norm [1/X]',
+  mu: 'strong convexity constant [F/X^2]',
+  kappa: 'condition number L/mu',
+  G: 'bound on the (sub)gradient norm [F/X]',
+  B: 'bound on the noise [F/X]',
+  sigma: 'standard deviation of the noise [F/X]',
+  sigma2: '$\\sigma^2$ variance of the noise [F^2/X^2]',
+  M: 'Lipschitz constant of the Hessian [F/X^3]',
+  diam: '$D_X$ diameter of the set [X]',
+  eta: 'step size [X^2/F]',
+  h: 'step size in units of 1/L',
+  c: 'factor of the tuned step size',
+  beta: 'momentum',
+  beta1: '$\\beta_1$ decay rate of the first moment',
+  beta2: '$\\beta_2$ decay rate of the second moment',
+  alpha: '$\\alpha$ step size of an adaptive method [X]',
+  eps: '$\\epsilon$ constant added to the denominator [F/X]',
+  delta: 'failure probability',
+  rho: 'second largest eigenvalue modulus of the network',
+} as const satisfies Readonly<Record<string, string>>;
+
+/** What a letter is: of a theorem's own, or of the handbook. */
+export function knownLetter(name: string, own: Readonly<Record<string, Letter>>): Letter | undefined {
+  if (Object.hasOwn(own, name)) return own[name];
+  return Object.hasOwn(letters, name) ? letterOf(letters[name as keyof typeof letters]) : undefined;
+}
+
+export interface Letter {
+  readonly words: string;
+  /** Missing where none is written: a pure number, or what a formula comes to. */
+  readonly unit?: string;
+  readonly latex?: string;
+  /** What the LaTeX was written from, where that is known. */
+  readonly is?: Tree;
+}
+
+/** '$\\sigma_w^2$ variance of a weight times fan-in [F/X]': LaTeX where the name alone does not give it, words, unit. */
+export function letterOf(text: string): Letter {
+  const [, latex, words, unit] = /^(?:\$(.*?)\$ )?(.*?)(?: \[([^\]]*)\])?$/s.exec(text)!;
+  return { words, unit, latex };
+}

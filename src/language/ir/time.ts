@@ -1,0 +1,68 @@
+/** Finds out after how many iterations all the values that an expression refers to exist. */
+
+import { COUNTER, HORIZON } from './build.js';
+import type { Expr, Reference } from './nodes.js';
+import {
+  constantIndex,
+  contains,
+  isApply,
+  isVariable,
+  mentions,
+  offsetFrom,
+  plus,
+  substitute,
+  timeOf,
+} from './traverse.js';
+
+/** The latest and the earliest iterations that an expression needs. An offset is -Infinity if there is no such use. */
+export interface Availability {
+  /** The largest c such that the expression needs k + c iterations. */
+  readonly offset: number;
+  /** The smallest c such that it uses a value of iteration k + c outside of a sum. */
+  readonly earliest: number;
+  /** The largest c such that it needs T + c iterations. */
+  readonly horizonOffset: number;
+  /** The largest constant number of iterations that it needs. */
+  readonly fixed: number;
+  /** A use whose iteration cannot be bounded, such as x_{2*k}. */
+  readonly unbounded?: Reference;
+}
+
+export const isOfRun = ({ variable: { role } }: Reference): boolean =>
+  role === 'state' || role === 'local' || role === 'measure';
+
+export function availableAfter(expr: Expr): Availability {
+  const found = {
+    offset: -Infinity,
+    earliest: Infinity,
+    horizonOffset: -Infinity,
+    fixed: 0,
+    unbounded: undefined as Reference | undefined,
+  };
+  const visit = (part: Expr, sums: readonly Expr[]): void => {
+    for (const arg of part.args) visit(arg, part.op === 'reduce' && arg === part.args[2] ? [part, ...sums] : sums);
+    if (part.op !== 'variable' || !isOfRun(part)) return;
+    const time = timeOf(part)!;
+    const latest = plus(sums.reduce(atLatest, time), Number(part.variable.role === 'local'));
+    const [offset, horizonOffset, fixed] = [
+      offsetFrom(latest, COUNTER),
+      offsetFrom(latest, HORIZON),
+      constantIndex(latest),
+    ];
+    if (offset !== undefined) found.offset = Math.max(found.offset, offset);
+    else if (horizonOffset !== undefined) found.horizonOffset = Math.max(found.horizonOffset, horizonOffset);
+    else if (fixed !== undefined) found.fixed = Math.max(found.fixed, fixed);
+    else found.unbounded ??= part;
+    found.earliest = Math.min(found.earliest, offsetFrom(time, COUNTER) ?? Infinity);
+  };
+  visit(expr, []);
+  return found;
+}
+
+/** Replaces the index of a sum in an iteration by the limit at which that iteration is latest. */
+function atLatest(time: Expr, sum: Expr): Expr {
+  if (sum.op !== 'reduce' || !mentions(time, sum.index)) return time;
+  const isDecreasing = contains(time, (part) => isApply(part, 'subtract') && isVariable(part.args[1], sum.index));
+  const latest = substitute(time, sum.index, sum.args[isDecreasing ? 0 : 1]);
+  return offsetFrom(time, sum.index) !== undefined || isDecreasing ? latest : time;
+}

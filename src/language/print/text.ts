@@ -1,0 +1,304 @@
+/** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
+
+import type { CheckedClaim } from '../check/claim.js';
+import { COUNTER, HORIZON, literal, NOW, oracleIndices, reference } from '../ir/build.js';
+import type { Expr, ExprOf, Norm, Notation, Primitive, Query, Reference, Statement, UpdateRule } from '../ir/nodes.js';
+import {
+  allStatements,
+  constantIndex,
+  indicesOf,
+  isInitial,
+  plus,
+  sizesOf,
+  substitute,
+  targetsOf,
+  timeOf,
+} from '../ir/traverse.js';
+
+/** An operator with a higher precedence binds more tightly. */
+const PRECEDENCE = {
+  iff: 0,
+  or: 1,
+  and: 2,
+  not: 3,
+  relation: 4,
+  if: 5,
+  sum: 6,
+  reduce: 7,
+  product: 8,
+  negate: 9,
+  power: 10,
+  atom: 11,
+} as const;
+
+const INFIX: Readonly<Partial<Record<Primitive, readonly [sign: string, precedence: number]>>> = {
+  ...Object.fromEntries(['<', '<=', '>', '>=', '=', '!='].map((sign) => [sign, [` ${sign} `, PRECEDENCE.relation]])),
+  ...Object.fromEntries(['multiply', 'matmul', 'outer'].map((name) => [name, ['*', PRECEDENCE.product]])),
+  iff: [' <=> ', PRECEDENCE.iff],
+  or: [' or ', PRECEDENCE.or],
+  and: [' and ', PRECEDENCE.and],
+  tendsTo: [' -> ', PRECEDENCE.relation],
+  add: [' + ', PRECEDENCE.sum],
+  subtract: [' - ', PRECEDENCE.sum],
+  divide: ['/', PRECEDENCE.product],
+  divideOrZero: ['/', PRECEDENCE.product],
+};
+
+const NORM_SUBSCRIPTS: Readonly<Record<Exclude<Norm, 'p'>, string>> = {
+  euclidean: '',
+  one: '_1',
+  max: '_inf',
+  dual: '_*',
+  frobenius: '_F',
+  spectral: '_2',
+  nuclear: '_*',
+};
+
+const ORACLE_NAMES: Readonly<Partial<Record<Query, string>>> = {
+  project: 'proj',
+  linearMinimizer: 'lmo',
+  steepest: 'steepest',
+  sample: 'g',
+  inexactGradient: 'd',
+  compress: 'C',
+  mixingWeight: 'W',
+};
+
+type Printed = readonly [text: string, precedence: number];
+
+const atom = (text: string): Printed => [text, PRECEDENCE.atom];
+
+const subscript = (parts: readonly string[]): string =>
+  parts.length === 0 ? '' : parts.length === 1 && parts[0].length === 1 ? `_${parts[0]}` : `_{${parts.join(', ')}}`;
+
+/**
+ * @example
+ * new TextPrinter(rule.notation).rule(rule); // ['m_0 = 0', 'm_{t + 1} = m_t/2 + ∇F(w_t)', 'w_{t + 1} = w_t - eta*m_{t + 1}']
+ */
+export class TextPrinter {
+  /** @param isSchedule - Tests whether a parameter of the method changes between iterations. */
+  constructor(
+    private readonly notation: Notation,
+    private readonly isSchedule: (name: string) => boolean = () => false,
+  ) {}
+
+  /** Returns the initial values, including those that were inferred, and then the lines of one iteration. */
+  rule({ statements, variables, iterate }: UpdateRule): string[] {
+    const initialized = new Set(
+      allStatements(statements)
+        .filter(isInitial)
+        .flatMap(targetsOf)
+        .map(({ variable }) => variable),
+    );
+    const inferred = variables
+      .filter((one) => one.role === 'state' && one !== iterate && !initialized.has(one))
+      .map(({ name, axes, isPosition }) => {
+        const indices = [...(axes.length > 1 ? ['i'] : []), String(this.notation.first)];
+        return `${name}${subscript(indices)} = ${isPosition ? this.expression(reference(iterate, [literal(0)])) : '0'}`;
+      });
+    return [...inferred, ...statements.map((statement) => this.statement(statement))];
+  }
+
+  claim({ sense, left, relation, right, when }: CheckedClaim): string {
+    const [a, b] = [left, right].map((side) => this.expression(side));
+    const statement = (): string => {
+      switch (sense.kind) {
+        case 'always':
+          return `${a} ${relation} ${b}`;
+        case 'limit':
+          return `${a} -> ${b}`;
+        case 'expectation':
+          return `E[${a}] ${relation} ${sense.isOfBothSides ? `E[${b}]` : b}`;
+        case 'probability':
+          return `P[${sense.over ? `for all ${sense.over}: ` : ''}${a} ${relation} ${b}] >= 1 - ${this.within(this.counted(sense.failure), PRECEDENCE.product)}`;
+        case 'worstCase':
+          return `${sense.tuned ? `min[${sense.tuned}] ` : ''}sup[${a}] ${relation} ${b}`;
+      }
+    };
+    return when ? `${statement()} when ${this.expression(when)}` : statement();
+  }
+
+  expression(expr: Expr): string {
+    return this.text(this.counted(expr));
+  }
+
+  /** The IR counts from 0. From here on the counter stands for the user's, which may count from 1. */
+  private counted(expr: Expr): Expr {
+    return substitute(expr, COUNTER, plus(NOW, -this.notation.first));
+  }
+
+  private statement(statement: Statement): string {
+    switch (statement.kind) {
+      case 'assign':
+        return `${this.expression(statement.target)} ${statement.value.op === 'draw' ? '~' : '='} ${this.expression(statement.value)}`;
+      case 'range':
+        return `${statement.index.name} = 1..${this.expression(statement.last)}`;
+      case 'choose': {
+        const targets = statement.targets.map((target) => this.expression(target)).join(', ');
+        return `any ${targets}${statement.condition ? `: ${this.expression(statement.condition)}` : ''}`;
+      }
+      case 'suppose':
+        return this.expression(statement.condition);
+      case 'repeat':
+        return `${this.expression(statement.count)} times: ${statement.body.map((one) => this.statement(one)).join(', ')}`;
+    }
+  }
+
+  private text = (expr: Expr): string => this.print(expr)[0];
+
+  private within(expr: Expr, least: number): string {
+    const [text, precedence] = this.print(expr);
+    return precedence < least ? `(${text})` : text;
+  }
+
+  private iteration(time: Expr): string {
+    return this.text(plus(time, this.notation.first));
+  }
+
+  private print(expr: Expr): Printed {
+    const [a, b, c] = expr.args;
+    switch (expr.op) {
+      case 'literal':
+        return atom(expr.digits);
+      case 'constant':
+        return atom({ pi: 'pi', infinity: 'Infinity', identity: 'I' }[expr.name]);
+      case 'variable':
+        return atom(this.variable(expr));
+      case 'entry':
+        return atom(`${this.within(a, PRECEDENCE.atom)}[${this.text(b)}]`);
+      case 'apply':
+        return this.applied(expr);
+      case 'norm':
+        return atom(
+          `${bars(this.text(a))}${expr.norm === 'p' ? subscript([this.text(b)]) : NORM_SUBSCRIPTS[expr.norm]}`,
+        );
+      case 'if':
+        return [
+          `${this.within(b, PRECEDENCE.sum)} if ${this.text(a)} else ${this.within(c, PRECEDENCE.if)}`,
+          PRECEDENCE.if,
+        ];
+      case 'reduce':
+        return this.reduction(expr);
+      case 'tabulate':
+        return atom(`[${this.text(b)} for ${expr.index.name} = 1..${this.text(a)}]`);
+      case 'list':
+        return atom(`[${expr.args.map(this.text).join(', ')}]`);
+      case 'fill':
+        return expr.isWritten
+          ? atom(
+              this.text(a) +
+                subscript(
+                  sizesOf(expr.type)
+                    .slice(0, a.type.kind === 'identity' ? 1 : 2)
+                    .map(this.text),
+                ),
+            )
+          : this.print(a);
+      case 'call':
+      case 'derivative': {
+        const { name, indices, parameters } = expr.callee;
+        const args = expr.args.map(this.text);
+        const variable = expr.op === 'derivative' && parameters.length > 1 ? `_${parameters[expr.position].name} ` : '';
+        const prefix = expr.op === 'call' ? '' : `${expr.order === 1 ? '∇' : '∇²'}${variable}`;
+        return atom(
+          `${prefix}${name}${subscript(args.slice(0, indices.length))}(${args.slice(indices.length).join(', ')})`,
+        );
+      }
+      case 'oracle':
+        return atom(this.oracle(expr));
+      case 'minimize':
+        return [
+          `${expr.gives === 'point' ? 'argmin' : 'min'}_${expr.variable.name} ${this.within(a, PRECEDENCE.power)}`,
+          PRECEDENCE.reduce,
+        ];
+      case 'draw':
+        return atom(expr.distribution === 'integers' ? `${this.text(a)}..${this.text(b)}` : expr.distribution);
+      case 'statistic':
+        return atom(`${{ expectation: 'E', probability: 'P', variance: 'Var' }[expr.statistic]}[${this.text(a)}]`);
+      case 'placeholder':
+        return atom(expr.isSchedule ? `?_${this.notation.counter}` : '?');
+    }
+  }
+
+  private variable(use: Reference): string {
+    const { variable } = use;
+    if (variable === COUNTER) return this.notation.counter;
+    if (variable === HORIZON) return this.notation.horizon;
+    const time = variable.role === 'schedule' && !this.isSchedule(variable.name) ? undefined : timeOf(use);
+    return variable.name + subscript([...indicesOf(use).map(this.text), ...(time ? [this.iteration(time)] : [])]);
+  }
+
+  private applied({ primitive, args, type }: ExprOf<'apply'>): Printed {
+    const [a, b] = args;
+    const infix = INFIX[primitive];
+    if (infix) {
+      const isEntrywise =
+        primitive === 'multiply' && args.every((arg) => arg.type.kind === type.kind && sizesOf(type).length > 0);
+      const [sign, precedence] = infix;
+      return [
+        `${this.within(a, precedence)}${isEntrywise ? ' ⊙ ' : sign}${this.within(b, precedence + 1)}`,
+        precedence,
+      ];
+    }
+    switch (primitive) {
+      case 'negate':
+        return [`-${this.within(a, PRECEDENCE.power)}`, PRECEDENCE.product];
+      case 'not':
+        return [`not ${this.within(a, PRECEDENCE.not)}`, PRECEDENCE.not];
+      case 'power':
+      case 'matrixPower':
+        return [`${this.within(a, PRECEDENCE.atom)}^${this.within(b, PRECEDENCE.atom)}`, PRECEDENCE.power];
+      case 'transpose':
+        return atom(`${this.within(a, PRECEDENCE.atom)}'`);
+      case 'inner':
+        return atom(`<${this.text(a)}, ${this.text(b)}>`);
+      default:
+        return atom(
+          primitive === 'abs' && type.kind === 'scalar'
+            ? bars(this.text(a))
+            : `${primitive}(${args.map(this.text).join(', ')})`,
+        );
+    }
+  }
+
+  /** A sum over iterations starts at 0 in the IR. It is printed from the user's first index. */
+  private reduction({ by, index, args: [first, last, body] }: ExprOf<'reduce'>): Printed {
+    const shift =
+      index.sort === 'iteration' && constantIndex(first) === 0 && !by.startsWith('arg') ? this.notation.first : 0;
+    const [from, to] = [first, last].map((limit) => this.text(plus(limit, shift)));
+    const term = substitute(body, index, plus(reference(index), -shift));
+    if (by === 'all') return [`for all ${from} <= ${index.name} <= ${to}: ${this.text(term)}`, PRECEDENCE.iff];
+    return [`${by}_{${index.name}=${from}}^{${to}} ${this.within(term, PRECEDENCE.power)}`, PRECEDENCE.reduce];
+  }
+
+  private oracle(expr: ExprOf<'oracle'>): string {
+    const { query, of, args } = expr;
+    const indices = oracleIndices(expr).map((index) =>
+      of?.role === 'loss' ? this.iteration(index) : this.text(index),
+    );
+    const name =
+      (of?.role === 'objective' ? this.notation.objective : (of?.name ?? ORACLE_NAMES[query])) + subscript(indices);
+    const [point, second] = args.map(this.text);
+    switch (query) {
+      case 'minimizer':
+        return `${this.notation.iterate}*`;
+      case 'minimum':
+        return `${name}*`;
+      case 'mixingWeight':
+        return name;
+      case 'gradient':
+      case 'hessian':
+        return `${query === 'gradient' ? '∇' : '∇²'}${name}(${point})`;
+      case 'partial':
+        return `∇${subscript([second])} ${name}(${point})`;
+      case 'prox':
+        return `prox(${this.within(args[1], PRECEDENCE.product)}*${name}, ${point})`;
+      default:
+        return `${name}(${point})`;
+    }
+  }
+}
+
+/** Two adjacent bars would be one double bar. */
+const bars = (inside: string): string =>
+  inside.startsWith('|') || inside.endsWith('|') ? `| ${inside} |` : `|${inside}|`;

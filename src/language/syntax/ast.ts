@@ -1,0 +1,143 @@
+/** The syntax tree. It records what was written; the checker decides what each name and operator means. */
+
+import type { Span } from './source.js';
+
+export type Node = Syntax & { readonly span: Span };
+
+export type NodeOf<K extends Syntax['kind']> = Extract<Syntax, { kind: K }> & { readonly span: Span };
+
+export type NameNode = NodeOf<'name'>;
+
+export type Syntax =
+  /** A numeral. The subscripts of `0_d` and `1_{n,d}` are sizes. */
+  | { readonly kind: 'number'; readonly digits: string; readonly subscripts: readonly Node[] }
+  /** A name, with the mark of `x+`, `x-` or `x*`. */
+  | { readonly kind: 'name'; readonly name: string; readonly subscripts: readonly Node[]; readonly mark?: Mark }
+  /** `a(b)`, which is a product if `a` is not a function. It is tight if it is spelled like a call. */
+  | { readonly kind: 'call'; readonly callee: NameNode; readonly args: readonly Node[]; readonly isTight: boolean }
+  /** `E[z]`, `P[z > 0]`, `Var[x]` or `x[1]`. */
+  | { readonly kind: 'bracket'; readonly callee: NameNode; readonly args: readonly Node[] }
+  /** `∇f(x)` or `∇²f(x)`. The subscript of `∇_i f(x)` is a coordinate or the name of an argument. */
+  | {
+      readonly kind: 'derivative';
+      readonly order: 1 | 2;
+      readonly subscript?: Node;
+      readonly callee: NameNode;
+      readonly args: readonly Node[];
+    }
+  | { readonly kind: 'binary'; readonly operator: BinaryOperator; readonly left: Node; readonly right: Node }
+  /** Factors stay in a flat list, because their types decide how they associate. */
+  | { readonly kind: 'product'; readonly factors: readonly Factor[] }
+  | { readonly kind: 'power'; readonly base: Node; readonly exponent: Node }
+  /** `prime` is `a'` or `a^\top`, and `group` is a pair of parentheses. */
+  | { readonly kind: 'negate' | 'not' | 'prime' | 'group'; readonly operand: Node }
+  | { readonly kind: 'list'; readonly items: readonly Node[] }
+  /** `|a|`, with the subscript of `|a|_1`. The subscript of `|a|_*` is the name `*`. */
+  | { readonly kind: 'bars'; readonly operand: Node; readonly subscript?: Node }
+  | { readonly kind: 'inner'; readonly left: Node; readonly right: Node }
+  | { readonly kind: 'if'; readonly test: Node; readonly yes: Node; readonly no: Node }
+  | { readonly kind: 'reduce'; readonly operator: Reduction; readonly binder: Binder; readonly body: Node }
+  /** `?`, or `?_k` for one unknown in each iteration. */
+  | { readonly kind: 'placeholder'; readonly subscripts: readonly Node[] };
+
+export type Mark = '+' | '-' | '*';
+
+export type Comparison = '<' | '<=' | '>' | '>=' | '=' | '!=';
+
+export type BinaryOperator = '+' | '-' | Comparison | 'and' | 'or' | '<=>' | '->';
+
+export type Reduction = 'sum' | 'mean' | 'prod' | 'min' | 'max' | 'argmin' | 'argmax' | 'all';
+
+/** An operand of a product, with the operator before it. The operator is '' for juxtaposition and for the first factor. */
+export interface Factor {
+  readonly operator: '' | '*' | '·' | '⊙' | '/' | 'mod';
+  readonly operand: Node;
+}
+
+/** The variable of a sum, product, minimum or maximum, with the limits that were written. */
+export interface Binder {
+  readonly variable: NameNode;
+  readonly lower?: Limit;
+  readonly upper?: Limit;
+}
+
+export interface Limit {
+  readonly value: Node;
+  readonly isStrict: boolean;
+}
+
+/** A claim, a mutant or a condition. A mutant may consist of `when ...` alone. */
+export interface ClaimNode {
+  readonly statement?: Node;
+  readonly when?: Node;
+}
+
+/** The right side of `~`: the integers `first..last` or a named distribution, with the sizes of `normal^(n x d)`. */
+export type DistributionNode = { readonly sizes: readonly Node[]; readonly span: Span } & (
+  | { readonly kind: 'integers'; readonly first: Node; readonly last: Node }
+  | { readonly kind: 'named'; readonly name: string }
+);
+
+/** One line of an update rule. */
+export type StatementNode = { readonly span: Span } & (
+  | { readonly kind: 'assign'; readonly target: Node; readonly value: Node }
+  /** `i = 1..n` */
+  | { readonly kind: 'range'; readonly target: Node; readonly first: Node; readonly last: Node }
+  /** `i ~ 1..n` */
+  | { readonly kind: 'draw'; readonly target: Node; readonly distribution: DistributionNode }
+  /** `any u, v: condition` */
+  | { readonly kind: 'choose'; readonly targets: readonly Node[]; readonly condition?: Node }
+  /** `m times: ...` */
+  | { readonly kind: 'repeat'; readonly count: Node; readonly body: readonly StatementNode[] }
+  /** A condition on the vectors that were chosen. */
+  | { readonly kind: 'suppose'; readonly condition: Node }
+);
+
+/** Returns the nodes directly below a node. */
+export function childNodes(node: Node): readonly Node[] {
+  switch (node.kind) {
+    case 'number':
+    case 'name':
+    case 'placeholder':
+      return node.subscripts;
+    case 'call':
+    case 'bracket':
+      return [...node.callee.subscripts, ...node.args];
+    case 'derivative':
+      return [...(node.subscript ? [node.subscript] : []), ...node.callee.subscripts, ...node.args];
+    case 'binary':
+    case 'inner':
+      return [node.left, node.right];
+    case 'product':
+      return node.factors.map(({ operand }) => operand);
+    case 'power':
+      return [node.base, node.exponent];
+    case 'negate':
+    case 'not':
+    case 'prime':
+    case 'group':
+      return [node.operand];
+    case 'list':
+      return node.items;
+    case 'bars':
+      return node.subscript ? [node.operand, node.subscript] : [node.operand];
+    case 'if':
+      return [node.yes, node.test, node.no];
+    case 'reduce':
+      return [...[node.binder.lower, node.binder.upper].flatMap((limit) => limit?.value ?? []), node.body];
+  }
+}
+
+/** Returns a node and all nodes below it, parents first. */
+export function allNodes(node: Node, found: Node[] = []): Node[] {
+  found.push(node);
+  for (const child of childNodes(node)) allNodes(child, found);
+  return found;
+}
+
+/** Returns the name of a node that is a name without subscripts or marks. */
+export const bareName = (node: Node | undefined): string | undefined =>
+  node?.kind === 'name' && node.subscripts.length === 0 && !node.mark ? node.name : undefined;
+
+/** Removes the parentheses around a node. */
+export const ungrouped = (node: Node): Node => (node.kind === 'group' ? ungrouped(node.operand) : node);

@@ -1,0 +1,44 @@
+/** Source text, positions in it, and the error that points at a position. */
+
+import { BoundlabError, type ErrorFacts } from '../../common/errors.js';
+
+/** The text of one formula. */
+export interface Source {
+  readonly text: string;
+  /** The field or argument that contains the text, such as 'theorem "Heavy ball", claim'. */
+  readonly where: string;
+}
+
+/** The characters `from` (inclusive) to `to` (exclusive) of a source. */
+export interface Span {
+  readonly source: Source;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A formula that cannot be parsed, has no meaning, or is not supported where it is used. */
+export class FormulaError extends BoundlabError {}
+
+/** Returns the characters of a span. */
+export const spanText = ({ source, from, to }: Span): string => source.text.slice(from, to).trim();
+
+/** Returns the span from the start of one span to the end of another, or the first span if their sources differ. */
+export const spanning = (first: Span, last: Span): Span =>
+  first.source === last.source
+    ? { source: first.source, from: Math.min(first.from, last.from), to: Math.max(first.to, last.to) }
+    : first;
+
+/** Returns the span of a whole source. */
+export const wholeSpan = (source: Source): Span => ({ source, from: 0, to: source.text.length });
+
+/**
+ * Rejects a part of a formula.
+ *
+ * @param problem - What is wrong, as a sentence without a full stop.
+ * @param hint - What to write instead.
+ * @throws {@link FormulaError} always.
+ */
+export function fail({ source, from, to }: Span, problem: string, hint?: string): never {
+  const facts: ErrorFacts = { where: source.where, problem, source: source.text, span: { from, to }, advice: hint };
+  throw new FormulaError(facts);
+}

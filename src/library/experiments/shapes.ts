@@ -1,0 +1,92 @@
+import { DefinitionError } from '../../common/errors.js';
+import {
+  choice,
+  filter,
+  type InstanceGenerator,
+  integer,
+  list,
+  positive,
+  real,
+  record,
+} from '../../problems/generators.js';
+import { endValue, listed, numberOf, tableOf } from '../../simulation/parameterRules.js';
+
+type Item<L extends string> = L extends `${infer First}, ${infer Rest}`
+  ? Item<First> | Item<Rest>
+  : L extends `${infer N extends number}`
+    ? N
+    : L;
+type Datum<T> = T extends `${string}^(${string})`
+  ? number[][]
+  : T extends `${string}^${string}`
+    ? number[]
+    : T extends `{${infer L}}`
+      ? Item<L>
+      : number;
+type Size<T> = T extends `${string}^(${infer M} x ${infer N})` ? M | N : T extends `${string}^${infer N}` ? N : never;
+
+/** Data described like parameters: { d: '1..3', law: '{signs, normal}', x: '[-1, 1]^d', A: '[0, 1]^(m x d)' }. */
+export type Fields = Readonly<Record<string, string>>;
+/** What they describe; lengths are not part of the data. */
+export type Instance<F extends Fields> = { -readonly [K in Exclude<keyof F, Size<F[keyof F]>>]: Datum<F[K]> };
+
+/** The shape of such data, with conditions they must meet: { 'an x that is not 0': ({ x }) => ... }. */
+export function shapeOf<F extends Fields>(
+  fields: F,
+  only: Readonly<Record<string, (instance: Instance<F>) => boolean>> = {},
+): InstanceGenerator<Instance<F>> {
+  const split = Object.entries(fields).map(([name, text]) => ({ name, ...tableOf(text) }));
+  const sizes = new Set(split.flatMap(({ lengths }) => lengths));
+  const data = split
+    .filter(({ name }) => !sizes.has(name))
+    .map(({ name, item, lengths }) => [
+      name,
+      lengths.reduceRight((inner, length) => list(length, inner), itemOf(item, name) as InstanceGenerator<unknown>),
+    ]);
+  const ranges = [...sizes].map((size) => {
+    const [, low, high] =
+      /^(\d+)\.\.(\d+|inf|∞)$/.exec(fields[size] ?? (/^\d+$/.test(size) ? `${size}..${size}` : '')) ??
+      misread(size, "a length such as '1..4'", fields[size]);
+    return [size, [Number(low), endOf(high, size)]];
+  });
+  const whole = record(Object.fromEntries(data), Object.fromEntries(ranges)) as unknown as InstanceGenerator<
+    Instance<F>
+  >;
+  return Object.entries(only).reduce((shape, [words, test]) => filter(shape, words, test), whole);
+}
+
+/** The end of a range, which may be infinite in a hypothesis. */
+const endOf = (text: string, name: string): number =>
+  endValue(text.trim().replace(/^\+/, '').replace('∞', 'inf'), (formula) => numberOf(formula, `instance.${name}`));
+
+function itemOf(text: string, name: string): InstanceGenerator<never> | InstanceGenerator<number> {
+  const number = (one: string): number => numberOf(one, `instance.${name}`);
+  const [, options] = /^\{(.*)\}$/.exec(text) ?? [];
+  if (options) {
+    const all = listed(options).map((one) => one.trim());
+    const isOfNumbers = all.every((one) => one.split('/').every((part) => !Number.isNaN(Number(part))));
+    return choice(...((isOfNumbers ? all.map(number) : all) as never[]));
+  }
+  const [, first, last] = /^(-?\d+)\.\.(-?\d+|inf|∞)$/.exec(text) ?? [];
+  if (first) return integer(Number(first), endOf(last, name));
+  const [, from, ends = '', to] = /^([[(])(.*)([\])])$/.exec(text) ?? [];
+  const [low, high] = listed(ends);
+  if (high === undefined) misread(name, "'[-1, 1]', '1..3' or '{a, b}'", text);
+  return between(endOf(low, name), endOf(high, name), { low: from === '(', high: to === ')' });
+}
+
+/** A number of an interval; of positive ones over more than a factor 10 its logarithm is drawn evenly. */
+export function between(
+  low: number,
+  high: number,
+  open: { readonly low: boolean; readonly high: boolean },
+): InstanceGenerator<number> {
+  const closed = low > 0 && high > 10 * low ? positive(low, high) : real(low, high);
+  if (!open.low && !open.high) return closed;
+  const isInside = (x: number): boolean => (!open.low || x > low) && (!open.high || x < high);
+  return filter(closed, `a number in ${open.low ? '(' : '['}${low}, ${high}${open.high ? ')' : ']'}`, isInside);
+}
+
+function misread(name: string, expected: string, received = 'nothing'): never {
+  throw new DefinitionError({ where: `experiment, instance.${name}`, expected, received: `"${received}"` });
+}

@@ -1,0 +1,152 @@
+/** Converts checked claims to the engines' form. */
+
+import { type CheckedClaim, checkClaim, checkVariant } from '../../language/check/claim.js';
+import { expectScalar } from '../../language/check/operators.js';
+import { apply, magnitude } from '../../language/ir/build.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { sizesOf } from '../../language/ir/traverse.js';
+import { parseExpression } from '../../language/syntax/parser.js';
+import { fail, type Source } from '../../language/syntax/source.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { everyRun, type Quantifier, type Relation } from '../../simulation/theorem.js';
+import { type ClaimFormulas, checkScalar, type TheoremSubject } from './subject.js';
+
+/** The two sides of a claim, its condition, and the sense in which it holds. */
+export interface ClaimParts {
+  readonly left: string;
+  readonly is: Relation;
+  readonly right: string;
+  readonly when?: string;
+  readonly quantifier: Quantifier;
+}
+
+export interface ReadClaim {
+  readonly checked: CheckedClaim;
+  readonly formulas: ClaimFormulas;
+  readonly parts: ClaimParts;
+  /** Whether the sides were swapped, to put the measured one on the left. */
+  readonly isSwapped: boolean;
+}
+
+/** Removes the fields that are undefined, which would hide others when spread. */
+export const defined = <T extends object>(fields: T): T =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
+
+export class ClaimReader {
+  /** The sides of the claims that were read, by the engines' formula. */
+  readonly sides = new Map<string, Expr>();
+
+  /**
+   * @param isMeasured - Tests whether a symbol of the engines' formulas depends on the run.
+   * @param extraCondition - Returns a condition that a claim needs in addition to its own.
+   */
+  constructor(
+    private readonly subject: TheoremSubject,
+    private readonly isMeasured: (symbol: string) => boolean,
+    private readonly extraCondition: (parts: ClaimParts) => string | undefined,
+  ) {}
+
+  read(source: Source): ReadClaim {
+    return this.convert(checkClaim(source, this.subject.scope, this.subject.prepare));
+  }
+
+  /** Returns the parts of a claim that a variant changes. */
+  variant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
+    const { claim: checked, isWhole } = checkVariant(source, claim.checked, this.subject.scope, this.subject.prepare);
+    const { parts } = this.convert(checked);
+    if (isWhole) return { ...parts, when: parts.when ?? (claim.parts.when && '1') };
+    const { quantifier: _, ...formulas } = parts;
+    const changes = Object.entries(formulas).filter(([field, text]) => text !== claim.parts[field as keyof ClaimParts]);
+    return Object.fromEntries(changes.map(([field, text]) => [field, text ?? '1']));
+  }
+
+  /** Returns what an equality is measured against: a given formula, or the norms of two vectors. */
+  scale({ checked, formulas }: ReadClaim, source?: Source): string | undefined {
+    if (source) return formulas.formula(checkScalar(this.subject, source));
+    const norms = checked.vectors
+      ?.filter((side) => sizesOf(side.type).length > 0 && !(side.op === 'fill' && !side.isWritten))
+      .map(magnitude);
+    return norms?.length ? formulas.formula(norms.reduce((a, b) => apply('add', [a, b]))) : undefined;
+  }
+
+  /** Adds to a quantifier the bound that a test by samples needs: 'E[x^2] <= b', 'Var[x] <= b' or 'a <= x <= b'. */
+  withSamplingBound(quantifier: Quantifier, source: Source, { formulas }: ReadClaim): Quantifier {
+    const { scope, prepare } = this.subject;
+    const node = parseExpression(source);
+    const bound = (side: Parameters<typeof scope.check>[0]): string =>
+      formulas.formula(expectScalar(prepare(scope.check(side))));
+    if (node.kind === 'binary' && node.operator === '<=' && node.left.kind === 'bracket') {
+      const {
+        callee,
+        args: [of],
+      } = node.left;
+      if (callee.name === 'Var') return { ...quantifier, variance: bound(node.right) } as Quantifier;
+      if (callee.name === 'E' && of.kind === 'power' && of.exponent.kind === 'number' && of.exponent.digits === '2')
+        return { ...quantifier, secondMoment: bound(node.right) } as Quantifier;
+    }
+    if (
+      node.kind === 'binary' &&
+      node.operator === 'and' &&
+      node.left.kind === 'binary' &&
+      node.right.kind === 'binary' &&
+      [node.left, node.right].every(({ operator }) => operator === '<=')
+    )
+      return { ...quantifier, range: [bound(node.left.left), bound(node.right.right)] } as Quantifier;
+    return fail(
+      node.span,
+      'this is not a bound for sampling',
+      "Write 'E[x^2] <= ...', 'Var[x] <= ...' or 'a <= x <= b'.",
+    );
+  }
+
+  convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {
+    const [left, right] = [checked.left, checked.right].map(formulas.formula);
+    this.sides.set(left, formulas.moved(checked.left)).set(right, formulas.moved(checked.right));
+    const written = {
+      left,
+      is: checked.relation,
+      right,
+      when: formulas.condition([left, right]),
+      quantifier: this.quantifier(checked, formulas, right),
+    };
+    const extra = this.extraCondition(written);
+    const parts = extra ? { ...written, when: written.when ? `(${written.when}) and ${extra}` : extra } : written;
+    const isMeasured = (formula: string): boolean => freeSymbols(formula).some(this.isMeasured);
+    const isSwapped =
+      checked.sense.kind === 'always' &&
+      (parts.is === '<=' || parts.is === '>=') &&
+      !isMeasured(left) &&
+      isMeasured(right);
+    return {
+      checked,
+      formulas,
+      isSwapped,
+      parts: isSwapped ? { ...parts, left: right, is: parts.is === '<=' ? '>=' : '<=', right: left } : parts,
+    };
+  }
+
+  private quantifier({ sense }: CheckedClaim, formulas: ClaimFormulas, right: string): Quantifier {
+    switch (sense.kind) {
+      case 'always':
+      case 'worstCase':
+        return everyRun;
+      case 'limit':
+        return { kind: 'limit' };
+      case 'expectation': {
+        // E[V+] <= c*V is about the mean of one iteration given the earlier ones. It implies the same for the means of both sides.
+        const isConditional = freeSymbols(right).some((symbol) => symbol.endsWith('Prev') && this.isMeasured(symbol));
+        return { kind: 'in-expectation', ...((sense.isOfBothSides || isConditional) && { isOfBothSides: true }) };
+      }
+      case 'probability': {
+        const { failure, over } = sense;
+        const isOverIterations = over === 'k' || over === this.subject.scope.context.time?.counter;
+        return {
+          kind: 'with-probability',
+          delta: formulas.formula(failure),
+          simultaneous: over !== undefined,
+          ...(over && !isOverIterations && { over }),
+        };
+      }
+    }
+  }
+}

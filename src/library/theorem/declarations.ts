@@ -1,0 +1,111 @@
+/** Checks the names that a theorem declares. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { spellings } from '../../language/check/references.js';
+import { parseExpression } from '../../language/syntax/parser.js';
+import { fail } from '../../language/syntax/source.js';
+import { requirement } from '../../problems/assumption.js';
+import type { Measure } from '../../simulation/measure.js';
+import { findShadowingMeasure, isReserved } from './reservedNames.js';
+import type { FieldName } from './subject.js';
+import type { Rules, TheoremSpec } from './theoremSpec.js';
+
+/** Returns the name that formulas know a declared symbol by: eta for η, and beta1 for beta_1. */
+function canonicalName(key: string, where: string): string {
+  if (/^[A-Za-z][A-Za-z\d]*$/.test(key)) return key;
+  const node = parseExpression({ text: key, where });
+  const named = node.kind === 'prime' ? node.operand : node;
+  const [whole] = named.kind === 'name' && named.mark !== '+' && named.mark !== '-' ? spellings(named) : [];
+  if (named.kind !== 'name' || whole?.subscripts.length !== 0)
+    return fail(
+      node.span,
+      'this is not the name of a parameter',
+      "Leave out the subscript. A vector is declared by its range, as in '[-1, 1]^d'.",
+    );
+  return `${whole.name}${named.mark ?? ''}${node === named ? '' : "'"}`;
+}
+
+/** Spells the keys of `parameters`, `testRanges`, `symbols` and `where` as formulas refer to them. */
+export function normalizedNames(spec: TheoremSpec<Rules>, at: FieldName): TheoremSpec<Rules> {
+  const isOfData = !spec.method && !spec.experiment;
+  const renamed = <T>(field: string, entries: Readonly<Record<string, T>> | undefined, isLenient = false) => {
+    const nameOf = (key: string): string => {
+      try {
+        return key === spec.notation?.horizon && spec.method ? 'T' : canonicalName(key, at(`${field}.${key}`));
+      } catch (error) {
+        if (isLenient) return key;
+        throw error;
+      }
+    };
+    return (
+      entries && { [field]: Object.fromEntries(Object.entries(entries).map(([key, value]) => [nameOf(key), value])) }
+    );
+  };
+  // `where` also defines functions and families, and `symbols` describes them.
+  const where =
+    isOfData || Object.keys(spec.where ?? {}).some((key) => /_\{?[a-z]\b/.test(key))
+      ? undefined
+      : renamed('where', spec.where, true);
+  return {
+    ...spec,
+    ...renamed('parameters', spec.parameters),
+    ...renamed('testRanges', spec.testRanges),
+    ...renamed('symbols', spec.symbols, true),
+    ...where,
+  };
+}
+
+/** Names that the engines' formulas of scalars read as something else. */
+const CONSTANTS = ['pi', 'Infinity'];
+
+/**
+ * Rejects a parameter that the engines would confuse with a built-in quantity, and a value for a constant of an assumption.
+ *
+ * @param assumed - All assumptions of the theorem and of its claims.
+ */
+export function expectDeclarable(
+  { method, parameters = {}, where = {}, measures = [] }: TheoremSpec<Rules>,
+  assumed: readonly string[],
+  hasOwnFunction: boolean,
+  at: FieldName,
+): void {
+  const reject = (field: string, name: string | undefined): void => {
+    if (name !== undefined)
+      throw new DefinitionError({
+        where: at(field),
+        problem: `the name "${name}" is built in`,
+        advice: `Choose another name, or remove the declaration to use the built-in ${name}.`,
+      });
+  };
+  const isTaken = (name: string): boolean =>
+    CONSTANTS.includes(name) ||
+    name in Object.prototype ||
+    (method !== undefined && (name === 'k' || name === 'x' || (!hasOwnFunction && isReserved(name))));
+  const parameter = Object.keys(parameters).find(isTaken);
+  reject(`parameters.${parameter}`, parameter);
+  if (method) reject('measures', findShadowingMeasure(measures)?.symbol);
+  for (const assumption of assumed) {
+    const { symbols } = requirement(assumption);
+    if (method) reject('assumes', symbols.find(isTaken));
+    const fixed = symbols.find((symbol) => Object.hasOwn(parameters, symbol) || Object.hasOwn(where, symbol));
+    if (fixed !== undefined)
+      throw new DefinitionError({
+        where: at(`${fixed in where ? 'where' : 'parameters'}.${fixed}`),
+        problem: `${fixed} is the constant of ${assumption}, and each problem has its own`,
+        advice: `Restrict it with when: '${fixed} <= 1/2', or write a number or a formula in its place.`,
+      });
+  }
+}
+
+/** Rejects a parameter whose name the engines use for the initial or the previous value of a measure. */
+export function expectDistinct(measures: readonly Measure[], parameters: readonly string[], at: FieldName): void {
+  for (const { symbol } of measures) {
+    const name = parameters.find((one) => one === `${symbol}0` || one === `${symbol}Prev`);
+    if (name)
+      throw new DefinitionError({
+        where: at(`parameters.${name}`),
+        problem: `${name} is also a value of ${symbol}, which the claims use`,
+        advice: 'Rename the parameter.',
+      });
+  }
+}

@@ -1,0 +1,97 @@
+/** Recognizes the quantities of the library where they are written out, because performance estimation and the proofs know them by name. */
+
+import { apply, oracle, SCALAR } from '../../language/ir/build.js';
+import type { Expr, ExprOf } from '../../language/ir/nodes.js';
+import { contains, isApply, isQuery, rewrite } from '../../language/ir/traverse.js';
+import { atStep } from '../../language/untyped/atStep.js';
+import { toTree } from '../../language/untyped/fromIr.js';
+import { meaningOf } from '../../language/untyped/meanings.js';
+import { read } from '../../language/untyped/parser.js';
+import { shape, type Tree } from '../../language/untyped/tree.js';
+import { type Measure, withoutPenalty } from '../../simulation/measure.js';
+import * as library from '../measures/index.generated.js';
+
+export const LIBRARY_MEASURES: ReadonlyMap<string, Measure> = new Map(
+  Object.values(library).map((measure) => [measure.symbol, measure]),
+);
+
+/** Hints for measures whose name in code is not their symbol. */
+export const MEASURE_HINTS: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries(library).flatMap(([name, { symbol }]) =>
+    symbol === name ? [] : [[name, `In a formula this measure is called ${symbol}.`]],
+  ),
+);
+
+/** The constants of the initial point, and other ways to write measures. */
+const ALTERNATIVES = {
+  'f(x0) - f*': 'Delta',
+  '|x0 - x*|': 'D',
+  '|x0 - x*|^2': 'D^2',
+  'f(1/k*sum_{j<k} x_j) - f*': 'avgGap',
+  'mean_{j<k} f(x_j) - f*': 'meanGap',
+  '1/k*sum_{j<k} f(x_j) - f*': 'meanGap',
+  'min_{j<k} f(x_j) - f*': 'bestGap',
+};
+
+let table: ReadonlyMap<string, Tree> | undefined;
+
+function buildTable(): ReadonlyMap<string, Tree> {
+  const measures = [...LIBRARY_MEASURES.values()].flatMap(({ is, latex, symbol }) => {
+    const whole = is ? read(is) : meaningOf(latex);
+    // The name of a variable, or its norm, does not identify a measure.
+    if ((whole.is === 'length' ? whole.args[0] : whole).is === 'name') return [];
+    return [...new Set([withoutPenalty(whole), whole])].flatMap((tree) => [
+      [shape(tree), symbol],
+      [shape(atStep(tree, 'k', -1)), `${symbol}Prev`],
+      [shape(atStep(tree, '0')), `${symbol}0`],
+    ]);
+  });
+  const others = Object.entries(ALTERNATIVES).map(([text, name]) => [shape(read(text)), name]);
+  return new Map([...measures, ...others].map(([key, name]) => [key, read(name)]));
+}
+
+/** Returns `gap` for `f(x) - f*`, and `D^2` for `|x0 - x*|^2`. */
+export const libraryNameOf = (expr: Expr): Tree | undefined =>
+  (table ??= buildTable()).get(shape(toTree(expr, { indexName: 'j' })));
+
+const isValueOf = (expr: Expr, role: string): expr is ExprOf<'oracle'> =>
+  isQuery(expr, 'value') && expr.of!.role === role && expr.indexCount === 0;
+
+export const usesValueOf = (expr: Expr, role: 'objective' | 'regularizer'): boolean =>
+  contains(expr, (part) => isValueOf(part, role));
+
+const isAtMinimizer = (expr: Expr, role: string): boolean =>
+  isValueOf(expr, role) && isQuery(expr.args[0], 'minimizer');
+
+/**
+ * Rewrites `f(x*)` as `f*`, and `|x* - x|` as `|x - x*|`.
+ *
+ * @param isComposite - Whether the objective is f + h. Then `f*` is `f(x*) + h(x*)`.
+ */
+export function inStandardForm(expr: Expr, isComposite: boolean): Expr {
+  const minimumFor = (values: readonly Expr[]): Expr | undefined => {
+    const value = values.find((one) => isAtMinimizer(one, 'objective')) as ExprOf<'oracle'> | undefined;
+    const isWhole = value && (!isComposite || values.some((one) => isAtMinimizer(one, 'regularizer')));
+    return isWhole ? oracle('minimum', [], { of: value.of, type: SCALAR, span: value.span }) : undefined;
+  };
+  return rewrite(expr, (part) => {
+    const [a, b] = part.args;
+    if (part.op === 'norm' && isApply(a, 'subtract') && isQuery(a.args[0], 'minimizer'))
+      return { ...part, args: part.args.with(0, { ...a, args: a.args.toReversed() }) };
+    if (!isComposite) return minimumFor([part]);
+    if (!isApply(part, 'add', 'subtract')) return undefined;
+    const ofChain = isApply(a, part.primitive) ? minimumFor([a.args[1], b]) : undefined;
+    return (
+      (part.primitive === 'add' && minimumFor(part.args)) ||
+      (ofChain && apply(part.primitive, [a.args[0], ofChain], SCALAR, part.span))
+    );
+  });
+}
+
+/** Rewrites `f(x) + h(x)` as `f(x)`, for a problem without h. */
+export const withoutRegularizer = (expr: Expr): Expr =>
+  rewrite(expr, (part) =>
+    isApply(part, 'add') && isValueOf(part.args[0], 'objective') && isValueOf(part.args[1], 'regularizer')
+      ? part.args[0]
+      : undefined,
+  );

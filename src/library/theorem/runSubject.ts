@@ -1,0 +1,575 @@
+/** A theorem about the runs of a method: its scope, its sequences, and the formulas of its method's parameters. */
+
+import type { CheckedClaim } from '../../language/check/claim.js';
+import { Definitions } from '../../language/check/definitions.js';
+import { inferFirstIndex } from '../../language/check/firstIndex.js';
+import { flowOf, timeDerivative } from '../../language/check/flow.js';
+import { viewBindings } from '../../language/check/measure.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import type { Binding, Scope } from '../../language/check/scope.js';
+import { checkSequence, isSequence } from '../../language/check/sequence.js';
+import { freeSubscripts, measuredVariable, type RunDeclarations, runScope } from '../../language/check/theoremScope.js';
+import { UnitInference } from '../../language/check/unitInference.js';
+import {
+  COUNTER,
+  conjunction,
+  literal,
+  NOW,
+  POINT,
+  reference,
+  SCALAR,
+  TIME,
+  variable,
+} from '../../language/ir/build.js';
+import { dimension, standardDimensions } from '../../language/ir/dimension.js';
+import { expand } from '../../language/ir/expand.js';
+import type { Expr, Notation, Reference, Type, Variable } from '../../language/ir/nodes.js';
+import { inexactGradientOf, withoutRows } from '../../language/ir/rewrites.js';
+import { fromIteration, scheduleOf } from '../../language/ir/schedule.js';
+import type { Letter } from '../../language/ir/symbolTable.js';
+import {
+  allStatements,
+  contains,
+  expressionsOf,
+  isQuery,
+  isVariable,
+  mentions,
+  references,
+  timeOf,
+} from '../../language/ir/traverse.js';
+import { TextPrinter } from '../../language/print/text.js';
+import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
+import { parseClaim } from '../../language/syntax/parser.js';
+import { fail, type Source } from '../../language/syntax/source.js';
+import { parseStatements } from '../../language/syntax/statements.js';
+import { letter } from '../../language/untyped/astBuilders.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { toTree } from '../../language/untyped/fromIr.js';
+import { latexOfLines } from '../../language/untyped/latex.js';
+import { requirement } from '../../problems/assumption.js';
+import type { Measure } from '../../simulation/measure.js';
+import { expectParameters, type Method, type MethodText, methodOf, type Tuned } from '../../simulation/method.js';
+import { RATE } from './asymptotics.js';
+import { defined } from './claims.js';
+import type { OwnFunction } from './customFunction.js';
+import {
+  inStandardForm,
+  LIBRARY_MEASURES,
+  libraryNameOf,
+  MEASURE_HINTS,
+  withoutRegularizer,
+} from './libraryQuantities.js';
+import { baseSymbol, RunQuantities } from './runQuantities.js';
+import { type Recursion, recursions } from './sequences.js';
+import type { KnownSigns } from './signs.js';
+import {
+  type ClaimFormulas,
+  checkScalar,
+  definitionNamer,
+  definitionSources,
+  type FieldName,
+  onlyScalars,
+  scalarFormula,
+  type TheoremSubject,
+} from './subject.js';
+
+export interface RunSpec {
+  readonly method: MethodText;
+  readonly notation?: Partial<Notation>;
+  readonly parameters: readonly string[];
+  readonly where: Readonly<Record<string, string>>;
+  /** The constants of the assumptions. */
+  readonly constants: readonly string[];
+  /** The functions that the assumptions or `where` introduce. */
+  readonly functions: readonly string[];
+  /** The entries of `symbols`. One that nothing else declares is a constant of the scenarios. */
+  readonly symbols: Readonly<Record<string, Letter>>;
+  readonly measures?: readonly Measure[];
+  readonly claims: readonly Source[];
+  readonly ownFunction?: OwnFunction;
+  /** Whether the objective is f + h, and whether the problem has an h at all. */
+  readonly isComposite: boolean;
+  readonly hasRegularizer: boolean;
+  readonly signs: Omit<KnownSigns, 'statements'>;
+}
+
+export class RunSubject implements TheoremSubject {
+  readonly scope: Scope;
+  readonly notation: Notation;
+  private readonly method: Method | Tuned;
+  private readonly definitions: Definitions;
+  private readonly quantities: RunQuantities;
+  private readonly declarations: RunDeclarations;
+  private readonly measured = new Map<string, Variable>();
+  private readonly methodParameters = new Map<string, Expr>();
+  private readonly meanings = new Map<Variable, Expr | undefined>();
+  private readonly sequences = new Map<Variable, Source>();
+  /** The right sides of the lines of a flow. */
+  private readonly flow?: ReadonlyMap<string, Node>;
+  /** The index of the initial point, unless the lines of the method decide it. */
+  private readonly first?: 0 | 1;
+  private units?: UnitInference;
+
+  constructor(
+    private readonly spec: RunSpec,
+    private readonly at: FieldName,
+  ) {
+    const lines =
+      typeof spec.method === 'string' || Array.isArray(spec.method) ? ([spec.method].flat() as string[]) : [];
+    const statements = lines.flatMap((text) => parseStatements({ text, where: at('method') }));
+    this.flow = flowOf(statements);
+    const isCounted = !this.flow && !this.numbersCoordinates;
+    this.first = spec.notation?.first ?? (isCounted ? inferFirstIndex(statements, this.formulaNodes()) : undefined);
+    this.method = this.flow ? this.read(stationaryLines([...this.flow.keys()])) : this.read(spec.method);
+    const { checked, variables = {}, parameters: open } = this.plainMethod;
+    const methodVariables: ReadonlyMap<string, Binding> = checked?.bindings ?? viewBindings(variables);
+    const iterate = checked?.iterate ?? (methodVariables.get('x') as { variables: Variable[] }).variables[0];
+    const definitions = definitionSources(spec.where, at);
+    for (const { key, value } of definitions)
+      if (isSequence(value)) this.sequences.set(measuredVariable(key.text), value);
+    this.notation = this.inferNotation(checked?.notation ?? { ...DEFAULT_NOTATION, ...spec.notation }, methodVariables);
+    const ofFunction = (name: string): Variable | undefined =>
+      spec.ownFunction?.checked.parameters.find((one) => one.name === name);
+    const problemConstants = spec.ownFunction
+      ? spec.ownFunction.constants.filter((name) => name !== 'd')
+      : ['D', 'Delta'];
+    const hasKappa = spec.constants.includes('L') && spec.constants.includes('mu');
+    this.declarations = {
+      notation: this.notation,
+      context: {
+        point: this.point,
+        hasScalarPoints: this.point !== POINT,
+        numbersCoordinates: this.numbersCoordinates,
+        suggestions: MEASURE_HINTS,
+        timeDerivative: this.flow && ((node, scope) => this.derivative(node, scope)),
+      },
+      hasSuperscripts: checked?.hasSuperscripts ?? false,
+      functions: spec.functions,
+      lookUp: (name) => this.lookUp(name),
+      schedules: Object.keys(open).flatMap((name) =>
+        name === 'k' || !this.hasOwnFormula(name)
+          ? []
+          : (checked?.parameters.find((one) => one.name === name) ??
+            variable(name, 'schedule', { axes: [TIME], isInteger: open[name][0] === 'integer' })),
+      ),
+      constants: [
+        ...problemConstants,
+        ...(hasKappa ? ['kappa'] : []),
+        ...spec.constants,
+        ...this.impliedAssumptions.flatMap((one) => requirement(one).symbols),
+      ]
+        .filter((name) => name !== 'n')
+        .map((name) => variable(name, 'parameter')),
+      methodVariables,
+      parameters: [
+        ...spec.parameters
+          .filter((name) => name !== 'T' && !(spec.ownFunction && (name === 'x0' || name === 'd')))
+          .map((name) =>
+            variable(name, 'parameter', { type: ofFunction(name)?.type.kind === 'vector' ? this.point : SCALAR }),
+          ),
+        ...this.sequences.keys(),
+      ],
+    };
+    this.scope = runScope(this.declarations);
+    this.quantities = new RunQuantities({
+      iterate,
+      ownFunction: spec.ownFunction,
+      isComposite: spec.isComposite,
+      signs: { ...spec.signs, statements: checked?.statements ?? [] },
+      units: () =>
+        (this.units ??= new UnitInference((of) => this.unitOf(of, iterate)).learn(checked?.statements ?? [])),
+      meaningOf: (measure) => this.meaningOf(measure),
+      formulaOf: (schedule) => this.methodParameter(schedule.variable.name),
+      isBuiltIn: (name) => this.isBuiltIn(name),
+    });
+    this.definitions = new Definitions(
+      definitions.filter(({ value }) => ![...this.sequences.values()].includes(value)),
+      this.scope,
+      new Set(spec.parameters),
+    );
+    this.definitions.checkAll();
+  }
+
+  prepare = (expr: Expr): Expr => inStandardForm(withoutRows(expand(expr)), this.spec.isComposite);
+
+  constantFormula = (expr: Expr): string => this.quantities.constantFormula(expr);
+
+  formula = (expr: Expr): string => this.quantities.formula(expr);
+
+  abbreviated = (expr: Expr): string =>
+    this.quantities.abbreviated(expr, definitionNamer(this.definitions, this.prepare));
+
+  /** The assumptions that a line such as `any d: |d - ∇f(x)| <= eps` states. */
+  get impliedAssumptions(): string[] {
+    return (this.plainMethod.checked?.statements ?? []).flatMap(
+      (statement) => inexactGradientOf(statement)?.assumption ?? [],
+    );
+  }
+
+  claimFormulas({ left, right, when }: CheckedClaim): ClaimFormulas {
+    const parts = [left, right, ...(when ? [when] : [])];
+    this.expectKnownOptimum(parts);
+    const { move, first, atHorizon } = scheduleOf(parts);
+    const formula = (expr: Expr): string => this.quantities.formula(move(expr));
+    const condition = (sides: readonly string[]): string | undefined => {
+      const own = when && formula(when);
+      // The engines skip the first row by themselves if a formula uses the previous one.
+      const skipsStart = [...sides, own ?? '1']
+        .flatMap((text) => freeSymbols(text))
+        .some((symbol) => symbol.endsWith('Prev'));
+      const all = conjunction([
+        when && move(when),
+        first > Number(skipsStart) ? fromIteration(first) : undefined,
+        atHorizon,
+      ]);
+      return all && this.quantities.formula(all);
+    };
+    return { moved: move, formula, condition };
+  }
+
+  /** The theorem's method, with the formulas of its parameters. */
+  get tuned(): Tuned {
+    const tuned = this.withFormulas(this.method);
+    if (!this.flow) return tuned;
+    const lines = [...this.flow].map(
+      ([name, node]) => ({ is: 'set', what: letter(`${name}'`), value: toTree(this.scope.check(node)) }) as const,
+    );
+    const title = [this.spec.method].flat().join(', ');
+    return {
+      ...tuned,
+      method: Object.create(tuned.method, { title: { value: title }, latex: { value: latexOfLines(lines) } }),
+    };
+  }
+
+  /** Reads the method of an ablation. */
+  tune(text: MethodText, extraParameters: readonly string[] = []): Tuned {
+    return this.withFormulas(this.read(text), extraParameters);
+  }
+
+  /** Returns the measures behind some symbols of the engines' formulas, and the sequences. */
+  measuresOf(symbols: readonly string[]): Measure[] {
+    const found = this.spec.measures ?? symbols.flatMap((symbol) => this.measureOf(symbol) ?? []);
+    const own = this.spec.measures ? symbols.flatMap((symbol) => this.measureOf(symbol) ?? []) : [];
+    const sequences = Object.fromEntries(
+      [...this.sequences].map(([of, source]) => [of.name, this.recursion(of, source)]),
+    );
+    return [...new Set([...found, ...own]), ...recursions(sequences, (name) => this.spec.symbols[name]?.unit ?? '1')];
+  }
+
+  /** Tests whether a symbol of the engines' formulas depends on the run. */
+  isMeasured(symbol: string): boolean {
+    return (
+      this.measureOf(symbol) !== undefined || [...this.sequences.keys()].some(({ name }) => name === baseSymbol(symbol))
+    );
+  }
+
+  get sequenceNames(): string[] {
+    return [...this.sequences.keys()].map(({ name }) => name);
+  }
+
+  private get plainMethod(): Method {
+    return 'method' in this.method ? this.method.method : this.method;
+  }
+
+  private get point(): Type {
+    return this.spec.ownFunction?.checked.dimension === 1 ? this.spec.ownFunction.checked.point.type : POINT;
+  }
+
+  /** Returns the syntax trees of the claims, and of the definitions that are expressions. */
+  private formulaNodes(): Node[] {
+    const definitions = definitionSources(this.spec.where, this.at).flatMap(({ value }) =>
+      isSequence(value) ? [] : value,
+    );
+    return [...this.spec.claims, ...definitions]
+      .map(parseClaim)
+      .flatMap(({ statement, when }) => [statement ?? [], when ?? []].flat());
+  }
+
+  private get numbersCoordinates(): boolean {
+    return (this.spec.ownFunction?.checked.largestCoordinate ?? 0) > 0;
+  }
+
+  private read(text: MethodText): Method | Tuned {
+    const { notation, parameters, where, constants, functions } = this.spec;
+    const numbers = [
+      ...parameters.filter((name) => !(this.spec.ownFunction && (name === 'x0' || name === 'd'))),
+      ...Object.keys(where),
+      ...constants.filter((name) => name !== 'n'),
+    ];
+    return methodOf(
+      text,
+      {
+        notation: defined({ ...notation, first: this.first }),
+        numbers,
+        functions,
+        point: this.point === POINT ? undefined : this.point,
+        numbersCoordinates: this.numbersCoordinates,
+      },
+      this.at('method'),
+    );
+  }
+
+  /** If the method does not name its counter, a claim can: t in `f(x_t) - f*`. */
+  private inferNotation(notation: Notation, methodVariables: ReadonlyMap<string, Binding>): Notation {
+    const { claims, parameters, constants, where, symbols } = this.spec;
+    const nodes = claims.map(parseClaim).flatMap(({ statement, when }) => [statement ?? [], when ?? []].flat());
+    const declared = new Set([
+      'k',
+      'n',
+      'd',
+      notation.counter,
+      notation.horizon,
+      ...parameters,
+      ...constants,
+      ...Object.keys({ ...where, ...symbols }),
+      ...methodVariables.keys(),
+    ]);
+    const inVariance = new Set(
+      nodes
+        .flatMap((node) => allNodes(node))
+        .flatMap((node) =>
+          node.kind === 'bracket' && node.callee.name === 'Var'
+            ? allNodes(node).flatMap((part) => bareName(part) ?? [])
+            : [],
+        ),
+    );
+    const [free, other] = freeSubscripts(
+      nodes,
+      (name) => methodVariables.has(name),
+      (name) => declared.has(name) || inVariance.has(name),
+    );
+    if (!free || other) return notation;
+    const usesCounter = nodes.flatMap((node) => allNodes(node)).some((node) => bareName(node) === notation.counter);
+    // If the counter already has a name, the symbol stands for the last iteration.
+    const isHorizon =
+      !this.spec.notation?.horizon &&
+      (usesCounter || free in this.plainMethod.parameters || this.plainMethod.checked?.namesCounter);
+    return isHorizon
+      ? { ...notation, horizon: free }
+      : this.spec.notation?.counter
+        ? notation
+        : { ...notation, counter: free };
+  }
+
+  private lookUp(name: string): Variable | undefined {
+    const isMeasure = LIBRARY_MEASURES.has(name) || this.spec.measures?.some(({ symbol }) => symbol === name);
+    if (!isMeasure && !Object.hasOwn(this.spec.symbols, name) && name !== RATE) return undefined;
+    if (!this.measured.has(name))
+      this.measured.set(name, isMeasure ? measuredVariable(name) : variable(name, 'parameter'));
+    return this.measured.get(name);
+  }
+
+  private isBuiltIn(name: string): boolean {
+    const binding = this.scope.value(name);
+    const [found] = binding && 'variables' in binding ? binding.variables : [];
+    // A definition may repeat the meaning of a built-in constant.
+    if (found?.role === 'definition' && found.axes.length === 0 && (name === 'D' || name === 'Delta'))
+      return libraryNameOf(this.prepare(reference(found)))?.name === name;
+    if (name === 'D' || name === 'Delta') return found?.role === 'parameter' && !this.spec.parameters.includes(name);
+    return (
+      found !== undefined &&
+      found === this.measured.get(name) &&
+      !this.spec.measures?.some(
+        ({ symbol }) => symbol === name && LIBRARY_MEASURES.get(name) !== this.measureNamed(name),
+      )
+    );
+  }
+
+  private measureNamed(name: string): Measure | undefined {
+    return this.spec.measures?.find(({ symbol }) => symbol === name) ?? LIBRARY_MEASURES.get(name);
+  }
+
+  private measureOf(symbol: string): Measure | undefined {
+    const find = (name: string): Measure | undefined =>
+      this.quantities.measures.get(name) ??
+      (this.scope.value(name) && this.isMeasureInScope(name) ? this.measureNamed(name) : undefined);
+    return find(symbol) ?? (this.scope.value(symbol) ? undefined : find(baseSymbol(symbol)));
+  }
+
+  private isMeasureInScope(name: string): boolean {
+    const binding = this.scope.value(name)!;
+    return (
+      'variables' in binding &&
+      binding.variables[0] === this.measured.get(name) &&
+      binding.variables[0].role === 'measure'
+    );
+  }
+
+  /** Returns the definition of a measure in terms of k, unless code computes it. */
+  meaningOf(measure: Variable): Expr | undefined {
+    if (!this.meanings.has(measure)) this.meanings.set(measure, this.checkMeaning(measure));
+    return this.meanings.get(measure);
+  }
+
+  /** The text of a measure uses the engines' names, and the method's variables win over the theorem's. */
+  private checkMeaning(measure: Variable): Expr | undefined {
+    const text = this.measured.get(measure.name) === measure ? this.measureNamed(measure.name)?.is : undefined;
+    if (text === undefined) return undefined;
+    const { methodVariables, context } = this.declarations;
+    const scope = runScope({
+      ...this.declarations,
+      notation: DEFAULT_NOTATION,
+      hasSuperscripts: false,
+      context: { ...context, isZeroSafe: true, hasScalarPoints: false },
+    });
+    for (const binding of methodVariables.values())
+      if ('variables' in binding) scope.declare(binding.variables[0].symbol, { variables: binding.variables });
+    const meaning = checkScalar(
+      { scope, prepare: withoutRows },
+      { text, where: this.at(`the measure ${measure.name}`) },
+    );
+    return this.spec.hasRegularizer ? meaning : withoutRegularizer(meaning);
+  }
+
+  /** Tests whether a parameter of the method is not simply the theorem's symbol of the same name. */
+  private hasOwnFormula(name: string): boolean {
+    return ('method' in this.method && name in this.method.with) || this.plainMethod.parameters[name][1] !== name;
+  }
+
+  /** Returns the value of a parameter of the method in iteration k. */
+  methodParameter(name: string): Expr {
+    if (!this.methodParameters.has(name))
+      this.methodParameters.set(name, this.prepare(this.checkedParameter(name, this.method, [])));
+    return this.methodParameters.get(name)!;
+  }
+
+  private checkedParameter(name: string, tuned: Method | Tuned, extraParameters: readonly string[]): Expr {
+    const { method, with: written } = asTuned(tuned);
+    const scope = this.scope.with(extraParameters.map((extra) => variable(extra, 'parameter')));
+    // The formula of a parameter refers to the theorem's symbols, and never to the method's.
+    for (const schedule of this.declarations.schedules) if (this.isSchedule(schedule.name)) scope.hide(schedule.name);
+    const text = written[name] ?? method.parameters[name][1];
+    const undeclared = text === name && method.checked && this.undeclaredUse(method, name, scope);
+    if (undeclared)
+      fail(
+        undeclared.span,
+        `the symbol "${name}" is not defined`,
+        `Give it a range or a value, as in parameters: { ${name}: '(0, 1]' }.`,
+      );
+    // The default formula of a parameter of a library method counts the iterations by k from 0.
+    if (written[name] === undefined) scope.declare('k', { value: NOW });
+    return checkScalar({ scope, prepare: (expr) => expr }, { text, where: this.at(`method, parameter ${name}`) });
+  }
+
+  /** Checks the formulas of a method's parameters, and includes those that `where` defines. */
+  private withFormulas(tuned: Method | Tuned, extraParameters: readonly string[] = []): Tuned {
+    const { method, with: written } = asTuned(tuned);
+    expectParameters(method, written);
+    const formulas = Object.keys(method.parameters).flatMap((name) => {
+      if (name === 'k') return [];
+      const expr = this.checkedParameter(name, tuned, extraParameters);
+      const formula = this.constantFormula(this.prepare(expr));
+      const isDefault =
+        written[name] === undefined &&
+        !references(expr).some((use) => use.variable.role === 'definition') &&
+        (formula === name || method.parameters[name][1] !== name);
+      return isDefault ? [] : [[name, formula] as const];
+    });
+    return { method, with: { ...written, ...Object.fromEntries(formulas) } };
+  }
+
+  /** Returns the lines of the method, and the formulas of the parameters that change between iterations. */
+  describeMethod(): { lines: string[]; printer: TextPrinter } {
+    const { checked, parameters } = this.plainMethod;
+    const schedules = new Map(
+      Object.keys(parameters).flatMap((name) => (name === 'k' ? [] : [[name, this.methodParameter(name)] as const])),
+    );
+    const changes = (name: string): boolean => schedules.has(name) && mentions(schedules.get(name)!, COUNTER);
+    const printer = new TextPrinter(this.notation, changes);
+    const formulas = [...schedules].flatMap(([name, expr]) => {
+      const text = printer.expression(expr);
+      return text === name ? [] : `${name}${changes(name) ? `_${this.notation.counter}` : ''} = ${text}`;
+    });
+    return { lines: checked && !this.flow ? [...formulas, ...printer.rule(checked)] : [], printer };
+  }
+
+  private isSchedule(name: string): boolean {
+    const binding = this.scope.value(name);
+    return binding !== undefined && 'variables' in binding && binding.variables[0].role === 'schedule';
+  }
+
+  private undeclaredUse({ checked }: Method, name: string, scope: Scope): Reference | undefined {
+    const binding = scope.value(name);
+    if (binding && !('variables' in binding && binding.variables[0].role === 'measure')) return undefined;
+    return allStatements(checked!.statements)
+      .flatMap(expressionsOf)
+      .flatMap(references)
+      .find((use) => use.variable.name === name);
+  }
+
+  private recursion(of: Variable, source: Source): Recursion {
+    const { isForward, boundary, rule } = checkSequence(of, source, this.scope, this.prepare);
+    const [first, next] = [boundary, rule].map((expr) =>
+      scalarFormula(expr, (part) =>
+        part.op === 'variable' && this.sequences.has(part.variable)
+          ? part.variable.name
+          : part.op === 'variable' && part.variable.role === 'schedule'
+            ? `(${this.constantFormula(part)})`
+            : onlyScalars(part),
+      ),
+    );
+    return isForward ? { first, next } : { last: first, before: next };
+  }
+
+  private derivative(node: Node, scope: Scope): Expr | undefined {
+    if (bareName(node) === undefined) return undefined;
+    const rateOf = (of: Variable, use: Expr): Expr | undefined => {
+      const rate =
+        of.role === 'state' && isVariable(timeOf(use as Reference)!, COUNTER) ? this.flow!.get(of.name) : undefined;
+      return rate ? scope.check(rate) : of.name === 't' ? literal(1) : undefined;
+    };
+    return timeDerivative(expand(scope.check(node)), rateOf);
+  }
+
+  private unitOf(of: Variable, iterate: Variable) {
+    if (of.symbol === iterate.symbol) return { F: 0, X: 1 };
+    const isOfMethod = of.role === 'state' || of.role === 'local';
+    const declared = this.spec.symbols[of.name];
+    const unit =
+      declared?.unit ??
+      (isOfMethod || of.role === 'index' || of.role === 'argument' ? undefined : standardDimensions[of.symbol]);
+    return typeof unit === 'string' ? dimension(unit) : undefined;
+  }
+
+  /** Nothing computes the minimizer or the minimum of the user's own function. */
+  private expectKnownOptimum(parts: readonly Expr[]): void {
+    const own = this.spec.ownFunction?.checked;
+    if (!own) return;
+    const uses = (expr: Expr, query: 'minimizer' | 'minimum'): boolean =>
+      contains(
+        expr,
+        (part) =>
+          isQuery(part, query) ||
+          (part.op === 'variable' &&
+            part.variable.role === 'measure' &&
+            uses(this.meaningOf(part.variable) ?? NOW, query)),
+      );
+    for (const [name, query, isKnown] of [
+      ['x*', 'minimizer', own.minimizer],
+      ['f*', 'minimum', own.minimizer ?? own.minimum],
+    ] as const) {
+      const part = !isKnown && parts.find((one) => uses(one, query));
+      if (part)
+        fail(
+          part.span,
+          `this needs the ${query} of f, which is not given`,
+          `Add '${name}' to \`where\`, as in '${name}': '0'.`,
+        );
+    }
+  }
+}
+
+const asTuned = (text: Method | Tuned): Tuned => ('method' in text ? text : { method: text, with: {} });
+
+/** A theorem about a flow is one about each of its points, so its method stays where it is. */
+const stationaryLines = (names: readonly string[]): string[] => [
+  ...(names.length > 1
+    ? [
+        `any ${names
+          .filter((name) => name !== 'x')
+          .map((name) => `${name}0`)
+          .join(', ')}`,
+      ]
+    : []),
+  ...names.map((name) => `${name}+ = ${name}`),
+];

@@ -1,0 +1,34 @@
+/** Finds the quantities that are never negative. A sampled expectation of such a quantity can be bounded more tightly. */
+
+import type { Expr, Statement, Variable } from '../../language/ir/nodes.js';
+import { allStatements, isApply, isLiteral } from '../../language/ir/traverse.js';
+import { divergenceIn } from '../../language/untyped/convexFunctions.js';
+import { toTree } from '../../language/untyped/fromIr.js';
+
+export interface KnownSigns {
+  /** The functions that are assumed to be convex. */
+  readonly convex: ReadonlySet<string>;
+  /** The constants and parameters that are positive. */
+  readonly positive: ReadonlySet<string>;
+  readonly statements: readonly Statement[];
+}
+
+/** @param assumed - States that are nonnegative by induction. */
+export function isNonNegative(expr: Expr, signs: KnownSigns, assumed: ReadonlySet<Variable> = new Set()): boolean {
+  const areAll = (all: readonly Expr[], known = assumed): boolean =>
+    all.every((one) => isNonNegative(one, signs, known));
+  if (expr.op === 'norm' || expr.op === 'literal' || expr.op === 'constant' || isApply(expr, 'abs', 'square', 'exp'))
+    return true;
+  if (expr.op === 'variable') {
+    const { variable } = expr;
+    if (variable.role !== 'state' && variable.role !== 'local') return signs.positive.has(variable.name);
+    const values = allStatements(signs.statements).flatMap((one) =>
+      one.kind === 'assign' && one.target.variable === variable ? one.value : [],
+    );
+    return assumed.has(variable) || (values.length > 0 && areAll(values, new Set([...assumed, variable])));
+  }
+  if (expr.op === 'reduce') return areAll([expr.args[2]]);
+  if (isApply(expr, 'power')) return isLiteral(expr.args[1], 2) || areAll(expr.args.slice(0, 1));
+  if (isApply(expr, 'subtract')) return signs.convex.has(divergenceIn(toTree(expr)) ?? '');
+  return isApply(expr, 'add', 'multiply', 'divide', 'divideOrZero', 'sqrt', 'min', 'max') && areAll(expr.args);
+}

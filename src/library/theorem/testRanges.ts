@@ -1,0 +1,97 @@
+/** Checks the `testRanges` of a theorem against the hypotheses in its `parameters`. */
+import { DefinitionError } from '../../common/errors.js';
+import { didYouMean } from '../../common/suggestions.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { endValue, numberOf, ruleOf, tableOf, wholeRange } from '../../simulation/parameterRules.js';
+import type { Rules } from './theoremSpec.js';
+
+/** The largest horizon that is tested if a theorem gives none. */
+export const DEFAULT_HORIZON = 40;
+
+/** Parses a range of horizons: '40', '1..40', '[1, 40]' or '2..inf'. */
+export function parseHorizons(text: string | number, where: string): [number, number] {
+  const [, low] = /^\s*\[?\s*(\d+)\s*(?:\.\.|,)\s*(?:inf|∞)\s*\)?\s*$/.exec(String(text)) ?? [];
+  if (low) return [Number(low), Number.POSITIVE_INFINITY];
+  const range = wholeRange(String(text));
+  if (range) return range;
+  const expected = `a number of steps or a range such as '1..${DEFAULT_HORIZON}'`;
+  throw new DefinitionError({ where, expected, received: JSON.stringify(text) });
+}
+
+/**
+ * Returns the rules that tests draw from: the test range of a parameter if it has one, and otherwise its hypothesis.
+ * An unbounded horizon without a test range is left out, and gets the default range.
+ *
+ * @param at - Names a field of the theorem in an error.
+ * @throws DefinitionError if a test range has no parameter, is unbounded or exceeds the hypothesis, or if an unbounded
+ * parameter has no test range.
+ */
+export function testedRules(hypotheses: Rules, testRanges: Rules, at: (field: string) => string): Rules {
+  for (const [name, range] of Object.entries(testRanges)) {
+    const where = at(`testRanges.${name}`);
+    const received = `"${range}"`;
+    const names = [...new Set([...Object.keys(hypotheses), 'T'])];
+    if (!names.includes(name)) {
+      const advice = didYouMean(name, names).trim() || `State the hypothesis on ${name} under parameters.`;
+      throw new DefinitionError({ where, expected: `one of ${names.join(', ')}`, received: `"${name}"`, advice });
+    }
+    if (isUnbounded(range)) throw new DefinitionError({ where, expected: 'a bounded range', received });
+    const hypothesis = hypotheses[name];
+    if (name === 'T' ? exceedsHorizons(range, hypothesis, at) : exceeds(String(range), String(hypothesis), where))
+      throw new DefinitionError({
+        where,
+        expected: `a range within the hypothesis "${hypothesis}"`,
+        received,
+        advice: `Narrow the test range, or widen parameters.${name} if the theorem holds there.`,
+      });
+  }
+  const tested = Object.entries({ ...hypotheses, ...testRanges });
+  const [name, range] = tested.find(([key, rule]) => key !== 'T' && isUnbounded(rule)) ?? [];
+  if (name !== undefined)
+    throw new DefinitionError({
+      where: at(`parameters.${name}`),
+      expected: 'a test range for an unbounded parameter',
+      received: `"${range}" without one`,
+      advice: `Add a bounded range for ${name} under testRanges.`,
+    });
+  return Object.fromEntries(tested.filter(([, rule]) => !isUnbounded(rule)));
+}
+
+const isUnbounded = (range: string | number): boolean =>
+  /(\.\.|,)\s*\+?(inf\b|∞)|^\s*[([]\s*-(inf\b|∞)/.test(String(range));
+
+function exceedsHorizons(range: Rules[string], hypothesis: Rules[string] | undefined, at: (field: string) => string) {
+  const [low, high] = parseHorizons(range, at('testRanges.T'));
+  const [least, most] = parseHorizons(hypothesis ?? '0..inf', at('parameters.T'));
+  return low < least || high > most;
+}
+
+/** Whether a test range certainly exceeds a hypothesis. Ends that depend on other symbols are compared when a value is drawn. */
+function exceeds(range: string, hypothesis: string, where: string): boolean {
+  const [tested, claimed] = [tableOf(range), tableOf(hypothesis)];
+  if (tested.lengths.join() !== claimed.lengths.join()) return true;
+  const [inner, outer] = [ruleOf(tested.item, where), ruleOf(claimed.item, where)];
+  if (outer.kind === 'formula') return true;
+  const constant = (formula: string): number =>
+    freeSymbols(formula, where).length === 0 ? numberOf(formula, where) : Number.NaN;
+  if (inner.kind !== 'range') {
+    const values = inner.kind === 'choice' ? inner.values : [constant(inner.formula)];
+    return values.some((value) => Number.isNaN(value) || excludes(outer, value, false, constant));
+  }
+  if (outer.kind === 'choice' || (outer.whole && !inner.whole)) return true;
+  return (['low', 'high'] as const).some((end) => excludes(outer, constant(inner[end]), inner.open[end], constant));
+}
+
+/** Whether a rule certainly excludes a value, or the values next to it if `isOpen`. NaN stands for an unknown number. */
+function excludes(
+  rule: Exclude<ReturnType<typeof ruleOf>, { kind: 'formula' }>,
+  value: number,
+  isOpen: boolean,
+  constant: (formula: string) => number,
+): boolean {
+  if (rule.kind === 'choice') return !rule.values.includes(value);
+  if (rule.whole && !Number.isInteger(value)) return true;
+  const [low, high] = [endValue(rule.low, constant), endValue(rule.high, constant)];
+  const isOnOpenEnd = (rule.open.low && value === low) || (rule.open.high && value === high);
+  return value < low || value > high || (isOnOpenEnd && !isOpen);
+}

@@ -1,0 +1,765 @@
+/** Defines a theorem: checks its fields and formulas, and assembles what the engines run. */
+
+import { DefinitionError, shown } from '../../common/errors.js';
+import { didYouMean } from '../../common/suggestions.js';
+import { checkFields } from '../../common/validateFields.js';
+import { FUNCTION_FIELDS } from '../../language/check/objective.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import { isSequence } from '../../language/check/sequence.js';
+import { variable } from '../../language/ir/build.js';
+import { dimension } from '../../language/ir/dimension.js';
+import { type Letter, letterOf, letters } from '../../language/ir/symbolTable.js';
+import { TextPrinter } from '../../language/print/text.js';
+import { convexFunctions } from '../../language/untyped/convexFunctions.js';
+import { freeSymbols } from '../../language/untyped/formula.js';
+import { requirement } from '../../problems/assumption.js';
+import type { Measure } from '../../simulation/measure.js';
+import type { Tuned } from '../../simulation/method.js';
+import { isInfinite, ruleOf, spread } from '../../simulation/parameterRules.js';
+import {
+  type Ablation,
+  averagedIn,
+  type CheckedFormulas,
+  type Claim,
+  type Extreme,
+  type Mutant,
+  type ParameterRule,
+  type Proof,
+  type TestCase,
+  type Theorem,
+} from '../../simulation/theorem.js';
+import { gap, gradientNormSquared } from '../measures/index.generated.js';
+import { ARRIVES, endsIn, RATE, settling, UNDECIDED, varianceOf } from './asymptotics.js';
+import { type ClaimParts, ClaimReader, defined, type ReadClaim } from './claims.js';
+import { madeOfOthers } from './compositeFunctions.js';
+import { OwnFunction } from './customFunction.js';
+import { expectDeclarable, expectDistinct, normalizedNames } from './declarations.js';
+import { GivenData } from './givenData.js';
+import { namedAssumption } from './namedAssumptions.js';
+import { namedAsked } from './placeholders.js';
+import { readProof } from './proofFields.js';
+import { reasonedLines } from './proofSketch.js';
+import { baseSymbol } from './runQuantities.js';
+import { RunSubject } from './runSubject.js';
+import { checkScalar, experimentSubject, type TheoremSubject } from './subject.js';
+import { caseOf, isPlace, on, type Placeable, type Values } from './testCase.js';
+import { DEFAULT_HORIZON, parseHorizons, testedRules } from './testRanges.js';
+import {
+  type AblationSpec,
+  CLAIM_FIELDS,
+  type ClaimSpec,
+  FALSE_CLAIM_FIELDS,
+  type FalseClaimSpec,
+  MUTANT_FIELDS,
+  NOTATION_FIELDS,
+  type ProofSpec,
+  type Rules,
+  type TestCases,
+  THEOREM_FIELDS,
+  type TheoremSpec,
+  WITHOUT_FIELDS,
+} from './theoremSpec.js';
+
+/**
+ * Defines a theorem: assumptions, a method, and one or more claims about its iterates.
+ *
+ * Parses and checks the definition but does not test it; use `check` for that.
+ *
+ * @param spec - The definition. Formulas may use the counter `k`, the horizon `T`, `D` = |x_0 - x*|,
+ *   `Delta` = f(x_0) - f*, the parameters, and the constants named in `assumes`.
+ * @throws {@link DefinitionError} if a field is unknown or has the wrong type.
+ * @throws {@link FormulaError} if a formula has no meaning, or more than one.
+ * @example
+ * theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap <= L*D^2/(4*k + 2)',
+ * });
+ */
+export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
+  spec: TheoremSpec<P, V>,
+): Theorem {
+  const written = spec as unknown as TheoremSpec<Rules>;
+  const title = (written as { title?: unknown } | undefined)?.title;
+  const at = (field: string): string =>
+    `${typeof title === 'string' ? `theorem "${title}"` : 'theorem'}${field && `, ${field}`}`;
+  checkFields(written, THEOREM_FIELDS, at(''), 'the fields of a theorem');
+  if (written.notation) checkFields(written.notation, NOTATION_FIELDS, at('notation'));
+  const normalized = normalizedNames({ ...written, ...namedAsked(written.method, written.parameters) }, at);
+  const hypotheses = normalized.parameters ?? {};
+  const parameters = testedRules(hypotheses, normalized.testRanges ?? {}, at);
+  const result = new TheoremBuilder({ ...normalized, parameters }, hypotheses, at).build();
+  specs.set(result, written);
+  return result;
+}
+
+const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();
+
+/** Defines a theorem again, with some test ranges replaced. They must lie within its hypotheses. */
+export function withTestRanges(original: Theorem, testRanges: Rules): Theorem {
+  const spec = specs.get(original)!;
+  return theorem({ ...spec, testRanges: { ...spec.testRanges, ...testRanges } });
+}
+
+/** `attainedAt` promises that this multiple of the bound is refuted. */
+const ATTAINED = 0.999;
+
+/** The number of members of a family of test cases that are tried. */
+const FAMILY_SIZE = 5;
+
+/** A claim with its name and its fields. */
+interface NamedClaim extends ReadClaim {
+  readonly name?: string;
+  readonly where: string;
+  readonly spec: ClaimSpec<Rules>;
+}
+
+type EngineClaim = Omit<Claim, 'nonNegative'>;
+
+const standardNames = (assumes: readonly string[] = []): string[] => assumes.map(namedAssumption);
+
+const originalOf = (text: string, { left, is, right, when }: ClaimParts): Claim['original'] =>
+  defined({ text, left, is, right, when });
+
+class TheoremBuilder {
+  private readonly subject: TheoremSubject;
+  private readonly runs?: RunSubject;
+  private readonly data?: GivenData;
+  private readonly ownFunction?: OwnFunction;
+  private readonly reader: ClaimReader;
+  private readonly symbols: Readonly<Record<string, Letter>>;
+  /** The functions that `where` composes of others. */
+  private readonly functions: Readonly<Record<string, string>>;
+  /** The entries of `where` other than functions of the problem. */
+  private readonly definitions: Readonly<Record<string, string>>;
+  private readonly assumptions: readonly string[];
+  private readonly rules: Theorem['parameters'];
+  /** The symbols that a test case can give values to, apart from the parameters. */
+  private readonly constants: readonly string[];
+
+  /**
+   * @param spec - The theorem, with the ranges that tests draw from as its `parameters`.
+   * @param hypotheses - The `parameters` as they were written.
+   */
+  constructor(
+    private readonly spec: TheoremSpec<Rules>,
+    private readonly hypotheses: Rules,
+    private readonly at: (field: string) => string,
+  ) {
+    const { method, experiment, where = {}, parameters = {}, claims = {} } = spec;
+    this.expectSubjectAndClaim();
+    for (const [name, claim] of Object.entries(claims)) checkFields(claim, CLAIM_FIELDS, at(`claims.${name}`));
+    this.symbols = Object.fromEntries(Object.entries(spec.symbols ?? {}).map(([name, text]) => [name, letterOf(text)]));
+    this.functions = madeOfOthers(where, standardNames(spec.assumes), at);
+    const entries = Object.entries(where).filter(([name]) => !(name.split('(')[0] in this.functions));
+    const isOfFunction = ([name]: [string, string]): boolean =>
+      method !== undefined && (FUNCTION_FIELDS as readonly string[]).includes(name);
+    this.definitions = Object.fromEntries(entries.filter((entry) => !isOfFunction(entry)));
+    const fields = Object.fromEntries(entries.filter(isOfFunction));
+    if (method && (fields['f(x)'] !== undefined || parameters.x0 !== undefined))
+      this.ownFunction = new OwnFunction(
+        {
+          fields,
+          where: Object.fromEntries(
+            Object.entries(this.definitions).filter(([, text]) => !isSequence({ text, where: at('where') })),
+          ),
+          parameters,
+          hypotheses,
+        },
+        at,
+      );
+    const allAssumed = [spec, ...Object.values(claims), ...Object.values(spec.falseClaims ?? {})].flatMap((one) =>
+      typeof one === 'string' ? [] : standardNames(one.assumes),
+    );
+    if (method) this.runs = this.runSubject(allAssumed);
+    else if (!experiment)
+      this.data = new GivenData(
+        { parameters, hypotheses, where: this.definitions, conditions: [spec.when ?? []].flat() },
+        at,
+      );
+    this.subject = this.runs ?? this.data ?? experimentSubject(this.definitions, Object.keys(parameters), at);
+    this.assumptions = [...new Set([...standardNames(spec.assumes), ...(this.runs?.impliedAssumptions ?? [])])];
+    const assumedConstants = [...this.assumptions, ...allAssumed].flatMap((one) => requirement(one).symbols);
+    expectDeclarable(
+      { ...spec, where: this.definitions },
+      [...this.assumptions, ...allAssumed],
+      this.ownFunction !== undefined,
+      at,
+    );
+    this.constants = [...(this.data?.names ?? this.ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
+    const ofInstance = this.ownFunction ? [...this.ownFunction.instanceNames, 'x0', 'd'] : [];
+    const drawn = Object.entries(this.data?.rules ?? parameters).filter(
+      ([name]) => name !== 'T' && !ofInstance.includes(name),
+    );
+    this.rules = Object.fromEntries(drawn.map(([name, range]) => [name, this.parameterRule(name, range)]));
+    this.reader = new ClaimReader(
+      this.subject,
+      (symbol) => this.runs?.isMeasured(symbol) ?? false,
+      (parts) => this.decidable(parts),
+    );
+  }
+
+  build(): Theorem {
+    const { spec, runs, data, ownFunction } = this;
+    const all = this.readClaims();
+    const claims = all.filter(({ checked }) => checked.sense.kind !== 'worstCase');
+    const extremes = all.filter((claim) => !claims.includes(claim)).map((claim) => this.extreme(claim));
+    const engineClaims = [...claims.map((claim) => this.engineClaim(claim)), ...this.falseClaims()];
+    const evidence = claims.map((claim, index) => this.evidenceOf(claim, index));
+    // With several claims, the theorem's own `attainedAt` is about any one of them.
+    const shared = spec.claims
+      ? this.tightMutants(spec.attainedAt, ATTAINED, this.at('attainedAt'), { anyClaim: true })
+      : [];
+    const mutants = [...evidence.flatMap((one) => one.mutants), ...shared];
+    const tight = [
+      ...evidence.flatMap((one) => one.tight),
+      ...shared.map(({ on }) => on as TestCase),
+      ...this.testCases(spec.examples, this.at('examples')),
+    ];
+    const ablations = [
+      ...claims.flatMap((claim, index) => this.ablations(claim, claim.spec, claim.where, tight, { claim: index })),
+      ...(spec.claims && claims.length > 0
+        ? this.ablations(claims[0], spec, this.at(''), tight, { anyClaim: true })
+        : []),
+    ];
+    const conditions =
+      data?.parameterConditions ?? [spec.when ?? []].flat().map((text) => this.constantFormula(text, this.at('when')));
+    const used = [...engineClaims, ...extremes, ...mutants, ...ablations].flatMap((one) =>
+      [one.left, one.right, 'when' in one ? one.when : undefined, 'scale' in one ? one.scale : undefined].flatMap(
+        (formula) => (formula ? freeSymbols(formula) : []),
+      ),
+    );
+    const tuned = runs?.tuned;
+    const longRun = used.some((symbol) => this.isOfLongRun(symbol)) ? tuned : undefined;
+    const iterated = longRun ? undefined : tuned;
+    const observed = longRun ? settling(longRun, used) : (spec.experiment ?? data?.experiment);
+    const measures = this.measures(used, iterated);
+    if (iterated) expectDistinct(measures, [...this.parameterNames, ...this.constants], this.at);
+    const nonNegative = new Set(measures.filter(({ signed }) => !signed).map(({ symbol }) => symbol));
+    return {
+      title: spec.title ?? spec.claim ?? 'without a title',
+      summary: spec.summary,
+      notes: spec.notes,
+      sources: [spec.source ?? []].flat(),
+      assumptions: this.assumptions,
+      ...(iterated ?? { with: {} }),
+      ...(longRun && { iterated: longRun }),
+      ...(runs && { notation: runs.notation }),
+      checked: this.checkedFormulas(),
+      reading: () => this.reading(all),
+      problem: ownFunction?.scenario,
+      functions: this.functions,
+      given: (ownFunction?.lines ?? data?.lines ?? []).map((line) => this.withHypothesis(line)),
+      observe: observed?.observe,
+      instance: observed?.shape as Theorem['instance'],
+      counts: data?.counts,
+      precision: iterated ? 'any' : (observed?.precision ?? 'float64'),
+      parameters: this.rules,
+      ...(spec.testRanges && { testRanges: this.testRanges() }),
+      horizon: this.horizon(),
+      ...(this.hypotheses.T !== undefined && {
+        horizonHypothesis: parseHorizons(this.hypotheses.T, this.at('parameters.T')),
+      }),
+      steps: iterated !== undefined || (spec.parameters?.T ?? this.hypotheses.T) !== undefined,
+      lasting: iterated !== undefined && spec.parameters?.T === undefined,
+      symbols: this.units(used, conditions, measures, observed !== undefined, longRun !== undefined),
+      letters: { ...(longRun && endsIn(used)), ...data?.letters, ...ownFunction?.letters, ...this.symbols },
+      defining: data?.defining,
+      short: Object.fromEntries(
+        Object.entries(spec.where ?? {}).filter(([name]) => !runs?.sequenceNames.includes(name)),
+      ),
+      where: conditions,
+      measures,
+      claims: engineClaims.map((claim) => ({
+        ...claim,
+        nonNegative: nonNegative.has(claim.left) && averagedIn(claim).length === 1,
+      })),
+      extremes,
+      tight,
+      mutants,
+      ablations,
+      skipReasons: spec.skipReasons ?? {},
+    };
+  }
+
+  private checkedFormulas(): CheckedFormulas {
+    const { runs, reader, subject } = this;
+    return {
+      isAboutData: this.data !== undefined,
+      expressionOf: (formula) => reader.sides.get(formula),
+      abbreviated: (formula) =>
+        (reader.sides.has(formula) && subject.abbreviated?.(reader.sides.get(formula)!)) || formula,
+      methodParameter: (name) => runs!.methodParameter(name),
+      meaningOf: (measure) => runs?.meaningOf(measure),
+    };
+  }
+
+  private reading(claims: readonly NamedClaim[]): string[] {
+    const { lines, printer } = this.runs?.describeMethod() ?? { lines: [], printer: new TextPrinter(DEFAULT_NOTATION) };
+    const { counter, first } = this.runs?.notation ?? DEFAULT_NOTATION;
+    const method = lines.length > 0 ? [`${lines.join('; ')}, for ${counter} = ${first}, ${first + 1}, ...`] : [];
+    return [...method, ...claims.map(({ checked }) => printer.claim(checked))];
+  }
+
+  private expectSubjectAndClaim(): void {
+    const { claim, claims, falseClaims, method, experiment } = this.spec;
+    const reject = (field: string, problem: string, advice: string): never => {
+      throw new DefinitionError({ where: this.at(field), problem, advice });
+    };
+    if (claim !== undefined && claims !== undefined)
+      reject('claims', 'the theorem has both `claim` and `claims`', 'Give the one claim a name among the others.');
+    if (claim === undefined && Object.keys({ ...claims, ...falseClaims }).length === 0)
+      reject('', 'the theorem has no claim', "Write claim: 'gap <= ...'.");
+    if (method && experiment) reject('', 'the theorem has both a method and an experiment', 'Remove one of them.');
+  }
+
+  private runSubject(assumed: readonly string[]): RunSubject {
+    const { spec } = this;
+    const requirements = assumed.map(requirement);
+    const own = standardNames(spec.assumes);
+    const positive = new Set([
+      ...own.flatMap((one) => requirement(one).symbols),
+      ...Object.entries(this.hypotheses).flatMap(([name, range]) =>
+        /^(\(0,|[\d.]+$)/.test(String(range)) ? name : [],
+      ),
+    ]);
+    const isComposite = requirements.some(({ property }) => property === 'composite' || property === 'splittable');
+    const texts = [spec.claim ?? [], Object.values(spec.claims ?? {}).map(({ claim }) => claim)]
+      .flat()
+      .filter((text) => typeof text === 'string');
+    return new RunSubject(
+      {
+        method: spec.method!,
+        notation: spec.notation,
+        parameters: Object.keys(spec.parameters ?? {}),
+        where: this.definitions,
+        constants: requirements.flatMap(({ symbols }) => symbols),
+        functions: [...new Set([...requirements.map(({ subject }) => subject), ...Object.keys(this.functions)])].filter(
+          (name) => !['', 'each', 'set', 'f'].includes(name),
+        ),
+        symbols: this.symbols,
+        measures: spec.measures,
+        claims: texts.map((text) => ({ text, where: this.at('claim') })),
+        ownFunction: this.ownFunction,
+        isComposite,
+        hasRegularizer: isComposite || requirements.some(({ property }) => property === 'proximable'),
+        signs: { convex: convexFunctions(own, this.functions, positive), positive },
+      },
+      this.at,
+    );
+  }
+
+  private constantFormula(text: string, where: string, subject = this.subject): string {
+    return subject.constantFormula(checkScalar(subject, { text, where }));
+  }
+
+  private readRule(range: string | number, where: string, subject = this.subject): ParameterRule {
+    const rule = ruleOf(range, where);
+    const formula = (text: string): string => (isInfinite(text) ? text : this.constantFormula(text, where, subject));
+    if (rule.kind === 'choice') return rule;
+    return rule.kind === 'formula'
+      ? { ...rule, formula: formula(rule.formula) }
+      : { ...rule, low: formula(rule.low), high: formula(rule.high) };
+  }
+
+  private parameterRule(name: string, range: string | number): ParameterRule {
+    const rule = this.readRule(range, this.at(`parameters.${name}`));
+    return this.spec.testRanges?.[name] === undefined
+      ? rule
+      : { ...rule, hypothesis: this.readRule(this.hypotheses[name], this.at(`parameters.${name}`)) };
+  }
+
+  private get parameterNames(): string[] {
+    return [...Object.keys(this.rules), 'T'];
+  }
+
+  private horizon(): [number, number] {
+    const [low, high] = parseHorizons(
+      this.spec.parameters?.T ?? this.hypotheses.T ?? '1..inf',
+      this.at('parameters.T'),
+    );
+    return [low, Number.isFinite(high) ? high : Math.max(DEFAULT_HORIZON, 2 * low)];
+  }
+
+  private testRanges(): Theorem['testRanges'] {
+    return Object.fromEntries(
+      Object.entries(this.spec.testRanges ?? {}).map(([name, range]) => [
+        name,
+        { range: String(range), hypothesis: String(this.hypotheses[name] ?? '1..inf') },
+      ]),
+    );
+  }
+
+  /** Replaces the test range by the hypothesis in a line about data, such as 'n in 1..4'. */
+  private withHypothesis(line: string): string {
+    const [name] =
+      Object.entries(this.spec.testRanges ?? {}).find(([key, range]) => line === `${key} in ${range}`) ?? [];
+    return name === undefined ? line : `${name} in ${this.hypotheses[name]}`;
+  }
+
+  /** Tests whether a symbol is about the behavior of the method in the long run, such as its rate on a quadratic. */
+  private isOfLongRun(symbol: string): boolean {
+    const isRate = symbol === RATE && !(RATE in { ...this.spec.parameters, ...this.definitions });
+    return this.runs !== undefined && (symbol === ARRIVES || varianceOf(symbol) !== undefined || isRate);
+  }
+
+  /** A criterion for convergence is not tested at its threshold, where rounding decides. */
+  private decidable({ left, is, right }: ClaimParts): string | undefined {
+    const isCriterion =
+      is === '<=>' && [left, right].flatMap((side) => freeSymbols(side)).some((symbol) => this.isOfLongRun(symbol));
+    return isCriterion ? `abs(${RATE} - 1) > ${UNDECIDED}` : undefined;
+  }
+
+  private readClaims(): NamedClaim[] {
+    const { spec } = this;
+    const written =
+      spec.claim === undefined ? Object.entries(spec.claims ?? {}) : [[undefined, spec as ClaimSpec<Rules>] as const];
+    return written.map(([name, claim]) => {
+      const where = this.at(name === undefined ? 'claim' : `claims.${name}`);
+      if (typeof claim.claim !== 'string')
+        throw new DefinitionError({ where, expected: "a claim such as 'gap <= ...'", received: shown(claim.claim) });
+      const read = this.reader.read({ text: claim.claim, where });
+      // The theorem's `scale` applies to each equality that has none of its own.
+      return { ...read, name, where, spec: { ...(read.parts.is === '=' && { scale: spec.scale }), ...claim } };
+    });
+  }
+
+  private extreme({ name, where, spec, checked, parts: { left, is, right } }: NamedClaim): Extreme {
+    const best = checked.sense.kind === 'worstCase' ? checked.sense.tuned : undefined;
+    const mutants = Object.entries(spec.mutants ?? {}).map(([text, reason]) => {
+      if (typeof reason !== 'string')
+        throw new DefinitionError({
+          where: `${where}.mutants`,
+          expected: 'a reason in words',
+          received: shown(reason),
+        });
+      return [this.constantFormula(text, `${where}.mutants`), reason];
+    });
+    const text = `${best ? `min[${best}] ` : ''}sup[${left}] ${is} ${right}`;
+    return {
+      text,
+      best,
+      left,
+      is,
+      right,
+      name,
+      summary: spec.summary,
+      unproved: spec.unproved,
+      mutants: Object.fromEntries(mutants),
+    };
+  }
+
+  private engineClaim(claim: NamedClaim): EngineClaim {
+    const { name, where, spec } = claim;
+    // The summary and the assumptions of a single claim are those of the theorem.
+    const own =
+      name === undefined ? { assumes: [] } : { name, summary: spec.summary, assumes: standardNames(spec.assumes) };
+    const assumed = [...this.assumptions, ...own.assumes].map((one) => requirement(one).property);
+    const definitionOf = (symbol: string): string | undefined => this.definitionText(symbol, claim);
+    const readRules = (rules: Rules): Theorem['parameters'] =>
+      Object.fromEntries(
+        Object.entries(rules).map(([key, range]) => [key, this.readRule(range, `${where}.proof.region.${key}`)]),
+      );
+    return defined({
+      ...this.withAccuracy(claim, spec, where),
+      ...own,
+      original: claim.isSwapped ? undefined : originalOf(spec.claim, claim.parts),
+      expected: 'holds' as const,
+      unproved: spec.unproved,
+      proof:
+        spec.proof &&
+        ([spec.proof].flat() as ProofSpec[]).map(
+          (part): Proof => readProof(part, `${where}.proof`, definitionOf, readRules),
+        ),
+      proofSketch: spec.proofSketch && reasonedLines(spec.proofSketch, assumed, `${where}.proofSketch`),
+    });
+  }
+
+  /** Returns the engines' formula for a name of `where`, or undefined for another symbol. */
+  private definitionText(symbol: string, { where }: NamedClaim): string | undefined {
+    const isDefined = (name: string): boolean =>
+      Object.hasOwn(this.definitions, name) && !this.runs?.sequenceNames.includes(name);
+    if (this.data || !(isDefined(symbol) || (isDefined(baseSymbol(symbol)) && !this.parameterNames.includes(symbol))))
+      return undefined;
+    const expr = checkScalar(this.subject, { text: symbol, where: `${where}.proof` });
+    return this.runs ? this.runs.formula(expr) : this.subject.constantFormula(expr);
+  }
+
+  private falseClaims(): EngineClaim[] {
+    return Object.entries(this.spec.falseClaims ?? {}).map(([text, one]) => {
+      const where = this.at(`falseClaims["${text}"]`);
+      const spec: FalseClaimSpec = typeof one === 'string' ? { source: one } : one;
+      checkFields(spec, FALSE_CLAIM_FIELDS, where);
+      if (!spec.source)
+        throw new DefinitionError({ where, problem: 'the false claim has no source', advice: 'Say who published it.' });
+      const claim = this.reader.read({ text, where });
+      return {
+        ...this.withAccuracy(claim, spec, where),
+        original: claim.isSwapped ? undefined : originalOf(text, claim.parts),
+        assumes: standardNames(spec.assumes),
+        expected: 'violated',
+        summary: spec.source.startsWith('folklore') ? spec.source : `published: ${spec.source}`,
+      };
+    });
+  }
+
+  /** Returns the parts of a claim, with the fields that say how it is compared. */
+  private withAccuracy(
+    claim: ReadClaim,
+    spec: Omit<FalseClaimSpec, 'source'>,
+    where: string,
+  ): ClaimParts & Pick<EngineClaim, 'scale' | 'tolerance'> {
+    const { samplingBound, tolerance, finiteHorizonClaim } = spec;
+    const { parts } = claim;
+    const sampled = samplingBound
+      ? this.reader.withSamplingBound(parts.quantifier, { text: samplingBound, where: `${where}.samplingBound` }, claim)
+      : parts.quantifier;
+    const quantifier =
+      finiteHorizonClaim && sampled.kind === 'with-probability'
+        ? ({ kind: 'almost-surely', delta: sampled.delta, surrogate: finiteHorizonClaim } as const)
+        : sampled;
+    if (tolerance !== undefined && parts.is !== '=')
+      throw new DefinitionError({
+        where: `${where}.tolerance`,
+        problem: 'only an equality or a limit can have a tolerance',
+        advice: 'An inequality is tested as it is written: put the room that it needs into its bound.',
+      });
+    const scale = this.reader.scale(
+      claim,
+      spec.scale === undefined ? undefined : { text: spec.scale, where: `${where}.scale` },
+    );
+    return defined({ ...parts, quantifier, scale, tolerance });
+  }
+
+  private testCase(written: Placeable, where: string): TestCase {
+    const [least, most] = this.horizon();
+    const given = this.spec.parameters?.T !== undefined && least === most ? on({ T: most }, written) : on(written);
+    const whole = this.ownFunction?.withInstance(given, where) ?? this.data?.withInstance(given) ?? given;
+    const known = [...new Set([...this.parameterNames, ...(this.ownFunction?.instanceNames ?? []), ...this.constants])];
+    const unknown = Object.keys(whole.values).find((name) => !known.includes(name));
+    if (unknown !== undefined)
+      throw new DefinitionError({
+        where,
+        problem: `the test case sets "${unknown}", which the theorem does not have`,
+        advice: didYouMean(unknown, known).trim() || `It has ${known.join(', ')}.`,
+      });
+    return caseOf(whole, this.parameterNames);
+  }
+
+  /** Of a family of test cases, a few members are taken from all over the ranges of the parameters. */
+  private testCases(written: TestCases<Rules> | undefined, where: string): TestCase[] {
+    if (written === undefined) return [];
+    if (typeof written !== 'function' || isPlace(written) || 'scenario' in written)
+      return [written].flat().map((one) => this.testCase(one as Placeable, where));
+    const ranges = Object.entries({
+      ...this.rules,
+      T: ruleOf(this.spec.parameters?.T ?? this.horizon().join('..'), where),
+    });
+    const samples = ranges
+      .map(([name, rule]) => [name, spread(rule)] as const)
+      .filter(([, values]) => values.length > 0);
+    return Array.from({ length: FAMILY_SIZE }, (_, i) => {
+      const values: Values = Object.fromEntries(samples.map(([name, all]) => [name, all[i % all.length]]));
+      return this.testCase(on(values, written(values as never)), where);
+    });
+  }
+
+  /** Returns the mutants that multiply the bound by a factor, each with the test case that must refute it. */
+  private tightMutants(
+    written: TestCases<Rules> | undefined,
+    factor: number,
+    where: string,
+    target: Partial<Mutant>,
+  ): Mutant[] {
+    const why =
+      factor === ATTAINED
+        ? 'the bound is attained on a test case'
+        : `measured/bound is at least ${factor} on a test case`;
+    return this.testCases(written, where).map((on) => ({ ...target, factor, on, why }));
+  }
+
+  private evidenceOf(claim: NamedClaim, index: number): { mutants: Mutant[]; tight: TestCase[] } {
+    const { where, spec } = claim;
+    const nearlyTight = Object.entries(spec.tightness ?? {}).flatMap(([ratio, written]) => {
+      if (!(Number(ratio) > 0 && Number(ratio) < 1))
+        throw new DefinitionError({
+          where: `${where}.tightness`,
+          problem: `the ratio ${ratio} is not between 0 and 1`,
+          advice: 'For the ratio 1 use `attainedAt`.',
+        });
+      return this.tightMutants(written, Number(ratio), `${where}.tightness`, { claim: index });
+    });
+    const tight = [
+      ...this.tightMutants(spec.attainedAt, ATTAINED, `${where}.attainedAt`, { claim: index }),
+      ...nearlyTight,
+    ];
+    const written = Object.entries(spec.mutants ?? {}).map(([text, one]): Mutant => {
+      if (typeof one !== 'string') checkFields(one, MUTANT_FIELDS, `${where}.mutants`);
+      const { reason, counterexample } = typeof one === 'string' ? { reason: one, counterexample: undefined } : one;
+      const changes = defined(this.reader.variant({ text, where: `${where}.mutants` }, claim));
+      return {
+        ...changes,
+        claim: index,
+        why: reason,
+        ...(counterexample && { on: this.testCase(counterexample, `${where}.mutants`) }),
+      };
+    });
+    // An equality has no smaller bound to refute.
+    const isBound = claim.parts.is === '<=' || claim.parts.is === '>=';
+    return { tight: tight.map(({ on }) => on as TestCase), mutants: [...(isBound ? tight : []), ...written] };
+  }
+
+  /** @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own. */
+  private ablations(
+    claim: NamedClaim,
+    { without = {} }: Pick<ClaimSpec<Rules>, 'without'>,
+    at: string,
+    tight: readonly TestCase[],
+    target: Partial<Ablation>,
+  ): Ablation[] {
+    return Object.entries(without).flatMap(([drops, specs]) =>
+      ([specs].flat() as AblationSpec[]).map((spec) => {
+        const where = `${at}.without["${drops}"]`;
+        checkFields(spec, WITHOUT_FIELDS, where);
+        const changes = this.changesOf(spec, claim, where);
+        if (!spec.counterexample && (Object.keys(changes).length === 0 || tight.length === 0))
+          throw new DefinitionError({
+            where,
+            problem: 'the ablation has no test case on which the claim fails',
+            advice: 'Write counterexample: on(...).',
+          });
+        const relaxed =
+          this.data?.claimConditions.has(drops) &&
+          this.reader.convert(claim.checked, this.data.claimFormulas(claim.checked, drops));
+        return {
+          ...target,
+          drops: this.droppedText(drops),
+          why: spec.reason,
+          on: spec.counterexample ? this.testCase(spec.counterexample, where) : tight,
+          ...(relaxed && { when: relaxed.parts.when ?? '1' }),
+          ...(spec.claim && defined(this.reader.variant({ text: spec.claim, where }, claim))),
+          ...changes,
+        };
+      }),
+    );
+  }
+
+  /** An ablation names a condition of the theorem by its text, which the engines have in their own form. */
+  private droppedText(drops: string): string {
+    const isCondition = [this.spec.when ?? []].flat().includes(drops) && !this.data;
+    return isCondition ? this.constantFormula(drops, this.at('when')) : drops;
+  }
+
+  /** Returns what an ablation changes in the method, the experiment or the parameters. */
+  private changesOf(
+    { method, variant, where: definitions, experiment, parameters, claim: text }: AblationSpec,
+    claim: NamedClaim,
+    where: string,
+  ): Partial<Ablation> {
+    const symbols = [claim.parts.left, claim.parts.right].flatMap((side) => freeSymbols(side));
+    const added = Object.keys(parameters ?? {}).filter((name) => !this.parameterNames.includes(name));
+    const tuned = method && this.runs?.tune(method, added);
+    const other = variant
+      ? this.spec.experiment?.but(variant as never)
+      : definitions
+        ? this.withDefinitions(definitions, text, claim, where)
+        : experiment;
+    const subject = {
+      ...this.subject,
+      scope: this.subject.scope.with(added.map((name) => variable(name, 'parameter'))),
+      prepare: this.subject.prepare,
+      constantFormula: this.subject.constantFormula,
+    };
+    return {
+      ...(tuned &&
+        (symbols.some((symbol) => this.isOfLongRun(symbol)) ? { observe: settling(tuned, symbols).observe } : tuned)),
+      ...(other && { observe: other.observe }),
+      ...(parameters && {
+        parameters: Object.fromEntries(
+          Object.entries(parameters).map(([name, range]) => [name, this.readRule(range, where, subject)]),
+        ),
+      }),
+    };
+  }
+
+  /** Returns the experiment of a theorem about data in which some definitions are replaced. */
+  private withDefinitions(
+    changes: Readonly<Record<string, string>>,
+    variant: string | undefined,
+    claim: NamedClaim,
+    where: string,
+  ) {
+    if (!this.data)
+      throw new DefinitionError({
+        where: `${where}.where`,
+        problem: 'only a theorem about data can change its definitions',
+        advice: 'Change its method or its parameters.',
+      });
+    const other = new TheoremBuilder(
+      { ...this.spec, where: { ...this.spec.where, ...changes } },
+      this.hypotheses,
+      (field) => `${where}.${field}`,
+    );
+    // Reading the claims tells the experiment which quantities to compute.
+    for (const own of other.readClaims()) {
+      other.withAccuracy(own, own.spec, where);
+      if (variant && own.name === claim.name) other.reader.variant({ text: variant, where }, own);
+    }
+    return other.data!.experiment;
+  }
+
+  private measures(symbols: readonly string[], method: Tuned | undefined): readonly Measure[] {
+    const found = method ? this.runs!.measuresOf(symbols) : (this.spec.measures ?? []);
+    for (const measure of found) dimension(measure.dimension);
+    // A claim about constants alone is still tested on runs.
+    return method && found.length === 0 ? [this.ownFunction ? gradientNormSquared : gap] : found;
+  }
+
+  /** Returns the units of the symbols that are not standard. */
+  private units(
+    used: readonly string[],
+    conditions: readonly string[],
+    measures: readonly Measure[],
+    isObserved: boolean,
+    isLongRun: boolean,
+  ): Record<string, string> {
+    const pure = (names: readonly string[]): Record<string, string> =>
+      Object.fromEntries(names.map((name) => [name, '1']));
+    const declared = Object.entries(this.symbols).flatMap(([name, { unit }]) => {
+      const isComputed =
+        this.rules[name]?.kind === 'formula' ||
+        (!this.data && Object.hasOwn(this.definitions, name) && !this.runs?.sequenceNames.includes(name));
+      return unit === undefined && isComputed ? [] : [[name, unit ?? '1']];
+    });
+    const all = [
+      ...used,
+      ...conditions.flatMap((one) => freeSymbols(one)),
+      ...this.parameterNames,
+      ...this.constants,
+      ...measures.flatMap(({ symbol }) => [symbol, `${symbol}0`, `${symbol}Prev`]),
+    ];
+    return {
+      ...(isObserved &&
+        pure([...this.undescribed([...used, ...this.parameterNames], measures), ...(this.data?.sizes ?? [])])),
+      ...(isLongRun && Object.fromEntries(Object.entries(endsIn(used)).map(([name, { unit = '1' }]) => [name, unit]))),
+      ...Object.fromEntries(declared),
+      // The user's own function maps numbers to a number.
+      ...(this.ownFunction && pure(all)),
+    };
+  }
+
+  /** Returns the symbols that are neither standard nor declared with a unit. */
+  private undescribed(symbols: readonly string[], measures: readonly Measure[]): string[] {
+    const units = Object.values(this.symbols).flatMap(({ unit }) => unit ?? []);
+    // An experiment without a problem and without units is about pure numbers, whatever they are called.
+    const isPure =
+      !this.spec.assumes &&
+      (this.data ? units.every((unit) => unit === '1') : this.spec.experiment && units.length === 0);
+    const known = [
+      ...Object.keys({ ...(isPure ? {} : letters), ...this.symbols }),
+      ...this.constants,
+      ...measures.map(({ symbol }) => symbol),
+    ];
+    return [...new Set(symbols)].filter((symbol) => !known.includes(symbol) && !known.includes(baseSymbol(symbol)));
+  }
+}

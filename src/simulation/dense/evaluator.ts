@@ -1,0 +1,410 @@
+/** Compiles the IR to closures that compute with coordinates, in any arithmetic. Sums stay loops, so the code is as long as the text. */
+
+import type { DefinedFunction, Expr, ExprOf, Reference, Type, Variable } from '../../language/ir/nodes.js';
+import { isTrue, scalarOperation } from '../../language/ir/scalarOperations.js';
+import { freeVariables, isApply, isScalar, keyOf, sizesOf, squaredNormOf } from '../../language/ir/traverse.js';
+import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import type { Streams } from '../../numerics/random.js';
+import { differentiating } from '../../numerics/spaces/differentiating.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { linearOperation, normOperation, squaredNorm } from './linearAlgebra.js';
+import { reducer } from './reductions.js';
+import { sample } from './sampling.js';
+import { type DenseValue, flatEntries, listOf, mapEntries, zipAll, zipEntries } from './values.js';
+
+/** The inputs and the memory of one evaluation. Several expressions can share it, and then share their random variables. */
+export class Evaluation {
+  /** The current values of the indices, and of the arguments of functions. */
+  readonly indices: number[] = [];
+  readonly args: DenseValue[] = [];
+  /** The values of subexpressions that depend on neither. */
+  readonly cache: DenseValue[] = [];
+  /** The members of each definition by their indices. An undefined value is being computed. */
+  readonly members: Map<number | string, DenseValue | undefined>[] = [];
+
+  /** @param input - Returns the value of a variable that the expression neither binds nor defines. */
+  constructor(
+    readonly input: (of: Variable) => DenseValue,
+    readonly streams?: Streams,
+  ) {}
+}
+
+export type DenseCode<T = DenseValue> = (evaluation: Evaluation) => T;
+
+type Member = (evaluation: Evaluation, indices: readonly number[], span: Span) => DenseValue;
+
+/** The arithmetic of a subexpression, which records derivatives inside a gradient, and the slots of its bound variables. */
+interface Context {
+  readonly A: Field;
+  readonly slots: ReadonlyMap<Variable, number>;
+}
+
+/** A recurrence computes every 32nd member first, so that the stack stays shallow. */
+const STRIDE = 32;
+
+/** Up to three indices below this make one integer key. */
+const KEY_BASE = 2 ** 17;
+
+/**
+ * Compiles expressions for one arithmetic.
+ *
+ * @example
+ * const code = new DenseCompiler(floatField).compile(expr);
+ * code(new Evaluation(({ name }) => data[name]));
+ */
+export class DenseCompiler {
+  private slotCount = 0;
+  private readonly cacheSlots = new Map<string, number>();
+  private readonly definitions = new Map<Variable, Member>();
+
+  constructor(private readonly A: Field) {}
+
+  /** The code throws a FormulaError for an index that is out of range, or a definition that needs its own value. */
+  compile(expr: Expr): DenseCode {
+    const code = this.value(expr, { A: this.A, slots: new Map() });
+    return (evaluation) => {
+      try {
+        return code(evaluation);
+      } catch (error) {
+        if (!(error instanceof RangeError && /call stack/.test(error.message))) throw error;
+        return fail(
+          expr.span,
+          'a recurrence never reaches an initial value',
+          'Give each sequence a start such as x_0.',
+        );
+      }
+    };
+  }
+
+  private value(expr: Expr, context: Context): DenseCode {
+    const code = this.uncached(expr, context);
+    const isCheap =
+      expr.op === 'literal' ||
+      (isScalar(expr) && (expr.op === 'entry' || (expr.op === 'apply' && expr.args.every(isScalar))));
+    if (isCheap || [...freeVariables(expr)].some((one) => context.slots.has(one))) return code;
+    const key = keyOf(expr);
+    const slot = this.cacheSlots.get(key) ?? this.cacheSlots.size;
+    this.cacheSlots.set(key, slot);
+    return (evaluation) => (evaluation.cache[slot] ??= code(evaluation));
+  }
+
+  private uncached(expr: Expr, context: Context): DenseCode {
+    const { A } = context;
+    switch (expr.op) {
+      case 'literal':
+        return constant(A.literal(String(Number(expr.digits))));
+      case 'constant':
+        return constant(expr.name === 'pi' ? A.pi : A.of(expr.name === 'infinity' ? Number.POSITIVE_INFINITY : 1));
+      case 'variable':
+        return this.variable(expr, context);
+      case 'entry': {
+        const [whole, index] = [this.value(expr.args[0], context), this.integer(expr.args[1], context)];
+        return (evaluation) => {
+          const [all, i] = [whole(evaluation) as readonly DenseValue[], index(evaluation)];
+          return all[i - 1] ?? fail(expr.span, `the index ${i} is not between 1 and ${all.length}`);
+        };
+      }
+      case 'apply':
+        return this.applied(expr, context);
+      case 'norm':
+        return this.operation(normOperation(A, expr), expr.args, context);
+      case 'if':
+        return this.conditional(expr, context);
+      case 'reduce':
+        return this.reduction(expr, context);
+      case 'tabulate': {
+        const [size, term] = [this.integer(expr.args[0], context), this.indexed(expr.index, expr.args[1], context)];
+        return (evaluation) => listOf(size(evaluation), (i) => term(evaluation, i));
+      }
+      case 'list': {
+        const items = expr.args.map((item) => this.value(item, context));
+        return (evaluation) => items.map((item) => item(evaluation));
+      }
+      case 'fill':
+        return this.filled(
+          this.value(expr.args[0], context),
+          expr.type,
+          expr.args[0].type.kind === 'identity',
+          context,
+        );
+      case 'call': {
+        const [call, args] = [this.call(expr, context, A), this.argumentsOf(expr, context)];
+        return (evaluation) => call(evaluation, args(evaluation));
+      }
+      case 'derivative':
+        return this.derivative(expr, context);
+      case 'oracle':
+      case 'minimize':
+      case 'draw':
+      case 'statistic':
+      case 'placeholder':
+        return fail(expr.span, `"${spanText(expr.span)}" cannot be evaluated inside this formula`);
+    }
+  }
+
+  private integer(expr: Expr, context: Context): DenseCode<number> {
+    if (expr.op === 'literal' && Number.isInteger(Number(expr.digits))) return constant(Number(expr.digits));
+    const slot =
+      expr.op === 'variable' && expr.variable.role === 'index' ? context.slots.get(expr.variable) : undefined;
+    if (slot !== undefined) return ({ indices }) => indices[slot];
+    if (
+      isApply(expr, 'add', 'subtract') &&
+      expr.args[1].op === 'literal' &&
+      Number.isInteger(Number(expr.args[1].digits))
+    ) {
+      const [base, offset] = [
+        this.integer(expr.args[0], context),
+        (expr.primitive === 'add' ? 1 : -1) * Number(expr.args[1].digits),
+      ];
+      return (evaluation) => base(evaluation) + offset;
+    }
+    const code = this.value(expr, context);
+    return (evaluation) => {
+      const value = context.A.toNumber(code(evaluation) as Scalar);
+      return Number.isInteger(value)
+        ? value
+        : fail(expr.span, `"${spanText(expr.span)}" must be an integer, but it is ${value}`);
+    };
+  }
+
+  private variable(expr: Reference, context: Context): DenseCode {
+    const { variable, span } = expr;
+    const slot = context.slots.get(variable);
+    if (slot !== undefined)
+      return variable.role === 'index' ? ({ indices }) => context.A.of(indices[slot]) : ({ args }) => args[slot];
+    const indices = expr.args.map((index) => this.integer(index, context));
+    if (variable.equations) {
+      const member = this.definition(variable);
+      return (evaluation) =>
+        member(
+          evaluation,
+          indices.map((index) => index(evaluation)),
+          span,
+        );
+    }
+    return (evaluation) =>
+      indices.reduce((whole, index) => {
+        const [all, i] = [whole as readonly DenseValue[], index(evaluation)];
+        return all[i - 1] ?? fail(span, `the index ${i} is not between 1 and ${all.length}`);
+      }, evaluation.input(variable));
+  }
+
+  private operation(apply: (a: never, b: never) => DenseValue, args: readonly Expr[], context: Context): DenseCode {
+    const [a, b] = args.map((arg) => this.value(arg, context));
+    return (evaluation) => apply(a(evaluation) as never, b?.(evaluation) as never);
+  }
+
+  private applied(expr: ExprOf<'apply'>, context: Context): DenseCode {
+    const { A } = context;
+    // |u|^2 has a derivative at 0, although |u| has none.
+    const squared = squaredNormOf(expr);
+    if (squared) return this.operation((of) => squaredNorm(A, of), [squared], context);
+    const operation = scalarOperation(expr.primitive);
+    if (!operation) return this.operation(linearOperation(A, expr), expr.args, context);
+    const args = expr.args.map((arg) => this.value(arg, context));
+    const [a, b] = args;
+    const unary = (x: Scalar): Scalar => operation(A, x);
+    const binary = (x: Scalar, y: Scalar): Scalar => operation(A, x, y);
+    if (args.length === 1) return (evaluation) => mapEntries(a(evaluation), unary);
+    if (args.length > 2)
+      return (evaluation) =>
+        zipAll(
+          args.map((arg) => arg(evaluation)),
+          (...entries) => operation(A, ...entries),
+        );
+    if (sizesOf(expr.type).length === 0)
+      return (evaluation) => operation(A, a(evaluation) as Scalar, b(evaluation) as Scalar);
+    return (evaluation) => zipEntries(a(evaluation), b(evaluation), binary);
+  }
+
+  /** A scalar condition evaluates only the case that it selects. */
+  private conditional(expr: ExprOf<'if'>, context: Context): DenseCode {
+    const { A } = context;
+    const [test, yes, no] = expr.args.map((arg) => this.value(arg, context));
+    if (isScalar(expr.args[0])) return (evaluation) => (isTrue(A, test(evaluation) as Scalar) ? yes : no)(evaluation);
+    return (evaluation) =>
+      zipAll([test(evaluation), yes(evaluation), no(evaluation)], (holds, a, b) => (isTrue(A, holds) ? a : b));
+  }
+
+  private filled(value: DenseCode, type: Type, isDiagonal: boolean, context: Context): DenseCode {
+    const [rows, columns] = sizesOf(type).map((size) => this.integer(size, context));
+    const zero = context.A.of(0);
+    if (!rows) return value;
+    return (evaluation) => {
+      const entry = value(evaluation);
+      const row = (i: number): DenseValue =>
+        listOf(columns(evaluation), (j) => (!isDiagonal || i === j ? entry : zero));
+      return listOf(rows(evaluation), type.kind === 'matrix' ? row : () => entry);
+    };
+  }
+
+  /** Compiles a body as a function of its index. */
+  private indexed(index: Variable, body: Expr, context: Context): (evaluation: Evaluation, i: number) => DenseValue {
+    const slot = this.slotCount++;
+    const code = this.value(body, { ...context, slots: new Map([...context.slots, [index, slot]]) });
+    return (evaluation, i) => {
+      // The body may reach this code again through a recurrence.
+      const outer = evaluation.indices[slot];
+      evaluation.indices[slot] = i;
+      const value = code(evaluation);
+      evaluation.indices[slot] = outer;
+      return value;
+    };
+  }
+
+  private reduction(expr: ExprOf<'reduce'>, context: Context): DenseCode {
+    const { by, span } = expr;
+    const [first, last] = expr.args.slice(0, 2).map((limit) => this.integer(limit, context));
+    const [term, reduce] = [this.indexed(expr.index, expr.args[2], context), reducer(context.A, by)];
+    const neutral = by === 'sum' ? 0 : by === 'prod' || by === 'all' ? 1 : undefined;
+    const empty: DenseCode =
+      neutral === undefined
+        ? () => fail(span, `this ${by} has no terms`)
+        : this.filled(constant(context.A.of(neutral)), expr.type, false, context);
+    return (evaluation) => {
+      const [from, to] = [first(evaluation), last(evaluation)];
+      return to < from ? empty(evaluation) : reduce(from, to, (i) => term(evaluation, i));
+    };
+  }
+
+  /** Compiles a definition. Each member is computed once in an evaluation. */
+  private definition(variable: Variable): Member {
+    const known = this.definitions.get(variable);
+    if (known) return known;
+    const table = this.definitions.size;
+    const { first = 0 } = variable.axes[recursiveAxis(variable)] ?? {};
+    const axis = recursiveAxis(variable);
+    let compute: Member;
+    const member: Member = (evaluation, indices, span) => {
+      const members = (evaluation.members[table] ??= new Map());
+      const key =
+        indices.length > 3 || indices.some((i) => i < 0 || i >= KEY_BASE)
+          ? indices.join()
+          : indices.reduce((sum, i) => sum * KEY_BASE + i, 0);
+      const stored = members.get(key);
+      if (stored !== undefined) return stored;
+      if (members.has(key)) fail(span, `${variable.name} is defined in terms of itself`);
+      if (indices[axis] < first)
+        fail(
+          span,
+          `${variable.name} has no value at the index ${indices[axis]}`,
+          `Give it an initial value, as in ${variable.name}_0.`,
+        );
+      if (indices[axis] > first + STRIDE) member(evaluation, indices.with(axis, indices[axis] - STRIDE), span);
+      members.set(key, undefined);
+      const value = compute(evaluation, indices, span);
+      members.set(key, value);
+      return value;
+    };
+    this.definitions.set(variable, member);
+    compute = this.equations(variable);
+    return member;
+  }
+
+  private equations(variable: Variable): Member {
+    const equations = variable.equations!.map(({ pattern, value }) => {
+      const bound = pattern.flatMap((one, axis) =>
+        typeof one === 'number' ? [] : { ...one, axis, slot: this.slotCount++ },
+      );
+      const context = { A: this.A, slots: new Map(bound.map(({ index, slot }) => [index, slot])) };
+      return {
+        pattern,
+        bound,
+        slots: bound.map(({ slot }) => slot),
+        code: value.op === 'draw' ? this.draw(variable, value, context) : this.value(value, context),
+      };
+    });
+    return (evaluation, indices) => {
+      const { bound, slots, code } = equations.find(({ pattern }) =>
+        pattern.every((one, axis) => typeof one !== 'number' || one === indices[axis]),
+      )!;
+      const values = bound.map(({ axis, offset }) => indices[axis] - offset);
+      return withValues(evaluation.indices, slots, values, () =>
+        (code as Member)(evaluation, indices, variable.equations![0].value.span),
+      );
+    };
+  }
+
+  /** Each member has its own random stream, so its value does not depend on the order of evaluation. */
+  private draw({ name }: Variable, expr: ExprOf<'draw'>, context: Context): Member {
+    const [ends, sizes] = [expr.args, sizesOf(expr.type)].map((all) => all.map((one) => this.integer(one, context)));
+    return (evaluation, indices) => {
+      const range = ends.map((end) => end(evaluation));
+      if (range[1] < range[0]) fail(expr.span, `the range ${range.join('..')} is empty`);
+      const random = evaluation.streams!.of(`${name} ${indices.join()}`);
+      return mapEntries(
+        sample(
+          expr.distribution,
+          range,
+          sizes.map((size) => size(evaluation)),
+          random,
+        ) as never,
+        this.A.of as never,
+      );
+    };
+  }
+
+  private argumentsOf({ callee, args }: ExprOf<'call' | 'derivative'>, context: Context): DenseCode<DenseValue[]> {
+    const codes = args.slice(callee.indices.length).map((arg) => this.value(arg, context));
+    return (evaluation) => codes.map((code) => code(evaluation));
+  }
+
+  /** Compiles a call as a function of its arguments, with the body in the arithmetic `A`. */
+  private call({ callee, args }: ExprOf<'call' | 'derivative'>, context: Context, A: Field) {
+    const subscripts = args.slice(0, callee.indices.length).map((index) => this.integer(index, context));
+    const { indexSlots, argumentSlots, body } = this.body(callee, A);
+    return (evaluation: Evaluation, values: readonly DenseValue[]): DenseValue => {
+      const indices = subscripts.map((index) => index(evaluation));
+      return withValues(evaluation.args, argumentSlots, values, () =>
+        withValues(evaluation.indices, indexSlots, indices, () => body(evaluation)),
+      );
+    };
+  }
+
+  private body({ indices, parameters, body }: DefinedFunction, A: Field) {
+    const slots = new Map([...indices, ...parameters].map((one) => [one, this.slotCount++]));
+    const [indexSlots, argumentSlots] = [indices, parameters].map((all) => all.map((one) => slots.get(one)!));
+    return { indexSlots, argumentSlots, body: this.value(body, { A, slots }) };
+  }
+
+  /** Reverse-mode automatic differentiation. A Hessian is the gradient of each entry of the gradient. */
+  private derivative(expr: ExprOf<'derivative'>, context: Context): DenseCode {
+    const outer = differentiating(context.A);
+    const inner = expr.order === 2 ? differentiating(outer.field) : outer;
+    const [call, args] = [this.call(expr, context, inner.field), this.argumentsOf(expr, context)];
+    return (evaluation) => {
+      const values = args(evaluation);
+      const shaped = (entries: readonly DenseValue[]): DenseValue => {
+        let i = 0;
+        return mapEntries(values[expr.position], () => entries[i++] as Scalar);
+      };
+      const gradient = (x: readonly Scalar[]) =>
+        inner.gradient((y) => call(evaluation, values.with(expr.position, shaped(y))) as Scalar, x);
+      const x = flatEntries(values[expr.position]);
+      return shaped(inner === outer ? gradient(x) : x.map((_, i) => shaped(outer.gradient((y) => gradient(y)[i], x))));
+    };
+  }
+}
+
+const constant =
+  <T>(value: T): DenseCode<T> =>
+  () =>
+    value;
+
+/** Returns the axis along which a definition steps forward, as in `x_{t+1} = ...`, or -1. */
+const recursiveAxis = ({ equations }: Variable): number =>
+  equations!.at(-1)!.pattern.findIndex((one) => typeof one !== 'number' && one.offset > 0);
+
+/** Runs a computation while some slots hold other values. It may be entered again from within. */
+function withValues<T>(
+  store: T[],
+  slots: readonly number[],
+  values: readonly T[],
+  compute: () => DenseValue,
+): DenseValue {
+  const outer = slots.map((slot) => store[slot]);
+  for (let i = 0; i < slots.length; i++) store[slots[i]] = values[i];
+  const result = compute();
+  for (let i = 0; i < slots.length; i++) store[slots[i]] = outer[i];
+  return result;
+}

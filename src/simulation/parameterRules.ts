@@ -1,0 +1,129 @@
+import { DefinitionError } from '../common/errors.js';
+import { compile, freeSymbols } from '../language/untyped/formula.js';
+import { float64 } from '../numerics/arithmetic.js';
+import type { ParameterRule } from './theorem.js';
+
+/**
+ * How a parameter is chosen, as mathematics writes it: '(0, 2/L]' an interval, '1..6' whole numbers, '{0.1, 0.5}' one of
+ * these; anything else is the formula that computes it. Positive ranges over more than a factor 10 are drawn on the
+ * logarithmic scale.
+ */
+export function ruleOf(text: string | number, where: string): ParameterRule {
+  const trimmed = String(text)
+    .trim()
+    .replace(/\+?(∞|\binf\b)/g, 'inf');
+  const range = (low: string, high: string, more: Ends): ParameterRule => {
+    if (Number(low) > Number(high) || (low === high && (more.open?.low || more.open?.high)))
+      throw new DefinitionError({ where, expected: 'a range with numbers in it', received: `"${trimmed}"` });
+    return rangeOf(low, high, more);
+  };
+  const whole = /^(\d+)\s*\.\.\s*(\d+|inf)$/.exec(trimmed);
+  if (whole) return range(whole[1], whole[2], { whole: true });
+  if (/^\{.*\}$/.test(trimmed))
+    return { kind: 'choice', values: listed(trimmed.slice(1, -1)).map((one) => numberOf(one, where)) };
+  const comma = outerComma(trimmed);
+  if (comma < 0) return { kind: 'formula', formula: trimmed };
+  if (!/^[([].*[)\]]$/.test(trimmed))
+    throw new DefinitionError({ where, expected: "an interval such as '(0, 2/L]'", received: `"${trimmed}"` });
+  return range(trimmed.slice(1, comma).trim(), trimmed.slice(comma + 1, -1).trim(), {
+    open: { low: trimmed[0] === '(', high: trimmed.endsWith(')') },
+  });
+}
+
+/**
+ * The value of a formula without letters: '1/2', '-pi'.
+ *
+ * @throws DefinitionError or FormulaError for another text
+ */
+export function numberOf(text: string, where: string): number {
+  if (text.trim() && !Number.isNaN(Number(text))) return Number(text);
+  const value = freeSymbols(text, where).length === 0 ? compile(text, float64, where)({}) : Number.NaN;
+  if (!Number.isNaN(value)) return value;
+  throw new DefinitionError({
+    where,
+    expected: 'a number',
+    received: `"${text.trim()}"`,
+    advice: "Let a parameter of its own be chosen, and compute this one: { c: '{1, 2}', eta: 'c/L' }.",
+  });
+}
+
+/** The entries of '2, 1'; a range is one. */
+export function listed(text: string | number = ''): string[] {
+  let depth = 0;
+  const parts = [''];
+  for (const char of String(text)) {
+    if ('([{'.includes(char)) depth++;
+    else if (')]}'.includes(char)) depth--;
+    if (char === ',' && depth === 0) parts.push('');
+    else parts[parts.length - 1] += char;
+  }
+  return parts;
+}
+
+/** A power of a set, and what its lengths are called: '[-1, 1]' with n and d of '[-1, 1]^(n x d)'. That of a number has none: 2^p. */
+export function tableOf(text: string): { readonly item: string; readonly lengths: readonly string[] } {
+  const [, item = '', power = ''] = /^(.*?)\^(\w+|\([\w ×]+\))$/.exec(text.trim()) ?? [];
+  const isSet =
+    /^(\{.*\}|-?\d+\s*\.\.\s*(?:-?\d+|inf|∞))$/.test(item) || (/^[([].*[)\]]$/.test(item) && outerComma(item) >= 0);
+  return isSet ? { item, lengths: power.replace(/[()]/g, '').split(/ x |\s*×\s*/) } : { item: text, lengths: [] };
+}
+
+/** The first and the last of whole numbers: of '40', '1..40', '[1, 40]' and '(0, 40]'. */
+export function wholeRange(text: string): [number, number] | undefined {
+  const [, from = '[', low, high = low, to = ']'] =
+    /^\s*([[(])?\s*(\d+)\s*(?:(?:\.\.|,)\s*(\d+)\s*)?([\])])?\s*$/.exec(text) ?? [];
+  const range = [Number(low) + (from === '(' ? 1 : 0), Number(high) - (to === ')' ? 1 : 0)] as [number, number];
+  return range[0] <= range[1] ? range : undefined;
+}
+
+/** The comma between the ends: the one inside the outer bracket only. */
+function outerComma(text: string): number {
+  let depth = 0;
+  let comma = -1;
+  for (let i = 0; i < text.length; i++) {
+    if ('(['.includes(text[i])) depth++;
+    else if (')]'.includes(text[i])) depth--;
+    else if (text[i] === ',' && depth === 1) comma = i;
+    if (depth === 0) return i === text.length - 1 ? comma : -1;
+  }
+  return comma;
+}
+
+interface Ends {
+  readonly open?: { readonly low: boolean; readonly high: boolean };
+  readonly whole?: boolean;
+}
+
+function rangeOf(
+  low: string,
+  high: string,
+  { open = { low: false, high: false }, whole = false }: Ends,
+): ParameterRule {
+  return {
+    kind: 'range',
+    low,
+    high,
+    open,
+    whole,
+    scale: whole || (Number(high) > 10 * Number(low) && Number(low) > 0) ? 'log' : 'linear',
+  };
+}
+
+/** A few values of a parameter all over its range, for families of instances; none where the ends are formulas. */
+export function spread(rule: ParameterRule): number[] {
+  if (rule.kind === 'choice') return [...rule.values];
+  if (rule.kind === 'formula') return [];
+  const [low, high] = [Number(rule.low), Number(rule.high)];
+  if (Number.isNaN(low + high)) return [];
+  return [0.5, 0.05, 0.95, 0.25, 0.75].map((u) => {
+    const value = rule.scale === 'log' ? low * (high / low) ** u : low + u * (high - low);
+    return rule.whole ? Math.round(value) : Number(value.toPrecision(3));
+  });
+}
+
+/** Whether an end of a range is `inf` or `-inf`. */
+export const isInfinite = (end: string): boolean => end === 'inf' || end === '-inf';
+
+/** The value of an end of a range, where `evaluate` computes a finite one. */
+export const endValue = (end: string, evaluate: (formula: string) => number): number =>
+  isInfinite(end) ? Number(end.replace('inf', 'Infinity')) : evaluate(end);

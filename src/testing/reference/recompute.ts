@@ -1,0 +1,79 @@
+/**
+ * Recomputes a counterexample with mathjs before it is reported. Repeating a run with more digits detects rounding errors
+ * only, because it runs the same compiled code. This detects errors of the compilers. It cannot detect errors of the parser,
+ * the checker or the problem's oracles, which it shares with them.
+ */
+
+import type { BigNumber } from 'mathjs';
+import { UnsupportedError } from '../../common/errors.js';
+import type { Expr, Reference } from '../../language/ir/nodes.js';
+import { buildWorld, type Precision, prepare, type Subject, type Trial } from '../../simulation/experiment.js';
+import { interpretField } from '../../simulation/interpret.js';
+import type { Claim } from '../../simulation/theorem.js';
+import { REFERENCE_AGREEMENT } from '../../simulation/tolerances.js';
+import { FLOAT_DIGITS, type Refuting } from '../claimResult.js';
+import type { Counterexample } from '../verdict.js';
+import { outOfReach, ReferenceEvaluator } from './evaluator.js';
+import { loadMathjs, type Value } from './mathjs.js';
+import { ReferenceRun } from './run.js';
+
+/** @throws Error if the reference disagrees with the engine, which is a bug in boundlab. */
+export function recompute(
+  about: Subject,
+  claim: Claim,
+  { as, comparedRow, measured, bound, digits }: Refuting,
+): Pick<Counterexample, 'recomputed' | 'notRecomputedBecause'> {
+  let sides: BigNumber[];
+  try {
+    if (as !== 'every-run' || claim.quantifier.kind === 'rate')
+      throw new UnsupportedError('the claim is about many runs');
+    if (digits <= FLOAT_DIGITS) throw new UnsupportedError('the problem is known in float64 only');
+    sides = referenceSides(about, claim, comparedRow.entry.trial, comparedRow.at.k, digits > 60 ? 180 : 60);
+  } catch (error) {
+    if (error instanceof UnsupportedError) return { recomputed: false, notRecomputedBecause: error.reason };
+    throw error;
+  }
+  const [left, right] = sides;
+  const error = left.minus(measured).minus(right.minus(bound)).abs();
+  if (error.lte(left.minus(right).abs().times(REFERENCE_AGREEMENT))) return { recomputed: true };
+  throw new Error(
+    `two evaluators disagree on a counterexample to "${claim.left} ${claim.is} ${claim.right}": its sides are ` +
+      `${measured} and ${bound}, but ${left} and ${right} with mathjs, on ${JSON.stringify(comparedRow.entry.trial)}`,
+  );
+}
+
+/**
+ * Evaluates both sides of a claim on a test case with mathjs.
+ *
+ * @param k - The number of iterations. A theorem about data has none.
+ * @throws {@link UnsupportedError} if the theorem is random, is partly written in code, or uses an operation that mathjs lacks.
+ */
+export function referenceSides(
+  about: Subject,
+  claim: Claim,
+  trial: Trial,
+  k: number,
+  digits: 60 | 180 = 60,
+): BigNumber[] {
+  const { checked, method, observe } = about.theorem;
+  const sides = [claim.left, claim.right].flatMap((formula) => checked?.expressionOf(formula) ?? []);
+  if (!checked || sides.length < 2 || !(observe ? checked.isAboutData : method?.checked))
+    throw new UnsupportedError('the method or the experiment is written in code');
+  const math = loadMathjs(digits);
+  const { A, scope: constants } = prepare(about, trial, `${digits} digits, snapped` satisfies Precision);
+  const world = buildWorld(about, trial.instance);
+  if (method?.checked) {
+    const inputs = { problem: world.objective!, interpretation: interpretField(world, A), constants };
+    const run = new ReferenceRun(math, method.checked, checked, inputs);
+    return sides.map((side) => run.valueAfter(side, k));
+  }
+  const data: Readonly<Record<string, unknown>> = { ...(world.own as object), ...about.theorem.counts?.(world.own) };
+  const convert = (value: unknown): Value =>
+    Array.isArray(value) ? value.map(convert) : math.bignumber(String(A.of(value as number)));
+  const variable = ({ variable: { name } }: Reference, indices: readonly number[]): Value =>
+    name in data
+      ? convert(indices.reduce((array, i) => (array as unknown[])[i - 1], data[name]))
+      : math.bignumber(String(constants[name]));
+  const evaluator = new ReferenceEvaluator(math, { variable, oracle: outOfReach });
+  return sides.map((side: Expr) => evaluator.evaluate(side) as BigNumber);
+}
