@@ -68,7 +68,7 @@ it.each(rowsUnder('ASCII'))('reads %s like its other spellings', (...cells) => {
 });
 
 it.each([...rowsUnder('Update rule'), ...rowsUnder('Rule')])('accepts the method %s', (methods) => {
-  const assumes = ['finite-sum(n)', 'smooth(L)', 'proximable', 'minimizer'];
+  const assumes = ['finite-sum(n)', 'smooth(L)', 'proximable', 'minimizer'] as const;
   for (const method of formulasIn(methods))
     expect(() => theorem({ assumes, method, parameters: { eta: '1/L' }, claim: 'gap <= Delta' })).not.toThrow();
 });
