@@ -116,3 +116,54 @@ export const prodigy = method({
     'r+ = max(r, e+/|x+ - x0|)',
   ],
 });
+
+/**
+ * RMSProp that divides by an estimate of the gradient's standard deviation instead of its root mean square. The paper has eps
+ * under the root and adds momentum; this is the form of PyTorch.
+ *
+ * @see Graves, Generating sequences with recurrent neural networks, 2013
+ */
+export const centeredRmsProp = method({
+  title: 'Centered RMSProp',
+  steps: [
+    'm+ = beta*m + (1 - beta)*g(x)',
+    'v+ = beta*v + (1 - beta)*g(x)^2',
+    'x+ = x - alpha*g(x)/(sqrt(v+ - m+^2) + eps)',
+  ],
+});
+
+/**
+ * Takes RMSProp steps with z and averages them in x. Gradients are evaluated at y, between the two. There is no warmup.
+ *
+ * @see Defazio et al., The road less scheduled, 2024
+ */
+export const scheduleFreeAdamW = method({
+  title: 'Schedule-free AdamW',
+  steps: [
+    'v+ = beta2*v + (1 - beta2)*g(y)^2',
+    'z+ = z - alpha*(g(y)/(sqrt(v+/c2) + eps) + lambda*y)',
+    'x+ = (1 - c)*x + c*z+',
+    'y+ = (1 - beta1)*z+ + beta1*x+',
+  ],
+  where: { c: '1/(k + 1)', c2: where.c2 },
+});
+
+/**
+ * Adam whose step size is multiplied by r, an estimate of the distance to a minimizer that starts at d0. The factor c is an
+ * optional bias correction. As in the authors' code, eps is multiplied by the updated estimate.
+ *
+ * @see Mishchenko & Defazio, Prodigy: an expeditiously adaptive parameter-free learner, 2023
+ */
+export const prodigyAdam = method({
+  title: 'Prodigy, Adam form',
+  steps: [
+    'r0 = d0',
+    'm+ = beta1*m + (1 - beta1)*r*g(x)',
+    'v+ = beta2*v + (1 - beta2)*r^2*g(x)^2',
+    'e+ = sqrt(beta2)*e + alpha*c*r^2*<g(x), x0 - x>',
+    's+ = sqrt(beta2)*s + alpha*c*r^2*g(x)',
+    'r+ = max(r, e+/<s+, sign(s+)>)',
+    'x+ = x - alpha*c*r*m+/(sqrt(v+) + r+*eps) - alpha*c*r*lambda*x',
+  ],
+  where: { c: '1' },
+});

@@ -1,7 +1,7 @@
 import { matricesIn, putMatrices } from '../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
 import { polarFactor } from '../../numerics/spaces/singularValues.js';
-import type { Vector } from '../../numerics/spaces/space.js';
+import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { type MethodContext, method } from '../../simulation/method.js';
 import { directedParameters, directionalMethod } from './directed.js';
 
@@ -33,6 +33,31 @@ export const muon = method({
   },
 });
 
+const newtonSchulzParameters = {
+  iterations: ['integer', '5'],
+  first: ['scalar', '3.4445'],
+  third: ['scalar', '-4.775'],
+  fifth: ['scalar', '2.0315'],
+} as const;
+
+/** Applies an odd polynomial of degree five repeatedly to the singular values of m / ||m||_F. */
+function newtonSchulz(
+  field: Field,
+  m: Matrix,
+  { iterations, first, third, fifth }: { iterations: number; first: Scalar; third: Scalar; fifth: Scalar },
+): Matrix {
+  const { add, multiply, norm, scale, transpose } = matrices(field);
+  const length = norm(m);
+  if (field.compare(length, field.of(0)) === 0) return m;
+  let Y = scale(field.div(field.of(1), length), m);
+  for (let i = 0; i < iterations; i++) {
+    const gram = multiply(transpose(Y), Y);
+    const cubic = multiply(Y, gram);
+    Y = add(scale(first, Y), add(scale(third, cubic), scale(fifth, multiply(cubic, gram))));
+  }
+  return Y;
+}
+
 /**
  * Muon as it is run: a few steps Y <- a Y + b Y Y'Y + c Y (Y'Y)^2 from Y = M / ||M||_F move all singular values near 1. The
  * coefficients are those of the common implementation; with a = 1.5, b = -0.5, c = 0 the steps converge to the polar factor.
@@ -41,28 +66,52 @@ export const newtonSchulzMuon = method({
   title: 'Muon, Newton-Schulz steps',
   latex:
     'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k Y_k,\\; Y \\leftarrow a Y + b Y Y^\\top Y + c Y (Y^\\top Y)^2\\;\\text{from}\\; M_k / \\|M_k\\|_F',
+  parameters: { ...directedParameters, ...newtonSchulzParameters },
+
+  init(context, parameters) {
+    const { field } = context.space.coordinates;
+    const direct = orthogonalized(context, (m) => newtonSchulz(field, m, parameters));
+    return directionalMethod(context, parameters, 'zero', direct);
+  },
+});
+
+/**
+ * Muon as PyTorch implements it: the Newton-Schulz steps are applied to `past` M + `current` G, which by default is Nesterov
+ * momentum, and the update of a tall matrix is multiplied by sqrt(rows/columns).
+ *
+ * @see Jordan et al., Muon: an optimizer for hidden layers in neural networks, 2024
+ */
+export const nesterovMuon = method({
+  title: 'Muon, Nesterov momentum',
+  latex:
+    'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k \\sqrt{\\max(1, m/n)}\\, \\mathrm{NS}(\\beta M_k + (1 - \\beta) G_k),\\; M_k = \\beta M_{k-1} + (1 - \\beta) G_k',
   parameters: {
     ...directedParameters,
-    iterations: ['integer', '5'],
-    first: ['scalar', '3.4445'],
-    third: ['scalar', '-4.775'],
-    fifth: ['scalar', '2.0315'],
+    ...newtonSchulzParameters,
+    beta: ['scalar', 'beta'],
+    past: ['schedule', 'beta'],
+    current: ['schedule', '1 - beta'],
   },
 
-  init(context, { iterations, first, third, fifth, ...parameters }) {
-    const { field } = context.space.coordinates;
-    const { add, multiply, norm, scale, transpose } = matrices(field);
+  init(context, { eta, beta, lambda, past, current, ...coefficients }) {
+    const { space, oracle, streams } = context;
+    const { field } = space.coordinates;
+    const { scale } = matrices(field);
+    const stream = streams.of('sample');
+    const [gradient, momentum, direction] = [space.zeros(), space.zeros(), space.zeros()];
+    const one = field.of(1);
     const direct = orthogonalized(context, (m) => {
-      const length = norm(m);
-      if (field.compare(length, field.of(0)) === 0) return m;
-      let Y = scale(field.div(field.of(1), length), m);
-      for (let i = 0; i < iterations; i++) {
-        const cubic = multiply(Y, multiply(transpose(Y), Y));
-        const quintic = multiply(cubic, multiply(transpose(Y), Y));
-        Y = add(scale(first, Y), add(scale(third, cubic), scale(fifth, quintic)));
-      }
-      return Y;
+      const [rows, columns] = [m.length, m[0].length];
+      const aspect = field.div(field.of(Math.max(rows, columns)), field.of(columns));
+      return scale(field.sqrt(aspect), newtonSchulz(field, m, coefficients));
     });
-    return directionalMethod(context, parameters, 'zero', direct);
+    return (x, k) => {
+      oracle.sample(x, gradient, stream);
+      space.mix(momentum, beta, gradient, field.sub(one, beta));
+      space.copy(direction, momentum);
+      space.mix(direction, past(k), gradient, current(k));
+      direct(direction);
+      space.mix(x, field.sub(one, field.mul(eta(k), lambda)), direction, eta(k));
+    };
   },
 });

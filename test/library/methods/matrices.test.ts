@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.js';
 import { linearNetwork } from '../../../scenarios/matrices/linear-network.js';
 import { matrixRegression } from '../../../scenarios/matrices/matrix-regression.js';
+import { adafactor } from '../../../src/library/methods/adafactor.js';
 import { adam } from '../../../src/library/methods/adaptive.js';
 import { signDescent, steepestDirection } from '../../../src/library/methods/directions.js';
 import { kfac } from '../../../src/library/methods/kfac.js';
-import { muon, newtonSchulzMuon } from '../../../src/library/methods/muon.js';
+import { muon, nesterovMuon, newtonSchulzMuon } from '../../../src/library/methods/muon.js';
 import { shampoo } from '../../../src/library/methods/shampoo.js';
 import { soap } from '../../../src/library/methods/soap.js';
 import { precise } from '../../../src/numerics/arithmetic.js';
@@ -104,6 +105,26 @@ describe('muon', () => {
     });
     expectSame([point], [[expected[0], 0, 0, expected[1]]], 12);
     expect(Math.abs(expected[0])).not.toBeCloseTo(1, 2);
+  });
+});
+
+describe('nesterovMuon', () => {
+  it('equals newtonSchulzMuon on a wide matrix if it ignores the current gradient', () => {
+    const values = { eta: 0.1, beta: 0.9 };
+    expectSame(
+      visited(distance('spectral'), nesterovMuon, values, 4, { past: '1', current: '0' }),
+      visited(distance('spectral'), newtonSchulzMuon, values, 4, { beta: 'beta' }),
+    );
+  });
+});
+
+describe('adafactor', () => {
+  it('starts with a sign step of size eta*eps2 if the gradient has rank one', () => {
+    const rankOne = [
+      [2, -4],
+      [1, -2],
+    ];
+    expectSame(visited(distance('euclidean', rankOne), adafactor, { eta: 0.5 }), [[5e-4, -5e-4, 5e-4, -5e-4]]);
   });
 });
 
