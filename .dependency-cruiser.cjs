@@ -140,7 +140,7 @@ module.exports = {
       {
         path: '^(src|theorems|scenarios)/',
         pathNot:
-          '^src/(cli|build|api/node)/|^src/diagnostics/optimizers/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
+          '^src/(cli|build|api/node)/|^src/diagnostics/optimizers/(module|process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
       { dependencyTypes: ['core'] },
     ),

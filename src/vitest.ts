@@ -21,7 +21,7 @@ export interface TheoremMatchers {
   toBeExact(options?: CheckOptions): Promise<void>;
 }
 
-/** Matchers for an optimizer, which is given as a Python expression or as `{ program }` with a shell command. */
+/** Matchers for an optimizer, which is given as a Python expression, a JavaScript function or module, or `{ program }` with a command. */
 export interface OptimizerMatchers {
   /**
    * Its updates match those of the named optimizer, and it has no other defect.

@@ -2,13 +2,17 @@
 
 import { askOptimizer } from '../diagnostics/optimizers/ask.js';
 import { examineRecording, type OptimizerRecording, type OptimizerVerdict } from '../diagnostics/optimizers/examine.js';
+import { isModulePath, type JavaScriptSource, type OptimizerFactory } from '../diagnostics/optimizers/module.js';
 import { canBeSet, handbookMethods, OPTIMIZERS } from '../diagnostics/optimizers/optimizers.js';
-import type { OptimizerSource } from '../diagnostics/optimizers/program.js';
+import type { OptimizerSource as ExternalSource } from '../diagnostics/optimizers/program.js';
 import type { ListEntry } from './catalog/listEntry.js';
 import { type Control, reporter } from './control.js';
 import { DEFAULT_TIMEOUT, type PythonOptions } from './node/python.js';
 
-export type { OptimizerRecording, OptimizerSource, OptimizerVerdict };
+export type { OptimizerFactory, OptimizerRecording, OptimizerVerdict };
+
+/** A Python expression, the path of a JavaScript module, an {@link OptimizerFactory}, or `{ program }` with a shell command. */
+export type OptimizerSource = ExternalSource | JavaScriptSource;
 
 export interface OptimizerOptions extends PythonOptions {
   /** The optimizer to compare with, such as 'adam'. Default: identify it. */
@@ -24,7 +28,7 @@ export interface OptimizerOptions extends PythonOptions {
 /**
  * Runs an optimizer on test gradients and compares its updates with the published update rules.
  *
- * @param source - A PyTorch or Optax expression, or `{ program }` with a shell command.
+ * @param source - See {@link OptimizerSource}. A path may name an export, as in './optimizers.mjs#adam'.
  * @returns The verdict, and a recording that {@link testRecording} can test without the optimizer.
  * @throws {@link BoundlabError} if the optimizer does not start or answer, or `as` is unknown.
  * @example
@@ -37,30 +41,34 @@ export async function optimizer(
 ): Promise<{ verdict: OptimizerVerdict; recording: OptimizerRecording }> {
   reporter(control)('running the optimizer');
   const settings = { ...(steps !== undefined && { T: steps }), ...set };
-  return askOptimizer(source, { as, settings, schedule, python, seconds: timeout });
+  const isModule = typeof source === 'string' && isModulePath(source);
+  return askOptimizer(isModule ? { module: source } : source, { as, settings, schedule, python, seconds: timeout });
 }
 
 /** Tests an optimizer from a recording of its updates. */
 export const testRecording = (recording: OptimizerRecording): OptimizerVerdict => examineRecording(recording);
 
 /** An optimizer passes if its updates match and it has no other defect. */
-export function optimizerStatus({ verdict, diagnostics }: OptimizerVerdict): 'passed' | 'failed' | 'inconclusive' {
-  if (verdict === 'unknown') return 'inconclusive';
+export function optimizerStatus({ verdict, diagnostics }: OptimizerVerdict): OptimizerResult['status'] {
+  if (verdict === 'unknown' && diagnostics.length === 0) return 'inconclusive';
   return verdict === 'same' && diagnostics.length === 0 ? 'passed' : 'failed';
 }
 
 export interface OptimizerResult extends OptimizerVerdict {
+  /** The overall result, which decides the exit status. */
+  readonly status: 'passed' | 'failed' | 'inconclusive';
   /** The ids of the theorems about the identified method, strongest evidence first. */
   readonly theorems: readonly string[];
   /** The variable of those theorems that corresponds to the optimizer's weights, if it is not x. */
   readonly weightsVariable?: string;
 }
 
-/** Adds the theorems that apply to an optimizer. None applies if the optimizer deviates from its paper. */
+/** Adds the status and the theorems that apply to an optimizer. None applies if the optimizer deviates from its paper. */
 export function withTheorems(verdict: OptimizerVerdict, entries: readonly ListEntry[]): OptimizerResult {
-  const { identifiedAs, changes, updateRule, diagnostics } = verdict;
-  if (identifiedAs === undefined || updateRule.length === 0 || changes.length + diagnostics.length > 0)
-    return { ...verdict, theorems: [] };
+  const { identifiedAs, changes, updateRule, diagnostics, matrix } = verdict;
+  const status = optimizerStatus(verdict);
+  if (identifiedAs === undefined || matrix || updateRule.length === 0 || changes.length + diagnostics.length > 0)
+    return { ...verdict, status, theorems: [] };
   const methods = handbookMethods(OPTIMIZERS[identifiedAs]);
   const theorems = entries
     .filter(({ expected }) => expected === 'holds')
@@ -69,5 +77,5 @@ export function withTheorems(verdict: OptimizerVerdict, entries: readonly ListEn
     )
     .toSorted((a, b) => b.stages.length - a.stages.length)
     .map(({ id }) => id);
-  return { ...verdict, theorems, weightsVariable: methods[0]?.at };
+  return { ...verdict, status, theorems, weightsVariable: methods[0]?.at };
 }

@@ -231,12 +231,13 @@ export const COMMANDS: readonly CommandText[] = [
     load: async () => (await import('./commands/schedule.js')).schedule,
   },
   {
-    usage: 'optimizer [expression]',
+    usage: 'optimizer [source]',
     description: "Test whether an optimizer's code implements its published update rule",
-    details: ['Give a PyTorch or Optax expression, or use --program for code in any language.'],
+    details: ['Give a PyTorch or Optax expression or a JavaScript module. Use --program for other languages.'],
     examples: [
       'optimizer "torch.optim.Adam(params, lr=lr)"',
       'optimizer "optax.lion(lr)" --as lion',
+      'optimizer ./my-adam.mjs --as adam',
       'optimizer --program "./my-adam" --as adam',
     ],
     options: [

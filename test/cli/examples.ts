@@ -15,8 +15,8 @@ export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
 /** test/docs/tutorials.slow.ts checks this file. */
 const TUTORIAL = 'check ./linear-rate.ts';
-/** A training step that is wrong, and needs PyTorch: test/diagnostics/optimizers/real.ts runs it. */
-const FAULTY = /^optimizer "mine\.training/;
+/** These need the real PyTorch: test/diagnostics/optimizers/real.ts runs them. */
+const NEEDS_PYTORCH = /^optimizer "(mine\.training|torch\.optim\.Muon)/;
 /** What stands for something of the reader's. */
 const PLACES: Readonly<Record<string, string>> = {
   ID: 'gd/strongly-convex-distance',
@@ -37,7 +37,9 @@ const commands = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
 const isCommand = (text: string): boolean => commands.some((name) => `${text} `.startsWith(`${name} `));
 const runnable = (texts: readonly string[]): string[] => [
   ...new Set(
-    texts.map(placed).filter((text) => isCommand(text) && text !== TUTORIAL && !WHOLE.test(text) && !FAULTY.test(text)),
+    texts
+      .map(placed)
+      .filter((text) => isCommand(text) && text !== TUTORIAL && !WHOLE.test(text) && !NEEDS_PYTORCH.test(text)),
   ),
 ];
 
@@ -123,7 +125,8 @@ export class ExampleFolder {
     const rates = Array.from({ length: 50 }, (_, k) => ({ step: k + 1, learning_rate: 0.1 * (1 - k / 50) }));
     this.write('my-bound.ts', theorem);
     for (const page of PAGES)
-      for (const [, name, text] of page.matchAll(/^```ts ([\w-]+\.ts)\n([\s\S]*?)^```$/gm)) this.write(name, text);
+      for (const [, name, text] of page.matchAll(/^```[jt]s ([\w-]+\.(?:ts|mjs))\n([\s\S]*?)^```$/gm))
+        this.write(name, text);
     this.write(
       'run.csv',
       `step,lr\n${rates.map(({ step, learning_rate }) => `${step},${learning_rate}`).join('\n')}\n`,

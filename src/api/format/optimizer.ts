@@ -2,55 +2,93 @@
 
 import type { LineChange } from '../../diagnostics/optimizers/changes.js';
 import type { OptimizerVerdict } from '../../diagnostics/optimizers/examine.js';
-import { OPTIMIZERS } from '../../diagnostics/optimizers/optimizers.js';
+import { namedOptimizer } from '../../diagnostics/optimizers/referenceUpdateRules.js';
+import { optimizerStatus } from '../optimizer.js';
+import { COLUMNS, plural, wrap } from './layout.js';
 
 const LEGEND = '  (x+ is the next iterate, g(x) the gradient, and k the number of completed steps)';
 const COUNTS = ['', 'one change', 'two changes', 'three changes'];
 
-/** Explains the result of testing an optimizer: the verdict first, then the evidence. */
+/** Explains the result of testing an optimizer. The first line is the verdict, and always agrees with the exit status. */
 export function explainOptimizer(verdict: OptimizerVerdict): string {
-  const { changes, diagnostics, updateRule } = verdict;
-  const wasCompared = verdict.identifiedAs !== undefined || verdict.verdict === 'unknown';
+  const { changes, diagnostics, updateRule, passedChecks } = verdict;
+  const headline = `${optimizerStatus(verdict).toUpperCase()}  ${verdict.optimizer} ${finding(verdict)}`;
+  const defects = diagnostics.flatMap((text) =>
+    wrap(text, COLUMNS - 4).map((line, i) => `  ${i === 0 ? '-' : ' '} ${line}`),
+  );
+  const evidence = details(verdict).flatMap(paragraph);
+  // Defects come first if they are the only reason for a failure.
+  const opening =
+    verdict.verdict === 'same' || verdict.steps === 0
+      ? [[headline, ...defects, ...evidence]]
+      : [[headline, ...evidence], defects.length > 0 ? ['Other problems', ...defects] : []];
   return [
-    headline(verdict),
-    ...(changes.length > 0 ? [explanation(verdict)] : []),
-    ...(updateRule.length > 0 && changes.length === 0 ? [[...updateRule.map(indented), LEGEND].join('\n')] : []),
-    ...(wasCompared && diagnostics.length > 0 ? [['Other problems', ...diagnostics.map(indented)].join('\n')] : []),
-  ].join('\n\n');
+    opening[0],
+    changes.length > 0 ? [explanation(verdict)] : [],
+    updateRule.length > 0 && changes.length === 0 ? [...updateRule.map(indented), LEGEND] : [],
+    opening[1] ?? [],
+    passedChecks.length > 0 ? wrap(`Checks passed: ${passedChecks.join(', ')}`, COLUMNS) : [],
+  ]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
 }
 
 const indented = (line: string): string => `  ${line}`;
+const paragraph = (text: string): string[] => wrap(text, COLUMNS - 2).map(indented);
+const expectedTitle = ({ expectedOptimizer, title = '' }: OptimizerVerdict): string =>
+  expectedOptimizer === undefined ? title : namedOptimizer(expectedOptimizer).title;
 
-function headline(verdict: OptimizerVerdict): string {
-  const { optimizer, expectedOptimizer, identifiedAs, title = '', changes, diagnostics, counterexample } = verdict;
-  const expected = expectedOptimizer === undefined ? title : OPTIMIZERS[expectedOptimizer].title;
+function finding(verdict: OptimizerVerdict): string {
+  const { identifiedAs, expectedOptimizer = identifiedAs, title, diagnostics } = verdict;
+  if (verdict.verdict === 'unknown') return 'matches no known optimizer';
+  if (identifiedAs === undefined) return 'cannot be tested';
+  if (verdict.verdict === 'same')
+    return diagnostics.length === 0
+      ? `is ${title}`
+      : `follows ${title} in simple runs, but fails ${plural(diagnostics.length, 'check')}`;
+  return `is not ${expectedTitle(verdict)}${identifiedAs === expectedOptimizer ? '' : `, but ${title}`}`;
+}
+
+function details(verdict: OptimizerVerdict): string[] {
+  const { identifiedAs, counterexample, updateRule, changes, changedFrom, matrix } = verdict;
   if (verdict.verdict === 'unknown')
+    return ['To see where it differs from a given one, use --as with a name such as adam or muon.'];
+  if (identifiedAs === undefined) return [];
+  const isIdentified = updateRule.length > 0;
+  if (matrix && !isIdentified)
     return [
-      `${optimizer} matches no known optimizer, even with one change to its update rule`,
-      `  To see where it differs from a given one, use --as ${Object.keys(OPTIMIZERS).slice(0, 8).join(', ')}, ...`,
-    ].join('\n');
-  if (identifiedAs === undefined) return [`${optimizer} cannot be tested`, ...diagnostics.map(indented)].join('\n');
-  const settings = [settingsText(verdict), ...ratesText(verdict)].map(indented).join('\n');
-  const precision = verdict.isFloat32 ? 'to 7 digits; part of the computation uses float32' : 'up to rounding error';
-  const agreement = `  ${verdict.steps} steps agree ${precision}`;
-  if (verdict.verdict === 'same') return [`${optimizer} is ${title}`, settings, agreement].join('\n');
-  const run = counterexample ? [indented(smallestText(counterexample, expected))] : [];
-  if (expectedOptimizer !== undefined && identifiedAs !== expectedOptimizer)
-    return [
-      `${optimizer} is not ${expected}, but ${title}`,
-      ...run,
-      settings,
-      ...(changes.length > 0 ? [] : [agreement]),
-    ].join('\n');
-  const unexplained =
-    changes.length > 0 ? [] : ['  No combination of up to three edits of the update rule explains the difference'];
-  return [`${optimizer} is not ${expected}`, ...run, settings, ...unexplained].join('\n');
+      matrix.error === undefined || matrix.error > 1
+        ? 'No known variant comes close to its updates of matrices'
+        : `Its updates differ from those of the closest variant by ${percent(matrix.error)}`,
+    ];
+  return [
+    ...(counterexample ? [smallestText(counterexample, expectedTitle(verdict))] : []),
+    ...(matrix
+      ? [`with ${matrix.features.join(', ')}, ${verdict.settings.decay ? 'decoupled' : 'no'} weight decay`]
+      : []),
+    settingsText(verdict),
+    ...ratesText(verdict),
+    ...(isIdentified ? [] : ['No combination of up to three edits of the update rule explains the difference']),
+    ...(isIdentified && (changes.length === 0 || changedFrom)
+      ? [`${verdict.steps} steps agree ${precisionText(verdict)}`]
+      : []),
+  ];
+}
+
+const percent = (ratio: number): string => `${short(100 * ratio, 2)}%`;
+
+function precisionText({ matrix, isFloat32 }: OptimizerVerdict): string {
+  if (matrix?.isBfloat16)
+    return `to ${percent(matrix.error!)}; it computes the update in bfloat16, which hides smaller differences`;
+  if (isFloat32) return 'up to the rounding error of float32';
+  return matrix ? 'to 5 digits or more' : 'up to rounding error';
 }
 
 function settingsText({ settings, own, identifiedAs = '' }: OptimizerVerdict): string {
-  const usual = OPTIMIZERS[identifiedAs].settings;
+  const defaults = namedOptimizer(identifiedAs).settings;
   return Object.entries(settings)
-    .map(([name, value]) => `${name} = ${value}${own.includes(name) ? ` (usually ${usual[name]})` : ''}`)
+    .map(([name, value]) => `${name} = ${value}${own.includes(name) ? ` (usually ${defaults[name]})` : ''}`)
     .join(', ');
 }
 
@@ -87,9 +125,9 @@ export function smallestText(
   return `from x = ${start} with gradient${several ? 's' : ''} ${gradients.join(', ')}, it gives x = ${own}, but ${should} gives x = ${its}${longer}`;
 }
 
-function explanation({ changes, title }: OptimizerVerdict): string {
+function explanation({ changes, title, changedFrom }: OptimizerVerdict): string {
   return [
-    `It is ${title} with ${COUNTS[changes.length] ?? `${changes.length} changes`}`,
+    `It is ${changedFrom ? `also ${namedOptimizer(changedFrom).title}` : title} with ${COUNTS[changes.length] ?? `${changes.length} changes`}`,
     ...changes.flatMap(changeLines).map(indented),
     LEGEND,
   ].join('\n');

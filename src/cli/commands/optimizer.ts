@@ -42,7 +42,7 @@ export async function optimizer([expression]: string[], options: Options): Promi
       problem: given.length > 0 ? `${given.join(' and ')} cannot be combined` : 'no optimizer was given',
       advice:
         schedule === undefined
-          ? 'Give one expression such as "torch.optim.Adam(params, lr=lr)", or --program, or --from-recording.'
+          ? 'Give one expression such as "torch.optim.Adam(params, lr=lr)", or a JavaScript module, or --program, or --from-recording.'
           : `To evaluate a scheduler alone, run: boundlab schedule "${schedule}"`,
     });
   const verdicts =
@@ -112,9 +112,14 @@ function recordingOf(line: string, path: string): OptimizerRecording {
   });
 }
 
+/** A longer list would bury the finding. */
+const LISTED_THEOREMS = 5;
+
 function theoremsText({ theorems, weightsVariable }: OptimizerResult): string {
   if (theorems.length === 0) return '';
   const note = weightsVariable ? ` They bound the iterate x; the optimizer's weights are ${weightsVariable}.` : '';
   const heading = `These theorems cover this update rule. See \`boundlab show ID\` for their assumptions.${note}`;
-  return `\n\n${wrapped(heading, COLUMNS, '')}\n${wrapped(theorems.join(', '), COLUMNS, '  ')}`;
+  const omitted = theorems.length - LISTED_THEOREMS;
+  const list = `${theorems.slice(0, LISTED_THEOREMS).join(', ')}${omitted > 0 ? ` and ${omitted} more (--json lists all)` : ''}`;
+  return `\n\n${wrapped(heading, COLUMNS, '')}\n${wrapped(list, COLUMNS, '  ')}`;
 }

@@ -1,79 +1,91 @@
-"""Answers boundlab for an optimizer: python adapter.py "torch.optim.Adam(params, lr=lr)"
+"""Runs an optimizer for boundlab: python adapter.py "torch.optim.Adam(params, lr=lr)"
 
-With `params` in it the text makes an optimizer of PyTorch, or a training step: a function that is handed loss, and calls
-loss().backward() as often as it likes. With `optax` it makes one of Optax, else a function (x, gradient) -> x.
-Each line read is a JSON object, and answered by one line: the weights after each gradient, or {"error": ...}. An empty one asks
-for the library.
+An expression that uses `params` returns a PyTorch optimizer, or a training step: a function that receives `loss` and calls
+loss().backward() any number of times. One that uses `optax` returns an Optax optimizer, and any other a function (x, gradient) -> x.
+
+Each input line is a JSON request (see AdapterRequest in program.ts). The answer is one line with the weights after each gradient,
+{"error": ...}, or {"unsupported": true}. An empty request asks for the versions of the libraries.
 """
 
 import copy, functools, importlib, importlib.util, json, math, re, sys
 
-text, answers, sys.stdout = sys.argv[1], sys.stdout, sys.stderr  # what the optimizer prints goes elsewhere
+expression, answers, sys.stdout = sys.argv[1], sys.stdout, sys.stderr  # the optimizer's own output must not mix with the answers
 sys.path.insert(0, "")
-known = {}
-for path in re.findall(r"(?<![\w.])[A-Za-z_]\w*(?:\.\w+)+", text):
+modules = {}
+for path in re.findall(r"(?<![\w.])[A-Za-z_]\w*(?:\.\w+)+", expression):
     names = path.split(".")
     for end in range(1, len(names)):  # timm, then timm.optim
         if not importlib.util.find_spec(".".join(names[:end])):
             break
         importlib.import_module(".".join(names[:end]))
-        known[names[0]] = sys.modules[names[0]]
+        modules[names[0]] = sys.modules[names[0]]
 
 
-def able(holds):
-    """Not everything can be asked of everybody."""
-    if not holds:
-        raise NotImplementedError("only an optimizer can be saved, or told another rate")
+class Unsupported(Exception):
+    """The request does not apply to this kind of optimizer. For example, a training step has no state to save."""
+
+
+def require(condition):
+    if not condition:
+        raise Unsupported
 
 
 class Torch:
-    def __init__(self, start, shapes, precision, settings, brief=False):
+    def __init__(self, start, shapes, precision, settings, brief=False, groups=None):
         import torch
 
         torch.set_num_threads(1)
-        self.made, sizes = (shapes, precision, settings), [math.prod(shape) for shape in shapes]
-        whole = functools.partial(torch.tensor, dtype=getattr(torch, precision))
-        self.cut = lambda x: [part.reshape(shape).clone() for part, shape in zip(whole(x).split(sizes), shapes)]
-        self.params = [torch.nn.Parameter(part) for part in self.cut(start)]
-        made = eval(text, {**known, **settings, "params": self.params})
-        self.optimizer, self.train = (made, None) if isinstance(made, torch.optim.Optimizer) else (None, made)
+        self.arguments, sizes = (shapes, precision, settings), [math.prod(shape) for shape in shapes]
+        tensor = functools.partial(torch.tensor, dtype=getattr(torch, precision))
+        self.split = lambda x: [part.reshape(shape).clone() for part, shape in zip(tensor(x).split(sizes), shapes)]
+        self.params = [torch.nn.Parameter(part) for part in self.split(start)]
+        params = [{"params": [part], **options} for part, options in zip(self.params, groups)] if groups else self.params
+        try:
+            result = eval(expression, {**modules, **settings, "params": params})
+        except Exception:
+            require(not groups)  # the expression may build its own groups from a list of tensors
+            raise
+        self.optimizer, self.train = (result, None) if isinstance(result, torch.optim.Optimizer) else (None, result)
+        if groups and len(groups) == 1:  # the reference run must also work if the optimizer wrongly reads its defaults
+            self.optimizer.defaults.update(groups[0])
 
     def weights(self):
         return [value for part in self.params for value in part.detach().flatten().tolist()]
 
-    def step(self, gradient, **changed):
-        its = self.cut(gradient)
+    def step(self, gradient, frozen=None, **changed):
+        gradients = self.split(gradient)
         if self.train:
-            able(not changed)
-            self.train(lambda: sum((part * g).sum() for part, g in zip(self.params, its)))
+            require(not changed and frozen is None)
+            self.train(lambda: sum((part * g).sum() for part, g in zip(self.params, gradients)))
             return
         for group in self.optimizer.param_groups:
             group.update(changed)
-        for part, g in zip(self.params, its):
-            part.grad = g
+        for index, (part, g) in enumerate(zip(self.params, gradients)):
+            part.grad = None if index == frozen else g
         self.optimizer.step(lambda: 0.0)
-        for part in self.params:  # as the next backward pass may: nobody should have kept it
-            part.grad is None or part.grad.fill_(math.nan)
+        for g in gradients:  # the next backward pass may overwrite them, so the state must not alias them
+            g.fill_(math.nan)
 
-    def saved(self):
-        able(self.optimizer)
-        other = Torch(self.weights(), *self.made)
+    def reload(self):
+        require(self.optimizer)
+        other = Torch(self.weights(), *self.arguments)
         other.optimizer.load_state_dict(copy.deepcopy(self.optimizer.state_dict()))
         return other
 
 
 class Function:
     def __init__(self, start, shapes, precision, settings, brief=False):
-        self.x, self.next = list(start), eval(text, {**known, **settings})
+        require(precision == "float64" and len(shapes) == 1)
+        self.x, self.next = list(start), eval(expression, {**modules, **settings, "shape": shapes[0]})
 
     def weights(self):
         return [float(value) for value in self.x]
 
     def step(self, gradient, **changed):
-        able(not changed)
+        require(not changed)
         self.x = self.next(self.x, gradient)
 
-    def saved(self):
+    def reload(self):
         return copy.deepcopy(self)
 
 
@@ -82,14 +94,14 @@ def compiled(settings, brief):
     import jax, optax
 
     jax.config.update("jax_enable_x64", True)
-    made = eval(text, {**known, **json.loads(settings)})
-    update = optax.with_extra_args_support(made).update
+    optimizer = eval(expression, {**modules, **json.loads(settings)})
+    update = optax.with_extra_args_support(optimizer).update
 
     def step(gradient, state, x):
-        moves, state = update(gradient, state, x, value=0.0, grad=gradient, value_fn=lambda x: 0.0)
-        return optax.apply_updates(x, moves), state
+        updates, state = update(gradient, state, x, value=0.0, grad=gradient, value_fn=lambda x: 0.0)
+        return optax.apply_updates(x, updates), state
 
-    return made.init, step if brief else jax.jit(step)
+    return optimizer.init, step if brief else jax.jit(step)
 
 
 class Optax:
@@ -98,10 +110,10 @@ class Optax:
 
         ends = numpy.cumsum([math.prod(shape) for shape in shapes])[:-1]
         parts = lambda x: zip(numpy.split(numpy.array(x, precision), ends), shapes)
-        self.cut = lambda x: [part.reshape(shape) for part, shape in parts(x)]
-        self.settings, self.brief = settings, brief  # a brief run is over before it would be compiled
+        self.split = lambda x: [part.reshape(shape) for part, shape in parts(x)]
+        self.settings, self.brief = settings, brief  # compiling would take longer than a brief run
         init, self.next = compiled(json.dumps(settings), brief)
-        self.x = self.cut(start)
+        self.x = self.split(start)
         self.state = init(self.x)
 
     def weights(self):
@@ -109,55 +121,67 @@ class Optax:
 
     def step(self, gradient, **changed):
         if changed:
-            able(self.brief)
+            require(self.brief)
             _, self.next = compiled(json.dumps({**self.settings, **changed}), True)
-        self.x, self.state = self.next(self.cut(gradient), self.state, self.x)
+        self.x, self.state = self.next(self.split(gradient), self.state, self.x)
 
-    def saved(self):
+    def reload(self):
         return copy.copy(self)
 
 
-kind = Torch if re.search(r"\bparams\b", text) else Optax if "optax" in known else Function
+kind = Torch if re.search(r"\bparams\b", expression) else Optax if "optax" in modules else Function
 runs = {}
 
 
-def answer(run, start=None, shapes=None, precision="float64", settings={}, saved=None, gradients=[], brief=False, **changed):
+def advance(run, start=None, shapes=None, precision="float64", settings={}, groups=None, saved=None, gradients=[], brief=False, **changed):
     if start is not None:
-        runs[run] = kind(start, shapes or [[len(start)]], precision, settings, brief)
+        runs[run] = kind(start, shapes or [[len(start)]], precision, settings, brief, *([groups] if groups else []))
     if saved is not None:
-        runs[run] = runs[saved].saved()
+        runs[run] = runs[saved].reload()
     return [runs[run].step(gradient, **changed) or runs[run].weights() for gradient in gradients]
 
 
+def group_options(run):
+    """Returns the numeric options that a parameter group of a PyTorch optimizer can override."""
+    optimizer = getattr(runs[run], "optimizer", None)
+    require(optimizer)
+    is_numeric = lambda value: all(map(is_numeric, value)) if isinstance(value, (tuple, list)) else type(value) in (int, float)
+    return {name: value for name, value in optimizer.defaults.items() if is_numeric(value)}
+
+
 def rates(steps, lr=None):
-    """The rates that a scheduler of PyTorch or a schedule of Optax makes of lr; without one, how far each step goes on a slope of 1."""
-    names = {**known, "T": steps, "lr": lr or 1.0}
-    if not re.search(r"\boptimizer\b", text):
-        return list(map(float, map(eval(text, names), range(steps))))
+    """Returns the learning rates of a PyTorch scheduler or an Optax schedule. Without lr, returns the steps of SGD on a slope of 1."""
+    names = {**modules, "T": steps, "lr": lr or 1.0}
+    if not re.search(r"\boptimizer\b", expression):
+        return list(map(float, map(eval(expression, names), range(steps))))
     import torch
 
     x = torch.nn.Parameter(torch.zeros(1, dtype=torch.float64))
     optimizer = torch.optim.SGD([x], lr=names["lr"])
-    scheduler, found = eval(text, {**names, "optimizer": optimizer}), []
+    scheduler, values = eval(expression, {**names, "optimizer": optimizer}), []
     for _ in range(steps):
         x.data, x.grad = torch.zeros_like(x), torch.ones_like(x)
         optimizer.step()
-        found.append(optimizer.param_groups[0]["lr"] if lr else -x.item())
+        values.append(optimizer.param_groups[0]["lr"] if lr else -x.item())
         scheduler.step()
-    return found
+    return values
 
 
 def library():
-    return ", ".join(f"{name} {module.__version__}" for name, module in known.items() if hasattr(module, "__version__"))
+    return ", ".join(f"{name} {module.__version__}" for name, module in modules.items() if hasattr(module, "__version__"))
 
 
 for line in sys.stdin:
     try:
         request = json.loads(line)
         if "steps" in request:
-            said = [rates(**request)]
+            answer = [rates(**request)]
+        elif "optionsOf" in request:
+            answer = {"options": group_options(request["optionsOf"])}
         else:
-            said = answer(**request) if request else {"library": library()}
+            answer = advance(**request) if request else {"library": library()}
+    except Unsupported:
+        answer = {"unsupported": True}
     except Exception as error:
-        said = {"error": f"{type(error).__name__}: {error}"}
-    print(json.dumps(said), file=answers, flush=True)
+        answer = {"error": f"{type(error).__name__}: {error}"}
+    print(json.dumps(answer), file=answers, flush=True)

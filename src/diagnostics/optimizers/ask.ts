@@ -1,28 +1,38 @@
-import { examine, type OptimizerRecording, type OptimizerVerdict } from './examine.js';
+/** Starts an optimizer from any kind of source, tests it, and stops it. */
+
+import { type Examination, examine } from './examine.js';
+import { type JavaScriptSource, loadJavaScript } from './module.js';
 import { nameOf, type OptimizerSource, pythonRates, startedProgram } from './program.js';
-import { settingsFor } from './settings.js';
+import { availableSettings, settingsIn } from './settings.js';
 
 interface AskOptions {
-  /** Which optimizer it should be. */
+  /** The name of the expected optimizer. */
   readonly as?: string;
   readonly settings?: Readonly<Record<string, number>>;
-  /** The scheduler whose rates it should have, as an expression in Python. */
+  /** A Python expression for the scheduler whose learning rates the updates should have. */
   readonly schedule?: string;
   readonly python?: string;
-  /** Most time for one answer. */
+  /** The time limit for one answer. */
   readonly seconds: number;
 }
 
-/** Starts an optimizer, asks it what it does, and ends it. */
 export async function askOptimizer(
-  source: OptimizerSource,
+  source: OptimizerSource | JavaScriptSource,
   { as, settings: given = {}, schedule: scheduler, python, seconds }: AskOptions,
-): Promise<{ verdict: OptimizerVerdict; recording: OptimizerRecording }> {
-  const isPython = typeof source === 'string';
-  const settings = isPython ? settingsFor(source, given, as) : given;
-  const { T, lr } = settingsFor('T, lr', given, as);
+): Promise<Examination> {
+  const available = availableSettings(given, as);
   const schedule =
-    scheduler === undefined ? undefined : [...(await pythonRates(scheduler, T, { python, seconds }, lr))];
+    scheduler === undefined
+      ? undefined
+      : [...(await pythonRates(scheduler, available.T, { python, seconds }, available.lr))];
+  if (typeof source === 'function' || (typeof source === 'object' && 'module' in source)) {
+    const { T, ...constants } = available;
+    // Reading T announces a schedule, which copying all settings must not do.
+    const offered = schedule ? available : { ...constants, ...given };
+    const { name, implementation, usedSettings } = await loadJavaScript(source, offered, seconds);
+    return examine(implementation, { optimizer: name, as, settings: { ...given, ...usedSettings }, schedule });
+  }
+  const settings = typeof source === 'string' ? settingsIn(source, available) : given;
   const program = startedProgram(source, settings, { python, seconds });
   try {
     return await examine(program, { optimizer: nameOf(source), as, settings, schedule });

@@ -30,7 +30,7 @@ export function changesOf(paper: OptimizerText, here: OptimizerText): LineChange
     const its = before.get(name);
     if (its && shape(its.value) === shape(line.value)) return [];
     // What is kept from step to step begins at 0 where nothing is said.
-    return [{ paper: its ? lineText(its) : `${name} = 0`, implementation: lineText(line) }];
+    return [{ paper: its ? lineText(its) : `${name} = 0`, implementation: lineText(line), cause: line.cause }];
   });
   return [...settings, ...gradient, ...lines];
 }

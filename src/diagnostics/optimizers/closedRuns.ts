@@ -7,7 +7,7 @@ import { spacingOf } from './floatPrecision.js';
 import type { RunWeights } from './openRun.js';
 import { UNROUND } from './probes.js';
 import type { RunPiece } from './program.js';
-import { coarseness } from './robustnessChecks.js';
+import { precisionDefects } from './robustnessChecks.js';
 
 type Ask = (pieces: readonly RunPiece[]) => readonly RunWeights[];
 /** Numbers, and for the rate a function of k. */
@@ -87,7 +87,7 @@ export class ClosedRuns implements OutsideMethod {
   /** @throws OutsideError if its rounding would excuse anything, or if chance has a part in it: one run would be taken for all */
   private tried(ask: Ask, settings: RunPiece['settings']): NonNullable<ClosedRuns['started']> {
     const [one, again] = ask([0, 1].map(() => ({ ...UNROUND, settings })));
-    const [coarse] = coarseness(one.flat());
+    const [coarse] = precisionDefects(one.flat());
     if (coarse)
       throw new OutsideError({
         where: this.name,

@@ -87,6 +87,8 @@ function* edits(tree: Tree, words: Words): Generator<Tree> {
   }
   if (is === '*') yield made('/', a, b);
   if (is === '/') yield made('*', a, b);
+  // Keras and TensorFlow.js guard a division with 1e-7.
+  if (is === '/' && b.mark === '+') for (const eps of [words.eps, number(1e-7)]) yield made('/', a, made('+', b, eps));
   if (is === 'negative' || (is === 'call' && args.length === 1)) yield a;
   if (is === 'call' && name === 'sqrt' && a.is === '+') yield made('+', called('sqrt', a.args[0]), a.args[1]);
   if (is === 'if') yield* [a, args[2]];

@@ -1,4 +1,16 @@
+/** The errors of running an external optimizer. */
+
 import { BoundlabError } from '../../common/errors.js';
 
-/** A program of somebody else's that does not do as it should. */
+/** An external optimizer cannot be started, or does not answer correctly. */
 export class OutsideError extends BoundlabError {}
+
+/** A request does not apply to this kind of optimizer. For example, a training step has no state to save. */
+export class UnsupportedRequest extends OutsideError {
+  constructor(where: string) {
+    super({
+      where,
+      problem: 'this kind of optimizer cannot be saved, or given parameter groups or a new learning rate',
+    });
+  }
+}

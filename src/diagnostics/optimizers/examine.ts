@@ -1,145 +1,203 @@
-import { changesOf, type LineChange, lineText } from './changes.js';
+/** Runs the tests of an optimizer: collects its weights on the probes, identifies its rule, and checks its robustness. */
+
+import { parts } from '../../language/syntax/tree.js';
+import { OutsideError } from './error.js';
 import { type ObservedRun, ROUNDING } from './firstMismatch.js';
 import { spacingOf } from './floatPrecision.js';
-import { type Identity, identify } from './identify.js';
-import type { RunWeights } from './openRun.js';
-import { LONG_RUN, PROBES, UNROUND } from './probes.js';
-import type { OutsideProgram } from './program.js';
-import { changeOfRates } from './rates.js';
-import { namedOptimizer, paperOf } from './referenceUpdateRules.js';
-import { coarseness, misbehaviour, moods } from './robustnessChecks.js';
-import { type SmallestRun, smallestRun } from './shrink.js';
+import { identify } from './identify.js';
+import { BFLOAT16_TOLERANCE, identifyMatrix, MATRIX_PROBES } from './identifyMatrix.js';
+import { MATRIX_OPTIMIZERS } from './matrixOptimizers.js';
+import type { OptimizerText, RunWeights } from './openRun.js';
+import { PROBES, UNROUND } from './probes.js';
+import type { Implementation } from './program.js';
+import { namedOptimizer } from './referenceUpdateRules.js';
+import {
+  checkRobustness,
+  precisionDefects,
+  type RuleProperties,
+  reproducibilityDefects,
+  VECTOR_RUN,
+} from './robustnessChecks.js';
+import {
+  matrixVerdict,
+  type OptimizerQuestion,
+  type OptimizerVerdict,
+  type UpdateVerdict,
+  untestableVerdict,
+  vectorVerdict,
+} from './verdict.js';
 
-/** What somebody wants to know of an optimizer. */
-export interface OptimizerQuestion {
-  /** What it is called: its expression, or the command that starts it. */
-  readonly optimizer: string;
-  /** The name of the optimizer that it should be. */
-  readonly as?: string;
-  /** Settings that it was told. */
-  readonly settings: Readonly<Record<string, number>>;
-  /** The rates that its steps should have. */
-  readonly schedule?: readonly number[];
-}
+export type { OptimizerVerdict };
 
-/** What an optimizer did: enough to judge it again without it. */
+/** The behavior of an optimizer, in enough detail to test it again without running it. */
 export interface OptimizerRecording extends OptimizerQuestion {
   readonly schema: 'boundlab/recording@1';
-  /** With which versions: 'torch 2.10.0'. */
+  /** The library and its version, such as 'torch 2.10.0'. */
   readonly library?: string;
-  /** Weights after the first steps of each of the runs that every optimizer is asked for. */
+  /** Whether the weights are those on the matrix probes instead of the vector probes. */
+  readonly isMatrix?: boolean;
+  /** The weights after the first steps of each probe. Empty if the optimizer cannot be tested. */
   readonly weights: readonly RunWeights[];
-  /** Relative spacing of weights that are no doubles. */
+  /** The relative spacing of the weights, if they are not float64. */
   readonly spacing?: number;
+  /** The defects that the robustness checks found. */
   readonly complaints: readonly string[];
+  readonly passedChecks?: readonly string[];
 }
 
-/** The result of testing an optimizer. */
-export interface OptimizerVerdict {
-  readonly schema: 'boundlab/optimizer@2';
-  readonly optimizer: string;
-  /** Whether its updates match the expected optimizer, or any known optimizer if none was named. */
-  readonly verdict: 'same' | 'differs' | 'unknown';
-  readonly expectedOptimizer?: string;
-  /** The name of the closest known optimizer; `title` and `source` describe it. */
-  readonly identifiedAs?: string;
-  readonly title?: string;
-  readonly source?: string;
-  /** The hyperparameters, both given and inferred. */
-  readonly settings: Readonly<Record<string, number>>;
-  /** The names of the inferred hyperparameters that differ from the paper's defaults. */
-  readonly own: readonly string[];
-  /** The lines of the update rule, if it was identified. */
-  readonly updateRule: readonly string[];
-  /** The lines that differ from the paper. Empty for `differs` if no small edit explains the updates. */
-  readonly changes: readonly LineChange[];
-  /** A minimal input on which the updates differ. */
-  readonly counterexample?: SmallestRun;
-  /** The learning rate of each step, if it changes or is expected to. */
-  readonly rates?: readonly number[];
-  /** Defects that no optimizer should have, such as irreproducible updates. */
-  readonly diagnostics: readonly string[];
-  /** The number of steps that were compared. */
-  readonly steps: number;
-  /** Whether the updates agree only to single precision. */
-  readonly isFloat32: boolean;
+export interface Examination {
+  readonly verdict: OptimizerVerdict;
+  readonly recording: OptimizerRecording;
 }
 
-/** Steps of each run that a recording keeps. */
-const KEPT = 12;
+/** The number of steps of each vector probe that a recording keeps. */
+const RECORDED_STEPS = 12;
+/** The run that the checks of an optimizer on matrices start from. */
+const MATRIX_RUN = { ...MATRIX_PROBES.at(-1)!, gradients: MATRIX_PROBES.at(-1)!.gradients.slice(1, 9) };
 
-/** Asks an optimizer what it does, and finds out what that is. */
-export async function examine(
-  program: OutsideProgram,
+/**
+ * Tests an optimizer.
+ *
+ * @throws OutsideError if the expected optimizer is unknown, or the implementation does not answer.
+ */
+export async function examine(implementation: Implementation, question: OptimizerQuestion): Promise<Examination> {
+  const { as, schedule } = question;
+  if (as !== undefined) namedOptimizer(as);
+  const onMatrices = () => examineOn(implementation, question, true);
+  const shapes =
+    as !== undefined && as in MATRIX_OPTIMIZERS ? 'only matrices' : await dependenceOnShape(implementation);
+  if (shapes === 'only matrices') {
+    if (schedule)
+      throw new OutsideError({ where: '--schedule', problem: 'schedules cannot be tested for optimizers on matrices' });
+    return onMatrices();
+  }
+  const matrix = shapes === 'depends' && !schedule ? await onMatrices() : undefined;
+  if (matrix?.verdict.matrix?.features.length) return matrix;
+  const vector = await examineOn(implementation, question, false);
+  // Adafactor does not factor small matrices in some libraries, so it may ignore the shape.
+  return vector.verdict.verdict === 'unknown' && shapes === 'independent' && !schedule
+    ? onMatrices().then((result) => (result.verdict.verdict === 'same' ? result : vector))
+    : vector;
+}
+
+/** Runs the same numbers as a vector and as a matrix. */
+async function dependenceOnShape(
+  implementation: Implementation,
+): Promise<'independent' | 'depends' | 'only matrices' | 'only vectors'> {
+  if (!implementation.adapter) return 'only vectors';
+  const attempt = (shape: typeof MATRIX_RUN.shape | undefined) =>
+    implementation.run([{ ...MATRIX_RUN, shape }]).then(
+      (weights) => weights.flat(2),
+      (error) => (error instanceof OutsideError ? undefined : Promise.reject(error)),
+    );
+  const matrix = await attempt(MATRIX_RUN.shape);
+  if (!matrix) return 'only vectors';
+  const vector = await attempt(undefined);
+  if (!vector) return 'only matrices';
+  return matrix.some((x, i) => Math.abs(x - vector[i]) > 1e-6 * Math.abs(x)) ? 'depends' : 'independent';
+}
+
+async function examineOn(
+  implementation: Implementation,
   question: OptimizerQuestion,
-): Promise<{ verdict: OptimizerVerdict; recording: OptimizerRecording }> {
-  // A name that nobody knows is told before anything starts to work.
-  if (question.as !== undefined) namedOptimizer(question.as);
-  const weights = await program.run(PROBES);
-  // What isn't the same twice can't be held against anything.
-  const unround = (await program.run([UNROUND])).flat(2);
-  const odd = [...(await moods(program)), ...coarseness(unround)];
-  const spacing = spacingOf(unround) > ROUNDING ? spacingOf(unround) : undefined;
-  const seen = odd.length > 0 ? [] : PROBES.map((run, i) => ({ run, weights: weights[i], spacing }));
-  const identity = identified(question, seen);
-  const text = identity.changed ?? identity.paper;
-  const complaints = odd.length > 0 || !text ? odd : await misbehaviour(program, text);
-  const kept = seen.map((one) => one.weights.slice(0, KEPT));
-  const library = await program.adapter?.library();
-  return {
-    verdict: verdictOf(question, seen, identity, complaints),
-    recording: { schema: 'boundlab/recording@1', ...question, library, weights: kept, spacing, complaints },
-  };
-}
-
-/** Judges an optimizer by what it did when it was recorded. */
-export function examineRecording({
-  weights: all,
-  spacing,
-  complaints,
-  ...question
-}: OptimizerRecording): OptimizerVerdict {
-  const seen = all.map((weights, i) => ({
-    run: { ...PROBES[i], gradients: PROBES[i].gradients.slice(0, weights.length) },
+  isMatrix: boolean,
+): Promise<Examination> {
+  const { adapter } = implementation;
+  const base = isMatrix ? MATRIX_RUN : VECTOR_RUN;
+  const weights = await implementation.run(isMatrix ? MATRIX_PROBES : PROBES);
+  const digits = (await implementation.run([isMatrix ? base : UNROUND])).flat(2);
+  const obstacles = [...(await reproducibilityDefects(implementation, base)), ...precisionDefects(digits)];
+  const spacing = spacingOf(digits) > ROUNDING ? spacingOf(digits) : undefined;
+  const observed = {
+    ...question,
+    isMatrix: isMatrix || undefined,
+    weights: obstacles.length > 0 ? [] : weights,
     spacing,
-    // JSON has null for what is no number.
-    weights: weights.map((x) => x.map((xi) => xi ?? Number.NaN)),
-  }));
-  return verdictOf(question, seen, identified(question, seen), complaints);
+  };
+  const { verdict, rule, defects } = compareUpdates(observed);
+  const checks =
+    adapter && rule
+      ? await checkRobustness(adapter, base, rule, spacing !== undefined)
+      : { passed: [], defects: obstacles };
+  return {
+    verdict: { ...verdict, diagnostics: [...defects, ...checks.defects], passedChecks: checks.passed },
+    recording: {
+      schema: 'boundlab/recording@1',
+      ...observed,
+      weights: isMatrix ? observed.weights : observed.weights.map((run) => run.slice(0, RECORDED_STEPS)),
+      library: await adapter?.library(),
+      complaints: checks.defects,
+      passedChecks: checks.passed,
+    },
+  };
 }
 
-const identified = ({ settings, as, schedule }: OptimizerQuestion, seen: readonly ObservedRun[]): Identity =>
-  seen.length > 0 ? identify(seen, settings, as, schedule !== undefined || 'T' in settings) : { tolerance: ROUNDING };
+/** Tests an optimizer from a recording. */
+export function examineRecording(recording: OptimizerRecording): OptimizerVerdict {
+  // JSON stores numbers that are not finite as null.
+  const weights = recording.weights.map((run) => run.map((x) => x.map((xi) => xi ?? Number.NaN)));
+  const { verdict, defects } = compareUpdates({ ...recording, weights });
+  return { ...verdict, diagnostics: [...defects, ...recording.complaints], passedChecks: recording.passedChecks ?? [] };
+}
 
-function verdictOf(
-  { optimizer, as, settings: given, schedule }: OptimizerQuestion,
-  seen: readonly ObservedRun[],
-  { id, paper, changed, isUnexplained = false, tolerance }: Identity,
-  complaints: readonly string[],
-): OptimizerVerdict {
-  const text = isUnexplained ? undefined : (changed ?? paper);
-  const rates = text?.rates?.(text, seen[LONG_RUN].weights.length);
-  const changes = [
-    ...(paper && changed ? changesOf(paper, changed) : []),
-    ...(rates ? changeOfRates(rates, schedule ?? paper!.settings.lr) : []),
-  ];
-  const isSame = id !== undefined && changes.length === 0 && !isUnexplained && (as === undefined || id === as);
-  const named = as === undefined || as === id ? paper : paper && paperOf(as, { ...paper.settings, ...given });
-  const should = named && { ...named, rates: schedule && (() => schedule) };
-  const { title, source, settings: usual } = id === undefined ? { settings: {} } : namedOptimizer(id);
+interface Comparison {
+  readonly verdict: UpdateVerdict;
+  /** Missing if there is no rule to base the robustness checks on. */
+  readonly rule?: RuleProperties;
+  readonly defects: readonly string[];
+}
+
+function compareUpdates(observed: Omit<OptimizerRecording, 'schema' | 'complaints'>): Comparison {
+  const { weights, spacing, settings, as, schedule } = observed;
+  if (weights.length === 0) return { verdict: untestableVerdict(observed), defects: [] };
+  if (observed.isMatrix) {
+    const identity = identifyMatrix(weights, settings, as, spacing);
+    const float32Tolerance = identity.isBfloat16 ? BFLOAT16_TOLERANCE : FLOAT32_TOLERANCE;
+    return {
+      verdict: matrixVerdict(observed, identity, spacing !== undefined),
+      rule: identity.match && { lr: identity.match.settings.lr, coupling: 'tensor', float32Tolerance },
+      defects: [],
+    };
+  }
+  const { runs, defects } = finiteRuns(weights, spacing);
+  const identity = identify(runs, settings, as, schedule !== undefined || 'T' in settings);
+  const rule = identity.changed ?? identity.paper;
+  return { verdict: vectorVerdict(observed, runs, identity), rule: rule && ruleProperties(rule), defects };
+}
+
+const FLOAT32_TOLERANCE = 1e-3;
+
+function ruleProperties({ lines, settings }: OptimizerText): RuleProperties {
+  const usesRate = lines.some(({ what, value }) => what.mark !== '0' && parts(value).some(({ name }) => name === 'lr'));
+  const hasNorm = lines.some(({ value }) => parts(value).some(({ is }) => is === 'length' || is === 'inner'));
   return {
-    schema: 'boundlab/optimizer@2',
-    optimizer,
-    verdict: isSame ? 'same' : id !== undefined || seen.length === 0 ? 'differs' : 'unknown',
-    ...{ expectedOptimizer: as, identifiedAs: id, title, source },
-    settings: (text ?? paper)?.settings ?? given,
-    own: Object.keys(usual).filter((name) => !(name in given) && paper!.settings[name] !== usual[name as never]),
-    updateRule: (text?.lines ?? []).map(lineText),
-    changes,
-    rates,
-    counterexample: isSame || !should ? undefined : smallestRun(should, seen),
-    diagnostics: complaints,
-    steps: seen.reduce((sum, { weights }) => sum + weights.length, 0),
-    isFloat32: tolerance !== ROUNDING,
+    lr: usesRate ? settings.lr : undefined,
+    coupling: hasNorm ? 'unknown' : 'entry',
+    float32Tolerance: FLOAT32_TOLERANCE,
   };
+}
+
+/**
+ * Ends each run before its first weight that is not finite, and reports the shortest such run. Otherwise a single 0/0 would prevent
+ * the identification. The first probe is ordinary and stays complete.
+ */
+function finiteRuns(weights: readonly RunWeights[], spacing?: number): { runs: ObservedRun[]; defects: string[] } {
+  const runs = weights.map((all, i) => {
+    const end = i === 0 ? -1 : all.findIndex((x) => !x.every(Number.isFinite));
+    const finite = end < 0 ? all : all.slice(0, end);
+    return { run: { ...PROBES[i], gradients: PROBES[i].gradients.slice(0, finite.length) }, weights: finite, spacing };
+  });
+  const size = (i: number): number => (runs[i].weights.length + 1) * PROBES[i].start.length;
+  const failed = [...runs.keys()].filter((i) => runs[i].weights.length < weights[i].length);
+  const defects = failed
+    .toSorted((a, b) => size(a) - size(b))
+    .slice(0, 1)
+    .map((i) => {
+      const step = runs[i].weights.length;
+      const [start, gradient] = [PROBES[i].start, PROBES[i].gradients[step]].map((x) =>
+        x.length > 1 ? `[${x.join(', ')}]` : x[0],
+      );
+      return `the weights become NaN or infinite in step ${step + 1} from x = ${start}, at the gradient ${gradient}`;
+    });
+  return { runs, defects };
 }

@@ -1,65 +1,86 @@
+/** Compares the weights of an update rule with those of an implementation, allowing for rounding. */
+
 import { type OpenRun, type OptimizerText, openRun, type RunWeights } from './openRun.js';
 
-/** Where two runs part: after step k, by so many lengths of the longest step so far. */
-export interface Parting {
+/** The first step `k` at which two runs differ, and their distance in units of the longest step so far. */
+export interface Mismatch {
   readonly k: number;
-  readonly off: number;
+  readonly distance: number;
 }
 
-/** What two programs may differ by that do the same in another order, in lengths of a step. */
+/** The tolerance for float64 programs that order their operations differently, in units of the longest step. */
 export const ROUNDING = 1e-9;
-/** The same with numbers of seven digits in between. */
+/** The tolerance if intermediate results are rounded to float32. */
 export const SINGLE = 1e-5;
 
 /**
- * Compares weights with those that were seen, one step after the other; the answer is where they part, if they do.
+ * Returns a function that must be called with the reference weights of each step in turn, and reports a mismatch.
  *
- * @param spacing  of the weights that were seen, if they are no doubles
+ * @param spacing - The relative spacing of the observed weights, if they are not float64.
+ * @param stepError - A relative error that every step may have. It accumulates along the path.
  */
 export function comparison(
-  seen: RunWeights,
+  observed: RunWeights,
   { start }: OpenRun,
   tolerance = ROUNDING,
   spacing = 0,
-): (x: readonly number[], k: number) => Parting | undefined {
-  let before = start;
-  let longest = 0;
+  stepError = 0,
+): (x: readonly number[], k: number) => Mismatch | undefined {
+  let previous = start;
+  let [longest, path] = [0, 0];
   return (x, k) => {
-    // A text may have become a number, and may speak of what nobody has set.
-    if (!Array.isArray(x)) return { k, off: Infinity };
-    let [off, size] = [0, 0];
+    // An edited rule may evaluate to a scalar, or read a variable that is never set.
+    if (!Array.isArray(x)) return { k, distance: Infinity };
+    let [distance, size, step] = [0, 0, 0];
     for (let i = 0; i < x.length; i++) {
-      const apart = Math.abs(x[i] - seen[k][i]);
-      // Not a number is as far as can be.
-      if (!(apart <= off)) off = apart;
-      longest = Math.max(longest, Math.abs(x[i] - before[i]));
+      // Math.max propagates NaN, which then fails the comparison.
+      distance = Math.max(distance, Math.abs(x[i] - observed[k][i]));
+      step = Math.max(step, Math.abs(x[i] - previous[i]));
       size = Math.max(size, Math.abs(x[i]));
     }
-    before = x;
-    const isNear = off <= tolerance * longest + (1e-15 + spacing) * (k + 2) * size && Number.isFinite(size);
-    return isNear ? undefined : { k, off: off / longest };
+    previous = x;
+    longest = Math.max(longest, step);
+    path += step;
+    const allowed = tolerance * longest + stepError * path + (1e-15 + spacing) * (k + 2) * size;
+    return distance <= allowed && Number.isFinite(size) ? undefined : { k, distance: distance / longest };
   };
 }
 
-/** What an optimizer was seen to do. */
+/** A run of the implementation. */
 export interface ObservedRun {
   readonly run: OpenRun;
   readonly weights: RunWeights;
-  /** Relative spacing of weights that are no doubles. */
+  /** The relative spacing of the weights. It is present if the implementation computes in float32. */
   readonly spacing?: number;
 }
 
-/** Where a text parts from what was seen; nowhere if it makes the same steps. */
-export function partingFrom(
-  text: OptimizerText,
-  { run, weights, spacing }: ObservedRun,
-  tolerance: number,
-): Parting | undefined {
-  const compare = comparison(weights, run, tolerance, tolerance > ROUNDING ? spacing : 0);
-  let parted: Parting | undefined;
-  openRun(text, run, (x, k) => (parted = compare(x, k)) !== undefined);
-  return parted;
+/** Decay rates closer to 1 get no larger allowance. Otherwise a fit could buy any tolerance by moving one toward 1. */
+const LARGEST_DECAY = 0.9999;
+
+/**
+ * Bounds the relative error of a step that comes from storing a decay rate beta, or its powers, in float32. Their rounding error
+ * of 2^-25 changes 1 - beta^k by up to 2^-25/(1 - beta) of itself, in the same direction at every step: 3e-5 for beta = 0.999.
+ */
+export function float32StepError({ settings }: OptimizerText): number {
+  const decay = Math.max(0, ...Object.values(settings).filter((value) => value < 1));
+  return 2 ** -25 / (1 - Math.min(decay, LARGEST_DECAY));
 }
 
-export const makesSteps = (text: OptimizerText, seen: readonly ObservedRun[], tolerance: number): boolean =>
-  seen.every((one) => !partingFrom(text, one, tolerance));
+/** Finds the first step at which an update rule differs from an observed run. */
+export function firstMismatch(
+  rule: OptimizerText,
+  { run, weights, spacing }: ObservedRun,
+  tolerance: number,
+): Mismatch | undefined {
+  const compare =
+    tolerance > ROUNDING && spacing
+      ? comparison(weights, run, tolerance, spacing, float32StepError(rule))
+      : comparison(weights, run, tolerance);
+  let mismatch: Mismatch | undefined;
+  openRun(rule, run, (x, k) => (mismatch = compare(x, k)) !== undefined);
+  return mismatch;
+}
+
+/** Returns whether an update rule reproduces all observed runs. */
+export const reproduces = (rule: OptimizerText, observed: readonly ObservedRun[], tolerance: number): boolean =>
+  observed.every((one) => !firstMismatch(rule, one, tolerance));

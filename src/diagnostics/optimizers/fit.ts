@@ -1,7 +1,9 @@
 import { Matrix, solve } from 'ml-matrix';
-import { makesSteps, type ObservedRun, ROUNDING, SINGLE } from './firstMismatch.js';
+import { type ObservedRun, ROUNDING, reproduces, SINGLE } from './firstMismatch.js';
 import { type OptimizerText, openRun } from './openRun.js';
 import { PLAIN_RUNS } from './probes.js';
+
+type Settings = OptimizerText['settings'];
 
 const MOST_STEPS = 6;
 const ROUNDS = 40;
@@ -34,7 +36,7 @@ export function fitted(
   free: readonly string[],
   seen: readonly ObservedRun[],
 ): OptimizerText | undefined {
-  if (free.length === 0) return makesSteps(text, seen, SINGLE) ? text : undefined;
+  if (free.length === 0) return reproduces(text, seen, SINGLE) ? text : undefined;
   const short = seen.slice(0, PLAIN_RUNS.length).map(({ run, weights, spacing }) => ({
     spacing,
     run: { ...run, gradients: run.gradients.slice(0, MOST_STEPS) },
@@ -55,11 +57,27 @@ export function fitted(
   }
   const found = withSettings(u);
   const tolerance = seen[0].spacing ? BLURRED : SINGLE;
-  if (!makesSteps(found, short, tolerance)) return undefined;
+  if (!reproduces(found, short, tolerance)) return undefined;
   // Until all numbers are round, a long run goes astray.
   const near = rounded(found, text.settings, free, short, tolerance);
   const exact = rounded(near, text.settings, free, seen, ROUNDING);
-  return makesSteps(exact, seen, SINGLE) ? exact : undefined;
+  return reproduces(exact, seen, SINGLE) ? exact : undefined;
+}
+
+/** Minimizes the sum of squared residuals over the `free` settings, starting from the given values. */
+export function minimizeResiduals(
+  start: Settings,
+  free: readonly string[],
+  residualsAt: (settings: Settings) => readonly number[],
+): Settings {
+  if (free.length === 0) return start;
+  const scales = free.map((name) => scaleOf(start[name]));
+  const settingsAt = (u: readonly number[]): Settings => ({
+    ...start,
+    ...Object.fromEntries(free.map((name, i) => [name, scales[i].from(u[i])])),
+  });
+  const initial = free.map((name, i) => scales[i].to(start[name]));
+  return settingsAt(nearest(initial, (u) => residualsAt(settingsAt(u))));
 }
 
 /** How long the first step was, in those of the text. */
@@ -122,6 +140,12 @@ function residuals(text: OptimizerText, seen: readonly ObservedRun[]): number[] 
 /** What settings often are. */
 const POWERS = Array.from({ length: 16 }, (_, i) => Number(`1e-${i + 1}`));
 
+/** Lists round numbers that a fitted value may stand for, simplest first. */
+export function roundValues(value: number, usual: number): number[] {
+  const digits = Array.from({ length: 8 }, (_, i) => [value, 1 - value].map((v) => Number(v.toPrecision(i + 1))));
+  return [usual, 0, ...digits.flatMap(([v, rest]) => [v, Number((1 - rest).toPrecision(12))]), ...POWERS];
+}
+
 /** With the shortest numbers that still make the same steps. */
 function rounded(
   found: OptimizerText,
@@ -133,15 +157,9 @@ function rounded(
   let text = found;
   for (const name of free) {
     const value = found.settings[name];
-    const digits = Array.from({ length: 8 }, (_, i) => [value, 1 - value].map((v) => Number(v.toPrecision(i + 1))));
-    const short = [
-      usual[name],
-      0,
-      ...digits.flatMap(([v, rest]) => [v, Number((1 - rest).toPrecision(12))]),
-      ...POWERS,
-    ];
+    const short = roundValues(value, usual[name]);
     const as = (v: number): OptimizerText => ({ ...text, settings: { ...text.settings, [name]: v } });
-    text = as(short.find((v) => makesSteps(as(v), seen, tolerance)) ?? value);
+    text = as(short.find((v) => reproduces(as(v), seen, tolerance)) ?? value);
   }
   return text;
 }

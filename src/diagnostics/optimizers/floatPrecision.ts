@@ -30,5 +30,7 @@ export function formatOf(weights: readonly number[]): NumberFormat | undefined {
 /** The relative spacing of the numbers that a program computes or prints, by weights that would have all digits of doubles. */
 export function spacingOf(weights: readonly number[]): number {
   const digits = Math.max(1, ...weights.map((x) => x.toExponential().replace(/e.*|\D/g, '').length));
-  return Math.max(2 ** -(formatOf(weights)?.bits ?? 52), 10 ** (1 - digits));
+  // Nine digits identify a float32, so programs in single precision often print no more.
+  const bits = formatOf(weights)?.bits ?? (digits <= 9 ? FORMATS.float32.bits : 52);
+  return Math.max(2 ** -bits, 10 ** (1 - digits));
 }

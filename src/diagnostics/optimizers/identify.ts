@@ -1,5 +1,7 @@
+/** Identifies the update rule and the hyperparameters that reproduce the observed runs of an optimizer on vectors. */
+
 import { changesOf } from './changes.js';
-import { makesSteps, type ObservedRun, ROUNDING, SINGLE } from './firstMismatch.js';
+import { type ObservedRun, ROUNDING, reproduces, SINGLE } from './firstMismatch.js';
 import { fitted } from './fit.js';
 import { treated } from './gradientTransforms.js';
 import type { OptimizerText } from './openRun.js';
@@ -8,147 +10,196 @@ import { LONG_RUN } from './probes.js';
 import { ratesRead } from './rates.js';
 import { recovering } from './recover.js';
 import { paperOf, withNames } from './referenceUpdateRules.js';
+import { stateFaults } from './stateFaults.js';
 
-/** What a program turned out to be. */
 export interface Identity {
-  /** The optimizer by its name in the list; missing where none is near. */
+  /** The name of the optimizer. It is missing if no known optimizer is close. */
   readonly id?: string;
-  /** As its paper has it, with the settings that the program was given or seems to have. */
+  /** The published rule, with the given and the inferred hyperparameters. */
   readonly paper?: OptimizerText;
-  /** Its text changed until it makes the program's steps, which are the paper's where this is missing and `id` isn't. */
+  /** The edited rule that reproduces the runs, if the published one does not. */
   readonly changed?: OptimizerText;
-  /** Whether no text was found, although it should be this optimizer. */
+  /** If the runs are those of another optimizer than expected: the error in the expected one that has the same effect. */
+  readonly fault?: Identity;
+  /** Whether an optimizer was expected, and no edit of its rule reproduces the runs. */
   readonly isUnexplained?: boolean;
-  /** How near the steps are: ROUNDING, or SINGLE where part of the program has seven digits. */
+  /** ROUNDING, or SINGLE if the runs agree only to single precision. */
   readonly tolerance: number;
 }
 
-/** What is not looked for: settings that the program was told, and rates. */
+/** The hyperparameters and learning rates that are not fitted. */
 type Given = Pick<OptimizerText, 'settings' | 'rates'>;
+type Runs = readonly ObservedRun[];
 
-const textOf = (id: string, { settings, rates }: Given): OptimizerText => ({ ...paperOf(id, settings), rates });
+const publishedRule = (id: string, { settings, rates }: Given): OptimizerText => ({ ...paperOf(id, settings), rates });
+const freeSettings = (rule: OptimizerText, given: Given): string[] =>
+  Object.keys(rule.settings).filter((name) => !(name in given.settings));
 
 /**
- * Finds which optimizer made the steps that were seen.
+ * Finds the optimizer that reproduces the runs.
  *
- * @param settings     those that the program was told; others it may have chosen itself
- * @param as           which it should be
- * @param isScheduled  whether its rate is said to change. Else that is tried last: many faults look like a schedule.
+ * @param settings - The hyperparameters that the implementation was given. The others are inferred.
+ * @param expected - The name of the optimizer that it should be.
+ * @param isScheduled - Whether the learning rate is known to change. Otherwise a schedule is tried last, because many errors
+ *   look like one.
  */
 export function identify(
-  seen: readonly ObservedRun[],
+  runs: Runs,
   settings: OptimizerText['settings'],
-  as?: string,
+  expected?: string,
   isScheduled = false,
 ): Identity {
-  const scheduled = { settings: { lr: 1, ...settings }, rates: ratesRead(seen[LONG_RUN]) };
-  if (isScheduled) return identifyWith(seen, scheduled, as);
-  const plain = identifyWith(seen, { settings }, as);
-  if (plain.id !== undefined && !plain.isUnexplained) return plain;
-  const ids = as === undefined ? Object.keys(OPTIMIZERS) : [as];
-  return recognizedAmong(ids, seen, scheduled) ?? treatedBefore(ids, seen, scheduled) ?? plain;
+  const search = (given: Given): Identity =>
+    expected === undefined ? identifyAny(runs, given) : identifyExpected(expected, runs, given);
+  const scheduled = { settings: { lr: 1, ...settings }, rates: ratesRead(runs[LONG_RUN]) };
+  if (isScheduled) return search(scheduled);
+  const constant = search({ settings });
+  if (constant.id !== undefined && !constant.isUnexplained) return constant;
+  const ids = expected === undefined ? Object.keys(OPTIMIZERS) : [expected];
+  return matchPublished(ids, runs, scheduled) ?? matchTransformedGradients(ids, runs, scheduled) ?? constant;
 }
 
-function recognizedAmong(ids: readonly string[], seen: readonly ObservedRun[], given: Given): Identity | undefined {
-  const asPublished = ids.flatMap((id) => asUsual(id, seen, given) ?? []);
-  const found = asPublished.length > 0 ? asPublished : ids.flatMap((id) => withOwnSettings(id, seen, given) ?? []);
-  const [best] = found.toSorted((a, b) => strangeness(a) - strangeness(b));
-  if (best?.tolerance !== SINGLE || strangeness(best) < 1) return best;
-  // To Adam a gradient that is 65536 times as long is an eps that is no round number.
-  const scaled = treatedBefore([best.id!], seen, given);
-  return scaled?.tolerance === ROUNDING && strangeness(scaled) < strangeness(best) ? scaled : best;
-}
-
-function identifyWith(seen: readonly ObservedRun[], given: Given, as?: string): Identity {
-  const recognized = (ids: readonly string[]): Identity | undefined => recognizedAmong(ids, seen, given);
-  const others = Object.keys(OPTIMIZERS).filter((id) => id !== as);
-  if (as === undefined)
-    return (
-      recognized(others) ??
-      treatedBefore(others, seen, given) ??
-      oneChangeAway(others, seen, given) ?? { tolerance: ROUNDING }
-    );
-  const known = recognized([as]) ?? recognized(others) ?? treatedBefore([as], seen, given);
-  if (known) return known;
-  const paper = textOf(as, given);
-  const search = recovering(paper, seen);
-  const next = (): Identity | undefined => changedTo(as, paper, search.next().value, seen, given);
-  // Two changes of what it should be say more than one of something else, and that more than three.
+function identifyAny(runs: Runs, given: Given): Identity {
+  const ids = Object.keys(OPTIMIZERS);
   return (
-    next() ??
-    next() ??
-    oneChangeAway(others, seen, given) ??
-    next() ?? { id: as, paper, isUnexplained: true, tolerance: ROUNDING }
+    matchPublished(ids, runs, given) ??
+    matchTransformedGradients(ids, runs, given) ??
+    matchOneEdit(ids, runs, given) ??
+    matchFloat32State(ids, runs, given) ?? { tolerance: ROUNDING }
   );
 }
 
-/** What the number of a treatment may be, in what it usually is: from each the right one is looked for. */
+function identifyExpected(id: string, runs: Runs, given: Given): Identity {
+  const match = matchPublished([id], runs, given);
+  if (match) return match;
+  const others = Object.keys(OPTIMIZERS).filter((other) => other !== id);
+  const paper = publishedRule(id, given);
+  const faults = [...stateFaults(paper)];
+  const free = freeSettings(paper, given);
+  const fault = matchFaults(id, faults, free, runs, given);
+  const other = matchPublished(others, runs, given);
+  if (other) return { ...other, fault };
+  const search = recovering(paper, runs);
+  const withOneMoreEdit = (): Identity | undefined => editedIdentity(id, paper, search.next().value, runs, given);
+  // Two edits of the expected optimizer explain more than one edit of another, and that explains more than three edits.
+  return (
+    fault ??
+    matchTransformedGradients([id], runs, given) ??
+    withOneMoreEdit() ??
+    matchFloat32State([id], runs, given) ??
+    // There are hundreds of pairs of faults, so only their learning rate is fitted.
+    matchFaults(
+      id,
+      faults.flatMap((rule) => [...stateFaults(rule)]),
+      free.filter((name) => name === 'lr'),
+      runs,
+      given,
+    ) ??
+    withOneMoreEdit() ??
+    matchOneEdit(others, runs, given) ??
+    withOneMoreEdit() ?? { id, paper, isUnexplained: true, tolerance: ROUNDING }
+  );
+}
+
+/** Tries the published rules, first with their default hyperparameters and then with fitted ones. */
+function matchPublished(ids: readonly string[], runs: Runs, given: Given): Identity | undefined {
+  const defaults = ids.flatMap((id) => matchDefaults(id, runs, given) ?? []);
+  const best = simplest(defaults.length > 0 ? defaults : ids.flatMap((id) => matchFitted(id, runs, given) ?? []));
+  if (best?.tolerance !== SINGLE || complexity(best) < 1) return best;
+  // Adam with gradients that are scaled by 65536 looks like Adam with an odd eps.
+  const scaled = matchTransformedGradients([best.id!], runs, given);
+  return scaled?.tolerance === ROUNDING && complexity(scaled) < complexity(best) ? scaled : best;
+}
+
+function matchDefaults(id: string, runs: Runs, given: Given): Identity | undefined {
+  const paper = publishedRule(id, given);
+  const tolerance = [ROUNDING, SINGLE].find((candidate) => reproduces(paper, runs, candidate));
+  return tolerance === undefined ? undefined : { id, paper, tolerance };
+}
+
+function matchFitted(id: string, runs: Runs, given: Given): Identity | undefined {
+  const rule = publishedRule(id, given);
+  const paper = fitted(rule, freeSettings(rule, given), runs);
+  return paper && { id, paper, tolerance: reproduces(paper, runs, ROUNDING) ? ROUNDING : SINGLE };
+}
+
+/** Allows for float32 state although the weights are float64. This comes after single edits, which may explain the runs exactly. */
+function matchFloat32State(ids: readonly string[], runs: Runs, given: Given): Identity | undefined {
+  if (runs[0].spacing) return undefined;
+  return matchPublished(
+    ids,
+    runs.map((run) => ({ ...run, spacing: Number.EPSILON })),
+    given,
+  );
+}
+
+/** Fits the `free` hyperparameters of each faulty version of an optimizer. */
+function matchFaults(
+  id: string,
+  faults: readonly OptimizerText[],
+  free: readonly string[],
+  runs: Runs,
+  given: Given,
+): Identity | undefined {
+  const paper = publishedRule(id, given);
+  const exact = faults.find((rule) => reproduces(rule, runs, SINGLE));
+  const rules = exact ? [exact] : faults.flatMap((rule) => fitted(rule, free, runs) ?? []);
+  return simplest(rules.flatMap((rule) => editedIdentity(id, paper, rule, runs, given) ?? []));
+}
+
+/** Starting points for fitting the constant of a gradient transform, as multiples of its default. */
 const STARTS = [1, 0.5, 0.2, 0.05, 5];
 
-/** An optimizer whose gradients are treated first, as training steps do, with a number that is found. */
-function treatedBefore(ids: readonly string[], seen: readonly ObservedRun[], given: Given): Identity | undefined {
+/** Tries the transforms that training loops apply to gradients, such as clipping. */
+function matchTransformedGradients(ids: readonly string[], runs: Runs, given: Given): Identity | undefined {
   for (const id of ids) {
-    const paper = textOf(id, given);
-    for (const text of treated(paper)) {
-      const free = Object.keys(text.settings).filter((name) => !(name in given.settings));
+    const paper = publishedRule(id, given);
+    for (const rule of treated(paper)) {
+      const free = freeSettings(rule, given);
       const added = free.find((name) => !(name in paper.settings));
-      // Of one optimizer much can be tried.
+      // Several starting points are affordable only for a single optimizer.
       for (const start of added && ids.length === 1 ? STARTS : [1]) {
-        const begun = added ? { ...text.settings, [added]: start * text.settings[added] } : text.settings;
-        const found = fitted({ ...text, settings: begun }, free, seen);
-        if (found) return changedTo(id, paper, found, seen, given);
+        const settings = added ? { ...rule.settings, [added]: start * rule.settings[added] } : rule.settings;
+        const match = fitted({ ...rule, settings }, free, runs);
+        if (match) return editedIdentity(id, paper, match, runs, given);
       }
     }
   }
   return undefined;
 }
 
-/** An optimizer that makes these steps as its paper has it. */
-function asUsual(id: string, seen: readonly ObservedRun[], given: Given): Identity | undefined {
-  const paper = textOf(id, given);
-  const tolerance = [ROUNDING, SINGLE].find((to) => makesSteps(paper, seen, to));
-  return tolerance === undefined ? undefined : { id, paper, tolerance };
-}
-
-/** The same with other numbers for what the program was not told. */
-function withOwnSettings(id: string, seen: readonly ObservedRun[], given: Given): Identity | undefined {
-  const usual = textOf(id, given);
-  const free = Object.keys(usual.settings).filter((name) => !(name in given.settings));
-  const paper = fitted(usual, free, seen);
-  return paper && { id, paper, tolerance: makesSteps(paper, seen, ROUNDING) ? ROUNDING : SINGLE };
-}
-
-/** Settings that are not as usual, then all there are: with beta = 0 the heavy ball is gradient descent. */
-function strangeness({ id, paper }: Identity): number {
-  const usual = OPTIMIZERS[id!].settings;
-  const all = Object.entries(paper!.settings).filter(([name]) => name in usual);
-  return all.filter(([name, value]) => name !== 'lr' && value !== usual[name]).length + all.length / 100;
-}
-
-/** What was found by changing a text. Settings that the program chose itself are no changes. */
-function changedTo(
-  id: string,
-  paper: OptimizerText,
-  changed: OptimizerText | undefined,
-  seen: readonly ObservedRun[],
-  given: Given,
-): Identity | undefined {
-  if (!changed) return undefined;
-  const own = {
-    ...paper,
-    settings: { ...changed.settings, ...withNames(paper.settings, Object.keys(given.settings)) },
-  };
-  const tolerance = makesSteps(changed, seen, ROUNDING) ? ROUNDING : SINGLE;
-  return changesOf(own, changed).length === 0 ? { id, paper: own, tolerance } : { id, paper: own, changed, tolerance };
-}
-
-/** The optimizer that needs the shortest change. */
-function oneChangeAway(ids: readonly string[], seen: readonly ObservedRun[], given: Given): Identity | undefined {
-  const found = ids.flatMap((id) => {
-    const paper = textOf(id, given);
-    return changedTo(id, paper, recovering(paper, seen).next().value, seen, given) ?? [];
+/** Finds the optimizer that needs the shortest single edit. */
+function matchOneEdit(ids: readonly string[], runs: Runs, given: Given): Identity | undefined {
+  const matches = ids.flatMap((id) => {
+    const paper = publishedRule(id, given);
+    return editedIdentity(id, paper, recovering(paper, runs).next().value, runs, given) ?? [];
   });
   const length = ({ paper, changed }: Identity): number =>
     changed ? changesOf(paper!, changed)[0].implementation.length : 0;
-  return found.toSorted((a, b) => length(a) - length(b))[0];
+  return matches.toSorted((a, b) => length(a) - length(b))[0];
+}
+
+const simplest = (matches: readonly Identity[]): Identity | undefined =>
+  matches.toSorted((a, b) => complexity(a) - complexity(b))[0];
+
+/** Counts the hyperparameters that are not defaults. Ties go to the rule with fewer: heavy ball with beta = 0 is gradient descent. */
+function complexity({ id, paper }: Identity): number {
+  const defaults = OPTIMIZERS[id!].settings;
+  const all = Object.entries(paper!.settings).filter(([name]) => name in defaults);
+  return all.filter(([name, value]) => name !== 'lr' && value !== defaults[name]).length + all.length / 100;
+}
+
+/** Describes an edited rule. Hyperparameters that the implementation chose itself do not count as edits. */
+function editedIdentity(
+  id: string,
+  published: OptimizerText,
+  changed: OptimizerText | undefined,
+  runs: Runs,
+  given: Given,
+): Identity | undefined {
+  if (!changed) return undefined;
+  const settings = { ...changed.settings, ...withNames(published.settings, Object.keys(given.settings)) };
+  const paper = { ...published, settings };
+  const tolerance = reproduces(changed, runs, ROUNDING) ? ROUNDING : SINGLE;
+  return changesOf(paper, changed).length === 0 ? { id, paper, tolerance } : { id, paper, changed, tolerance };
 }

@@ -10,7 +10,7 @@ import { refusable } from '../../simulation/testRunner.js';
 import { ClosedRuns } from './closedRuns.js';
 import { OutsideError } from './error.js';
 import { isExpression, type OptimizerSource } from './program.js';
-import { speaksOf } from './settings.js';
+import { usesName } from './settings.js';
 import { waitingFor } from './syncProcess.js';
 
 export interface ProgramOptions {
@@ -61,7 +61,7 @@ function sourceOf(code: string, names: readonly string[]): OptimizerSource {
       received: shown(code),
     });
   if (!isExpression(code)) return { program: code };
-  const unheard = names.find((name) => !speaksOf(code, name));
+  const unheard = names.find((name) => !usesName(code, name));
   if (unheard === undefined) return code;
   throw new OutsideError({
     where: code,

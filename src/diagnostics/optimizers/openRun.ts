@@ -1,6 +1,7 @@
 import { under } from '../../common/suggestions.js';
 import type { Line, Tree } from '../../language/syntax/tree.js';
 import { float64 } from '../../numerics/arithmetic.js';
+import type { MatrixShape } from '../../numerics/spaces/blocks.js';
 import { applyEntry } from '../../simulation/compile/entries.js';
 import { isPlace } from '../../simulation/compile/nameResolution.js';
 import { FORMATS, roundedTo } from './floatPrecision.js';
@@ -9,13 +10,18 @@ import { FORMATS, roundedTo } from './floatPrecision.js';
 export interface OpenRun {
   readonly start: readonly number[];
   readonly gradients: readonly (readonly number[])[];
+  /** The shape of the weights, which are listed row by row. Default: a vector. */
+  readonly shape?: MatrixShape;
 }
 
 /** The weights after each step. */
 export type RunWeights = readonly (readonly number[])[];
 
 /** What a line sets: m+ = ..., d = ..., r0 = ... */
-export type SetLine = Extract<Line, { is: 'set' }>;
+export type SetLine = Extract<Line, { is: 'set' }> & {
+  /** For an edited line, the programming error that the edit describes. */
+  readonly cause?: string;
+};
 
 /** An optimizer as lines of mathematics, with numbers for their letters. */
 export interface OptimizerText {
@@ -97,6 +103,8 @@ function evaluated(tree: Tree, known: Known): Value {
       return evaluated(evaluated(b, known) ? a : c, known);
     case 'length':
       return Math.hypot(...[evaluated(a, known)].flat());
+    case 'inner':
+      return [byEntry(operation('*'), evaluated(a, known), evaluated(b, known))].flat().reduce((x, y) => x + y);
     case 'sum':
       return known[''][TOTAL];
     case 'gradient':

@@ -1,5 +1,12 @@
 import { freeSymbols } from '../../language/check/formula.js';
-import { adamW, amsGrad, adam as handbookAdam } from '../../library/methods/adaptive.js';
+import {
+  adamW,
+  amsGrad,
+  centeredRmsProp,
+  adam as handbookAdam,
+  prodigyAdam,
+  scheduleFreeAdamW,
+} from '../../library/methods/adaptive.js';
 import { gradientDescent, stochasticGradientDescent } from '../../library/methods/gradientSteps.js';
 import {
   heavyBall,
@@ -25,6 +32,8 @@ export interface NamedOptimizer {
 export interface HandbookMethod {
   readonly method: Method;
   readonly letters: Readonly<Record<string, string>>;
+  /** Formulas that replace the method's defaults. */
+  readonly formulas?: Readonly<Record<string, string>>;
   /** Which of its points the weights are, if they are not its x. */
   readonly at?: string;
   /** Whether it goes the same way only while the rate stays. */
@@ -37,6 +46,9 @@ const SQUARES = 'v+ = beta2*v + (1 - beta2)*g(x)^2';
 const M = 'm+/(1 - beta1^(k + 1))';
 const V = 'v+/(1 - beta2^(k + 1))';
 const ADAM = { lr: 0.001, beta1: 0.9, beta2: 0.999, eps: 1e-8 };
+
+const PRODIGY = { ...ADAM, lr: 1, first: 1e-6, decay: 0 };
+const prodigy = { method: prodigyAdam, letters: { alpha: 'lr', d0: 'first', lambda: 'decay' } };
 
 const momentum = { eta: 'lr', beta: 'beta' };
 
@@ -185,6 +197,12 @@ export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
     title: 'RMSProp',
     source: 'Tieleman & Hinton, 2012',
     steps: ['v+ = beta*v + (1 - beta)*g(x)^2', 'x+ = x - lr*g(x)/(sqrt(v+) + eps)'],
+    settings: { lr: 0.01, beta: 0.9, eps: 1e-8 },
+  },
+  'rmsprop-centered': {
+    title: 'Centered RMSProp',
+    source: 'Graves, 2013, without momentum and with eps outside the root',
+    steps: { method: centeredRmsProp, letters: { alpha: 'lr' } },
     settings: { lr: 0.01, beta: 0.9, eps: 1e-8 },
   },
   adadelta: {
@@ -344,6 +362,30 @@ export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
     source: 'Defazio et al., 2024, at the points where gradients are taken',
     steps: ['z+ = z - lr*g(x)', 'y+ = (1 - 1/(k + 1))*y + z+/(k + 1)', 'x+ = (1 - beta)*z+ + beta*y+'],
     settings: { lr: 0.1, beta: 0.9 },
+  },
+  'schedule-free-adamw': {
+    title: 'Schedule-free AdamW',
+    source: 'Defazio et al., 2024, without warmup, at the points where gradients are taken',
+    steps: [
+      SQUARES,
+      `z+ = z - lr*(g(x)/(sqrt(${V}) + eps) + decay*x)`,
+      'y+ = (1 - 1/(k + 1))*y + z+/(k + 1)',
+      'x+ = (1 - beta1)*z+ + beta1*y+',
+    ],
+    settings: { ...ADAM, lr: 0.0025, decay: 0 },
+    also: [{ method: scheduleFreeAdamW, letters: { alpha: 'lr', lambda: 'decay' }, at: 'y', isSteady: true }],
+  },
+  prodigy: {
+    title: 'Prodigy',
+    source: "Mishchenko & Defazio, 2023, Adam form, with eps as in the authors' code",
+    steps: prodigy,
+    settings: PRODIGY,
+  },
+  'prodigy-corrected': {
+    title: 'Prodigy with bias correction',
+    source: 'Mishchenko & Defazio, 2023, with the bias correction of Adam in the learning rate',
+    steps: { ...prodigy, formulas: { c: 'sqrt(1 - beta2^(k + 1))/(1 - beta1^(k + 1))' } },
+    settings: PRODIGY,
   },
 };
 

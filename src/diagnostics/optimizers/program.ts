@@ -1,47 +1,74 @@
+/** Starts an optimizer in another process, as a Python expression or as a program, and exchanges gradients and weights with it. */
+
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { shown } from '../../common/errors.js';
-import { OutsideError } from './error.js';
+import { OutsideError, UnsupportedRequest } from './error.js';
 import type { OpenRun, RunWeights } from './openRun.js';
 import { AnsweringProcess, type ProcessOptions } from './process.js';
 
-/** What the adapter of an optimizer in Python is sent: a run that begins or goes on, and what else is done to it. */
+/** Options of a PyTorch parameter group, such as `{ lr: 0.01, betas: [0.9, 0.999] }`. */
+export type GroupOptions = Readonly<Record<string, number | readonly number[]>>;
+
+/** Starts or continues a run. Weights and gradients list the entries of all tensors, row by row. */
 export interface AdapterRequest {
   readonly run: number;
   readonly start?: readonly number[];
+  /** The shapes of the tensors. Default: one vector. */
   readonly shapes?: readonly (readonly number[])[];
+  /** Puts each tensor in a parameter group of its own, with these options. */
+  readonly groups?: readonly GroupOptions[];
   readonly precision?: 'float64' | 'float32';
   readonly settings?: Readonly<Record<string, number>>;
-  /** Another run, of which this one is a copy: saved and loaded. */
+  /** Starts from the saved and reloaded state of this other run. */
   readonly saved?: number;
   readonly gradients?: OpenRun['gradients'];
-  /** A rate that a schedule has changed. */
+  /** The index of a tensor that has no gradient in these steps. */
+  readonly frozen?: number;
+  /** A new learning rate, as a scheduler would set it. */
   readonly lr?: number;
 }
 
-/** A piece of a run whose next gradients depend on the answer. */
+/** Finer control over an optimizer than complete runs. Methods throw UnsupportedRequest if a request does not apply. */
+export interface Adapter {
+  ask(requests: readonly AdapterRequest[]): Promise<readonly RunWeights[]>;
+  /** Returns an unused number for a run. */
+  next(): number;
+  /** Returns the default options of a run's parameter groups, if it is a PyTorch optimizer. */
+  groupOptions(run: number): Promise<GroupOptions>;
+  /** Returns the library and its version, such as 'torch 2.10.0'. */
+  library(): Promise<string | undefined>;
+}
+
+/** An optimizer under test. */
+export interface Implementation {
+  /** Returns the weights after each step of each run. */
+  run(runs: readonly OpenRun[]): Promise<readonly RunWeights[]>;
+  readonly adapter?: Adapter;
+}
+
+/** Some steps of a run whose later gradients depend on the weights. */
 export interface RunPiece extends Partial<OpenRun> {
-  /** With a start all settings, later a rate that has changed. */
+  /** All hyperparameters at the start, and later a changed learning rate. */
   readonly settings: Readonly<Record<string, number>>;
   readonly gradients: OpenRun['gradients'];
 }
 
-/** An optimizer that is somebody else's program. */
-export interface OutsideProgram {
-  /** Open runs, side by side. */
-  run(runs: readonly OpenRun[]): Promise<readonly RunWeights[]>;
-  /** Goes on with the run that it is in, or with another one from its start. */
+/** An optimizer in another process. */
+export interface OutsideProgram extends Implementation {
+  /** Continues the current run, or starts a new one. */
   follow(pieces: readonly RunPiece[]): Promise<readonly RunWeights[]>;
-  /** More than whole runs, where the adapter can be asked for it. */
-  readonly adapter?: {
-    ask(requests: readonly AdapterRequest[]): Promise<readonly RunWeights[]>;
-    /** A number that no run has yet. */
-    next(): number;
-    /** The library that it is from, with its version: 'torch 2.10.0'. */
-    library(): Promise<string>;
-  };
   close(): void;
 }
+
+/** Performs complete runs through an adapter. */
+export const adapterImplementation = (adapter: Adapter): Implementation => ({
+  adapter,
+  run: (runs) =>
+    adapter.ask(
+      runs.map(({ start, gradients, shape }) => ({ run: adapter.next(), start, gradients, shapes: shape && [shape] })),
+    ),
+});
 
 type StartOptions = Pick<ProcessOptions, 'seconds'>;
 
@@ -53,14 +80,13 @@ export function builtFile(name: 'thread.js' | 'adapter.py'): string {
   return join(dirname(createRequire(import.meta.url).resolve('boundlab/external')), 'outside', name);
 }
 
-/** The Python that is asked where no other is named. */
-const usualPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';
+const defaultPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';
 
-/** The number of the run that is followed piece by piece. */
+/** The number of the run that `follow` continues. */
 const FOLLOWED = -1;
 
-/** What Python says of an expression. */
-function refused(where: string, received: string): OutsideError {
+/** Adds a hint to a Python exception. */
+function pythonError(where: string, received: string): OutsideError {
   const [, name] = /name '(\w+)' is not defined/.exec(received) ?? [];
   const isMissing = received.includes('No module named') || where.includes(`${name}.`);
   const advice = isMissing
@@ -71,8 +97,8 @@ function refused(where: string, received: string): OutsideError {
 
 export type PythonOptions = StartOptions & { readonly python?: string };
 
-/** JSON has no words for the numbers of a run that diverges; Python reads these. */
-function lineOf(request: object): string {
+/** Serializes a request. JSON has no NaN or Infinity, but Python's parser accepts them. */
+function serialize(request: object): string {
   const line = JSON.stringify(request);
   if (!line.includes('null')) return line;
   const named = (_: string, value: unknown) =>
@@ -80,43 +106,50 @@ function lineOf(request: object): string {
   return JSON.stringify(request, named).replace(/"(-?Infinity|NaN)"/g, '$1');
 }
 
-/** The adapter with an expression, and how it is asked. */
-function startAdapter(expression: string, { python = usualPython(), ...options }: PythonOptions) {
+function startAdapter(expression: string, { python = defaultPython(), ...options }: PythonOptions) {
   const started = new AnsweringProcess({
     command: [python, builtFile('adapter.py'), expression],
     where: expression,
     isAnswer: (line) => /^[[{]/.test(line),
     ...options,
   });
-  const ask = async (requests: readonly object[]): Promise<readonly RunWeights[]> => {
-    const answers = await started.ask(requests.map(lineOf));
-    return answers.map((answer) => {
-      const said = JSON.parse(answer.replace(/-?\b(?:NaN|Infinity)\b/g, '"$&"'));
-      if ('error' in said) throw refused(expression, said.error);
-      return (said as (number | string)[][]).map((x) => x.map(Number));
+  const exchange = async <Answer>(requests: readonly object[]): Promise<Answer[]> =>
+    (await started.ask(requests.map(serialize))).map((line) => {
+      const answer = JSON.parse(
+        line.replace(/(?<=[[,:] ?)-?(?:NaN|Infinity)(?=[,\]}])/g, (word) =>
+          line.startsWith('[') ? `"${word}"` : 'null',
+        ),
+      );
+      if ('error' in answer) throw pythonError(expression, answer.error);
+      if ('unsupported' in answer) throw new UnsupportedRequest(expression);
+      return answer;
     });
-  };
-  return { started, ask };
+  const ask = async (requests: readonly object[]): Promise<readonly RunWeights[]> =>
+    (await exchange<(number | string)[][]>(requests)).map((run) => run.map((x) => x.map(Number)));
+  return { started, exchange, ask };
 }
 
 /**
- * An optimizer of PyTorch, Optax, or a function of one's own.
+ * Starts a PyTorch optimizer, an Optax optimizer or a Python function.
  *
  * @param expression  'torch.optim.Adam(params, lr=lr)'
- * @param settings    the numbers that it speaks of
+ * @param settings    the values of the names in the expression
  */
 function pythonProgram(
   expression: string,
   settings: Readonly<Record<string, number>>,
   options: PythonOptions,
 ): OutsideProgram {
-  const { started, ask: send } = startAdapter(expression, options);
+  const { started, exchange, ask: send } = startAdapter(expression, options);
   let runs = 0;
-  const next = (): number => runs++;
-  const ask = (requests: readonly AdapterRequest[]): Promise<readonly RunWeights[]> =>
-    send(requests.map((request) => (request.start ? { settings, ...request } : request)));
+  const adapter: Adapter = {
+    ask: (requests) => send(requests.map((request) => (request.start ? { settings, ...request } : request))),
+    next: () => runs++,
+    groupOptions: async (run) => (await exchange<{ options: GroupOptions }>([{ optionsOf: run }]))[0].options,
+    library: async () => (await exchange<{ library: string }>([{}]))[0].library,
+  };
   return {
-    run: (all) => ask(all.map(({ start, gradients }) => ({ run: next(), start, gradients }))),
+    ...adapterImplementation(adapter),
     follow: (pieces) =>
       send(
         pieces.map(({ start, settings, gradients }) =>
@@ -125,19 +158,14 @@ function pythonProgram(
             : { run: FOLLOWED, gradients, ...settings },
         ),
       ),
-    adapter: {
-      ask,
-      next,
-      library: async () => JSON.parse((await started.ask(['{}']))[0]).library,
-    },
     close: started.close,
   };
 }
 
 /**
- * The learning rates of a scheduler, one for each step, as an optimizer takes them.
+ * Returns the learning rate of a scheduler at each step.
  *
- * @param lr          the optimizer's; without it, how far each step of SGD goes on a slope of 1, with any momentum that the scheduler sets
+ * @param lr          the base rate. Without it, returns the steps of SGD on a slope of 1, which include any momentum that the scheduler sets.
  * @param expression  'torch.optim.lr_scheduler.CosineAnnealingLR(optimizer, T)', 'optax.cosine_decay_schedule(1, T)'
  */
 export async function pythonRates(
@@ -156,10 +184,10 @@ export async function pythonRates(
 }
 
 /**
- * A program in any language: it reads `start 1 -2` and `step 0.3 0.1`, a gradient, and answers each with its weights.
- * Where a theorem has settings for it, also `set lr 0.1`.
+ * Starts a program in any language. It reads lines such as `start 1 -2`, `set lr 0.1` and `step 0.3 0.1` (a gradient), and answers
+ * each with its weights.
  *
- * @param command  as a shell takes it
+ * @param command  a shell command
  */
 export function plainProgram(command: string, options: StartOptions): OutsideProgram {
   const started = new AnsweringProcess({
@@ -170,7 +198,7 @@ export function plainProgram(command: string, options: StartOptions): OutsidePro
   });
   let size = 0;
   const follow = async (pieces: readonly RunPiece[]): Promise<readonly RunWeights[]> => {
-    const asked = pieces.map(({ start, settings, gradients }) => {
+    const requests = pieces.map(({ start, settings, gradients }) => {
       size = start?.length ?? size;
       const lines = [
         ...(start ? [`start ${start.join(' ')}`] : []),
@@ -179,28 +207,30 @@ export function plainProgram(command: string, options: StartOptions): OutsidePro
       ];
       return { lines, size, steps: gradients.length };
     });
-    const answers = await started.ask(asked.flatMap(({ lines }) => lines));
+    const answers = await started.ask(requests.flatMap(({ lines }) => lines));
     let at = 0;
-    return asked.map(({ lines, size, steps }) =>
-      lines.map((line) => weightsOf(answers[at++], size, line, command)).slice(lines.length - steps),
+    return requests.map(({ lines, size, steps }) =>
+      lines.map((line) => parseWeights(answers[at++], size, line, command)).slice(lines.length - steps),
     );
   };
-  let isKnown = false;
+  let hasAnswered = false;
   const run = async (all: readonly OpenRun[]): Promise<readonly RunWeights[]> => {
-    const pieces = all.map((one) => ({ ...one, settings: {} }));
-    // One run alone first: who speaks another language is told so.
-    if (!isKnown) await follow(pieces.slice(0, 1));
-    isKnown = true;
+    const pieces = all.map(
+      (one): RunPiece => ({ ...one, settings: one.shape ? { rows: one.shape[0], columns: one.shape[1] } : {} }),
+    );
+    // Send one run first, so that a program with another protocol fails at once.
+    if (!hasAnswered) await follow(pieces.slice(0, 1));
+    hasAnswered = true;
     return follow(pieces);
   };
   return { run, follow, close: started.close };
 }
 
-function weightsOf(answer: string, size: number, line: string, where: string): number[] {
+function parseWeights(answer: string, size: number, line: string, where: string): number[] {
   const weights = answer
     .trim()
     .split(/[\s,]+/)
-    .map(numberOf);
+    .map(parseNumber);
   if (weights.length === size) return weights;
   throw new OutsideError({
     where,
@@ -208,15 +238,14 @@ function weightsOf(answer: string, size: number, line: string, where: string): n
   });
 }
 
-/** An optimizer as an expression in Python, or as a program that a command starts. */
+/** A Python expression, or the shell command of a program. */
 export type OptimizerSource = string | { readonly program: string };
 
-/** Whether a text is Python, and no command or path. */
+/** Returns whether a text is a Python expression rather than a command or a path. */
 export const isExpression = (text: string): boolean => /^\s*([\w.]+\(|lambda )/.test(text);
 
 export const nameOf = (source: OptimizerSource): string => (typeof source === 'string' ? source : source.program);
 
-/** Starts either kind. */
 export const startedProgram = (
   source: OptimizerSource,
   settings: Readonly<Record<string, number>>,
@@ -224,6 +253,6 @@ export const startedProgram = (
 ): OutsideProgram =>
   typeof source === 'string' ? pythonProgram(source, settings, options) : plainProgram(source.program, options);
 
-/** Languages write inf and nan in their own ways. */
-const numberOf = (text: string): number =>
+/** Languages spell infinity in different ways. */
+const parseNumber = (text: string): number =>
   /inf/i.test(text) ? (text.startsWith('-') ? -Infinity : Infinity) : Number(text);

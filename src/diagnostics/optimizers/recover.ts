@@ -1,6 +1,6 @@
 import { parts } from '../../language/syntax/tree.js';
 import { changesOf } from './changes.js';
-import { makesSteps, type ObservedRun, type Parting, partingFrom, ROUNDING, SINGLE } from './firstMismatch.js';
+import { firstMismatch, type Mismatch, type ObservedRun, ROUNDING, reproduces, SINGLE } from './firstMismatch.js';
 import type { OptimizerText } from './openRun.js';
 import { neighbours, twice } from './singleEdits.js';
 
@@ -42,8 +42,8 @@ class Search {
   tries(texts: Iterable<OptimizerText>): void {
     const [first, ...others] = this.seen;
     for (const text of texts) {
-      const parted = partingFrom(text, first, SINGLE);
-      if (!parted && makesSteps(text, others, SINGLE)) this.making.push(text);
+      const parted = firstMismatch(text, first, SINGLE);
+      if (!parted && reproduces(text, others, SINGLE)) this.making.push(text);
       else this.near.push({ text, agrees: parted ? agreement(parted) : Infinity });
     }
   }
@@ -67,7 +67,7 @@ class Search {
   }
 
   found(): OptimizerText | undefined {
-    const exact = this.making.filter((text) => makesSteps(text, this.seen, ROUNDING));
+    const exact = this.making.filter((text) => reproduces(text, this.seen, ROUNDING));
     const length = (text: OptimizerText): number =>
       changesOf(this.paper, text).reduce(
         (sum, { paper, implementation }) => sum + Math.max(implementation.length - paper.length, 0) + 1,
@@ -88,4 +88,5 @@ const idle = ({ lines }: OptimizerText): number =>
   ).length;
 
 /** How far a text keeps up with a run: steps, then nearness in tenths. What is as near stays in the order of its making. */
-const agreement = ({ k, off }: Parting): number => k + Math.round(-0.8 * Math.log10(Math.min(1, off) + 1e-12)) / 10;
+const agreement = ({ k, distance }: Mismatch): number =>
+  k + Math.round(-0.8 * Math.log10(Math.min(1, distance) + 1e-12)) / 10;

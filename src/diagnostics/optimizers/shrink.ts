@@ -1,4 +1,4 @@
-import { comparison, type ObservedRun, type Parting, ROUNDING } from './firstMismatch.js';
+import { comparison, float32StepError, type Mismatch, type ObservedRun, ROUNDING } from './firstMismatch.js';
 import { type OptimizerText, openRun } from './openRun.js';
 
 /** The smallest run on which a program and an optimizer part, with the weight that each ends it with. */
@@ -19,11 +19,11 @@ const CLEAR = 0.01;
 export function smallestRun(text: OptimizerText, seen: readonly ObservedRun[]): SmallestRun | undefined {
   const parted = seen.flatMap(({ run, weights, spacing }) => {
     const expected = run.start.length === 1 ? openRun(text, run) : [];
-    const compare = comparison(weights, run, ROUNDING, spacing);
-    const at = expected.reduce<Parting | undefined>((found, x, k) => found ?? compare(x, k), undefined);
+    const compare = comparison(weights, run, ROUNDING, spacing, spacing && float32StepError(text));
+    const at = expected.reduce<Mismatch | undefined>((found, x, k) => found ?? compare(x, k), undefined);
     return at ? [{ run, weights, expected, at }] : [];
   });
-  const clear = parted.filter(({ at }) => !(at.off < CLEAR));
+  const clear = parted.filter(({ at }) => !(at.distance < CLEAR));
   const [first] = (clear.length > 0 ? clear : parted).toSorted((a, b) => a.at.k - b.at.k);
   if (!first) return undefined;
   const { run, at, weights, expected } = first;

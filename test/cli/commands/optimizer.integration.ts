@@ -24,7 +24,9 @@ describe('boundlab optimizer', () => {
   it('says which optimizer an expression makes, with the settings that the library chose', async () => {
     const asked = ['optimizer', 'torch.optim.AdamW(params, lr=lr)', '--python', python(emptyFolder())];
     const { status, stdout } = await boundlab(asked);
-    expect(stdout).toMatch(/^torch\.optim\.AdamW\(params, lr=lr\) is AdamW\n {2}lr = 0\.01, .*decay = 0\.01\n/);
+    expect(stdout).toMatch(
+      /^PASSED {2}torch\.optim\.AdamW\(params, lr=lr\) is AdamW\n {2}lr = 0\.01, .*decay = 0\.01\n/,
+    );
     expect(status).toBe(0);
   });
 
@@ -42,10 +44,28 @@ describe('boundlab optimizer', () => {
     expect(status).toBe(1);
   });
 
+  it('loads an export of a JavaScript module, and lists the exports if none is named', async () => {
+    const folder = emptyFolder();
+    const sgd = 'export const sgd = (x, { lr }) => (g) => (x = x.map((xi, i) => xi - lr * g[i]));';
+    writeText(folder, 'mine.mjs', sgd);
+    const { status, stdout } = await boundlab(['optimizer', 'mine.mjs#sgd'], folder);
+    expect(stdout).toMatch(/^PASSED {2}mine\.mjs#sgd is Gradient descent\n.* and \d+ more\s+\(--json/s);
+    expect(status).toBe(0);
+    expect(await boundlab(['optimizer', 'mine.mjs'], folder)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('Choose an export: mine.mjs#sgd'),
+    });
+  });
+
   it('answers in JSON', async () => {
     const asked = ['optimizer', 'optax.lion(lr)', '--json', '--python', python(emptyFolder())];
     const [lion] = jsonLines<OptimizerResult>(await boundlab(asked));
-    expect(lion).toMatchObject({ schema: 'boundlab/optimizer@2', verdict: 'same', identifiedAs: 'lion' });
+    expect(lion).toMatchObject({
+      schema: 'boundlab/optimizer@2',
+      status: 'passed',
+      verdict: 'same',
+      identifiedAs: 'lion',
+    });
   });
 
   it('judges what it recorded as it judged the optimizer', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { changesOf, lineText } from '../../../src/diagnostics/optimizers/changes.js';
 import { examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
-import { makesSteps, type ObservedRun, ROUNDING } from '../../../src/diagnostics/optimizers/firstMismatch.js';
+import { type ObservedRun, ROUNDING, reproduces } from '../../../src/diagnostics/optimizers/firstMismatch.js';
 import { FORMATS, roundedTo } from '../../../src/diagnostics/optimizers/floatPrecision.js';
 import { treated } from '../../../src/diagnostics/optimizers/gradientTransforms.js';
 import { identify } from '../../../src/diagnostics/optimizers/identify.js';
@@ -9,7 +9,7 @@ import { type OpenRun, type OptimizerText, openRun } from '../../../src/diagnost
 import { OPTIMIZERS } from '../../../src/diagnostics/optimizers/optimizers.js';
 import { PROBES } from '../../../src/diagnostics/optimizers/probes.js';
 import { paperOf } from '../../../src/diagnostics/optimizers/referenceUpdateRules.js';
-import { coarseness } from '../../../src/diagnostics/optimizers/robustnessChecks.js';
+import { precisionDefects } from '../../../src/diagnostics/optimizers/robustnessChecks.js';
 import { neighbours } from '../../../src/diagnostics/optimizers/singleEdits.js';
 import { textOf } from '../../../src/language/print/printer.js';
 import { readLines } from '../../../src/language/syntax/lines.js';
@@ -33,7 +33,7 @@ describe('a named optimizer', () => {
     const made = method({ title: id, steps: text.lines.map(lineText) });
     for (const run of PROBES.slice(0, 5)) {
       const seen = { run, weights: engineRun(made, text.settings, run) };
-      expect(makesSteps(text, [seen], ROUNDING)).toBe(true);
+      expect(reproduces(text, [seen], ROUNDING)).toBe(true);
     }
   });
 
@@ -42,7 +42,7 @@ describe('a named optimizer', () => {
     ({ also: { method, letters, at }, text }) => {
       const settings = Object.fromEntries(Object.entries(letters).map(([own, name]) => [own, text.settings[name]]));
       const [run] = OTHERS;
-      expect(makesSteps(text, [{ run, weights: engineRun(method, settings, run, at) }], ROUNDING)).toBe(true);
+      expect(reproduces(text, [{ run, weights: engineRun(method, settings, run, at) }], ROUNDING)).toBe(true);
     },
   );
 
@@ -55,8 +55,8 @@ describe('a named optimizer', () => {
   it.each(all)('$id is told from all texts one change away that go another way', ({ text }) => {
     const [seen, others] = [seenOf(text), seenOf(text, OTHERS)];
     const next = [...neighbours(text)];
-    const alike = next.filter((one) => makesSteps(one, seen, ROUNDING));
-    const missed = alike.filter((one) => !makesSteps(one, others, ROUNDING));
+    const alike = next.filter((one) => reproduces(one, seen, ROUNDING));
+    const missed = alike.filter((one) => !reproduces(one, others, ROUNDING));
     expect(next.length).toBeGreaterThan(40);
     expect(missed.map((one) => [one.settings, ...one.lines.map(lineText)])).toEqual([]);
   });
@@ -116,6 +116,6 @@ describe('a training step', () => {
     const weights = [Math.PI, -Math.E].map((x) => roundedTo(FORMATS.bfloat16, x));
     // torch.tensor([math.pi, -math.e]).bfloat16(), PyTorch 2.10
     expect(weights).toEqual([3.140625, -2.71875]);
-    expect(coarseness(weights)).toEqual([expect.stringContaining('bfloat16, where steps shorter than 1/512')]);
+    expect(precisionDefects(weights)).toEqual([expect.stringContaining('bfloat16, where steps shorter than 1/512')]);
   });
 });

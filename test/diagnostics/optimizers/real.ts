@@ -11,7 +11,7 @@ import { recordings } from './recordings.js';
 import { checked, HOLDS, NOISY, TIGHT } from './theorems.js';
 
 const HERE = fileURLToPath(new URL('.', import.meta.url));
-const page = (path: string): string => readFileSync(join(HERE, '../..', path), 'utf8');
+const page = (path: string): string => readFileSync(join(HERE, '../../..', path), 'utf8');
 
 async function asked(args: readonly string[], folder = HERE): Promise<OptimizerResult> {
   const ended = await boundlab(['optimizer', ...args, '--json'], folder);
@@ -28,6 +28,8 @@ describe('a real optimizer', () => {
     'torch.optim.Adam(params, lr=lr)',
     'torch.optim.NAdam(params, lr=lr)',
     'torch.optim.RMSprop(params, lr=lr)',
+    'torch.optim.Adafactor(params, lr=lr)',
+    'optax.contrib.prodigy(lr)',
     'optax.adamw(lr)',
     'optax.amsgrad(lr)',
     'optax.rmsprop(lr)',
@@ -47,7 +49,9 @@ describe('a real optimizer', () => {
     });
     expect(said(verdict)).toEqual(said(examineRecording(old)));
     // Another processor may fuse products and sums.
-    expect(recording.weights.flat(2)).toEqual(old.weights.flat(2).map((x) => expect.closeTo(x, 12)));
+    expect(recording.weights.flat(2)).toEqual(
+      old.weights.flat(2).map((x) => (x === null ? Number.NaN : expect.closeTo(x, 12))),
+    );
   });
 
   it.each([
@@ -84,6 +88,51 @@ describe('a real optimizer', () => {
   });
 });
 
+describe('a case from a public bug report', () => {
+  it.each([
+    ['Adam', 0, /^PASSED .* is Adam\n/],
+    ['FirstRate', 1, /^FAILED .*\n.*parameter group's own lr/],
+    ['SharedCount', 1, /^FAILED .*\n.*tensor without a gradient/],
+  ])('groups.%s exits with status %i', async (name, status, text) => {
+    const result = await boundlab(['optimizer', `groups.${name}(params, lr)`, '--as', 'adam'], join(HERE, 'cases'));
+    expect(result).toMatchObject({ status, stdout: expect.stringMatching(text) });
+  });
+
+  it.each([
+    ['', 'Nesterov momentum', 'sqrt(max(1, rows/columns))', { beta: 0.95, decay: 0.1 }],
+    [
+      ', momentum=0.9, nesterov=False, weight_decay=0.01, adjust_lr_fn="match_rms_adamw"',
+      'plain momentum',
+      '0.2*sqrt(max(rows, columns))',
+      { beta: 0.9, decay: 0.01 },
+    ],
+  ])('torch.optim.Muon(params, lr=lr%s) is Muon', async (options, momentum, scaling, settings) => {
+    expect(await asked([`torch.optim.Muon(params, lr=lr${options})`])).toMatchObject({
+      status: 'passed',
+      identifiedAs: 'muon',
+      settings,
+      matrix: { features: [momentum, '5 Newton-Schulz steps', `scaling by ${scaling}`] },
+    });
+  });
+});
+
+describe('TensorFlow.js', () => {
+  it.each(recordings.filter(({ library }) => library?.startsWith('tfjs')))(
+    '$optimizer behaves as recorded',
+    async (old) => {
+      const { verdict, identifiedAs, changes } = examineRecording(old);
+      const live = await asked([join(HERE, 'tfjs', old.optimizer), '--as', old.as!]);
+      expect(live).toMatchObject({ verdict, identifiedAs, changes: JSON.parse(JSON.stringify(changes)) });
+    },
+  );
+
+  it('prints the same weights for Adadelta and SGD, as the documentation says', () => {
+    const { stdout } = spawnSync(process.execPath, ['adadelta.mjs'], { cwd: join(HERE, 'tfjs'), encoding: 'utf8' });
+    expect(stdout).toMatch(/^adadelta (.+)\nsgd \1\n$/);
+    expect(page('docs/real-optimizers.md')).toContain(stdout);
+  });
+});
+
 describe('a real training step', () => {
   it.each([
     ['scheduled(params, lr, T)', 'cosine', []],
@@ -96,6 +145,7 @@ describe('a real training step', () => {
   ])('%s is held against its schedule', async (loop, schedule, changes) => {
     const verdict = await asked([`loops.${loop}`, '--schedule', `loops.${schedule}(optimizer, T)`]);
     expect([verdict.identifiedAs, ...changed(verdict)]).toEqual(['adamw', ...changes]);
+    expect(verdict.diagnostics).toEqual([]);
   });
 
   it.each([

@@ -39,6 +39,24 @@ describe('a recorded optimizer', () => {
     ]);
   });
 
+  it.each([
+    ['tfjs.mjs#adam', 'adam'],
+    ['torch.optim.RMSprop(params, lr=lr, centered=True)', 'rmsprop-centered'],
+    ['optax.contrib.schedule_free_adamw(lr)', 'schedule-free-adamw'],
+  ])('passes if it is %s', (optimizer, identifiedAs) => {
+    expect(judged(optimizer)).toMatchObject({ verdict: 'same', identifiedAs, diagnostics: [] });
+  });
+
+  it('is gradient descent if it is the Adadelta of TensorFlow.js, which reads an average one step early', () => {
+    expect(judged('tfjs.mjs#adadelta')).toMatchObject({
+      identifiedAs: 'gradient-descent',
+      changedFrom: 'adadelta',
+      changes: [
+        { implementation: 'd = sqrt(s + eps)/sqrt(v + eps)*g(x)', cause: expect.stringContaining('one step early') },
+      ],
+    });
+  });
+
   it('may make the steps of another optimizer', () => {
     expect(judged('optax.amsgrad(lr)')).toMatchObject({
       verdict: 'differs',

@@ -26,7 +26,8 @@ function lion(run, g) {
   }
 }
 
-function answer({ run, start, settings, saved, gradients = [], lr, steps, precision }) {
+function answer({ run, start, settings, saved, gradients = [], lr, steps, precision, optionsOf }) {
+  if (optionsOf !== undefined) return { unsupported: true };
   if (steps) return [Array.from({ length: steps }, (_, k) => ((lr ?? 1) * (1 + Math.cos((Math.PI * k) / steps))) / 2)];
   if (run === undefined) return { library: 'a stand-in 1' };
   if (start) runs.set(run, { x: [...start], m: start.map(() => 0), v: start.map(() => 0), t: 0, lr: settings.lr });
