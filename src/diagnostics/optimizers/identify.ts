@@ -10,7 +10,7 @@ import { LONG_RUN } from './probes.js';
 import { ratesRead } from './rates.js';
 import { recovering } from './recover.js';
 import { paperOf, withNames } from './referenceUpdateRules.js';
-import { stateFaults } from './stateFaults.js';
+import { stateBugs } from './stateBugs.js';
 
 export interface Identity {
   /** The name of the optimizer. It is missing if no known optimizer is close. */
@@ -20,7 +20,7 @@ export interface Identity {
   /** The edited rule that reproduces the runs, if the published one does not. */
   readonly changed?: OptimizerText;
   /** If the runs are those of another optimizer than expected: the error in the expected one that has the same effect. */
-  readonly fault?: Identity;
+  readonly bug?: Identity;
   /** Whether an optimizer was expected, and no edit of its rule reproduces the runs. */
   readonly isUnexplained?: boolean;
   /** ROUNDING, or SINGLE if the runs agree only to single precision. */
@@ -74,23 +74,23 @@ function identifyExpected(id: string, runs: Runs, given: Given): Identity {
   if (match) return match;
   const others = Object.keys(OPTIMIZERS).filter((other) => other !== id);
   const paper = publishedRule(id, given);
-  const faults = [...stateFaults(paper)];
+  const bugs = [...stateBugs(paper)];
   const free = freeSettings(paper, given);
-  const fault = matchFaults(id, faults, free, runs, given);
+  const bug = matchBugs(id, bugs, free, runs, given);
   const other = matchPublished(others, runs, given);
-  if (other) return { ...other, fault };
+  if (other) return { ...other, bug };
   const search = recovering(paper, runs);
   const withOneMoreEdit = (): Identity | undefined => editedIdentity(id, paper, search.next().value, runs, given);
   // Two edits of the expected optimizer explain more than one edit of another, and that explains more than three edits.
   return (
-    fault ??
+    bug ??
     matchTransformedGradients([id], runs, given) ??
     withOneMoreEdit() ??
     matchFloat32State([id], runs, given) ??
-    // There are hundreds of pairs of faults, so only their learning rate is fitted.
-    matchFaults(
+    // There are hundreds of pairs of bugs, so only their learning rate is fitted.
+    matchBugs(
       id,
-      faults.flatMap((rule) => [...stateFaults(rule)]),
+      bugs.flatMap((rule) => [...stateBugs(rule)]),
       free.filter((name) => name === 'lr'),
       runs,
       given,
@@ -134,16 +134,16 @@ function matchFloat32State(ids: readonly string[], runs: Runs, given: Given): Id
 }
 
 /** Fits the `free` hyperparameters of each faulty version of an optimizer. */
-function matchFaults(
+function matchBugs(
   id: string,
-  faults: readonly OptimizerText[],
+  bugs: readonly OptimizerText[],
   free: readonly string[],
   runs: Runs,
   given: Given,
 ): Identity | undefined {
   const paper = publishedRule(id, given);
-  const exact = faults.find((rule) => reproduces(rule, runs, SINGLE));
-  const rules = exact ? [exact] : faults.flatMap((rule) => fitted(rule, free, runs) ?? []);
+  const exact = bugs.find((rule) => reproduces(rule, runs, SINGLE));
+  const rules = exact ? [exact] : bugs.flatMap((rule) => fitted(rule, free, runs) ?? []);
   return simplest(rules.flatMap((rule) => editedIdentity(id, paper, rule, runs, given) ?? []));
 }
 

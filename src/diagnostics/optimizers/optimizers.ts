@@ -1,3 +1,5 @@
+/** The known optimizers on vectors, each with its published update rule. */
+
 import { freeSymbols } from '../../language/check/formula.js';
 import {
   adamW,
@@ -16,33 +18,33 @@ import {
 } from '../../library/methods/momentum.js';
 import type { Method } from '../../simulation/method.js';
 
-/** An optimizer as its paper states it. Letters are called what libraries call them. */
+/** An optimizer as its paper states it. Hyperparameters have the names that libraries use. */
 export interface NamedOptimizer {
   readonly title: string;
   readonly source: string;
-  /** Lines, or a method of the handbook with other letters: { alpha: 'lr' }. */
+  /** The lines of the update rule, or a method of the library. */
   readonly steps: readonly string[] | HandbookMethod;
-  /** What letters usually are. */
+  /** The default hyperparameters. */
   readonly settings: Readonly<Record<string, number>>;
-  /** Methods of the handbook that go the same way: what is shown for them holds for the optimizer. */
+  /** Methods of the library with the same iterates. Their theorems apply to the optimizer. */
   readonly also?: readonly HandbookMethod[];
 }
 
-/** A method of the handbook, and what its letters are called here. */
+/** A method of the library, with the optimizer's names for its parameters, such as { alpha: 'lr' }. */
 export interface HandbookMethod {
   readonly method: Method;
   readonly letters: Readonly<Record<string, string>>;
   /** Formulas that replace the method's defaults. */
   readonly formulas?: Readonly<Record<string, string>>;
-  /** Which of its points the weights are, if they are not its x. */
+  /** The variable that corresponds to the weights, if it is not x. */
   readonly at?: string;
-  /** Whether it goes the same way only while the rate stays. */
+  /** Whether the iterates agree only for a constant learning rate. */
   readonly isSteady?: boolean;
 }
 
 const MEAN = 'm+ = beta1*m + (1 - beta1)*g(x)';
 const SQUARES = 'v+ = beta2*v + (1 - beta2)*g(x)^2';
-/** Averages that begin at 0, corrected for it. */
+/** The bias-corrected averages. */
 const M = 'm+/(1 - beta1^(k + 1))';
 const V = 'v+/(1 - beta2^(k + 1))';
 const ADAM = { lr: 0.001, beta1: 0.9, beta2: 0.999, eps: 1e-8 };
@@ -373,7 +375,14 @@ export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
       'x+ = (1 - beta1)*z+ + beta1*y+',
     ],
     settings: { ...ADAM, lr: 0.0025, decay: 0 },
-    also: [{ method: scheduleFreeAdamW, letters: { alpha: 'lr', lambda: 'decay' }, at: 'y', isSteady: true }],
+    also: [
+      {
+        method: scheduleFreeAdamW,
+        letters: { alpha: 'lr', lambda: 'decay', beta1: 'beta1', beta2: 'beta2', eps: 'eps' },
+        at: 'y',
+        isSteady: true,
+      },
+    ],
   },
   prodigy: {
     title: 'Prodigy',
@@ -403,7 +412,7 @@ export const canBeSet = (
       (!freeSymbols(formula).includes('k') || (letters[letter] === 'lr' && !isSteady)),
   );
 
-/** What the handbook calls an optimizer. */
+/** Returns the methods of the library that correspond to an optimizer. */
 export function handbookMethods({ steps, also = [] }: NamedOptimizer): readonly HandbookMethod[] {
   return 'method' in steps ? [steps, ...also] : also;
 }

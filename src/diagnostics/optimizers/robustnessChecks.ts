@@ -45,7 +45,9 @@ export async function reproducibilityDefects(implementation: Implementation, run
   const [first] = await implementation.run([run]);
   const [second] = await implementation.run([run]);
   if (first.flat().some(Number.isNaN))
-    return ['weights become NaN after plain gradients: perhaps it keeps the gradient instead of a copy'];
+    return [
+      'weights become NaN after plain gradients: perhaps it keeps the gradient instead of a copy, or reads a hyperparameter that is not set',
+    ];
   if (discrepancy(second, first, run.start) > 0) return ['repeating a run gives different weights'];
   if (!implementation.adapter) return [];
   const { ask, next } = implementation.adapter;

@@ -4,7 +4,7 @@ import { replaced, shape, type Tree } from '../../language/syntax/tree.js';
 import { editedLines } from './edits.js';
 import { treated } from './gradientTransforms.js';
 import type { OptimizerText, SetLine } from './openRun.js';
-import { stateFaults } from './stateFaults.js';
+import { stateBugs } from './stateBugs.js';
 
 /** Values that settings often have, or are mistaken for. */
 const USUAL = [0, 0.5, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999, 1, 0.1, 0.01, 0.001, 1e-4, 1e-5, 1e-6, 1e-7, 1e-8];
@@ -19,7 +19,7 @@ export function* neighbours(text: OptimizerText): Generator<OptimizerText> {
   for (const [name, now] of Object.entries(settings))
     for (const value of new Set([...USUAL, ...TINY, 2 * now, now / 2, 10 * now, now / 10]))
       if (value !== now) yield { ...text, settings: { ...settings, [name]: value } };
-  yield* stateFaults(text);
+  yield* stateBugs(text);
   yield* treated(text);
   if (!text.gradient) for (const other of gradients(settings)) yield { ...text, gradient: other };
   yield* decayed(text);

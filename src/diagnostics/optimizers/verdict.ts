@@ -101,10 +101,10 @@ export function vectorVerdict(
   identity: Identity,
 ): UpdateVerdict {
   const { as, settings: given, schedule } = question;
-  const { id, paper, changed, fault, isUnexplained = false, tolerance } = identity;
+  const { id, paper, changed, bug, isUnexplained = false, tolerance } = identity;
   const rule = isUnexplained ? undefined : (changed ?? paper);
   const rates = rule?.rates?.(rule, runs[LONG_RUN].weights.length);
-  const edit = fault ?? identity;
+  const edit = bug ?? identity;
   const changes = [
     ...(edit.paper && edit.changed ? changesOf(edit.paper, edit.changed) : []),
     ...(rates ? changeOfRates(rates, schedule ?? paper!.settings.lr) : []),
@@ -118,7 +118,7 @@ export function vectorVerdict(
     settings: (rule ?? paper)?.settings ?? given,
     updateRule: (rule?.lines ?? []).map(lineText),
     changes,
-    changedFrom: fault?.id,
+    changedFrom: bug?.id,
     rates,
     counterexample:
       isSame || !expected ? undefined : smallestRun({ ...expected, rates: schedule && (() => schedule) }, runs),

@@ -57,6 +57,14 @@ describe('a program in any language', () => {
     await expect(asked(also, 2)).rejects.toThrow(sentence);
   });
 
+  it('receives the shape of a matrix after its weights', async () => {
+    // This program reports the shape in its two weights.
+    const script = 'r=0; c=0; while read a b v; do case $b in rows) r=$v;; columns) c=$v;; esac; echo $r $c; done';
+    const program = plainProgram(script, { seconds: 30 });
+    const weights = await program.run([{ start: [0, 0], shape: [2, 1], gradients: [[1, 1]] }]).finally(program.close);
+    expect(weights).toEqual([[[2, 1]]]);
+  });
+
   it('that is none is told at once', async () => {
     const program = plainProgram('./no-such-program', { seconds: 30 });
     await expect(program.run([{ start: [1], gradients: [[1]] }])).rejects.toThrow(/not found|status 127/);

@@ -6,11 +6,11 @@ import type { OptimizerText, SetLine } from './openRun.js';
 type Lines = readonly SetLine[];
 
 /** Yields the update rule with each such error. One of the edited lines names the error in its `cause`. */
-export function* stateFaults(rule: OptimizerText): Generator<OptimizerText> {
+export function* stateBugs(rule: OptimizerText): Generator<OptimizerText> {
   for (const [index, { what }] of rule.lines.entries()) {
     if (what.mark !== '+' || what.name === 'x') continue;
-    for (const fault of [staleReads, earlyUpdates, overwrites])
-      for (const lines of fault(rule.lines, index)) yield { ...rule, lines };
+    for (const bug of [staleReads, earlyUpdates, overwrites])
+      for (const lines of bug(rule.lines, index)) yield { ...rule, lines };
   }
 }
 

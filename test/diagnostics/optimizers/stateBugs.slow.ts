@@ -27,7 +27,7 @@ function averageMoments(state: State, g: number): void {
   state.v = 0.999 * state.v + 0.001 * g * g;
 }
 
-const FAULTS: readonly [string, string, readonly RegExp[], (state: State, g: number) => void][] = [
+const BUGS: readonly [string, string, readonly RegExp[], (state: State, g: number) => void][] = [
   [
     'takes the maximum before it updates the average',
     'amsgrad',
@@ -40,7 +40,7 @@ const FAULTS: readonly [string, string, readonly RegExp[], (state: State, g: num
     },
   ],
   [
-    // This gives the same updates as the previous fault.
+    // This gives the same updates as the previous bug.
     'takes the maximum after the step',
     'amsgrad',
     [/^s is read one step early/],
@@ -93,7 +93,7 @@ const FAULTS: readonly [string, string, readonly RegExp[], (state: State, g: num
 ];
 
 describe('optimizer', () => {
-  it.each(FAULTS)('names the cause if an implementation %s (%s)', async (_, as, causes, update) => {
+  it.each(BUGS)('names the cause if an implementation %s (%s)', async (_, as, causes, update) => {
     const { verdict } = await optimizer(entrywise(update), { as });
     expect(verdict).toMatchObject({ verdict: 'differs', identifiedAs: as });
     expect(verdict.changes.flatMap(({ cause }) => cause ?? []).sort()).toEqual(
@@ -107,7 +107,9 @@ describe('optimizer', () => {
       const [c1, c2] = [0.9, 0.999].map((beta) => 1 - Math.fround(Math.fround(beta) ** state.t));
       state.x -= (0.001 * state.m) / c1 / (Math.sqrt(state.v / c2) + 1e-8);
     });
-    expect((await optimizer(mixed, { as: 'adam' })).verdict).toMatchObject({
+    expect(
+      (await optimizer(mixed, { as: 'adam', set: { lr: 0.001, beta1: 0.9, beta2: 0.999, eps: 1e-8 } })).verdict,
+    ).toMatchObject({
       verdict: 'same',
       isFloat32: true,
       own: [],
