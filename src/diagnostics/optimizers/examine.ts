@@ -106,7 +106,8 @@ async function examineOn(
   const base = isMatrix ? MATRIX_RUN : VECTOR_RUN;
   const weights = await implementation.run(isMatrix ? MATRIX_PROBES : PROBES);
   const digits = (await implementation.run([isMatrix ? base : UNROUND])).flat(2);
-  const obstacles = [...(await reproducibilityDefects(implementation, base)), ...precisionDefects(digits)];
+  const irreproducible = await reproducibilityDefects(implementation, base);
+  const obstacles = irreproducible.length > 0 ? irreproducible : precisionDefects(digits);
   const spacing = spacingOf(digits) > ROUNDING ? spacingOf(digits) : undefined;
   const observed = {
     ...question,

@@ -42,6 +42,15 @@ describe('a JavaScript optimizer', () => {
     expect(diagnostics).toEqual([expect.stringContaining('keeps the gradient instead of a copy')]);
   });
 
+  it('gets one explanation if it reads a hyperparameter that is not set', async () => {
+    const { diagnostics } = await verdictOn(
+      (x, { rate }) =>
+        (g) =>
+          (x = x.map((xi, i) => xi - rate * g[i])),
+    );
+    expect(diagnostics).toEqual([expect.stringContaining('a hyperparameter that is not set')]);
+  });
+
   it('is identified although a zero gradient gives NaN, which fails the test', async () => {
     const verdict = await verdictOn(
       (x, { lr }) =>
