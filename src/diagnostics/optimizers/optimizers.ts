@@ -1,5 +1,14 @@
+/** The known optimizers on vectors, each with its published update rule. */
+
 import { freeSymbols } from '../../language/untyped/formula.js';
-import { adamW, amsGrad, adam as handbookAdam } from '../../library/methods/adaptive.js';
+import {
+  adamW,
+  amsGrad,
+  centeredRmsProp,
+  adam as handbookAdam,
+  prodigyAdam,
+  scheduleFreeAdamW,
+} from '../../library/methods/adaptive.js';
 import { gradientDescent, stochasticGradientDescent } from '../../library/methods/gradientSteps.js';
 import {
   heavyBall,
@@ -9,34 +18,39 @@ import {
 } from '../../library/methods/momentum.js';
 import type { Method } from '../../simulation/method.js';
 
-/** An optimizer as its paper states it. Letters are called what libraries call them. */
+/** An optimizer as its paper states it. Hyperparameters have the names that libraries use. */
 export interface NamedOptimizer {
   readonly title: string;
   readonly source: string;
-  /** Lines, or a method of the handbook with other letters: { alpha: 'lr' }. */
+  /** The lines of the update rule, or a method of the library. */
   readonly steps: readonly string[] | HandbookMethod;
-  /** What letters usually are. */
+  /** The default hyperparameters. */
   readonly settings: Readonly<Record<string, number>>;
-  /** Methods of the handbook that go the same way: what is shown for them holds for the optimizer. */
+  /** Methods of the library with the same iterates. Their theorems apply to the optimizer. */
   readonly also?: readonly HandbookMethod[];
 }
 
-/** A method of the handbook, and what its letters are called here. */
+/** A method of the library, with the optimizer's names for its parameters, such as { alpha: 'lr' }. */
 export interface HandbookMethod {
   readonly method: Method;
   readonly letters: Readonly<Record<string, string>>;
-  /** Which of its points the weights are, if they are not its x. */
+  /** Formulas that replace the method's defaults. */
+  readonly formulas?: Readonly<Record<string, string>>;
+  /** The variable that corresponds to the weights, if it is not x. */
   readonly at?: string;
-  /** Whether it goes the same way only while the rate stays. */
+  /** Whether the iterates agree only for a constant learning rate. */
   readonly isSteady?: boolean;
 }
 
 const MEAN = 'm+ = beta1*m + (1 - beta1)*g(x)';
 const SQUARES = 'v+ = beta2*v + (1 - beta2)*g(x)^2';
-/** Averages that begin at 0, corrected for it. */
+/** The bias-corrected averages. */
 const M = 'm+/(1 - beta1^(k + 1))';
 const V = 'v+/(1 - beta2^(k + 1))';
 const ADAM = { lr: 0.001, beta1: 0.9, beta2: 0.999, eps: 1e-8 };
+
+const PRODIGY = { ...ADAM, lr: 1, first: 1e-6, decay: 0 };
+const prodigy = { method: prodigyAdam, letters: { alpha: 'lr', d0: 'first', lambda: 'decay' } };
 
 const momentum = { eta: 'lr', beta: 'beta' };
 
@@ -185,6 +199,12 @@ export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
     title: 'RMSProp',
     source: 'Tieleman & Hinton, 2012',
     steps: ['v+ = beta*v + (1 - beta)*g(x)^2', 'x+ = x - lr*g(x)/(sqrt(v+) + eps)'],
+    settings: { lr: 0.01, beta: 0.9, eps: 1e-8 },
+  },
+  'rmsprop-centered': {
+    title: 'Centered RMSProp',
+    source: 'Graves, 2013, without momentum and with eps outside the root',
+    steps: { method: centeredRmsProp, letters: { alpha: 'lr' } },
     settings: { lr: 0.01, beta: 0.9, eps: 1e-8 },
   },
   adadelta: {
@@ -345,6 +365,37 @@ export const OPTIMIZERS: Readonly<Record<string, NamedOptimizer>> = {
     steps: ['z+ = z - lr*g(x)', 'y+ = (1 - 1/(k + 1))*y + z+/(k + 1)', 'x+ = (1 - beta)*z+ + beta*y+'],
     settings: { lr: 0.1, beta: 0.9 },
   },
+  'schedule-free-adamw': {
+    title: 'Schedule-free AdamW',
+    source: 'Defazio et al., 2024, without warmup, at the points where gradients are taken',
+    steps: [
+      SQUARES,
+      `z+ = z - lr*(g(x)/(sqrt(${V}) + eps) + decay*x)`,
+      'y+ = (1 - 1/(k + 1))*y + z+/(k + 1)',
+      'x+ = (1 - beta1)*z+ + beta1*y+',
+    ],
+    settings: { ...ADAM, lr: 0.0025, decay: 0 },
+    also: [
+      {
+        method: scheduleFreeAdamW,
+        letters: { alpha: 'lr', lambda: 'decay', beta1: 'beta1', beta2: 'beta2', eps: 'eps' },
+        at: 'y',
+        isSteady: true,
+      },
+    ],
+  },
+  prodigy: {
+    title: 'Prodigy',
+    source: "Mishchenko & Defazio, 2023, Adam form, with eps as in the authors' code",
+    steps: prodigy,
+    settings: PRODIGY,
+  },
+  'prodigy-corrected': {
+    title: 'Prodigy with bias correction',
+    source: 'Mishchenko & Defazio, 2023, with the bias correction of Adam in the learning rate',
+    steps: { ...prodigy, formulas: { c: 'sqrt(1 - beta2^(k + 1))/(1 - beta1^(k + 1))' } },
+    settings: PRODIGY,
+  },
 };
 
 /**
@@ -361,7 +412,7 @@ export const canBeSet = (
       (!freeSymbols(formula).includes('k') || (letters[letter] === 'lr' && !isSteady)),
   );
 
-/** What the handbook calls an optimizer. */
+/** Returns the methods of the library that correspond to an optimizer. */
 export function handbookMethods({ steps, also = [] }: NamedOptimizer): readonly HandbookMethod[] {
   return 'method' in steps ? [steps, ...also] : also;
 }
