@@ -205,7 +205,9 @@ function timedReference(
     fail(
       span,
       `"${spanText(unclear.span)}" could be an iteration or a coordinate`,
-      `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
+      unclear.op === 'variable' && unclear.variable.role === 'parameter'
+        ? `Add notation: { horizon: '${unclear.variable.name}' } if it is the number of iterations, or write ${of.name}[${unclear.variable.name}].`
+        : `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
     );
   const time = written
     ? plus(written, (binding.shift?.(of) ?? 0) - first)
