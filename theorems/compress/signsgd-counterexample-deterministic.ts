@@ -16,7 +16,7 @@ export default theorem({
   symbols: { eps: '$\\epsilon$ slope along the diagonal', gamma: '$\\gamma$ step size' },
   claims: {
     loss: {
-      claim: 'f(x) >= eps*(x0_1 + x0_2) when min_{j<=k} abs(x_1 - x_2) > 0',
+      claim: 'f(x) >= eps*(x0_1 + x0_2) when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
       tightness: { 0.98: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
       without: {
         'eps < 1': {
@@ -26,7 +26,7 @@ export default theorem({
       },
     },
     line: {
-      claim: 'x_1 + x_2 = x0_1 + x0_2 when min_{j<=k} abs(x_1 - x_2) > 0',
+      claim: 'x_1 + x_2 = x0_1 + x0_2 when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
       mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'both coordinates fall' },
     },
   },

@@ -1,11 +1,21 @@
 /** Checks calls of built-in functions, of the user's functions, and of the problem's oracles. */
 
 import { didYouMean, under } from '../../common/suggestions.js';
-import { apply, literal, oracle, SCALAR } from '../ir/build.js';
+import { apply, DIMENSION, literal, oracle, SCALAR } from '../ir/build.js';
 import { functions, isScalarFunction, scalarFunction } from '../ir/functions.js';
 import type { Expr, OracleFunction, Query, Type } from '../ir/nodes.js';
 import { isMatrixFunction, type MatrixFunction, matrixFunctions, matrixSignature } from '../ir/primitives.js';
-import { contains, isApply, isLiteral, isScalar, mentions, plus, sizesOf } from '../ir/traverse.js';
+import {
+  contains,
+  hasTime,
+  isApply,
+  isLiteral,
+  isScalar,
+  isVariable,
+  mentions,
+  plus,
+  sizesOf,
+} from '../ir/traverse.js';
 import { bareName, type Factor, type NameNode, type Node, type NodeOf, ungrouped } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
 import { ifDetermined } from './inference.js';
@@ -19,7 +29,7 @@ import {
   isSquare,
   widen,
 } from './operators.js';
-import { checkName, dependsOnIteration, resolveName } from './references.js';
+import { checkName, dependsOnIteration, isIteration, resolveName } from './references.js';
 import type { FunctionTemplate, Scope } from './scope.js';
 
 /** Oracles that map a vector to a vector. The random ones may have the subscript of a worker or a sample. */
@@ -73,7 +83,15 @@ export function checkCall(node: NodeOf<'call'>, scope: Scope): Expr[] {
     const names = [...Object.keys(functions), ...Object.keys(matrixFunctions), ...scope.functionNames()];
     fail(callee.span, `the function "${name}" is not defined`, `${didYouMean(name, names)}A product needs a *.`);
   }
-  return [checkName(callee, scope), { ...known(args, node, scope)[0], span: { ...span, from: callee.span.to } }];
+  const [factor, [operand]] = [checkName(callee, scope), known(args, node, scope)];
+  const changes = factor.op === 'variable' && hasTime(factor.variable) && factor.variable.role !== 'schedule';
+  if (node.isTight && isIteration(operand) && (changes || node.args[0].kind === 'name'))
+    fail(
+      span,
+      `it is not clear whether this is a product or the value of ${name} in an iteration`,
+      `Write ${name}*(${spanText(operand.span)}) or ${name}_{${spanText(operand.span)}}.`,
+    );
+  return [factor, { ...operand, span: { ...span, from: callee.span.to } }];
 }
 
 /** Checks again the arguments whose type was unknown, which abandons the expression. */
@@ -217,6 +235,13 @@ function oracleCall(
   const of =
     declared ?? (builtin || isValue || !node.isTight ? undefined : scope.context.implicitFunction?.(callee.name));
   if (!of && !builtin) return undefined;
+  const value = !of && isValue && callee.subscripts.length === 0 && ifDetermined(() => checkName(callee, scope));
+  if (value && isScalar(value) && !isVariable(value, DIMENSION))
+    fail(
+      span,
+      `it is not clear whether this is the oracle ${callee.name} or a product with the number ${callee.name}`,
+      `Write ${callee.name}*(...) for the product, or rename the number.`,
+    );
   expectArguments(callee.name, node, 1, `Write ${callee.name}(x).`);
   const point = asPoint(args[0], scope);
   const indices = of

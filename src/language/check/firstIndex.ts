@@ -17,7 +17,9 @@ const OF_INITIAL_POINT = ['D', 'Delta'];
 export function inferFirstIndex(method: readonly StatementNode[], formulas: readonly Node[]): 1 | undefined {
   const statements = flattened(method);
   const { counter, targets } = readTargets(statements);
-  if (!statements.flatMap(symbolsOfStatement).includes(counter)) return undefined;
+  // In `x_t = x_{t-1} - ...` the first iteration computes x_1.
+  const looksAhead = [...targets.values()].some(({ offset = 0 }) => offset > 0);
+  if (!looksAhead || !statements.flatMap(symbolsOfStatement).includes(counter)) return undefined;
   const sequences = new Set(
     [...targets.values()].flatMap(({ name, offset, index }) => (offset === undefined || index ? [] : name)),
   );

@@ -192,9 +192,17 @@ function withSuperscript({ base, exponent, span }: NodeOf<'power'>, scope: Scope
   const resolved = resolveName(base, scope);
   const variables =
     resolved && 'variables' in resolved.binding && resolved.suffix === undefined ? resolved.binding.variables : [];
-  const [of] = variables.filter((one) => hasTime(one) && (one.role === 'state' || one.role === 'local'));
+  if (time.hasSuperscripts && variables[0]?.role === 'definition' && 'prepare' in resolved!.binding)
+    resolved!.binding.prepare?.(variables[0], span);
+  const roles = time.hasSuperscripts ? ['state', 'local', 'measure', 'definition'] : ['state', 'local'];
+  const [of] = variables.filter((one) => hasTime(one) && roles.includes(one.role));
   if (!of && (resolved || !time.hasSuperscripts || !scope.context.implicitValue)) return undefined;
-  if (exponent.kind === 'number' && Number(exponent.digits) > 1) return undefined;
+  if (exponent.kind === 'number' && Number(exponent.digits) > 1) {
+    const hint = `Write ${base.name}_${exponent.digits} for an iteration, or (${base.name}^${time.counter})^${exponent.digits} for a power.`;
+    if (of && time.hasSuperscripts)
+      fail(span, `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`, hint);
+    return undefined;
+  }
   const index = scope.check(exponent);
   if (!isIteration(index) && constantIndex(index) !== 0 && constantIndex(index) !== 1) return undefined;
   if (!of && isIteration(index))

@@ -1,9 +1,20 @@
 /** Checks sums, products, minima and maxima, and makes both limits of their index explicit. */
 
-import { COUNT, literal, reference, SCALAR, variable } from '../ir/build.js';
+import { COUNT, COUNTER, literal, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
 import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
-import { constantIndex, contains, isScalar, mentions, plus, substitute } from '../ir/traverse.js';
+import { isOfRun } from '../ir/time.js';
+import {
+  constantIndex,
+  contains,
+  isScalar,
+  mentions,
+  plus,
+  references,
+  subexpressions,
+  substitute,
+  timeOf,
+} from '../ir/traverse.js';
 import { allNodes, bareName, childNodes, type Limit, type Node, type NodeOf } from '../syntax/ast.js';
 import { fail, spanText } from '../syntax/source.js';
 import { describeType, expectScalar } from './operators.js';
@@ -42,7 +53,14 @@ export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
       `Write sum_{j<${name}} over iterations, or sum_i over components.`,
     );
   const index = variable(name, 'index', { isInteger: true, sort: time && sortOf(lower, upper) });
-  const body = scope.with([index]).check(node.body);
+  const written = scope.with([index]).check(node.body);
+  const body = time && name === time.counter ? atIndex(written, plus(reference(index), -time.first)) : written;
+  if (
+    index.sort === 'iteration' &&
+    !mentions(body, index) &&
+    references(body).some((use) => isOfRun(use) && mentions(use, COUNTER))
+  )
+    fail(body.span, `these terms do not depend on ${name}`, `Write the subscript, as in gap_${name} or x_${name}.`);
   if (operator !== 'sum' && operator !== 'mean' && !isScalar(body))
     fail(
       body.span,
@@ -54,6 +72,7 @@ export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
   // Sums over iterations start at 0, so that sum_{j=1}^{k} x_j and sum_{j<k} x_{j+1} are the same.
   const shift = index.sort === 'iteration' && !operator.startsWith('arg') ? (constantIndex(first) ?? 0) : 0;
   const shifted = shift === 0 ? body : substitute(body, index, plus(reference(index), shift));
+  if (time) expectAfterStart(substitute(body, index, first), time.first);
   return {
     op: 'reduce',
     by: operator,
@@ -62,6 +81,24 @@ export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
     type: body.type,
     span,
   };
+}
+
+/** In a sum over the counter itself, `gap` and `x+` refer to the iteration of the term. */
+function atIndex(body: Expr, iteration: Expr): Expr {
+  const call = subexpressions(body).find((part) => part.op === 'call' && mentions(part.callee.body, COUNTER));
+  if (call) fail(call.span, 'this function depends on the counter, which is the index here', 'Choose another index.');
+  return substitute(body, COUNTER, iteration);
+}
+
+/** Rejects the first term of a sum if it needs a value before the start. Counted from 0, x_{-1} is x_0 by convention. */
+function expectAfterStart(term: Expr, first: number): void {
+  const early = references(term).find((use) => isOfRun(use) && (constantIndex(timeOf(use)!) ?? 0) < first - 1);
+  if (early)
+    fail(
+      early.span,
+      `in the first term "${spanText(early.span)}" is before the start`,
+      `The initial value has the index ${first}.`,
+    );
 }
 
 /** An index counts iterations if a limit does, or if it starts at 0. */

@@ -24,7 +24,7 @@ import {
   type Target,
   targetNodes,
 } from './targets.js';
-import { validateRule } from './validateRule.js';
+import { rejectRedeclared, validateRule } from './validateRule.js';
 
 /** What a theorem tells the checker of its method. */
 export interface RuleSetting {
@@ -33,6 +33,8 @@ export interface RuleSetting {
   readonly numbers?: readonly string[];
   /** The names of the functions that the assumptions introduce. Without this list, any name may be such a function. */
   readonly functions?: readonly string[];
+  /** The names of the functions that `where` defines. They hide built-in functions. */
+  readonly definedFunctions?: readonly string[];
   readonly point?: Type;
   readonly numbersCoordinates?: boolean;
 }
@@ -144,6 +146,7 @@ class RuleChecker {
       first: this.first,
     };
     const rule = { notation, iterate, variables, parameters: [...this.parameters.values()], statements };
+    rejectRedeclared(rule, this.setting.numbers ?? []);
     validateRule(rule);
     const shift = (of: Variable): number => Number(this.shifted.has(of));
     const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, shift }]));
@@ -271,6 +274,15 @@ class RuleChecker {
     );
     for (const state of this.iterate ? [this.iterate] : this.singleStates())
       scope.declare(`${state.name}*`, scope.value('x*') ?? scope.value(`${notation?.iterate}*`)!);
+    for (const name of this.setting.definedFunctions ?? []) {
+      const instantiate = (_: unknown, span: Span): never =>
+        fail(
+          span,
+          `a method cannot call ${name}, which is defined in \`where\``,
+          'Write its formula in a line of the method.',
+        );
+      scope.declareFunction(name, { name, indexCount: 0, parameters: ['x'], instantiate });
+    }
     // A declared number hides a built-in name, and becomes a parameter when it is used.
     for (const name of numbers) if (name !== counter) scope.hide(name);
     for (const [name, variables] of this.byName) {

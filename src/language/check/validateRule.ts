@@ -44,6 +44,25 @@ export function validateRule(rule: UpdateRule): void {
     );
 }
 
+/**
+ * Rejects a declaration outside the method that looks as if it set one of the method's variables.
+ *
+ * @param declared - The names of the theorem's parameters and definitions.
+ */
+export function rejectRedeclared({ statements, iterate, notation }: UpdateRule, declared: readonly string[]): void {
+  for (const { variable, span } of allStatements(statements).flatMap(targetsOf)) {
+    const { name, role } = variable;
+    const names = role === 'state' && variable !== iterate ? [name, `${name}0`, `${name}${notation.first}`] : [name];
+    const other = names.find((one) => declared.includes(one));
+    if (other)
+      fail(
+        span,
+        `the method computes ${name}, but the theorem also declares ${other}`,
+        `Rename the declaration. To set an initial value, add a line such as ${name}0 = c to the method.`,
+      );
+  }
+}
+
 function validateInitialValues(initial: readonly Statement[], { iterate }: UpdateRule): void {
   const start = initial.flatMap(targetsOf).find(({ variable }) => variable === iterate);
   if (start)

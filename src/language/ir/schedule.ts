@@ -4,7 +4,17 @@ import { fail, spanText } from '../syntax/source.js';
 import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.js';
 import type { Expr } from './nodes.js';
 import { availableAfter, isOfRun } from './time.js';
-import { mentions, plus, references, rewrite, substitute, timeOf } from './traverse.js';
+import {
+  conjuncts,
+  constantIndex,
+  isApply,
+  isVariable,
+  offsetFrom,
+  plus,
+  references,
+  rewrite,
+  substitute,
+} from './traverse.js';
 
 export interface Schedule {
   /** Moves one part of the claim. */
@@ -31,7 +41,7 @@ export function scheduleOf(parts: readonly Expr[]): Schedule {
       'An iteration is a number, or k or T plus a number.',
     );
   // One iteration before the start is the initial value by convention. Anything earlier does not exist.
-  const first = Math.max(fixed, Math.max(offset, 0) + (earliest < -1 ? -earliest : 0));
+  const first = Math.max(fixed, Math.max(offset, 0) + Math.max(earliest < -1 ? -earliest : 0, firstWithTerms(whole)));
   if (horizonOffset === -Infinity)
     return { first, move: (expr) => (offset > 0 ? substitute(expr, COUNTER, plus(NOW, -offset)) : expr) };
   const culprit = parts.find((part) => availableAfter(part).horizonOffset === horizonOffset)!;
@@ -41,13 +51,32 @@ export function scheduleOf(parts: readonly Expr[]): Schedule {
       'this needs more iterations than the horizon',
       'The last iterate is x_T, and sums of gradients end at T - 1. If your source counts from 1, add notation: { first: 1 }.',
     );
-  if (references(whole).some((use) => isOfRun(use) && mentions(timeOf(use)!, COUNTER)))
+  const isAboutEvery =
+    parts.slice(0, 2).some(usesCounter) || references(whole).some((use) => isOfRun(use) && usesCounter(use));
+  if (isAboutEvery)
     fail(
       culprit.span,
       'a claim can be about the last iteration or about every iteration, but not about both',
-      'Write T in all subscripts, or k in all of them.',
+      'Write T everywhere, or k everywhere.',
     );
   return { first, move: atCounter, atHorizon: apply('=', [NOW, reference(HORIZON)]) };
+}
+
+/** A parameter of the method carries the counter also if it is constant. */
+const usesCounter = (expr: Expr): boolean =>
+  isVariable(expr, COUNTER) ||
+  (!(expr.op === 'variable' && expr.variable.role === 'schedule') && expr.args.some(usesCounter));
+
+/** Returns the first k at which no sum reaches back before the start, and every mean, minimum and maximum has a term. */
+function firstWithTerms(expr: Expr): number {
+  // A conditional can treat the first iterations separately.
+  const inner = expr.op === 'if' ? 0 : Math.max(0, ...expr.args.map(firstWithTerms));
+  if (expr.op !== 'reduce' || expr.index.sort !== 'iteration') return inner;
+  const [from, to] = expr.args;
+  const [start, end] = [constantIndex(from), offsetFrom(to, COUNTER)];
+  const needsTerm = expr.by !== 'sum' && expr.by !== 'prod' && expr.by !== 'all';
+  const nonempty = needsTerm && start !== undefined && end !== undefined ? start - end : 0;
+  return Math.max(inner, nonempty, -(offsetFrom(from, COUNTER) ?? 0));
 }
 
 /** Replaces the horizon by the counter in iterations and in the limits of sums. */
@@ -67,3 +96,12 @@ const atCounter = (expr: Expr): Expr =>
 
 /** Returns the condition `k >= first`. */
 export const fromIteration = (first: number): Expr => apply('>=', [NOW, literal(first)]);
+
+/** Returns the largest c such that a condition includes `k >= c`, or 0. */
+export const firstAllowedBy = (condition: Expr): number =>
+  Math.max(
+    0,
+    ...conjuncts(condition).map((one) =>
+      isApply(one, '>=') && isVariable(one.args[0], COUNTER) ? (constantIndex(one.args[1]) ?? 0) : 0,
+    ),
+  );

@@ -25,7 +25,7 @@ import { dimension, standardDimensions } from '../../language/ir/dimension.js';
 import { expand } from '../../language/ir/expand.js';
 import type { Expr, Notation, Reference, Type, Variable } from '../../language/ir/nodes.js';
 import { inexactGradientOf, withoutRows } from '../../language/ir/rewrites.js';
-import { fromIteration, scheduleOf } from '../../language/ir/schedule.js';
+import { firstAllowedBy, fromIteration, scheduleOf } from '../../language/ir/schedule.js';
 import type { Letter } from '../../language/ir/symbolTable.js';
 import {
   allStatements,
@@ -39,7 +39,7 @@ import {
 } from '../../language/ir/traverse.js';
 import { TextPrinter } from '../../language/print/text.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
-import { parseClaim } from '../../language/syntax/parser.js';
+import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
 import { fail, type Source } from '../../language/syntax/source.js';
 import { parseStatements } from '../../language/syntax/statements.js';
 import { letter } from '../../language/untyped/astBuilders.js';
@@ -219,7 +219,7 @@ export class RunSubject implements TheoremSubject {
         .some((symbol) => symbol.endsWith('Prev'));
       const all = conjunction([
         when && move(when),
-        first > Number(skipsStart) ? fromIteration(first) : undefined,
+        first > Math.max(Number(skipsStart), when ? firstAllowedBy(move(when)) : 0) ? fromIteration(first) : undefined,
         atHorizon,
       ]);
       return all && this.quantities.formula(all);
@@ -291,6 +291,8 @@ export class RunSubject implements TheoremSubject {
 
   private read(text: MethodText): Method | Tuned {
     const { notation, parameters, where, constants, functions } = this.spec;
+    const keys = definitionSources(where, this.at).map(({ key }) => parseExpression(key));
+    const definedFunctions = keys.flatMap((key) => (key.kind === 'call' ? key.callee.name : []));
     const numbers = [
       ...parameters.filter((name) => !(this.spec.ownFunction && (name === 'x0' || name === 'd'))),
       ...Object.keys(where),
@@ -302,6 +304,7 @@ export class RunSubject implements TheoremSubject {
         notation: defined({ ...notation, first: this.first }),
         numbers,
         functions,
+        definedFunctions,
         point: this.point === POINT ? undefined : this.point,
         numbersCoordinates: this.numbersCoordinates,
       },

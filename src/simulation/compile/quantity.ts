@@ -174,13 +174,13 @@ class CompiledQuantity {
   }
 
   /** Finds the sums from iteration 0 whose terms do not depend on k, the inner ones first. */
-  private accumulateSums(expr: Expr): void {
+  private accumulateSums(expr: Expr, isNested = false): void {
     if (expr.op === 'minimize' && expr.gives === 'value') return;
-    if (expr.op === 'reduce' && this.accumulate(expr)) return;
-    for (const arg of expr.args) this.accumulateSums(arg);
+    if (expr.op === 'reduce' && this.accumulate(expr, isNested)) return;
+    for (const arg of expr.args) this.accumulateSums(arg, isNested);
   }
 
-  private accumulate(sum: ExprOf<'reduce'>): boolean {
+  private accumulate(sum: ExprOf<'reduce'>, isNested: boolean): boolean {
     const [first, last, body] = sum.args;
     const isClosed = [...freeVariables(sum)].every(({ role }) => role !== 'index' && role !== 'argument');
     if (
@@ -198,9 +198,11 @@ class CompiledQuantity {
       (use) => isOfMethod(use.variable) && (constantIndex(timeOf(use)!) ?? 0) > 0,
     );
     if ((end !== -lag && end !== -lag - 1) || hasFixedTime) return false;
+    // An empty mean has no value. A claim skips such iterations, but an outer sum would include them.
+    if (isNested && !(sum.by in NEUTRAL) && end < 0) return false;
     if (this.running.has(keyOf(sum))) return true;
     const term = substitute(body, sum.index, plus(NOW, -lag));
-    this.accumulateSums(term);
+    this.accumulateSums(term, true);
     const accumulated = { sum, term, lag, includesNewest: end === -lag };
     this.running.set(keyOf(sum), isScalar(sum) ? this.runningScalar(accumulated) : this.runningVector(accumulated));
     return true;

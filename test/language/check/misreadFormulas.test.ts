@@ -394,3 +394,77 @@ describe('other conventions for the iteration index', () => {
     ]);
   });
 });
+
+describe('the counter as the index of a sum', () => {
+  const atEnd = (left: string, spec?: Spec): Input => {
+    const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 3 });
+    return [
+      label(left, spec),
+      () => evaluate({ assumes: CONVEX, method: GD, claim: `${left} <= T*Delta`, examples, ...spec }, 'left', 3),
+    ];
+  };
+  evaluates(
+    [atEnd('sum_{k<T} gap'), gap(0) + gap(1) + gap(2)],
+    [atEnd('min_{k<T} f(x+) - f*'), gap(3)],
+    [atEnd('sum_{k<T} c*gap_k', { where: { c: '1/(k + 1)' } }), gap(0) + gap(1) / 2 + gap(2) / 3],
+    [atEnd('sum_{k=1}^T k*gap', { notation: { first: 1 } }), gap(0) + 2 * gap(1) + 3 * gap(2)],
+  );
+  refuses('do not depend on j', onRun('gap <= sum_{j<k} gap'));
+  refuses('but not about both', onRun('sum_{j=k}^{T-1} gap_j <= Delta'), onRun('k*gap_T >= T*gap_T'));
+});
+
+describe('the first iterations of a claim', () => {
+  it.each([
+    ['mean_{j=1}^k gap_j', 1],
+    ['min_{j<k} gap_j', 1],
+    ['min_{1<j<k} gap_j', 3],
+    ['sum_{j=k-2}^k gap_j', 2],
+    ['sum_{j<k} gap_j', 0],
+  ])('are skipped until %s has all its terms', (right, first) => {
+    const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
+    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: `gap <= ${right}`, examples }));
+    expect(rows.findIndex(({ claims }) => claims[0])).toBe(first);
+  });
+  refuses(
+    'is before the start',
+    onRun('gap <= sum_{j<=k} gap_{j-2}'),
+    onRun('gap <= sum_{j=0}^{k} gap_j', { notation: { first: 1 } }),
+  );
+  evaluates([onRun('f(x_t) <= f(x_1)', { method: 'x_t = x_{t-1} - 0.25*∇f(x_{t-1})' }), gap(1)]);
+});
+
+describe('a name with two meanings', () => {
+  const ADAGRAD = 'b+ = b + |∇f(x)|^2; x+ = x - ∇f(x)/sqrt(b+)';
+  const SUPERSCRIPTS = 'x^{k+1} = x^k - 0.25*∇f(x^k)';
+  refuses(
+    'the theorem also declares',
+    onRun('gap <= Delta', { method: ADAGRAD, parameters: { b0: '9' } }),
+    onRun('gap <= Delta', { method: ADAGRAD, where: { b_0: '9' } }),
+    onRun('gap <= Delta', { method: ADAGRAD, parameters: { b: '9' } }),
+  );
+  refuses(
+    'a method cannot call g',
+    onRun('gap <= Delta', { method: 'x+ = x - 0.1*g(x)', where: { 'g(u)': '2*∇f(u)' } }),
+  );
+  refuses(
+    'or a product with the number',
+    onRun('gap <= Delta', { method: 'g = 0.1; x+ = x - g(x - x0/2)' }),
+    onRun('gap <= Delta', { method: 'x+ = x - d(∇f(x))', parameters: { d: '0.1' } }),
+  );
+  refuses('an iteration or an exponent', onRun('gap <= f(x^2)', { method: SUPERSCRIPTS }));
+  refuses(
+    'or the value of eta in an iteration',
+    onRun('gap <= Delta', { method: 'x+ = x - eta(k)*∇f(x)', where: { eta: '0.2/(k + 1)' } }),
+  );
+  refuses('is part of the exponent', onRun('gap <= 0.5^k(k + 1)*Delta'));
+  refuses(
+    'would start at 0 and stay there',
+    onRun('gap <= Delta', { method: 's+ = min(s, 1/(k + 3)); x+ = x - s+*∇f(x)' }),
+  );
+  evaluates(
+    [onRun('gap <= V^{k-1}', { method: SUPERSCRIPTS, where: { V: '2*gap' } }), 2 * gap(2)],
+    [onRun('gap <= 0.5^k (k + 1)'), 0.5],
+    [onRun('gap <= √L (k + 1)'), 4 * Math.SQRT2],
+    [onRun('gap <= ∇f(x)^T (x - x*)'), 2 * gap(3)],
+  );
+});
