@@ -141,6 +141,9 @@ function scalarCall(node: NodeOf<'call'>, scope: Scope): Expr {
     );
   const [base] = checkSubscripts(callee, Number(name === 'log'), scope);
   const args = node.args.map((arg) => scope.check(arg));
+  const isBare = node.args[0].span.to === span.to;
+  if (isBare && node.args[0].kind === 'call' && isApply(args[0], 'multiply'))
+    fail(span, `it is not clear where the argument of ${name} ends`, 'Put it in parentheses.');
   if (args[0].type.kind === 'matrix' && Object.hasOwn(OF_MATRICES, name))
     fail(
       span,

@@ -175,7 +175,7 @@ function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): E
   const last = factors.at(-1)!;
   const span = { ...node.span, from: last.span.from };
   if (!isT || isScalar(last) || isOneDimensional(last.type))
-    return factors.with(-1, power(last, scope.check(exponent), span));
+    return factors.with(-1, power(last, checkExponent(exponent, scope), span));
   if (exponent.kind === 'negate' || (last.type.kind === 'matrix' && scope.value('T')))
     fail(
       span,
@@ -183,6 +183,14 @@ function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): E
       "Write A' for the transpose, or A^(T) for the power.",
     );
   return factors.with(-1, transpose(last, span));
+}
+
+/** Rejects `a^b(c + 1)` for a number b. */
+function checkExponent(node: Node, scope: Scope): Expr {
+  const [exponent, factor] = juxtaposed(node, scope, false);
+  if (factor)
+    fail(factor.span, 'it is not clear whether this factor is part of the exponent', 'Write a^(b*c) or a^b*c.');
+  return exponent;
 }
 
 /** Checks `x^{k+1}` as x in iteration k + 1. Returns undefined if the superscript is an exponent. */

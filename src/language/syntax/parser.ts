@@ -76,7 +76,7 @@ export class ExpressionParser {
       base = this.node(from, { kind: 'prime', operand: base });
     if (!tokens.take('^')) return base;
     const exponent =
-      tokens.isLatex || tokens.is('{') ? this.argument() : expectClearOperand(tokens.nested(() => this.signed()));
+      tokens.isLatex || tokens.is('{') ? this.argument() : expectClearOperand(tokens.nested(() => this.exponent()));
     // x^{k}_i is x_i^{k}.
     if (base.kind === 'name' && tokens.is('_'))
       base = { ...base, subscripts: [...base.subscripts, ...this.subscripts()] };
@@ -199,6 +199,21 @@ export class ExpressionParser {
     return this.node(from, { kind: 'negate', operand: this.tokens.nested(() => this.signed()) });
   }
 
+  private exponent(): Node {
+    const { tokens } = this;
+    const from = tokens.start;
+    if (tokens.take('-')) return this.node(from, { kind: 'negate', operand: tokens.nested(() => this.exponent()) });
+    return tokens.is('T') && tokens.is('(', 1) ? this.single(OPERAND) : this.bareOperand();
+  }
+
+  /** Parses an exponent or a radicand without brackets. In `a^k (b + c)` it ends at the space. */
+  private bareOperand(): Node {
+    const { tokens } = this;
+    const token = tokens.peek();
+    const isFactorNext = token?.is === 'word' && !token.upright && tokens.is('(', 1) && !tokens.isGlued(1);
+    return isFactorNext ? this.single(OPERAND) : this.power();
+  }
+
   /** Parses the argument of a LaTeX command: a group in braces, or one symbol or digit. */
   private argument(): Node {
     const { tokens } = this;
@@ -286,7 +301,7 @@ export class ExpressionParser {
 
   private root(from: number): Node {
     const isBracketed = this.tokens.is('(') || this.tokens.is('{');
-    const radicand = expectClearOperand(this.power());
+    const radicand = expectClearOperand(this.bareOperand());
     if (!isBracketed && this.tokens.isGlued() && this.isJuxtaposed())
       fail(this.tokens.spanFrom(from), 'it is not clear where the root ends', 'Write √(a*b) or √(a)*b.');
     return this.builtinCall(from, 'sqrt', radicand);

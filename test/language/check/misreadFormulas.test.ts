@@ -239,6 +239,16 @@ describe('scope', () => {
     onFunction('1/2x^2', 'f(x)', 0),
   );
   refuses('Write √(a*b) or √(a)*b', onRun('gap <= √2L'));
+  evaluates(
+    [onRun('gap <= L^k (1 + L)'), 8 * 3],
+    [onRun('gap <= L^-k (1 + L)^2'), 9 / 8],
+    [onRun('gap <= √L (k + 1)'), Math.SQRT2 * 4],
+    [onRun('gap <= L^min(k, 2)'), 4],
+    [onData('u^T (u + v)'), 5 - 7],
+    [onData('(u + v)^T(u - v)'), 5 - 34],
+  );
+  refuses('whether this factor is part of the exponent', onRun('gap <= L^k(1 + L)'));
+  refuses('where the argument of sqrt ends', onRun('gap <= √L(k + 1)'));
 });
 
 describe('transposes and dots', () => {
