@@ -1,6 +1,6 @@
 /** Rejects sums, products and maxima whose extent is ambiguous, such as `prod_i a_i*c` and `a/sum_j b_j*c`. */
 
-import { childNodes, type Node, type NodeOf } from './ast.js';
+import { type Binder, childNodes, type Node, type NodeOf } from './ast.js';
 import { fail } from './source.js';
 
 /** Rejects a reduction that ends with a factor whose value differs inside and outside of it. */
@@ -16,7 +16,20 @@ export function expectClearBody(reduction: NodeOf<'reduce'>): void {
 export function expectClearOperand(operand: Node): Node {
   if (operand.kind === 'negate') expectClearOperand(operand.operand);
   else if (operand.kind === 'reduce') rejectFactor(trailingFactors(operand)[0]);
+  else if (operand.kind === 'product') rejectFactor(operand.factors.at(-1)!.operand);
   return operand;
+}
+
+/** Tests whether a body is a parenthesis that uses an index, multiplied by factors that use none. */
+export function endsAtParenthesis(body: Node, binders: readonly Binder[]): body is NodeOf<'product'> {
+  if (body.kind !== 'product') return false;
+  const usesIndex = (node: Node): boolean => binders.some(({ variable }) => isFreeIn(variable.name, node));
+  const [first, ...others] = body.factors;
+  return (
+    first.operand.kind === 'group' &&
+    usesIndex(first.operand) &&
+    others.every(({ operator, operand }) => (operator === '*' || operator === '') && !usesIndex(operand))
+  );
 }
 
 function rejectFactor(factor: Node | undefined): void {

@@ -14,7 +14,7 @@ import {
   type Syntax,
 } from './ast.js';
 import { bindersOf } from './binders.js';
-import { expectClearBody, expectClearOperand } from './extent.js';
+import { endsAtParenthesis, expectClearBody, expectClearOperand } from './extent.js';
 import type { Token } from './lexer.js';
 import { fail, type Source } from './source.js';
 import { TokenStream } from './tokenStream.js';
@@ -357,9 +357,8 @@ export class ExpressionParser {
     const { text, from, upright } = tokens.peek()!;
     if ((text === 'grad' || text === 'nabla') && tokens.peek(1)?.is === 'word' && tokens.take(text))
       return this.derivative(from);
-    // The body of a sum ends at the next + or -.
     if (REDUCTIONS.has(text) && tokens.is('_', 1) && tokens.take(text))
-      return this.reduction(from, text as Reduction, this.binders(), this.product());
+      return this.reductionWithFactors(from, text as Reduction);
     const callee = this.name();
     if (callee.mark) return callee;
     if (tokens.take('[')) return this.node(from, { kind: 'bracket', callee, args: this.list(']') });
@@ -381,6 +380,15 @@ export class ExpressionParser {
     if (this.tokens.is('/') || this.isJuxtaposed())
       fail(call.span, `it is not clear where the argument of ${callee.name} ends`, 'Put it in parentheses.');
     return call;
+  }
+
+  /** The body of a sum ends at the next + or -. That of `prod_j (1 - a_j)*c` ends at its parenthesis. */
+  private reductionWithFactors(from: number, operator: Reduction): Node {
+    const [binders, body] = [this.binders(), this.product()];
+    if (operator !== 'prod' || !endsAtParenthesis(body, binders)) return this.reduction(from, operator, binders, body);
+    const [{ operand }, ...outside] = body.factors;
+    const whole = { ...this.reduction(from, operator, binders, operand), span: { ...operand.span, from } };
+    return this.node(from, { kind: 'product', factors: [{ operator: '', operand: whole }, ...outside] });
   }
 
   private reduction(from: number, operator: Reduction, binders: readonly Binder[], body: Node): Node {
