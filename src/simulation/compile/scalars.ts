@@ -153,9 +153,14 @@ function parameter(c: Compiler, expr: Reference): Code<Scalar> {
   return (run) => run.letters[slot](iteration(run));
 }
 
+/** Tests whether a vector has a written number of entries, as [a, b] does. It need not fit into the problem's space. */
+const hasOwnSize = ({ type }: Expr): boolean =>
+  type.kind === 'vector' && type.size.op === 'literal' && !isLiteral(type.size, 1);
+
 function applied(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   const { primitive, args } = expr;
   const squared = squaredNormOf(expr);
+  if ((squared ? [squared] : args).some(hasOwnSize)) return dense(c, expr);
   if (squared?.type.kind === 'vector') return innerProduct(c, squared, squared);
   if (primitive === 'inner' && args[0].type.kind === 'vector') return innerProduct(c, args[0], args[1]);
   if (!args.every(isScalar)) return dense(c, expr);
@@ -255,6 +260,7 @@ function norm(c: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
     return c.scalar(
       apply('negate', [apply('inner', [of, oracle('steepest', [of], { type: of.type, span: expr.span })], SCALAR)]),
     );
+  if (hasOwnSize(of)) return dense(c, expr);
   if (expr.norm === 'euclidean')
     return c.builder.stored(expr, () => {
       const squared = innerProduct(c, of, of);

@@ -137,6 +137,8 @@ describe('norms and literals', () => {
     [onData('10^-0.5'), 10 ** -0.5],
     [onRun('gap <= 10^{-1.5}'), 10 ** -1.5],
     [onFunction('|x|^2*10^-0.5', 'f(x)', 0), 14 * 10 ** -0.5],
+    [onRun('gap <= |[L, 2*L]|'), Math.sqrt(20)],
+    [onRun('gap <= |[x[1], x[3]]|^2'), square(3) - iterate(3)[1] ** 2],
     [onData('|u|_10^2'), (1 + 2 ** 10) ** 0.2],
     [onFunction('|x|_p', 'f(x)', 0, { parameters: { p: '3' } }), 36 ** (1 / 3)],
   );
