@@ -34,7 +34,8 @@ export function inferFirstIndex(method: readonly StatementNode[], formulas: read
         : name.endsWith(index) && sequences.has(name.slice(0, -1));
   const atOne = names.find(isAt('1'));
   if (!atOne || names.some(isAt('0'))) return undefined;
-  if (names.some(({ name }) => OF_INITIAL_POINT.includes(name)))
+  const setsInitialValue = [...targets.values()].some(({ start }) => start === 1);
+  if (!setsInitialValue && names.some(({ name }) => OF_INITIAL_POINT.includes(name)))
     fail(
       atOne.span,
       'it is not clear whether this is the initial value or the result of the first iteration',

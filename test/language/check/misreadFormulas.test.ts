@@ -396,6 +396,7 @@ describe('other conventions for the iteration index', () => {
     [onRun('f(x_t) <= f(x_1)', INDEXED), gap(0)],
     [onRun('f(x_t) <= f(x_1) + 0*f(x_0)', INDEXED), gap(1)],
     [onRun('f(x_t) <= f(x_1)', { ...INDEXED, notation: { first: 0 } }), gap(1)],
+    [onRun('f(x_t) <= f(x_1) + Delta', { method: ['m_1 = 0', 'm_{t+1} = x_t', INDEXED.method] }), 2 * gap(0)],
     [onRun('f(x_t) - f* <= t*Delta', { notation: { first: 1 } }), 4 * gap(0)],
   );
   refuses('Add notation: { first: 1 }', onRun('f(x_1) - f* <= L*D^2', INDEXED));
