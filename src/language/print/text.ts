@@ -151,6 +151,11 @@ export class TextPrinter {
     return precedence < least ? `(${text})` : text;
   }
 
+  /** Bars and angle brackets can enclose a sum, but not a conditional or a comparison. */
+  private enclosed(expr: Expr): string {
+    return this.within(expr, PRECEDENCE.sum);
+  }
+
   private iteration(time: Expr): string {
     return this.text(plus(time, this.notation.first));
   }
@@ -170,7 +175,7 @@ export class TextPrinter {
         return this.applied(expr);
       case 'norm':
         return atom(
-          `${bars(this.text(a))}${expr.norm === 'p' ? subscript([this.text(b)]) : NORM_SUBSCRIPTS[expr.norm]}`,
+          `${bars(this.enclosed(a))}${expr.norm === 'p' ? subscript([this.text(b)]) : NORM_SUBSCRIPTS[expr.norm]}`,
         );
       case 'if':
         return [
@@ -251,11 +256,11 @@ export class TextPrinter {
       case 'transpose':
         return atom(`${this.within(a, PRECEDENCE.atom)}'`);
       case 'inner':
-        return atom(`<${this.text(a)}, ${this.text(b)}>`);
+        return atom(`<${this.enclosed(a)}, ${this.enclosed(b)}>`);
       default:
         return atom(
           primitive === 'abs' && type.kind === 'scalar'
-            ? bars(this.text(a))
+            ? bars(this.enclosed(a))
             : `${primitive}(${args.map(this.text).join(', ')})`,
         );
     }
