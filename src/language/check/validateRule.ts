@@ -165,7 +165,7 @@ function rejectZeroDivisor(steps: readonly Statement[], { iterate, notation }: U
   const assignments = steps.filter((one) => one.kind === 'assign');
   const valuesOf = (expr: Expr): Expr[] => {
     const writes =
-      expr.op === 'variable' && expr.variable.role === 'local'
+      expr.op === 'variable' && expr.variable.role === 'local' && isVariable(timeOf(expr)!, COUNTER)
         ? assignments.filter(({ target }) => target.variable === expr.variable)
         : [];
     return writes.length === 1 ? [writes[0].value] : [];

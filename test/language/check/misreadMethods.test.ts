@@ -180,6 +180,7 @@ describe('an update rule', () => {
     ['x+ = x - sqrt(4, 9)*∇f(x)', 'sqrt takes 1 argument'],
     ['x+ = x - mod(k)*∇f(x)', 'mod takes 2 arguments'],
     ['x+ = x - 0.25*∇f(x)/max(∇f(x))', '|v|_inf'],
+    ['y_k = x_k - y_0; x_{k+1} = y_k', '"y_0" is not supported here'],
     [`${GD}; z+ = z/2`, 'would start at 0 and stay there'],
     ['s+ = 0.9*s; x+ = x - s*∇f(x)', 'would start at 0 and stay there'],
     ['w+ = y - ∇f(y)/4; y+ = w+ + (w+ - w)/2', 'which variable is the iterate: w or y'],
