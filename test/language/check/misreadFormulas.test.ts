@@ -180,6 +180,8 @@ describe('user-defined functions', () => {
 describe('limits of sums', () => {
   evaluates(
     [onRun('gap <= sum_{1<=j<=k} |x_j|^2'), square(1) + square(2) + square(3)],
+    [onRun('gap <= sum_{j=1}^k gap_j'), gap(1) + gap(2) + gap(3)],
+    [onRun('gap <= sum_{j<k} 0.5^(k - j)*gap_j'), gap(0) / 8 + gap(1) / 4 + gap(2) / 2],
     [onFunction('sum_{i=1}^n x_i^2', 'f(x)', 0), 14],
     [onFunction(HALF_SQUARE, 'sum_{i=1}^{4} i^2', 0), 30],
     [onData('sum_{t=0}^T w_t', DOUBLING), 7],
