@@ -1,0 +1,121 @@
+/** Each construct has its standard meaning in each context. Every exception is a refusal that is listed here with its reason. */
+
+import { describe, expect, it } from 'vitest';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
+import { CONSTRUCTS, CONTEXTS, type Construct, type Context } from './contexts.js';
+
+type ContextName = keyof typeof CONTEXTS;
+
+interface Refusal {
+  readonly reason: string;
+  readonly texts: readonly string[];
+  /** For each context that refuses the texts, a part of its message. */
+  readonly messages: Readonly<Partial<Record<ContextName, string>>>;
+}
+
+const inEach = (contexts: readonly ContextName[], message: string): Refusal['messages'] =>
+  Object.fromEntries(contexts.map((context) => [context, message]));
+
+const EVERYWHERE = Object.keys(CONTEXTS) as ContextName[];
+
+/** The text is ambiguous, or makes no mathematical sense in the context. */
+const RIGHTLY_REFUSED: readonly Refusal[] = [
+  {
+    reason: 'it could be 1/(2*L) or L/2',
+    texts: ['1/2L'],
+    messages: inEach(EVERYWHERE, 'a/(b*c)'),
+  },
+  {
+    reason: 'either argument could be the base',
+    texts: ['log(a, b)'],
+    messages: inEach(EVERYWHERE, 'Write the logarithm to base b as log_b(x)'),
+  },
+  {
+    reason: "e could be Euler's number, or an error term that was not declared",
+    texts: ['e^a'],
+    messages: { ...inEach(EVERYWHERE, 'exp(a)'), method: 'the symbol "e" is not defined' },
+  },
+  {
+    reason: 'x_1, x_2 and x_3 are iterates, so this is a matrix, which has several norms',
+    texts: ['|[[1, 2, 0], [0, 1, 1]]*[x_1, x_2, x_3]|'],
+    messages: inEach(['method', 'claim', 'where', 'claim on own f'], 'which norm of a matrix'),
+  },
+  {
+    reason: 'x is a length in a claim about a function class, so it cannot be added to 1 or be an exponent',
+    texts: ['|x/(abs(x) + 1)|', '|exp(x)|_1', '|x + 1|'],
+    messages: inEach(['claim', 'where'], 'Check that its terms have the same unit'),
+  },
+  {
+    reason: 'without iterations or a subscript, nothing tells whether j starts at 0 or at 1',
+    texts: ['sum_{j<k} 1/(j + 1)'],
+    messages: { data: 'whether j starts at 0 or at 1' },
+  },
+];
+
+/** The text has a standard meaning, which boundlab does not implement yet. */
+const KNOWN_LIMITATIONS: readonly Refusal[] = [
+  {
+    reason: 'a method does not store all its iterates',
+    texts: [
+      'sum_{j<k} |x_j|^2',
+      'sum_{j<=k} |x_j|^2',
+      'sum_{j=0}^{k} |x_j|^2',
+      'sum_{j=0}^{k-1} |x_j|^2',
+      'sum_{j=1}^{k} |x_j|^2',
+      'sum_{j=1}^{k-1} |x_j|^2',
+      'sum_{j=0}^{k-1} (j + 1)*|x_j|^2',
+      'sum_{j=0}^{k-1} c^(k - j)*|x_j|^2',
+      'sum_{j=0}^{k-1} sum_{i=0}^{j} |x_i|^2',
+      'max_{j<=k} |x_j|^2',
+      'min_{0<=j<k} |x_j|^2',
+      '|mean_{j<k} x_j|^2',
+      'sum_{j=0}^{k-1} |x_{j+1} - x_j|^2',
+      '|x_1|^2',
+    ],
+    messages: { method: 'A method can use its initial values and a fixed number of earlier iterations' },
+  },
+  {
+    reason: 'the worst case of a maximum needs one SDP for each term',
+    texts: ['max_{j<=k} |x_j|^2'],
+    messages: { 'worst case': 'a negative multiple of a norm or a minimum' },
+  },
+  {
+    reason: 'the constants of an assumption are found by a parser that knows no transposes',
+    texts: ["x'*x", 'x^T x'],
+    messages: { assumption: 'cannot infer the unit of' },
+  },
+];
+
+const refuses = ({ texts, messages }: Refusal, text: string, context: ContextName): boolean =>
+  texts.includes(text) && context in messages;
+
+const constructOf = (text: string): Construct => CONSTRUCTS.find((construct) => construct.text === text)!;
+
+describe.each(EVERYWHERE)('standard values: %s', (name) => {
+  const { covers, evaluate, accuracy = 1e-12 }: Context = CONTEXTS[name];
+  const exceptions = [...RIGHTLY_REFUSED, ...KNOWN_LIMITATIONS];
+  for (const construct of CONSTRUCTS)
+    if (covers.includes(construct.about) && !exceptions.some((one) => refuses(one, construct.text, name)))
+      it(construct.text, () => {
+        const [value, iterates] = evaluate(construct);
+        const standard = construct.standard(iterates);
+        const allowed = accuracy * Math.max(1, Math.abs(standard));
+        expect(Math.abs(value - standard), `${value} should be ${standard}`).toBeLessThanOrEqual(allowed);
+      });
+});
+
+describe.each([
+  ['rightly refused', RIGHTLY_REFUSED],
+  ['known limitations', KNOWN_LIMITATIONS],
+])('%s', (_, refusals) => {
+  for (const { reason, texts, messages } of refusals)
+    for (const [name, message] of Object.entries(messages))
+      for (const text of texts)
+        it(`${name}: ${text}, because ${reason}`, () => {
+          const attempt = (): unknown => CONTEXTS[name as ContextName].evaluate(constructOf(text));
+          expect(attempt).toThrow(
+            name === 'worst case' && refusals === KNOWN_LIMITATIONS ? UnsupportedError : BoundlabError,
+          );
+          expect(attempt).toThrow(message);
+        });
+});
