@@ -1,0 +1,138 @@
+/** Properties of the formula language on generated theorems: spelling has no meaning, every token has one, and evaluators agree. */
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { BoundlabError } from '../../src/common/errors.js';
+import type { Expr, Variable } from '../../src/language/ir/nodes.js';
+import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/traverse.js';
+import { seededStreams } from '../../src/numerics/random.js';
+import { comparer, rowScope } from '../../src/simulation/compare.js';
+import { type Precision, prepare, subject, trialOf } from '../../src/simulation/experiment.js';
+import type { Theorem } from '../../src/simulation/theorem.js';
+import { referenceSides } from '../../src/testing/reference/recompute.js';
+import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
+import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.js';
+
+const runs = (regular: number) => ({ numRuns: byRun({ regular, nightly: 10 * regular }) });
+
+/** Returns the IR of the method and the claim as text, with each name replaced by its role. */
+function irOf({ method, checked, notation, claims: [claim] }: Theorem, names: Names): string[] {
+  const roles = new Map(Object.entries(names).map(([role, name]) => [name, role]));
+  const label = ({ name, role, isPosition }: Variable): string =>
+    role === 'counter' ? role : `${role} ${roles.get(name) ?? name}${isPosition ? ' position' : ''}`;
+  const key = (expr: Expr): string => labelledKey(expr, label);
+  return [
+    ...method!.checked!.statements.map((one) => [...targetsOf(one), ...expressionsOf(one)].map(key).join(' = ')),
+    ...[claim.left, claim.right].map((side) => key(checked!.expressionOf(side)!)),
+    `${claim.is} when ${claim.when}`,
+    // A method may give the objective any name, and f stays a name for it.
+    `objective ${roles.get(notation!.objective)}`,
+  ];
+}
+
+const read = (text: readonly string[], names = STANDARD): string[] => irOf(aboutRuns(text, names), names);
+
+it('gives the same IR after renaming all symbols, counting from 1, or writing x+ for x_{k+1}', () => {
+  fc.assert(
+    fc.property(templates, notations, (template, names) => {
+      expect(read(textOf(template, names), names)).toEqual(read(textOf(template, STANDARD)));
+    }),
+    runs(40),
+  );
+});
+
+it('prints a reading that has the same IR', () => {
+  fc.assert(
+    fc.property(templates, notations, (template, names) => {
+      const original = aboutRuns(textOf(template, names), names);
+      const [method, claim] = original.reading();
+      const [lines, counting] = method.split(', for ');
+      expect(counting).toBe(`${names.k} = ${names.first}, ${names.first + 1}, ...`);
+      expect(read([lines, claim], names)).toEqual(irOf(original, names));
+    }),
+    runs(30),
+  );
+});
+
+/** Tokens that can stand in for each other. No two of a group are synonyms. */
+const ALTERNATIVES = [
+  ['0', '1', '2', '3', '0.5', '0.3', '0.1', '0.0137', '0.7137'],
+  [...'xmsyabijkfLD', 'inf'],
+  [...'+-*/^'],
+  ['⊙', '/', '+'],
+  ['<', '<=', '>', '>='],
+  ['and', 'or'],
+  ['sum', 'mean', 'prod', 'min', 'max'],
+  ['sqrt', 'log', 'exp', 'tanh', 'abs', 'sign', 'floor'],
+  ['∇', '∇²', ''],
+  ["'", ''],
+  ['not', ''],
+];
+
+const TOKEN = /[\d.]+|[a-zA-Z]+|[<>]=|\S/g;
+
+/** Returns all texts that differ in one token. */
+const changesOf = (text: readonly string[]): string[][] =>
+  text.flatMap((line, i) =>
+    [...line.matchAll(TOKEN)].flatMap(({ 0: token, index }) =>
+      (ALTERNATIVES.find((group) => group.includes(token)) ?? [])
+        .filter((other) => other !== token)
+        .map((other) => text.with(i, line.slice(0, index) + other + line.slice(index + token.length))),
+    ),
+  );
+
+it('changes the IR or rejects the text if one token changes', () => {
+  let accepted = 0;
+  const choices = fc.array(fc.noBias(fc.nat()), { minLength: 1, maxLength: 16, size: 'max' });
+  fc.assert(
+    fc.property(templates, choices, (template, picks) => {
+      const text = textOf(template, STANDARD);
+      const [original, changes] = [read(text), changesOf(text)];
+      for (const changed of picks.map((pick) => changes[pick % changes.length]))
+        try {
+          expect(read(changed), changed.filter((line) => !text.includes(line))[0]).not.toEqual(original);
+          accepted++;
+        } catch (error) {
+          if (!(error instanceof BoundlabError)) throw error;
+        }
+    }),
+    runs(30),
+  );
+  expect(accepted).toBeGreaterThan(30);
+});
+
+/** Returns the evaluators of the right side of a theorem's claim, in the last iteration of its example. */
+function evaluatorsOf(theorem: Theorem) {
+  const about = subject('generated', theorem, library);
+  const [trial, [claim]] = [trialOf(about.library, theorem.tight[0]), theorem.claims];
+  return {
+    compiled(precision: Precision): string {
+      const { A, scope, rows } = prepare(about, trial, precision).run(seededStreams('generated'));
+      return String(comparer(claim, A, 'claim').right(rowScope(scope, rows.at(-1)!, A)));
+    },
+    reference: () => referenceSides(about, claim, trial, ITERATIONS)[1],
+  };
+}
+
+it('computes the same value with every evaluator', () => {
+  fc.assert(
+    fc.property(templates, (template) => {
+      const onRun = evaluatorsOf(aboutRuns(textOf(template, STANDARD), STANDARD));
+      const onData = evaluatorsOf(aboutData(template));
+      const reference = onRun.reference();
+      // A run that explodes amplifies rounding errors without bound.
+      fc.pre(!reference.abs().gt(1e6));
+      for (const [name, value, tolerance] of [
+        ['float64', onRun.compiled('float64'), 1e-8],
+        ['60 digits', onRun.compiled('precise'), 1e-40],
+        ['dense, float64', onData.compiled('float64'), 1e-8],
+        ['dense, 60 digits', onData.compiled('precise'), 1e-40],
+      ] as const) {
+        const error = reference.minus(value).abs().div(reference.abs().plus(1)).toNumber();
+        expect(error, `${name} gives ${value}, and mathjs ${reference}`).toBeLessThanOrEqual(tolerance);
+      }
+    }),
+    runs(30),
+  );
+});
