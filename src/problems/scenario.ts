@@ -27,6 +27,8 @@ export interface Scenario<I = unknown, X extends Axis = Axis> {
   readonly needs: readonly string[];
   /** Whether it is the case in which its axis does nothing, such as no noise: every scenario of other axes is tried with it. */
   readonly idle?: boolean;
+  /** Whether it is meant for demonstrations at realistic sizes. `check` does not draw instances from it. */
+  readonly demoOnly?: boolean;
   readonly instance: InstanceGenerator<I>;
   build(instance: I, problem?: Problem): Parts[X];
 }
@@ -71,6 +73,7 @@ const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
   satisfies: words,
   needs: words,
   idle: flag,
+  demoOnly: flag,
   instance: isShape,
   build: calls,
 };

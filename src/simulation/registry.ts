@@ -129,6 +129,7 @@ export function candidates(
     scenarios: Object.entries(axis === 'objective' && problem ? ownScenario(problem) : library.scenarios).filter(
       ([, scenario]) =>
         scenario.axis === axis &&
+        !scenario.demoOnly &&
         satisfiesAll(library, scenario, facts) &&
         !isForeign(library, scenario, facts, needs.get('noise')),
     ),

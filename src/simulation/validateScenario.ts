@@ -165,7 +165,10 @@ function notANumber(problem: Problem | undefined): string | undefined {
 /** A problem for a noise, network or compressor to be built for: one that has what it needs. */
 function host(library: Library, { needs }: Scenario, seed: number): Problem {
   const fitting = Object.values(library.scenarios).filter(
-    (other) => other.axis === 'objective' && satisfiesAll(library, other, needs.length > 0 ? needs : ['quadratic']),
+    (other) =>
+      other.axis === 'objective' &&
+      !other.demoOnly &&
+      satisfiesAll(library, other, needs.length > 0 ? needs : ['quadratic']),
   );
   const chosen = fitting[seed % fitting.length];
   if (!chosen)

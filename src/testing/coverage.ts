@@ -20,10 +20,12 @@ export interface Coverage {
 export function coverage(library: Library): Coverage[] {
   const implications = rules(library);
   const follows = (names: readonly string[]): Set<string> => closureOfNames(names, implications);
-  const scenarios = Object.entries(library.scenarios).map(([name, { satisfies }]) => ({
-    name,
-    facts: follows(satisfies),
-  }));
+  const scenarios = Object.entries(library.scenarios)
+    .filter(([, { demoOnly }]) => !demoOnly)
+    .map(([name, { satisfies }]) => ({
+      name,
+      facts: follows(satisfies),
+    }));
   const known = [...new Set(scenarios.flatMap(({ facts }) => [...facts]))].sort();
   return known.map((property) => {
     const stronger = known.filter((other) => other !== property && follows([other]).has(property));

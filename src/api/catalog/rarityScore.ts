@@ -25,7 +25,10 @@ export function bitsOf(library: Library): (id: string) => number {
   return (id) => {
     const theorem = theorems[id];
     const fitting = candidates(library, theorem, id).map(({ axis, scenarios: fit }) =>
-      bits(fit.length, Object.values(scenarios).filter((scenario) => scenario.axis === axis).length),
+      bits(
+        fit.length,
+        Object.values(scenarios).filter((scenario) => scenario.axis === axis && !scenario.demoOnly).length,
+      ),
     );
     // An experiment has problems, a method and measures of its own; a theorem about one function has that, and what it measures there.
     const own = theorem.method ? (theorem.problem ? [1, 1] : []) : [1, 1, 1];

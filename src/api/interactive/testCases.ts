@@ -136,7 +136,8 @@ export class Places {
       .filter(({ assumption }) => assumption.axis === first.axis)
       .map(({ requirement }) => requirement);
     return Object.entries(about.library.scenarios).flatMap(([name, scenario]): Openable[] => {
-      if (scenario.axis !== first.axis || fitting.has(name) || scenario.needs.length > 0) return [];
+      if (scenario.axis !== first.axis || scenario.demoOnly || fitting.has(name) || scenario.needs.length > 0)
+        return [];
       const facts = factNames(about.library, scenario.satisfies);
       const lacks = needed.filter(({ fact }) => !facts.has(fact));
       if (lacks.some(({ symbols }) => symbols.length > 0)) return [];

@@ -1,0 +1,181 @@
+/** The planted family: linear models on n random rows of unit length, with labels that come from a random weight vector. */
+import { Matrix, solve } from 'ml-matrix';
+import { dot } from '../../src/numerics/dot.js';
+import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
+import { plainKernels } from '../../src/numerics/kernels.js';
+import { stream } from '../../src/numerics/random.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
+import { absolute, type Link, logistic, square } from '../../src/problems/functions/links.js';
+import { ridges } from '../../src/problems/functions/ridges.js';
+import { shifted } from '../../src/problems/functions/shifted.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { record } from '../../src/problems/generators.js';
+import type { Objective, Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { dimension, examples, magnitude, ridge, scalesOf, spread } from './sizes.js';
+
+/** An upper bound on the computed length of a row, and on its square. */
+const UNIT = 1 + 1e-12;
+
+interface Table {
+  readonly rows: readonly number[][];
+  readonly offsets: readonly number[];
+}
+
+/** The data depend only on the arguments, so all methods and seeds get the same problem. */
+function plant(n: number, d: number, ratio = 1) {
+  const random = stream('planted', d);
+  const scales = scalesOf(d, ratio);
+  const weights = scales.map(() => random.normal());
+  const rows = Array.from({ length: n }, () => {
+    const row = scales.map((s) => s * random.normal());
+    const length = Math.sqrt(dot(row, row));
+    return row.map((entry) => entry / length);
+  });
+  return { random, weights, rows };
+}
+
+/** Rows times their labels, which are drawn from the logistic model. */
+function classification(n: number, d: number): Table {
+  const { random, weights, rows } = plant(n, d);
+  const signed = rows.map((row) =>
+    random.uniform() < 1 / (1 + Math.exp(-2 * dot(row, weights))) ? row : row.map((entry) => -entry),
+  );
+  return { rows: signed, offsets: rows.map(() => 0) };
+}
+
+/** f_i(x) = link(<a_i, x> - b_i) + ridge/2 |x|^2 */
+function linearModel(link: Link, { rows, offsets }: Table, facts: Facts, ridge = 0) {
+  const [n, dim] = [rows.length, rows[0].length];
+  const penalty = diagonalQuadratic(new Array<number>(dim).fill(ridge));
+  const penalized = (loss: Objective): Objective => (ridge > 0 ? sum([loss, penalty]) : loss);
+  return {
+    dim,
+    objective: penalized(ridges(link, rows, offsets, new Array<number>(n).fill(1 / n))),
+    components: rows.map((row, i) => penalized(ridges(link, [row], [offsets[i]]))),
+    facts: { ...facts, 'finite-sum': [n] },
+  };
+}
+
+/** Noise-free labels, in coordinates in which the planted solution is 0. This makes f* = 0 exact. */
+function noiseFree(link: Link, rows: Table['rows'], facts: Facts) {
+  const model = linearModel(link, { rows, offsets: rows.map(() => 0) }, { ...facts, 'convex@each': [], minimizer: [] });
+  return { ...model, minimum: 0 };
+}
+
+export const plantedAbsolute = scenario({
+  title: 'Least absolute deviations, noise-free labels',
+  satisfies: 'finite-sum convex@each lipschitz@each lipschitz minimizer',
+  demoOnly: true,
+  instance: record({ n: examples, d: dimension }),
+  build({ n, d }) {
+    const { rows, weights } = plant(n, d);
+    // A subgradient is A's/n with |s| <= sqrt(n).
+    const G = roundedUp(Math.sqrt(largestCurvature(rows) / n));
+    const model = noiseFree(absolute(), rows, { 'lipschitz@each': [UNIT], lipschitz: [G] });
+    return { ...model, start: weights, minimizer: weights.map(() => 0) };
+  },
+});
+
+export const plantedLeastSquares = scenario({
+  title: 'Least squares, noise-free labels',
+  satisfies: 'finite-sum convex@each smooth@each interpolation minimizer',
+  demoOnly: true,
+  instance: record({ n: examples, d: dimension }),
+  build({ n, d }) {
+    const { rows, weights } = plant(n, d);
+    const model = noiseFree(square, rows, { 'smooth@each': [UNIT], interpolation: [] });
+    // Iterates that converge linearly to 0 would become subnormal numbers, which are very slow.
+    return {
+      ...model,
+      objective: shifted(model.objective, weights),
+      components: model.components.map((component) => shifted(component, weights)),
+      start: weights.map(() => 0),
+      minimizer: weights,
+    };
+  },
+});
+
+/** A population from which stability experiments draw their samples. */
+export const plantedClassification = scenario({
+  title: 'Logistic regression, noisy labels',
+  satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
+  demoOnly: true,
+  instance: record({ n: examples, d: dimension }),
+  build: ({ n, d }) => ({
+    ...linearModel(logistic, classification(n, d), {
+      'convex@each': [],
+      'smooth@each': [UNIT / 4],
+      'lipschitz@each': [UNIT],
+    }),
+    start: new Array<number>(d).fill(0),
+  }),
+});
+
+/** Undamped Newton steps from 0 reach the minimizer to rounding error well within this number. */
+const NEWTON_STEPS = 12;
+
+/** A ridge-regularized model, solved by Newton's method. Every coordinate starts at the distance `start` from the minimizer. */
+function regularized(
+  link: Link,
+  curvature: (t: number) => number,
+  table: Table,
+  { ridge, start }: { ridge: number; start: number },
+  facts: Facts,
+): Problem {
+  const { rows, offsets } = table;
+  const model = linearModel(link, table, { ...facts, 'strongly-convex@each': [ridge], minimizer: [] }, ridge);
+  const { dim } = model;
+  const direction = (x: number[], gradient: number[]): number[] => {
+    const hessian = Array.from({ length: dim }, (_, j) => new Float64Array(dim).fill(ridge, j, j + 1));
+    for (const [i, row] of rows.entries()) {
+      const weight = curvature(dot(row, x) - offsets[i]) / rows.length;
+      for (let j = 0; j < dim; j++) for (let l = 0; l < dim; l++) hessian[j][l] += weight * row[j] * row[l];
+    }
+    return solve(new Matrix(hessian), Matrix.columnVector(gradient)).to1DArray();
+  };
+  const f = model.objective.float64(plainKernels);
+  const [x, gradient] = [new Float64Array(dim), new Float64Array(dim)];
+  for (let k = 0; k < NEWTON_STEPS; k++) {
+    f.gradient(x, gradient);
+    plainKernels.addScaled(x, -1, Float64Array.from(direction([...x], [...gradient])));
+  }
+  return {
+    ...model,
+    start: Array.from(x, (xi) => xi + start),
+    minimizer: [...x],
+    minimum: f.value(x),
+    newton(A, at, g, out) {
+      for (const [j, entry] of direction(Array.from(at, A.toNumber), Array.from(g, A.toNumber)).entries())
+        out[j] = A.of(entry);
+    },
+  };
+}
+
+/** With a large `spread` some features are almost 0, and the condition number is really (1 + ridge)/ridge. */
+export const plantedRidgeRegression = scenario({
+  title: 'Ridge regression, noisy labels',
+  satisfies: 'finite-sum strongly-convex@each smooth@each minimizer',
+  demoOnly: true,
+  instance: record({ n: examples, d: dimension, spread, ridge, start: magnitude }),
+  build(given) {
+    const { random, weights, rows } = plant(given.n, given.d, given.spread);
+    const offsets = rows.map((row) => dot(row, weights) + 0.1 * random.normal());
+    return regularized(square, () => 1, { rows, offsets }, given, { 'smooth@each': [UNIT * (1 + given.ridge)] });
+  },
+});
+
+export const plantedRidgeLogistic = scenario({
+  title: 'Ridge-regularized logistic regression, noisy labels',
+  satisfies: 'finite-sum strongly-convex@each smooth@each twice-differentiable hessian-lipschitz minimizer',
+  demoOnly: true,
+  instance: record({ n: examples, d: dimension, ridge, start: magnitude }),
+  build: (given) =>
+    regularized(logistic, (t) => 0.25 / Math.cosh(t / 2) ** 2, classification(given.n, given.d), given, {
+      'smooth@each': [UNIT * (0.25 + given.ridge)],
+      'twice-differentiable': [],
+      // The third derivative of the logistic loss is at most 1/(6 sqrt 3).
+      'hessian-lipschitz': [UNIT / (6 * Math.sqrt(3))],
+    }),
+});

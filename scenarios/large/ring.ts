@@ -1,0 +1,103 @@
+/** The ring family: a cycle of workers, one half of which is pulled one way and the other half the opposite way. */
+import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { type Data, record } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import { network, scenario } from '../../src/problems/scenario.js';
+import { ABSOLUTE, DENTED, DENTED_SLOPE, type Shape, SQUARE, spectralObjective } from './shapes.js';
+import { dimension, magnitude, nodes, scalesOf, spread } from './sizes.js';
+import { DENTED_FORMULA, normOfScales, SCALES, spectralProblem, withEqualValues } from './spectral.js';
+
+/** 1/3, rounded so that the weights of a node sum to 1 exactly. */
+const THIRD = Math.floor(2 ** 50 / 3) / 2 ** 50;
+
+/** The eigenvalues are 1 - 4/3 sin^2(pi j/n). The constant `spectralGap` is 1 - rho, about 13/n^2. */
+export const uniformRing = network({
+  title: 'Ring with weights 1/3',
+  satisfies: 'doubly-stochastic mixing',
+  demoOnly: true,
+  instance: record({ n: nodes }),
+  build({ n }) {
+    const eigenvalue = (j: number): number => 1 - 4 * THIRD * Math.sin((Math.PI * j) / n) ** 2;
+    const [lambda2, lambdaMin] = [eigenvalue(1), eigenvalue(Math.floor(n / 2))];
+    const rho = Math.max(Math.abs(lambda2), Math.abs(lambdaMin)) + 16 * Number.EPSILON;
+    const weight = (offset: number): number =>
+      offset === 0 ? 1 - 2 * THIRD : offset === 1 || offset === n - 1 ? THIRD : 0;
+    return {
+      nodes: n,
+      weights: Array.from({ length: n }, (_, i) => Array.from({ length: n }, (_, j) => weight(Math.abs(i - j)))),
+      facts: { 'doubly-stochastic': [], mixing: [rho] },
+      constants: { n, lambda2, lambdaMin, spectralGap: 1 - rho },
+    };
+  },
+});
+
+const instance = record({ n: nodes, pull: magnitude, d: dimension, spread, start: magnitude });
+type Instance = Data<typeof instance>;
+
+/** Worker i has f_i(x) = f(x) +- pull sum_j (x_j - 1). On a ring, this pattern excites the slowest mode. */
+function splitProblem(shape: Shape, given: Instance, facts: Facts): Problem {
+  const { n, pull, d } = given;
+  const scales = scalesOf(d, given.spread);
+  const components = Array.from({ length: n }, (_, i) =>
+    spectralObjective(shape, scales, pull * Math.sign(n - 1 - 2 * i)),
+  );
+  return { ...spectralProblem(shape, given, { ...facts, 'finite-sum': [n] }), components };
+}
+
+const heterogeneity = ({ pull, d }: Instance): number[] => [roundedUp(pull * pull * d)];
+const PULLS = 'f_i(x) = f(x) +- pull*sum_j (x_j - 1)';
+
+export const splitQuadratic = scenario({
+  title: 'Quadratic, with two groups of workers',
+  formula: `${PULLS}, f(x) = sum_j (s_j*(x_j - 1))^2/2, ${SCALES}`,
+  satisfies: 'finite-sum strongly-convex@each smooth@each dissimilarity variance-at-minimizer minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    splitProblem(SQUARE, given, {
+      'strongly-convex@each': [roundedDown(1 / given.spread)],
+      'smooth@each': [1],
+      dissimilarity: heterogeneity(given),
+      'variance-at-minimizer': heterogeneity(given),
+    }),
+});
+
+export const splitIsotropic = scenario({
+  title: 'Isotropic quadratic, with two groups of workers',
+  formula: `${PULLS}, f(x) = sum_j (x_j - 1)^2/2`,
+  satisfies: 'finite-sum isotropic@each minimizer',
+  demoOnly: true,
+  instance: record({ n: nodes, pull: magnitude, d: dimension }),
+  build: (given) => splitProblem(SQUARE, { ...given, spread: 1, start: 0 }, { 'isotropic@each': [1] }),
+});
+
+export const splitAbsolute = scenario({
+  title: 'Sum of absolute values, with two groups of workers',
+  formula: `${PULLS}, f(x) = sum_j s_j*|x_j - 1|, ${SCALES}`,
+  satisfies: 'finite-sum convex@each lipschitz@each minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    splitProblem(ABSOLUTE, given, {
+      'convex@each': [],
+      'lipschitz@each': [roundedUp(normOfScales(given) + given.pull * Math.sqrt(given.d))],
+    }),
+});
+
+export const splitDented = scenario({
+  title: 'Non-convex function, with two groups of workers',
+  formula: `${PULLS}, f(x) = ${DENTED_FORMULA}`,
+  satisfies: 'finite-sum smooth@each lipschitz@each dissimilarity minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    withEqualValues(
+      splitProblem(DENTED, given, {
+        'smooth@each': [3],
+        'lipschitz@each': [roundedUp(DENTED_SLOPE * normOfScales(given) + given.pull * Math.sqrt(given.d))],
+        dissimilarity: heterogeneity(given),
+      }),
+      given,
+    ),
+});

@@ -1,0 +1,114 @@
+/** The one-dimensional functions phi of the spectral family, each with its minimum 0 at 0. */
+import { absolute, type Link, saturating, square, wavySquare } from '../../src/problems/functions/links.js';
+import type { Objective } from '../../src/problems/problem.js';
+
+export interface Shape {
+  readonly link: Link;
+  /** Writes s_i phi'(s_i (x_i - 1)). Each shape has its own loop, because a shared one cannot inline phi'. */
+  gradient(scales: Float64Array, x: Float64Array, out: Float64Array): void;
+}
+
+export const SQUARE: Shape = {
+  link: square,
+  gradient(s, x, out) {
+    for (let i = 0; i < s.length; i++) out[i] = s[i] * s[i] * (x[i] - 1);
+  },
+};
+
+export const ABSOLUTE: Shape = {
+  link: absolute(),
+  gradient(s, x, out) {
+    for (let i = 0; i < s.length; i++) out[i] = s[i] * Math.sign(x[i] - 1);
+  },
+};
+
+/** sqrt(1 + u^2) - 1, in a form without cancellation. It is convex, with phi'' <= 1 and |phi'| <= 1. */
+export const SOFT_ABSOLUTE: Shape = {
+  link: {
+    value: (u) => (u * u) / (Math.sqrt(1 + u * u) + 1),
+    slope: (u) => u / Math.sqrt(1 + u * u),
+    over(A) {
+      const root: ReturnType<Link['over']>['value'] = (u) => A.sqrt(A.add(A.of(1), A.mul(u, u)));
+      return { value: (u) => A.div(A.mul(u, u), A.add(root(u), A.of(1))), slope: (u) => A.div(u, root(u)) };
+    },
+  },
+  gradient(s, x, out) {
+    for (let i = 0; i < s.length; i++) {
+      const u = s[i] * (x[i] - 1);
+      out[i] = (s[i] * u) / Math.sqrt(1 + u * u);
+    }
+  },
+};
+
+/** u^2 + 3 sin^2 u: non-convex and PL, with |phi''| <= 8. */
+export const WAVY: Shape = {
+  link: wavySquare,
+  gradient(s, x, out) {
+    for (let i = 0; i < s.length; i++) {
+      const u = s[i] * (x[i] - 1);
+      out[i] = s[i] * (2 * u + 3 * Math.sin(2 * u));
+    }
+  },
+};
+
+/** An upper bound on |phi'| of `DENTED`, whose maximum is 1.2248 near u = 0.87. test/scenarios/large.test.ts certifies it. */
+export const DENTED_SLOPE = 1.23;
+
+/**
+ * sqrt(1 + u^2) - 1 + u^2/(1 + u^2): non-convex, with |phi''| <= 1 + 2. Its derivative is bounded but does not vanish far
+ * away, so gradient ascent does not find small gradients.
+ */
+export const DENTED: Shape = {
+  link: {
+    value: (u) => SOFT_ABSOLUTE.link.value(u) + saturating.value(u),
+    slope: (u) => SOFT_ABSOLUTE.link.slope(u) + saturating.slope(u),
+    over(A) {
+      const [soft, dent] = [SOFT_ABSOLUTE.link.over(A), saturating.over(A)];
+      return { value: (u) => A.add(soft.value(u), dent.value(u)), slope: (u) => A.add(soft.slope(u), dent.slope(u)) };
+    },
+  },
+  gradient(s, x, out) {
+    for (let i = 0; i < s.length; i++) {
+      const u = s[i] * (x[i] - 1);
+      const w = 1 / (1 + u * u);
+      out[i] = s[i] * u * (Math.sqrt(w) + 2 * w * w);
+    }
+  },
+};
+
+/**
+ * Builds f(x) = sum_i (phi(s_i (x_i - 1)) + tilt (x_i - 1)).
+ *
+ * The center is 1 rather than 0 because coordinates that converge to 0 become subnormal numbers, which are very slow.
+ */
+export function spectralObjective({ link, gradient }: Shape, scales: readonly number[], tilt = 0): Objective {
+  const s = Float64Array.from(scales);
+  return {
+    dim: s.length,
+    float64: () => ({
+      value(x) {
+        let sum = 0;
+        for (let i = 0; i < s.length; i++) sum += link.value(s[i] * (x[i] - 1)) + tilt * (x[i] - 1);
+        return sum;
+      },
+      gradient(x, out) {
+        gradient(s, x, out);
+        if (tilt !== 0) for (let i = 0; i < s.length; i++) out[i] += tilt;
+      },
+    }),
+    over(A) {
+      const { value, slope } = link.over(A);
+      const [exact, one, t] = [scales.map(A.of), A.of(1), A.of(tilt)];
+      return {
+        value: (x) =>
+          exact.reduce((sum, si, i) => {
+            const offset = A.sub(x[i], one);
+            return A.add(sum, A.add(value(A.mul(si, offset)), A.mul(t, offset)));
+          }, A.of(0)),
+        gradient(x, out) {
+          for (const [i, si] of exact.entries()) out[i] = A.add(A.mul(si, slope(A.mul(si, A.sub(x[i], one)))), t);
+        },
+      };
+    },
+  };
+}

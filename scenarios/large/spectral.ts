@@ -1,0 +1,119 @@
+/** The spectral family: separable functions whose Hessian eigenvalues are spread over many orders of magnitude. */
+import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { boxSet } from '../../src/problems/functions/sets.js';
+import { type Data, record } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { WAVY_MU } from '../pl/wavy-square.js';
+import {
+  ABSOLUTE,
+  DENTED,
+  DENTED_SLOPE,
+  type Shape,
+  SOFT_ABSOLUTE,
+  SQUARE,
+  spectralObjective,
+  WAVY,
+} from './shapes.js';
+import { dimension, magnitude, scalesOf, spread } from './sizes.js';
+
+/** Every coordinate starts at the distance `start` from the minimizer. */
+const instance = record({ d: dimension, spread, start: magnitude });
+type Instance = Data<typeof instance>;
+
+export const SCALES = 's_i^2 log-spaced in [1/spread, 1]';
+
+/** The Euclidean norm of the scales, which bounds the gradient if |phi'| <= 1. */
+export const normOfScales = ({ d, spread }: Pick<Instance, 'd' | 'spread'>): number =>
+  Math.sqrt(scalesOf(d, spread).reduce((sum, s) => sum + s * s, 0)) * (1 + 2 * d * Number.EPSILON);
+
+export function spectralProblem(shape: Shape, { d, spread, start }: Instance, facts: Facts): Problem {
+  return {
+    dim: d,
+    start: new Array<number>(d).fill(1 + start),
+    minimizer: new Array<number>(d).fill(1),
+    minimum: 0,
+    objective: spectralObjective(shape, scalesOf(d, spread)),
+    facts: { ...facts, minimizer: [] },
+  };
+}
+
+export const spectralQuadratic = scenario({
+  title: 'Quadratic with log-spaced eigenvalues',
+  formula: `f(x) = sum_i (s_i*(x_i - 1))^2/2, ${SCALES}`,
+  satisfies: 'quadratic strongly-convex smooth minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    spectralProblem(SQUARE, given, { quadratic: [], 'strongly-convex': [roundedDown(1 / given.spread)], smooth: [1] }),
+});
+
+/** The box is centered at the minimizer, and the initial point is one of its corners. */
+export const spectralQuadraticOnBox = scenario({
+  title: 'Quadratic with log-spaced eigenvalues, on a box',
+  formula: `f(x) = sum_i (s_i*(x_i - 1))^2/2 for |x_i - 1| <= start, ${SCALES}`,
+  satisfies: 'strongly-convex smooth constrained lipschitz@set minimizer',
+  demoOnly: true,
+  instance,
+  build(given) {
+    const { d, spread, start } = given;
+    const problem = spectralProblem(SQUARE, given, {
+      'strongly-convex': [roundedDown(1 / spread)],
+      smooth: [1],
+      constrained: [],
+      'lipschitz@set': [roundedUp((start + Number.EPSILON) * normOfScales({ d, spread: spread ** 2 }))],
+    });
+    return { ...problem, proximal: boxSet(new Array<number>(d).fill(1 - start), problem.start) };
+  },
+});
+
+export const spectralAbsolute = scenario({
+  title: 'Weighted sum of absolute values',
+  formula: `f(x) = sum_i s_i*|x_i - 1|, ${SCALES}`,
+  satisfies: 'convex lipschitz minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) => spectralProblem(ABSOLUTE, given, { convex: [], lipschitz: [normOfScales(given)] }),
+});
+
+export const spectralSoftAbsolute = scenario({
+  title: 'Sum of smoothed absolute values',
+  formula: `f(x) = sum_i sqrt(1 + u_i^2) - 1, u_i = s_i*(x_i - 1), ${SCALES}`,
+  satisfies: 'convex smooth lipschitz minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    spectralProblem(SOFT_ABSOLUTE, given, { convex: [], smooth: [1], lipschitz: [normOfScales(given)] }),
+});
+
+/** Moves the initial point so that every coordinate has the same function value phi(start). */
+export function withEqualValues(problem: Problem, { d, spread, start }: Instance): Problem {
+  return { ...problem, start: scalesOf(d, spread).map((s) => 1 + start / s) };
+}
+
+/** Here and in `spectralDented`, `start` is the initial value of every u_i. */
+export const spectralWavy = scenario({
+  title: 'Non-convex PL function',
+  formula: `f(x) = sum_i u_i^2 + 3*sin(u_i)^2, u_i = s_i*(x_i - 1), ${SCALES}`,
+  satisfies: 'pl smooth minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    withEqualValues(spectralProblem(WAVY, given, { pl: [roundedDown(WAVY_MU / given.spread)], smooth: [8] }), given),
+});
+
+export const DENTED_FORMULA = `sum_i sqrt(1 + u_i^2) - 1 + u_i^2/(1 + u_i^2), u_i = s_i*(x_i - 1), ${SCALES}`;
+
+export const spectralDented = scenario({
+  title: 'Non-convex function with bounded gradients',
+  formula: `f(x) = ${DENTED_FORMULA}`,
+  satisfies: 'smooth lipschitz minimizer',
+  demoOnly: true,
+  instance,
+  build: (given) =>
+    withEqualValues(
+      spectralProblem(DENTED, given, { smooth: [3], lipschitz: [DENTED_SLOPE * normOfScales(given)] }),
+      given,
+    ),
+});

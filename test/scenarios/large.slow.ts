@@ -1,0 +1,40 @@
+/** Tests the constants of the large scenarios where the general audits, which use small instances, do not reach. */
+import { expect, it } from 'vitest';
+import { DENTED, DENTED_SLOPE } from '../../scenarios/large/shapes.js';
+import { plainKernels } from '../../src/numerics/kernels.js';
+import { realEigenvalues } from '../../src/numerics/spectrum.js';
+import { plantedRidgeLogistic, plantedRidgeRegression, uniformRing } from '../../src/scenarios.js';
+import { subject } from '../../src/simulation/experiment.js';
+import { settings } from '../../src/simulation/generateTestCase.js';
+import { library } from '../support/library.js';
+
+it('certifies the bound on the derivative of the dented shape', () => {
+  // The derivative is odd and 3-Lipschitz. Beyond 10 it is at most 1 + 2/u^3.
+  const step = 1e-3;
+  let largest = 0;
+  for (let u = 0; u <= 10; u += step) largest = Math.max(largest, DENTED.link.slope(u));
+  expect(largest + 3 * step).toBeLessThan(DENTED_SLOPE);
+});
+
+it.each([3, 4, 9, 88])('has the mixing rate of its weights on a ring of %i nodes', (n) => {
+  const { weights, facts } = uniformRing.build({ n });
+  const eigenvalues = realEigenvalues(weights);
+  expect(facts.mixing[0]).toBeCloseTo(Math.max(Math.abs(eigenvalues[0]), Math.abs(eigenvalues.at(-2)!)), 12);
+});
+
+it.each([
+  ['logistic', () => plantedRidgeLogistic.build({ n: 1000, d: 50, ridge: 0.001, start: 1 })],
+  ['squared', () => plantedRidgeRegression.build({ n: 50, d: 20, spread: 1e12, ridge: 1e-5, start: 1 })],
+])('finds the minimizer of the %s loss to rounding error', (_, build) => {
+  const { objective, minimizer, dim } = build();
+  const gradient = new Float64Array(dim);
+  objective!.float64(plainKernels).gradient(plainKernels.place(minimizer!), gradient);
+  expect(Math.hypot(...gradient)).toBeLessThan(1e-14);
+});
+
+it('is never drawn by check', () => {
+  const id = 'decentralized/d-psgd';
+  const drawn = settings(subject(id, library.theorems[id], library)).flatMap(({ parts }) => parts);
+  expect(drawn.length).toBeGreaterThan(0);
+  expect(drawn.filter(([, , scenario]) => scenario.demoOnly)).toEqual([]);
+});
