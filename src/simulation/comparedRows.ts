@@ -3,7 +3,7 @@ import { freeSymbols } from '../language/check/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { measuredSymbols, type Observed, type Precision } from './experiment.js';
-import { leastSquares } from './fitRate.js';
+import { fitSlope } from './fitRate.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
 
@@ -178,7 +178,7 @@ function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string,
     if (test.applies(all)) points.push({ x: Math.log(A.toNumber(all.k)), y, all, at: rowIndices(row, A) });
   }
   if (points.length < 3) return;
-  const { slope } = leastSquares(points);
+  const slope = fitSlope(points);
   const last = points.at(-1)!;
   const claimed = A.toNumber(test.right(last.all));
   const allowed = claimed + (claim.tolerance ?? SLOPE_MARGIN);

@@ -7,14 +7,13 @@ import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
-import type { ClaimResult, Refuting } from './claimResult.js';
+import type { Refuting } from './claimResult.js';
 import { refutation } from './counterexample.js';
 import { tameOnly } from './coverage.js';
 import { judgeSeedless, type SeedlessEngines } from './deterministicStages.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { findInsensitiveConstants } from './insensitiveConstants.js';
 import { mutationStage, testAblation, testMutant } from './mutationTesting.js';
-import { rateOf } from './rates.js';
 import { checkRescaling } from './rescale.js';
 import { type Searched, search, targets, whyNoSearch } from './search.js';
 import { shrink } from './shrink.js';
@@ -106,8 +105,6 @@ function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOpt
     scenarios: [],
     mutants: [],
     ablations: [],
-    rate: null,
-    whyNoRate: 'there is no test case',
     statistics: { logEValue: null, level: null, runs: 0 },
     worstCases: [],
     certificates: [],
@@ -229,27 +226,12 @@ function checkStages(about: Subject, pool: readonly Entry[], started: number, op
     ...(searched.record ? { search: searched.record } : {}),
     mutants,
     ablations: counterexamples,
-    ...firstRate(about, findings, exact.worst),
     statistics: statisticsOf(findings, effort),
     worstCases: exact.worst,
     certificates: exact.certified.records,
     proofs: proved.records,
     ...(refuting ? { counterexample: refutation(about, refuting, { seed, level, runs, called }) } : {}),
   };
-}
-
-function firstRate(
-  about: Subject,
-  findings: readonly ClaimResult[],
-  worst: Verdict['worstCases'],
-): Pick<Verdict, 'rate' | 'whyNoRate'> {
-  const reasons = new Set<string>();
-  for (const [index, finding] of findings.entries()) {
-    const answer = rateOf(about, index, finding, worst);
-    if ('claimed' in answer) return { rate: answer };
-    reasons.add(answer.why);
-  }
-  return { rate: null, whyNoRate: [...reasons].join('; ') };
 }
 
 interface SearchStage extends Pick<Searched, 'highest' | 'refuted' | 'open'> {

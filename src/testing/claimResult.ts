@@ -19,8 +19,6 @@ export interface ClaimResult {
   readonly how: readonly string[];
   /** The largest ratio seen without sampling noise. */
   readonly best?: ComparedRow;
-  /** The largest ratio after k steps, k >= 1, over all trials that were compared without sampling. */
-  readonly envelope?: ReadonlyMap<number, number>;
   readonly refuting?: Refuting;
   /** How many drawn trials refute a claim that ought to fail, where they are so few that another seed may draw none. */
   readonly refuters?: number;

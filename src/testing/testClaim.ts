@@ -87,7 +87,6 @@ function combineResults(direct: ClaimResult, sampled: ClaimResult): ClaimResult 
     verdict,
     how: [...direct.how, ...sampled.how],
     best: direct.best,
-    envelope: direct.envelope,
     refuting: sampled.refuting,
     flags: [...new Set([...direct.flags, ...sampled.flags])],
     reason: sampled.reason ?? direct.reason,
@@ -117,7 +116,6 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
   const testMethods = new Set<string>();
   const suspected: ComparedRow[] = [];
   const close: ComparedRow[] = [];
-  const envelope = new Map<number, number>();
   let best: ComparedRow | undefined;
   let skipped: ComparedRow | undefined;
   let comparisons = 0;
@@ -143,14 +141,13 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
         tally.comparisons++;
         if (outcome === 'violated') suspected.push(row);
         else if (row.at.k !== 0) tally.maxRatio = Math.max(tally.maxRatio, ratio);
-        if (row.at.k >= 1) envelope.set(row.at.k, Math.max(ratio, envelope.get(row.at.k) ?? 0));
         if (outcome === 'close') close.push(row);
         // At k = 0 many bounds are attained by definition, which is no evidence of tightness.
         if (outcome !== 'violated' && row.at.k !== 0 && !(ratio <= (best?.comparison.ratio ?? -1))) best = row;
       }
     }
   }
-  const result = { how: [...testMethods], best, envelope, places: tallies };
+  const result = { how: [...testMethods], best, places: tallies };
   const byRatio = (a: ComparedRow, b: ComparedRow): number => b.comparison.ratio - a.comparison.ratio || 0;
   const flags: string[] = [];
   let inconclusiveReason: string | undefined;

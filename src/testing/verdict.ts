@@ -78,23 +78,6 @@ export interface ClaimVerdict {
   readonly insensitiveConstants?: readonly string[];
 }
 
-/** The rate that a bound claims beside the one that was seen. */
-export interface RateRecord {
-  readonly claim: number;
-  readonly kind: 'power' | 'linear';
-  /** 'k^-1', or '0.81^k' where each step gains a factor. */
-  readonly claimed: string;
-  /** The exponent of k, or the factor per step, of the worst that is known after k steps. */
-  readonly measured: number;
-  /** Twice the standard error of the fit to either side: how straight the late rows lie, not a confidence. */
-  readonly low: number;
-  readonly high: number;
-  /** The same fit to the bound at the same steps, where its lower terms still count. */
-  readonly bound: number;
-  /** What is known: the exact worst cases, or the largest ratios of runs, which lie below. */
-  readonly from: 'worst cases' | 'runs';
-}
-
 export interface SettingReport {
   readonly name: string;
   readonly instances: number;
@@ -210,9 +193,6 @@ export interface Verdict {
   readonly search?: SearchRecord;
   readonly mutants: readonly MutantResult[];
   readonly ablations: readonly AblationResult[];
-  /** Of the first claim that has one. */
-  readonly rate: RateRecord | null;
-  readonly whyNoRate?: string;
   readonly statistics: Statistics;
   readonly worstCases: readonly ExactRecord[];
   readonly certificates: readonly CertifiedRecord[];

@@ -1,8 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lawOf, lawText, measuredLaw } from '../../src/simulation/fitRate.js';
-
-const steps = Array.from({ length: 40 }, (_, i) => i + 1);
+import { lawOf } from '../../src/simulation/fitRate.js';
 
 describe('lawOf', () => {
   it('finds the exponent of a power of k through lower terms and constants', () => {
@@ -34,46 +32,5 @@ describe('lawOf', () => {
     ['a decay slower than any power', (k) => 1 / Math.log(k + 1)],
   ])('finds none in %s', (_, bound) => {
     expect(lawOf(bound)).toBeUndefined();
-  });
-});
-
-describe('lawText', () => {
-  it.each([
-    [{ kind: 'power', exponent: -1 }, 'k^-1'],
-    [{ kind: 'power', exponent: -2 / 3 }, 'k^(-2/3)'],
-    [{ kind: 'power', exponent: -0.5 }, 'k^(-1/2)'],
-    [{ kind: 'linear', factor: 0.81 }, '0.81^k'],
-  ] as const)('writes %o as %s', (law, text) => {
-    expect(lawText(law)).toBe(text);
-  });
-});
-
-describe('measuredLaw', () => {
-  it('is exact on straight data, with an interval of no width', () => {
-    const fit = measuredLaw(
-      'power',
-      steps.map((k) => ({ k, value: 5 * k ** -1.5 })),
-    )!;
-    expect(fit.slope).toBeCloseTo(-1.5, 12);
-    expect(fit.high - fit.low).toBeLessThan(1e-12);
-    const linear = measuredLaw(
-      'linear',
-      steps.map((k) => ({ k, value: 0.7 ** k })),
-    )!;
-    expect(linear.slope).toBeCloseTo(0.7, 12);
-  });
-
-  it('has a wider interval where the data bend, and no answer where they are few', () => {
-    const bent = measuredLaw(
-      'power',
-      steps.map((k) => ({ k, value: 1 / (k + 20) })),
-    )!;
-    expect(bent.high - bent.low).toBeGreaterThan(0.01);
-    expect(
-      measuredLaw(
-        'power',
-        steps.slice(0, 2).map((k) => ({ k, value: 1 / k })),
-      ),
-    ).toBeUndefined();
   });
 });

@@ -80,16 +80,6 @@ describe('check', () => {
     expect(judged({}).claims[0].vacuous).toBeUndefined();
   });
 
-  it('sets the rate of the bound beside the one of the runs, or says why there is none', () => {
-    const { rate } = judged({});
-    expect(rate).toMatchObject({ claim: 0, claimed: 'k^-1', from: 'runs' });
-    expect(rate!.low).toBeLessThanOrEqual(rate!.measured);
-    expect(judged({ claim: 'gap <= L*D^2' })).toMatchObject({
-      rate: null,
-      whyNoRate: expect.stringMatching(/^the bound is/),
-    });
-  });
-
   it('says so when a mutant survives, and calls the theorem unchecked', () => {
     const verdict = judged({ mutants: { '2*L*D^2 / (4*k*h + 2)': 'looser, so true' } });
     expect(verdict.stages.mutation).toBe('violated');
