@@ -94,3 +94,5 @@ for (const name of ['Prelude.lean', 'Bridge.lean'])
   cpSync(join(root, 'src', 'proofs', 'lean', name), join(root, 'dist', 'lean', name));
 mkdirSync(join(root, 'dist', 'outside'), { recursive: true });
 cpSync(join(root, 'src', 'diagnostics', 'optimizers', 'adapter.py'), join(root, 'dist', 'outside', 'adapter.py'));
+mkdirSync(join(root, 'dist', 'data'), { recursive: true });
+cpSync(join(root, 'scenarios', 'data', 'fashion-mnist.bin.gz'), join(root, 'dist', 'data', 'fashion-mnist.bin.gz'));
