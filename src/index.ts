@@ -12,6 +12,7 @@ export type { ListResult } from './api/list.js';
 export { list } from './api/listHandbook.js';
 export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
+export { type ReproduceOptions, type Reproduction, reproduce } from './api/reproduce.js';
 export { type RunOptions, type RunTable, run } from './api/run.js';
 export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
 export {

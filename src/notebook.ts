@@ -33,9 +33,10 @@ const MOST_SVG = 90_000;
 /** What keeps the kernel from ending: a browser is closed after so many milliseconds without a figure. */
 const IDLE = 1500;
 
-/** Shows a figure below the cell. */
-export async function show(figure: Figure, options: ShowOptions = {}): Promise<void> {
+/** Shows a Plotly figure, or the text of an SVG image, below the cell. */
+export async function show(figure: Figure | string, options: ShowOptions = {}): Promise<void> {
   const display = kernelDisplay('show');
+  if (typeof figure === 'string') return display.raw('image/svg+xml', figure);
   const size = { width: options.width ?? WIDTH, height: options.height ?? figure.layout.height ?? HEIGHT };
   if (options.as === 'plotly') return showInteractive(figure, size);
   const studio = await studioOrAdvice();

@@ -5,6 +5,8 @@ export interface Progress {
   readonly message: string;
   /** While an SDP is being solved: its size, and the number of finished solver iterations. */
   readonly solver?: { readonly order: number; readonly constraints: number; readonly iteration: number };
+  /** The finished part of the work, from 0 to 1, if it is known. */
+  readonly fraction?: number;
 }
 
 export interface Control {
@@ -14,9 +16,12 @@ export interface Control {
 }
 
 /** Returns a function that reports a step to the caller, and throws the signal's reason if the caller has cancelled. */
-export function reporter({ onProgress, signal }: Control = {}): (message: string, solver?: Progress['solver']) => void {
-  return (message, solver) => {
+export function reporter({
+  onProgress,
+  signal,
+}: Control = {}): (message: string, solver?: Progress['solver'], fraction?: number) => void {
+  return (message, solver, fraction) => {
     signal?.throwIfAborted();
-    onProgress?.({ message, ...(solver && { solver }) });
+    onProgress?.({ message, ...(solver && { solver }), ...(fraction !== undefined && { fraction }) });
   };
 }

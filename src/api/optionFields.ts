@@ -43,9 +43,12 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   set: numbers,
   steps: integer(0),
   ignoreAssumptions: flag,
+  tight: flag,
   at: either(numbers, calls, 'an object of indices, or a function'),
   x: record,
   y: record,
+  data: text,
+  model: oneOf('logistic', 'mlp'),
   // Effort and accuracy
   seed: integer(0),
   level: oneOf(...Object.keys(LEVELS)),
@@ -62,6 +65,7 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   // What to compute
   run: integer(0),
   claimIndex: integer(0),
+  demoIndex: integer(0),
   ablation: integer(0),
   proof: flag,
   valueOnly: flag,

@@ -4,13 +4,14 @@ import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
 import { type ComparedRow, rowIndices } from '../simulation/comparedRows.js';
 import { claimText } from '../simulation/describe.js';
-import { floatField, subject } from '../simulation/experiment.js';
+import { floatField, type Subject, subject } from '../simulation/experiment.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
-import { claimNumber, completedTrial } from '../simulation/userTestCase.js';
+import { claimNumber, completedTrial, type UserPoint } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { type RecordColumn, recordsOf } from './records.js';
+import { type ChosenRun, demoRun, tightRun, typicalRun } from './runDefaults.js';
 import { type Series, seriesIn } from './seriesData.js';
 import {
   type SamplingOptions,
@@ -19,7 +20,10 @@ import {
   toSimulationOptions,
 } from './testCaseOptions.js';
 
-export interface RunOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {}
+export interface RunOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
+  /** Uses the longest test case that the theorem lists as tight or as an example. Default false. */
+  readonly tight?: boolean;
+}
 
 export interface RunRow {
   readonly at: Readonly<Record<string, number>>;
@@ -50,7 +54,8 @@ export interface RunTable {
 /**
  * Runs the method on one test case and returns both sides of each claim at each iteration. Nothing is tested.
  *
- * @param options - Parts of the test case that are missing come from a tight example, or are drawn at random.
+ * @param options - Without an instance or a scenario, the test case comes from the theorem's demonstration. If there is none, the
+ * problem is random and the parameters are typical. The same scenario and seed give the same problem for every theorem.
  * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
  * @example
  * run('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
@@ -87,11 +92,20 @@ export function runWithExports(
 }
 
 function simulate(theorem: TheoremInput, options: RunOptions, control?: Control): Simulation {
-  const loaded = resolveTheorem(theorem, options, SIMULATION_OPTIONS);
+  const loaded = resolveTheorem(theorem, options, [...SIMULATION_OPTIONS, 'tight']);
   reporter(control)('simulating');
-  const about = subject(loaded.id, loaded.theorem, loaded.library);
   const given = toSimulationOptions(options);
-  return new Simulation(about, completedTrial(about, given, given.seed ?? 1), given);
+  const { about, trial, runs } = chooseRun(subject(loaded.id, loaded.theorem, loaded.library), given, options);
+  return new Simulation(about, trial, { ...given, runs: given.runs ?? runs });
+}
+
+function chooseRun(about: Subject, given: UserPoint, { tight, seed = 1 }: RunOptions): ChosenRun {
+  const hasProblem = given.instance !== undefined || given.scenario !== undefined;
+  if (tight && hasProblem)
+    throw new InstanceError({ where: 'tight', problem: 'this cannot be combined with an instance or a scenario' });
+  if (tight) return tightRun(about, given);
+  if (given.instance !== undefined) return { about, trial: completedTrial(about, given, seed) };
+  return (hasProblem ? undefined : demoRun(about, given)) ?? typicalRun(about, given, seed);
 }
 
 function plotData(simulation: Simulation, claimIndex: number | undefined): Series[] {

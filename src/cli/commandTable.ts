@@ -88,10 +88,15 @@ export const COMMANDS: readonly CommandText[] = [
   {
     usage: 'run <theorem> [files...]',
     description: 'Run the method on one problem and print both sides of each claim',
-    examples: ['run gd/pl-linear --steps 5', 'run gd/pl-linear --plot runs.html'],
+    details: [
+      "By default, the problem is that of the theorem's demonstration (see `reproduce`). If there is",
+      'none, it is a random problem with parameters from the middle of their ranges.',
+    ],
+    examples: ['run gd/pl-linear --steps 5', 'run gd/pl-linear --plot runs.html', 'run gd/pl-linear --tight'],
     options: [
       'scenario',
       'instance',
+      'tight',
       'set',
       'steps',
       'runs',
@@ -109,6 +114,22 @@ export const COMMANDS: readonly CommandText[] = [
       'unusedQuiet',
     ],
     load: async () => (await import('./commands/run.js')).run,
+  },
+  {
+    usage: 'reproduce [theorems...]',
+    description: 'Measure convergence rates on problems of realistic size, and compare the exponents',
+    details: [
+      'Give handbook ids, patterns such as "gd/*", or .ts files of theorems with a `demo` field.',
+      'Without an argument, all demonstrations of the handbook are run, which takes a few minutes.',
+      '',
+      'With --data, try gd/nonconvex-min-gradient, sgd/nonconvex-fixed-step,',
+      'momentum/unified-nonconvex or adam/nonconvex-momentum. Each takes up to two minutes.',
+      '',
+      'Exit status: 0 reproduced, 1 a bound was exceeded, 2 invalid input, 3 not reproduced.',
+    ],
+    examples: ['reproduce gd/nonconvex-min-gradient', 'reproduce gd/convex-last-iterate-exact --plot rate.svg'],
+    options: ['demoIndex', 'demoRuns', 'seed', 'data', 'model', 'ratePlot', 'json', 'quiet'],
+    load: async () => (await import('./commands/reproduce.js')).reproduce,
   },
   {
     usage: 'replay <file>',

@@ -172,8 +172,9 @@ export const OPTIONS = {
   noTimings: () => new Option('--no-timings', 'With --json, set all timings to 0 so that the output is reproducible'),
 
   // run
-  scenario: () => new Option('--scenario <name>', 'Use this scenario (default: drawn from those that apply)'),
-  instance: () => option('--instance <json>', 'Use this problem instance (default: drawn)', json('--instance')),
+  scenario: () => new Option('--scenario <name>', 'Use a random instance of this scenario, the same for every theorem'),
+  instance: () => option('--instance <json>', 'Use this problem instance', json('--instance')),
+  tight: () => new Option('--tight', 'Use a test case that the theorem lists as tight or as an example'),
   steps: () => option('--steps <n>', 'Set the number of iterations', whole('--steps', 0)),
   ignoreAssumptions: () => new Option('--ignore-assumptions', "Run even if the theorem's conditions are not met"),
   parquet: () => new Option('--parquet <file>', 'Write every iteration of every run as a Parquet file'),
@@ -181,6 +182,19 @@ export const OPTIONS = {
   unusedWorkers: () => option('--workers <n>', '', whole('--workers', 1)).hideHelp(),
   unusedQuiet: () => new Option('--quiet').hideHelp(),
   unusedAlpha: () => option('--alpha <p>', '', fraction('--alpha')).hideHelp(),
+
+  // reproduce
+  demoIndex: () =>
+    option(
+      '--demo-index <i>',
+      'Select one demonstration; the first has index 0 (default: all)',
+      whole('--demo-index', 0),
+    ),
+  demoRuns: () =>
+    option('--runs <n>', 'Use n independent runs at each point (default: as declared)', whole('--runs', 2)),
+  data: () => new Option('--data <name>', 'Train a model on real data instead: fashion-mnist'),
+  model: () => new Option('--model <name>', 'With --data, choose logistic (the default) or mlp'),
+  ratePlot: () => new Option('--plot <file>', 'Write the figures as an image (.svg) or a page (.html)'),
 
   // worst-case
   tolerance: () =>

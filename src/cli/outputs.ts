@@ -9,6 +9,7 @@ import type { Builtin } from '../api/builtins.js';
 import type { ListEntry } from '../api/catalog/listEntry.js';
 import type { ScenarioResult } from '../api/checkScenario.js';
 import type { OptimizerResult } from '../api/optimizer.js';
+import type { Reproduction } from '../api/reproduce.js';
 import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
@@ -36,6 +37,8 @@ export type ShowJson = TheoremDescription;
 export type SearchJson = SearchOutput;
 /** `run --json` */
 export type RunJson = Omit<RunTable, 'rows'> & { readonly rows: readonly SpelledOut<RunRow>[] };
+/** A line of `reproduce --json`. */
+export type ReproduceJson = Reproduction;
 /** `replay --json` */
 export type ReplayJson = Replay;
 /** `worst-case --json` */

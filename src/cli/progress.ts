@@ -3,6 +3,8 @@ import { stderr } from './streams.js';
 /** How far a check has come, on stderr: a bar on a terminal, some lines elsewhere. */
 export interface Progress {
   done(what: string): void;
+  /** Updates the bar during a task that blocks the thread, of which `fraction` is finished. */
+  during(what: string, fraction: number): void;
   /** Clears the bar. */
   stop(): void;
 }
@@ -12,7 +14,7 @@ const WIDTH = 24;
 const MAX_LINES = 20;
 
 export function showProgress(total: number, quiet: boolean): Progress {
-  if (quiet || total === 0) return { done: () => {}, stop: () => {} };
+  if (quiet || total === 0) return { done: () => {}, during: () => {}, stop: () => {} };
   return stderr().isTTY ? bar(total) : lines(total);
 }
 
@@ -24,6 +26,7 @@ function lines(total: number): Progress {
       const isDue = total <= MAX_LINES || count === 1 || count === total || count % Math.ceil(total / 10) === 0;
       if (isDue) stderr().write(`[${count}/${total}] ${what}\n`);
     },
+    during: () => {},
     stop: () => {},
   };
 }
@@ -32,8 +35,10 @@ function bar(total: number): Progress {
   const started = performance.now();
   let count = 0;
   let last = '';
-  const draw = (): void => {
-    const full = Math.round((WIDTH * count) / total);
+  let drawnAt = started;
+  const draw = (fraction = 0): void => {
+    drawnAt = performance.now();
+    const full = Math.round((WIDTH * (count + fraction)) / total);
     const seconds = Math.round((performance.now() - started) / 1000);
     const text = `${'█'.repeat(full)}${'░'.repeat(WIDTH - full)} ${count}/${total}  ${seconds} s  ${last}`;
     stderr().write(`\r\u001b[K${text.slice(0, (stderr().columns ?? 80) - 1)}`);
@@ -45,6 +50,10 @@ function bar(total: number): Progress {
       count++;
       last = what;
       draw();
+    },
+    during(what, fraction) {
+      last = what;
+      if (performance.now() - drawnAt > 100) draw(fraction);
     },
     stop() {
       clearInterval(timer);

@@ -129,3 +129,22 @@ export function streamsByRun(...path: Path): (run: number) => Streams {
 function streamsFrom(start: number): Streams {
   return { of: (name, index = 0) => new GeneratedStream(absorb(start, [name, index])) };
 }
+
+/** The same streams, but `onDraw` is called whenever one of them is asked for a number. */
+export function watchedStreams(streams: Streams, onDraw: () => void): Streams {
+  const watch = (value: number): number => {
+    onDraw();
+    return value;
+  };
+  return {
+    of(name, index) {
+      const inner = streams.of(name, index);
+      return {
+        index: (n) => watch(inner.index(n)),
+        sign: () => watch(inner.sign()),
+        uniform: () => watch(inner.uniform()),
+        normal: () => watch(inner.normal()),
+      };
+    },
+  };
+}

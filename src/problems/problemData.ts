@@ -71,6 +71,8 @@ export interface Noise {
   readonly dependent?: (A: Field, g: Scalar[], stream: Stream) => void;
   /** Sampling of one component of a finite sum, uniformly. */
   readonly sampling?: 'uniform';
+  /** A stochastic gradient that is computed without the full gradient, such as that of a minibatch. In float64 only. */
+  float64?(kernels: Kernels): (x: Float64Array, out: Float64Array, stream: Stream) => void;
   /** Overwrites a gradient by what an inexact oracle gives for it, in any arithmetic. */
   readonly inexact?: (A: Field, g: Scalar[], stream: Stream) => void;
 }

@@ -19,7 +19,7 @@ import { type Interpretation, interpretField, interpretFloat, interpretMoments }
 import { expectRoom } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
 import type { Claim, ObservedRow, ParameterRule, TestCase, Theorem } from './theorem.js';
-import { methodParameters, trajectory } from './trajectory.js';
+import { methodParameters, type TrajectoryPlan, trajectory } from './trajectory.js';
 
 export const preciseField = precise as unknown as Field;
 export { floatField };
@@ -304,7 +304,7 @@ export interface Prepared {
   readonly A: Field;
   readonly scope: Readonly<Record<string, Scalar>>;
   /** @param isOneOfMany  rounding errors are the same as in runs before, and are not asked for again */
-  run(streams: Streams, at?: readonly number[], isOneOfMany?: boolean): Observed;
+  run(streams: Streams, at?: readonly number[], isOneOfMany?: boolean, until?: TrajectoryPlan['until']): Observed;
   /** Where runs are cheaper side by side: these will be asked for next. */
   expect?(runs: readonly Streams[]): void;
 }
@@ -345,7 +345,8 @@ export function prepare(
   const interpretation = kept(world, mode, A);
   const horizon = trial.parameters.T;
   const previous = [...subject.mentioned].some((symbol) => symbol.endsWith('Prev'));
-  const everyStep = Array.from({ length: horizon + 1 }, (_, k) => k);
+  let steps: number[] | undefined;
+  const everyStep = (): number[] => (steps ??= Array.from({ length: horizon + 1 }, (_, k) => k));
   const method = theorem.method!;
   const parameters = methodParameters(method, theorem.with, scope, A);
   const ahead = method.outside && new RunsAhead(method, parameters, horizon);
@@ -354,7 +355,7 @@ export function prepare(
     A,
     scope,
     expect: ahead && ((runs) => ahead.make(runs, interpretation(), world.objective!)),
-    run(streams, at = everyStep, isOneOfMany = false) {
+    run(streams, at = everyStep(), isOneOfMany = false, until = undefined) {
       const floors = mode === 'float64' && !isOneOfMany;
       const plan = {
         method: ahead?.methodOf(streams) ?? method,
@@ -364,6 +365,7 @@ export function prepare(
         horizon,
         previous,
         floors,
+        until,
       };
       const ready = interpretation();
       const seen = sharedArena().during(() => trajectory(plan, world.objective!, scope, ready, streams));

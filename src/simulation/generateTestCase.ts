@@ -221,6 +221,22 @@ function drawInstance(
   return { ...located, ...own, ...slack };
 }
 
+/** Draws the parameters for one instance at the longest tested horizon, or returns undefined if they do not fit it. */
+export function chooseParameters(
+  subject: Subject,
+  instance: Composed,
+  random: Stream,
+  fixed: Trial['parameters'],
+): Trial['parameters'] | undefined {
+  const [, longest] = subject.theorem.horizon;
+  try {
+    return drawParameters(subject, instance, random, [longest, longest], fixed);
+  } catch (error) {
+    if (error instanceof OutsideRegion || error instanceof InstanceError) return undefined;
+    throw error;
+  }
+}
+
 /** The drawn point misses the region; another draw may hit it. */
 class OutsideRegion extends Error {}
 

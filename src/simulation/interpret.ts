@@ -115,18 +115,18 @@ export function interpretFloat(world: World, arena: Arena): Interpretation {
       gradient: (x, out) => f.gradient(floatsOf(x), floatsOf(out)),
     };
   };
+  const known = coordinated(world, {
+    A: floatField,
+    space,
+    items: (x) => floatsOf(x) as unknown as Scalar[],
+    evaluate,
+    evaluateAll: (components) => StackedRidges.of(components, arena) ?? new Listed(components.map(evaluate)),
+  });
+  const direct = world.noise?.float64?.(arena);
+  const sample: Sampler | undefined = direct && ((x, out, stream) => direct(floatsOf(x), floatsOf(out), stream));
   return {
     space,
-    oracle: oracleOf(
-      'coordinates',
-      coordinated(world, {
-        A: floatField,
-        space,
-        items: (x) => floatsOf(x) as unknown as Scalar[],
-        evaluate,
-        evaluateAll: (components) => StackedRidges.of(components, arena) ?? new Listed(components.map(evaluate)),
-      }),
-    ),
+    oracle: oracleOf('coordinates', sample ? { ...known, sample } : known),
     A: floatField,
     place: (coordinates) => placeFloats(coordinates, arena),
     reveal: (a) => a,

@@ -1,7 +1,7 @@
 import { UnsupportedError } from '../common/errors.js';
 import type { Formula } from '../language/check/formula.js';
 import { isAffine } from '../language/check/formula.js';
-import { type Streams, streamsByRun } from '../numerics/random.js';
+import { type Streams, streamsByRun, watchedStreams } from '../numerics/random.js';
 import type { World } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { Ensemble } from './ensemble.js';
@@ -66,22 +66,7 @@ export class TestRunner {
   isRandom(trial: Trial): boolean {
     return remember(this.randomness, this.nameOf(trial), () => {
       let asked = false;
-      const streams = this.streams(trial, 0);
-      const watch = <R>(draw: () => R): R => {
-        asked = true;
-        return draw();
-      };
-      const watched: Streams = {
-        of(name, index) {
-          const stream = streams.of(name, index);
-          return {
-            index: (n) => watch(() => stream.index(n)),
-            sign: () => watch(() => stream.sign()),
-            uniform: () => watch(() => stream.uniform()),
-            normal: () => watch(() => stream.normal()),
-          };
-        },
-      };
+      const watched = watchedStreams(this.streams(trial, 0), () => (asked = true));
       const observed = this.prepare(trial, 'float64').run(watched);
       this.directs.set(this.nameOf(trial, 0, 'float64', undefined), observed);
       return asked;

@@ -308,6 +308,8 @@ export interface Theorem {
   readonly tight: readonly TestCase[];
   readonly mutants: readonly Mutant[];
   readonly ablations: readonly Ablation[];
+  /** The `demo` field as it was written. `parseDemo` validates it. */
+  readonly demo?: unknown;
   /** Reasons why a stage does not apply, where the engine can't know. */
   readonly skipReasons: Readonly<Partial<Record<Stage, string>>>;
 }

@@ -21,6 +21,8 @@ export interface TrajectoryPlan {
   readonly previous: boolean;
   /** Also give the absolute rounding error of each symbol, in float64. */
   readonly floors: boolean;
+  /** Sees the last row of each wanted step, and ends the run by returning true. */
+  readonly until?: (row: ObservedRow) => boolean | undefined;
 }
 
 /** Rounding of a value that float64 measures, relative to the size of the terms that cancel in it: a few ulps. */
@@ -134,6 +136,7 @@ export function trajectory(
     for (const visit of each) visit(x, k);
     const wanted = k === at[next];
     const looks = k === looked[look];
+    let isStopped = false;
     if (looks) look++;
     if (looks || k === 0) {
       const values = observers.map(({ read }) => revealed(read(x, k)));
@@ -143,12 +146,13 @@ export function trajectory(
         if (wanted) {
           next++;
           emit(k, values, floor);
+          isStopped = plan.until?.(rows.at(-1)!) === true;
         }
         floorsBefore = floor;
       }
       valuesBefore = values;
     }
-    if (k === horizon || next === at.length) break;
+    if (k === horizon || next === at.length || isStopped) break;
   }
   return { initial, rows, floors };
 

@@ -168,7 +168,8 @@ function admitted({ library }: Subject, axis: string, located: Located): Located
   }
 }
 
-function parametersOf({ theorem, id }: Subject, { params, horizon }: UserPoint): Record<string, number> {
+/** Validates the given parameters, and adds the horizon to them as T. */
+export function parametersOf({ theorem, id }: Subject, { params, horizon }: UserPoint): Record<string, number> {
   const where = 'params';
   const given = params ?? {};
   if (typeof given !== 'object' || Array.isArray(given))
@@ -190,7 +191,8 @@ function parametersOf({ theorem, id }: Subject, { params, horizon }: UserPoint):
   return { ...given, ...(horizon === undefined ? {} : { T: horizon }) };
 }
 
-function settingOf(about: Subject, { scenario, outside }: UserPoint, instance: Composed | undefined): Setting {
+/** A combination of scenarios that contains the given ones. */
+export function settingOf(about: Subject, { scenario, outside }: UserPoint, instance: Composed | undefined): Setting {
   const wanted = [scenario, ...AXES.map((axis) => instance?.[axis]?.scenario)].filter((name) => name !== undefined);
   for (const name of wanted) scenarioNamed(about.library, name, 'scenario');
   const all = settings(about);
@@ -198,7 +200,7 @@ function settingOf(about: Subject, { scenario, outside }: UserPoint, instance: C
   if (found) return found;
   const names = [...new Set(all.flatMap(({ parts }) => parts.map(([, name]) => name)))];
   // Settings are thinned: parts that fit one by one may stand in none of them together.
-  if (!outside && wanted.some((name) => !names.includes(name)))
+  if (!outside && wanted.some((name) => !names.includes(name) && !about.library.scenarios[name].demoOnly))
     throw new InstanceError({
       where: 'scenario',
       problem: `${wanted.join(' + ')} does not satisfy the assumptions of ${about.id}`,

@@ -22,6 +22,7 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const opened = await open([argument, ...files], options.inlineFile);
   const { table, series, records } = runWithExports(loadedTheorem(opened, selectOne(opened, argument).id), {
     ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
+    tight: options.tight,
     plot: plot !== undefined,
     records: parquet !== undefined,
   });

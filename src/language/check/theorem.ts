@@ -381,6 +381,7 @@ class Reader {
           : []),
       ],
       skipReasons: text.skipReasons ?? {},
+      demo: text.demo,
     };
   }
 

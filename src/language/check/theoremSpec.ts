@@ -14,6 +14,7 @@ import type { Measure } from '../../simulation/measure.js';
 import type { MethodText, Tuned } from '../../simulation/method.js';
 import type { Invariant, Proof, ReasonedLine, Theorem } from '../../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
+import type { DemoSpec } from './demoSpec.js';
 import type { Key, Property, Standard } from './names.generated.js';
 import type { Placeable } from './testCase.js';
 
@@ -143,6 +144,8 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
   /** More places to try and to show, of which nothing is promised. */
   readonly examples?: TestCases<P>;
+  /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
+  readonly demo?: DemoSpec | readonly DemoSpec[];
   /** Why a stage does not apply, where the engine can't know. */
   readonly skipReasons?: Theorem['skipReasons'];
 }
@@ -233,6 +236,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   claims: record,
   falseClaims: recordOf(either(text, record, ''), 'who published it'),
   examples: evidence,
+  demo: either(record, listOf(record, ''), '{ on, sweep, exponent }, or a list of these'),
   skipReasons: record,
   ...CLAIM_FIELDS,
 };

@@ -26,6 +26,8 @@ export interface Setup<V> extends ObserveContext {
   formula(text: string, symbols?: Readonly<Record<string, Scalar | number>>): Scalar;
   /** The iterates x_0, ..., x_T of a method on the objective, or on a sample of its components. */
   path(method: Method, parameters: Readonly<Record<string, string>>, options?: PathOptions): Vector[];
+  /** The last iterate of `path`, computed without storing the others. */
+  lastIterate(method: Method, parameters: Readonly<Record<string, string>>, options?: PathOptions): Vector;
   /** The matrix of one step on a quadratic, of the iterate and of the named views that the method remembers. */
   matrix(method: Method, parameters: Readonly<Record<string, string>>, remembered?: readonly string[]): number[][];
   /** How runs of a method on a quadratic end. */
@@ -56,6 +58,8 @@ export interface PathOptions {
   readonly examples?: readonly number[];
   /** Places in the sample in the order in which they are drawn; drawn at random where missing. */
   readonly order?: readonly number[];
+  /** The number of iterations. Default: the horizon T. */
+  readonly steps?: number;
 }
 
 interface Definition<F extends Fields, V> {
@@ -197,28 +201,44 @@ class Setting<V> implements Setup<V> {
   }
 
   get path(): Setup<V>['path'] {
-    const { machine, number, streams } = this;
-    return (method, parameters, { start = new Array<number>(number('d')).fill(0), examples, order } = {}) => {
-      const { space, oracle, place } = machine();
-      const x = place(start);
-      const on = examples ? sampled(oracle, space, examples, order) : oracle;
-      const started = method.init(
-        { space, oracle: on, start: place(start), streams },
-        this.schedules(method, parameters) as never,
-      );
-      const step = typeof started === 'function' ? started : started.step;
-      const seen = (): Vector => {
+    return (method, parameters, options) => {
+      const { space } = this.machine();
+      const all: Vector[] = [];
+      this.iterate(method, parameters, options, (x) => {
         const copy = space.zeros();
         space.copy(copy, x);
-        return copy;
-      };
-      const all = [seen()];
-      for (let k = 0; k < number('T'); k++) {
-        step(x, k);
-        all.push(seen());
-      }
+        all.push(copy);
+      });
       return all;
     };
+  }
+
+  get lastIterate(): Setup<V>['lastIterate'] {
+    return (method, parameters, options) => this.iterate(method, parameters, options);
+  }
+
+  private iterate(
+    method: Method,
+    parameters: Readonly<Record<string, string>>,
+    options: PathOptions = {},
+    visit?: (x: Vector) => void,
+  ): Vector {
+    const { machine, number, streams } = this;
+    const { start = new Array<number>(number('d')).fill(0), examples, order, steps = number('T') } = options;
+    const { space, oracle, place } = machine();
+    const x = place(start);
+    const on = examples ? sampled(oracle, space, examples, order) : oracle;
+    const started = method.init(
+      { space, oracle: on, start: place(start), streams },
+      this.schedules(method, parameters) as never,
+    );
+    const step = typeof started === 'function' ? started : started.step;
+    visit?.(x);
+    for (let k = 0; k < steps; k++) {
+      step(x, k);
+      visit?.(x);
+    }
+    return x;
   }
 
   private schedules(method: Method, parameters: Readonly<Record<string, string>>): object {

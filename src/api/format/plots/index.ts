@@ -3,6 +3,7 @@ export type * from './figure.js';
 export { notation } from './notation.js';
 export type { Scales, WorstPoint } from './plotWindow.js';
 export { type RateFigureOptions, type RatePoints, rateFigure } from './rate.js';
+export { type ReproductionPlot, type ReproductionSvgOptions, reproductionSvg } from './reproduction.js';
 export { type ScanFigureOptions, scanFigure } from './scan.js';
 export { type ScheduleFigureOptions, scheduleFigure } from './schedule.js';
 export { type SeriesFigureOptions, seriesFigure } from './series.js';

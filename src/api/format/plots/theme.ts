@@ -49,7 +49,7 @@ const THEMES: Record<ThemeName, Theme> = {
   },
 };
 
-const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif';
+export const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif';
 
 export function themeOf(name: ThemeName = 'light'): Theme {
   return THEMES[name];

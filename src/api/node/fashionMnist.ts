@@ -1,0 +1,37 @@
+/** Loads the reduced copy of Fashion-MNIST that the package contains. */
+
+import { BoundlabError } from '../../common/errors.js';
+import { type LabeledData, normalizeRows } from '../../testing/demo/classifiers.js';
+
+const [IMAGES, PIXELS] = [10_000, 14 * 14];
+
+/**
+ * The parts of Node that are used here. `reproduce` belongs to the main entry point, which must load and compile without
+ * Node, so these modules are requested at run time instead of being imported.
+ */
+interface NodeModules {
+  module: { createRequire(url: string): { resolve(name: string): string } };
+  fs: { readFileSync(path: string): Uint8Array };
+  path: { join(...parts: string[]): string };
+  zlib: { gunzipSync(bytes: Uint8Array): Uint8Array };
+}
+
+function nodeModule<Name extends keyof NodeModules>(name: Name): NodeModules[Name] {
+  const found = Reflect.get(globalThis, 'process')?.getBuiltinModule?.(name);
+  if (found) return found as NodeModules[Name];
+  throw new BoundlabError({ where: 'data', problem: 'loading a data set needs Node.js 20.16 or later' });
+}
+
+/** Reads the 10,000 test images, averaged to 14 x 14 pixels. src/build/fashionMnist.mjs describes the file. */
+export function loadFashionMnist(): LabeledData {
+  // By the package's own name: the same file for the bundled program and for scripts that run from source.
+  const entry = nodeModule('module')
+    .createRequire((import.meta as { url: string }).url)
+    .resolve('boundlab/plots');
+  const path = nodeModule('path').join(entry, '..', 'data', 'fashion-mnist.bin.gz');
+  const bytes = nodeModule('zlib').gunzipSync(nodeModule('fs').readFileSync(path));
+  const images = Array.from({ length: IMAGES }, (_, i) =>
+    Float32Array.from(bytes.subarray(i * PIXELS, (i + 1) * PIXELS)).map((level) => level / 255),
+  );
+  return { title: 'Fashion-MNIST', rows: normalizeRows(images), labels: bytes.subarray(IMAGES * PIXELS), classes: 10 };
+}

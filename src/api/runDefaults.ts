@@ -1,0 +1,171 @@
+/** Chooses the test case of `run` when the caller gives no instance. */
+
+import { InstanceError } from '../common/errors.js';
+import { hash, type Stream, stream } from '../numerics/random.js';
+import { sample } from '../problems/generators.js';
+import type { Scenario } from '../problems/scenario.js';
+import { buildWorld, type Composed, type Subject, type Trial, trialOf } from '../simulation/experiment.js';
+import { chooseParameters, type Setting, settings } from '../simulation/generateTestCase.js';
+import { candidates, satisfiesAll } from '../simulation/registry.js';
+import { Simulation } from '../simulation/simulation.js';
+import { completedTrial, parametersOf, ruledOut, settingOf, type UserPoint } from '../simulation/userTestCase.js';
+import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, trialsAt } from '../testing/demo/definition.js';
+
+/** A test case, with the theorem that is run on it and a number of runs that suits it. */
+export interface ChosenRun {
+  readonly about: Subject;
+  readonly trial: Trial;
+  readonly runs?: number;
+}
+
+/** The horizon for a demonstration that has none of its own. */
+const DEMO_STEPS = 100;
+
+/**
+ * One point of the theorem's first demonstration. The swept variable may be given like a parameter.
+ *
+ * @returns undefined if there is no demonstration, or if the given values take it outside the hypotheses.
+ */
+export function demoRun(about: Subject, given: UserPoint): ChosenRun | undefined {
+  if (countDemos(about.theorem) === 0) return undefined;
+  const demo = parseDemo(about);
+  const { swept, values, spec } = demo;
+  const { [swept]: sweptValue, ...others } = Object(given.params) as Record<string, number>;
+  const fixed = parametersOf(about, { ...given, params: swept === 'T' ? given.params : others });
+  const value = sweepsIterations(demo)
+    ? (fixed.T ?? Math.max(DEMO_STEPS, values[0]))
+    : (sweptValue ?? values[values.length >> 1]);
+  if (value <= 0) return undefined;
+  const [{ instance, parameters }] = trialsAt(demo, value);
+  const params = { ...(about.theorem.method && { T: DEMO_STEPS }), ...parameters, ...fixed };
+  // The reduced theorem has only one claim, so it is used only if its experiment is needed.
+  const chosen = spec.experiment ? demo.about : about;
+  const trial = completedTrial(chosen, { instance, params, outside: true }, 1);
+  if (!given.outside && ruledOut(chosen, trial) !== undefined) return undefined;
+  return { about: chosen, trial, runs: spec.runs ?? DEFAULT_RUNS };
+}
+
+/**
+ * The longest of the test cases that the theorem lists as tight or as examples.
+ *
+ * @throws {@link InstanceError} if none has the given horizon. Such an instance is often tight for one horizon only.
+ */
+export function tightRun(about: Subject, given: UserPoint): ChosenRun {
+  const fixed = parametersOf(about, given);
+  const all = about.theorem.tight.map((testCase) => trialOf(about.library, testCase));
+  const horizon = ({ parameters }: Trial): number => parameters.T ?? 0;
+  const [longest] = all
+    .filter((trial) => (fixed.T ?? horizon(trial)) === horizon(trial))
+    .sort((a, b) => horizon(b) - horizon(a));
+  if (!longest)
+    throw new InstanceError({
+      where: 'tight',
+      problem:
+        all.length === 0 ? `${about.id} lists no tight test case` : `no tight test case has the horizon ${fixed.T}`,
+      advice:
+        all.length === 0
+          ? '`boundlab worst-case` may be able to construct one.'
+          : `Their horizons are ${[...new Set(all.map(horizon))].sort((a, b) => a - b).join(', ')}.`,
+    });
+  const params = { ...longest.parameters, ...fixed };
+  const isChanged = Object.entries(fixed).some(([name, value]) => longest.parameters[name] !== value);
+  return {
+    about,
+    trial: isChanged ? completedTrial(about, { ...given, instance: longest.instance, params }, 1) : longest,
+  };
+}
+
+/** Takes the middle of every range, and never an end. */
+const MIDDLE: Stream = { index: (n) => n >> 1, sign: () => 1, uniform: () => 0.5, normal: () => 0 };
+/** The number of objectives that are compared, and of attempts to satisfy the theorem's conditions on each. */
+const [OBJECTIVES, ATTEMPTS] = [8, 40];
+
+/**
+ * A random problem with noise, and parameters from the middle of their ranges. The instance of a scenario that is given
+ * depends only on its name and the seed, so that different theorems run on the same problem.
+ */
+export function typicalRun(about: Subject, given: UserPoint, seed: number): ChosenRun {
+  const fixed = parametersOf(about, given);
+  const bases =
+    given.scenario === undefined ? distinctObjectives(settings(about)) : [settingOf(about, given, undefined)];
+  const attempts = bases.map((base) =>
+    attemptsOn(about, withRichestParts(about, base, given.scenario), given, fixed, seed),
+  );
+  const dimension = ({ instance }: Trial): number => buildWorld(about, instance).objective?.dim ?? 0;
+  const admissible = attempts.flatMap(({ best }) => best ?? []).sort((a, b) => dimension(b) - dimension(a));
+  const useful = admissible.find((trial) => hasComparison(about, trial, seed));
+  if (useful) return { about, trial: useful };
+  // The claims may apply only on a few instances, which the theorem lists.
+  const isFree = given.scenario === undefined && Object.keys(fixed).length === 0;
+  if (isFree && about.theorem.tight.length > 0) return tightRun(about, given);
+  if (admissible.length > 0) return { about, trial: admissible[0] };
+  // This reports the hypothesis that fails, unless the caller ignores the assumptions.
+  const first = attempts.find((one) => one.first)?.first;
+  const point = first ? { ...given, instance: first.instance, params: first.parameters } : given;
+  return { about, trial: completedTrial(about, point, seed) };
+}
+
+function distinctObjectives(all: readonly Setting[]): Setting[] {
+  const objectiveOf = ({ parts }: Setting): string | undefined => parts.find(([axis]) => axis === 'objective')?.[1];
+  return [...new Map(all.map((setting) => [objectiveOf(setting), setting])).values()].slice(0, OBJECTIVES);
+}
+
+/** Replaces the noise, network and compressor by those with the most properties, which fit the most theorems. */
+function withRichestParts(about: Subject, { parts }: Setting, pinned: string | undefined): Setting['parts'] {
+  const { library, theorem, id } = about;
+  const objective = parts.find(([axis]) => axis === 'objective')?.[2];
+  const fits = ({ idle, needs }: Scenario): boolean =>
+    !idle && (needs.length === 0 || (objective !== undefined && satisfiesAll(library, objective, needs)));
+  const axes = candidates(library, theorem, `theorem ${id}`);
+  return parts.map((part) => {
+    const [axis, name] = part;
+    if (axis === 'objective' || name === pinned) return part;
+    const { scenarios } = axes.find((other) => other.axis === axis)!;
+    const [richest] = scenarios
+      .filter(([, one]) => fits(one))
+      .sort(([, a], [, b]) => b.satisfies.length - a.satisfies.length);
+    return richest ? [axis, ...richest] : part;
+  });
+}
+
+/** Returns the first test case that satisfies the hypotheses, and the first that could be built at all. */
+function attemptsOn(
+  about: Subject,
+  parts: Setting['parts'],
+  { scenario: pinned }: UserPoint,
+  fixed: Trial['parameters'],
+  seed: number,
+): { best?: Trial; first?: Trial } {
+  const own = about.theorem.instance;
+  let first: Trial | undefined;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const located = parts.map(([axis, name, scenario]) => [
+      axis,
+      { scenario: name, instance: sample(scenario.instance, hash(seed, name, name === pinned ? 0 : attempt)) },
+    ]);
+    const instance: Composed = {
+      ...Object.fromEntries(located),
+      ...(own && { own: sample(own, hash(seed, attempt)) }),
+    };
+    const typical = chooseParameters(about, instance, MIDDLE, { ...medianChoices(about), ...fixed });
+    for (const parameters of [typical, chooseParameters(about, instance, stream(seed, 'parameters', attempt), fixed)]) {
+      if (!parameters) continue;
+      first ??= { instance, parameters };
+      if (ruledOut(about, { instance, parameters }) === undefined) return { best: { instance, parameters }, first };
+    }
+  }
+  return { first };
+}
+
+/** The values of a choice such as {0.9, 0, 0.5} are in no particular order. */
+function medianChoices({ theorem }: Subject): Trial['parameters'] {
+  const entries = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
+    rule.kind === 'choice' ? [[name, rule.values.toSorted((a, b) => a - b)[rule.values.length >> 1]]] : [],
+  );
+  return Object.fromEntries(entries);
+}
+
+function hasComparison(about: Subject, trial: Trial, seed: number): boolean {
+  const simulation = new Simulation(about, trial, { seed, runs: 1 });
+  return about.theorem.claims.some((claim) => simulation.inRun(claim, 0).some((row) => row !== undefined));
+}

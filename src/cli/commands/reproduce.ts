@@ -1,0 +1,109 @@
+/** The `reproduce` command: runs demonstrations, and prints one report for each or one table for all. */
+
+import { extname } from 'node:path';
+import { reproductionPage, reproductionSvg } from '../../api/format/plots/reproduction.js';
+import { explainReproduction, formatExponent, STATUS_WORDS } from '../../api/format/reproduction.js';
+import {
+  countDemos,
+  type ReproduceOptions,
+  type Reproduction,
+  reproduce as reproduceOne,
+} from '../../api/reproduce.js';
+import { expectWritable, writeWhole } from '../files.js';
+import { loadedTheorem, type OpenedLibrary, open, select, theoremOf } from '../loadTheoremFiles.js';
+import { showProgress } from '../progress.js';
+import { stderr, stdout } from '../streams.js';
+import { columns, green, red } from '../table.js';
+import { EXIT, UsageError } from '../usage.js';
+
+interface Options extends ReproduceOptions {
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+  readonly plot?: string;
+}
+
+/** Up to this many results are printed in full. More get a table, and only the failures a full report. */
+const MAX_REPORTS = 3;
+
+export async function reproduce(args: string[], { json, quiet, plot, ...options }: Options): Promise<number> {
+  const draw = plot === undefined ? undefined : plotter(plot);
+  const opened = await open(args);
+  const tasks = selectDemos(opened, args, options);
+  const progress = showProgress(tasks.length, quiet ?? false);
+  const results: Reproduction[] = [];
+  try {
+    for (const { id, demoIndex } of tasks) {
+      const result = reproduceOne(
+        loadedTheorem(opened, id),
+        { ...options, demoIndex },
+        { onProgress: ({ message, fraction = 0 }) => progress.during(`${id}: ${message}`, fraction) },
+      );
+      results.push(result);
+      progress.done(id);
+      if (json) stdout().write(`${JSON.stringify(result)}\n`);
+    }
+  } finally {
+    progress.stop();
+  }
+  if (!json) stdout().write(`${report(results)}\n`);
+  if (plot !== undefined && draw) {
+    writeWhole(plot, draw(results));
+    stderr().write(`Wrote ${plot}.\n`);
+  }
+  if (results.some(({ status }) => status === 'bound-exceeded')) return EXIT.wrong;
+  return results.some(hasFailed) ? EXIT.inconclusive : EXIT.asExpected;
+}
+
+const hasFailed = ({ failures }: Reproduction): boolean => failures.length > 0;
+
+function plotter(file: string): (results: readonly Reproduction[]) => string {
+  const draw = { '.svg': reproductionSvg, '.html': reproductionPage }[extname(file).toLowerCase()];
+  if (!draw)
+    throw new UsageError({
+      where: '--plot',
+      problem: `cannot write "${file}"`,
+      advice: 'Use the extension .svg or .html.',
+    });
+  expectWritable(file);
+  return draw;
+}
+
+/** A pattern may match theorems without a demonstration, but every argument must select at least one. */
+function selectDemos(
+  opened: OpenedLibrary,
+  args: readonly string[],
+  { data, demoIndex = data === undefined ? undefined : 0 }: ReproduceOptions,
+) {
+  if (data !== undefined && args.length === 0)
+    throw new UsageError({ where: '--data', problem: 'no theorem was given', advice: 'Try sgd/nonconvex-fixed-step.' });
+  const count = (id: string): number => countDemos(theoremOf(opened, id));
+  const groups = args.length === 0 ? [select(opened, [])] : args.map((argument) => select(opened, [argument]));
+  // If there is none, the library reports that for the first theorem.
+  const ids = groups.flatMap((group) => (group.some(count) ? group.filter(count) : group.slice(0, 1)));
+  if (ids.length === 0) throw new UsageError({ where: args.join(' '), problem: 'the files export no theorem' });
+  return [...new Set(ids)].flatMap((id) =>
+    demoIndex === undefined
+      ? Array.from({ length: Math.max(1, count(id)) }, (_, index) => ({ id, demoIndex: index }))
+      : [{ id, demoIndex }],
+  );
+}
+
+function report(results: readonly Reproduction[]): string {
+  if (results.length <= MAX_REPORTS) return results.map(explainReproduction).join('\n\n');
+  const failed = results.filter(hasFailed);
+  const rows = results.map((result) => [
+    result.id,
+    result.variable,
+    String(Number(result.predicted.toFixed(3))),
+    formatExponent(result.fitted),
+    formatExponent(result.boundSlope),
+    { text: `${STATUS_WORDS[result.status]}${result.vacuous ? '*' : ''}`, paint: hasFailed(result) ? red : green },
+  ]);
+  const header = ['theorem', 'against', 'predicted', 'fitted', 'bound', 'result'];
+  const table = columns(header, rows, ['left', 'left', 'right', 'right', 'right', 'left']);
+  const footnote = results.some(({ vacuous }) => vacuous)
+    ? ['* The bound is vacuous on this problem: it is above the initial value at every point.']
+    : [];
+  const summary = `${results.length - failed.length} passed, ${failed.length} failed (seed ${results[0].seed})`;
+  return [...failed.map(explainReproduction), table, ...footnote, summary].join('\n\n');
+}
