@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { quadratic } from 'boundlab/scenarios';
+import { quadratic, spectralDented } from 'boundlab/scenarios';
 
 const parabola = quadratic({ spectrum: [1], start: [1] });
 
@@ -37,5 +37,11 @@ export default theorem({
       summary: 'and no weight leaves the box',
       mutants: { '1/(2*lambda)': 'half the box' },
     },
+  },
+  demo: {
+    on: ({ T }) => on(spectralDented({ d: 100, spread: 4, start: 1 }), { a: 0.18 / Math.sqrt(T), c: 1 }),
+    sweep: { T: [100, 1e5] },
+    exponent: -1 / 2,
+    yLabel: 'average stationarity measure',
   },
 });

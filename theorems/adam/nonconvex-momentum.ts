@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { huber, noNoise } from 'boundlab/scenarios';
+import { coordinateSigns, huber, noNoise, spectralDented } from 'boundlab/scenarios';
 
 /** Down a long slope, where gradients are as large as they get. */
 const slope = huber({ L: 1, kink: 0.1, start: 10 });
@@ -67,5 +67,18 @@ export default theorem({
       }),
       reason: 'gradients far larger than told',
     },
+  },
+  demo: {
+    on: ({ T }) =>
+      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
+        beta1: 0.9,
+        beta2: 1 - 1 / T,
+        c: 0.16 / Math.sqrt(T),
+        s: 0.005,
+      }),
+    sweep: { T: [200, 2e5] },
+    exponent: -1 / 2,
+    runs: 3,
+    yLabel: 'weighted average squared gradient norm',
   },
 });

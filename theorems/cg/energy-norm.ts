@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { conjugateGradient, gradientDescent } from 'boundlab/methods';
-import { quadratic } from 'boundlab/scenarios';
+import { quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
 /**
  * Greenbaum's worst start for k steps: the spectrum is where the Chebyshev polynomial of degree k on [mu, L] attains its
@@ -50,5 +50,12 @@ export default theorem({
       summary: 'the Euclidean error decreases too',
       mutants: { 'gradNorm <= gradNormPrev': 'the residual norm need not decrease' },
     },
+  },
+  demo: {
+    on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
+    sweep: { kappa: [10, 1e4] },
+    stepsTo: 1e-8,
+    exponent: 1 / 2,
+    note: 'The rate needs a dimension that is well above the number of iterations.',
   },
 });

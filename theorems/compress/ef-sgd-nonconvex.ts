@@ -1,6 +1,15 @@
 import { on, theorem } from 'boundlab';
 import { errorFeedback } from 'boundlab/methods';
-import { huber, identity, noNoise, rademacher, shrink } from 'boundlab/scenarios';
+import {
+  coordinateSigns,
+  huber,
+  identity,
+  noNoise,
+  rademacher,
+  randomK,
+  shrink,
+  spectralDented,
+} from 'boundlab/scenarios';
 
 /** On a parabola, from where its slope is as large as it gets. */
 const parabola = on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
@@ -56,5 +65,13 @@ export default theorem({
       counterexample: on(parabola, identity({}), { c: 1, T: 1, G: 0.5 }),
       reason: 'gradients twice as long as was told',
     },
+  },
+  demo: {
+    on: ({ T }) =>
+      on(spectralDented({ d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), randomK({ kept: 4 }), {
+        c: 1 / Math.sqrt(T),
+      }),
+    sweep: { T: [200, 2e5] },
+    exponent: -1 / 2,
   },
 });

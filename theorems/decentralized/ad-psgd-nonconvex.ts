@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { cosines, pair } from 'boundlab/scenarios';
+import { cosines, pair, splitDented, uniformRing } from 'boundlab/scenarios';
 
 /** Two nodes with one wave, from near its top. */
 const slope = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pair({ weight: 0.5 }), {
@@ -35,5 +35,11 @@ export default theorem({
       counterexample: slope,
       reason: 'a single step as good as a round',
     },
+  },
+  demo: {
+    on: ({ T }) =>
+      on(splitDented({ n: 6, pull: 0.3, d: 32, spread: 4, start: 1 }), uniformRing({ n: 6 }), { c: 6 / Math.sqrt(T) }),
+    sweep: { T: [200, 2e5] },
+    exponent: -1 / 2,
   },
 });

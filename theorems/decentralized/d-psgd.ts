@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { decentralizedSgd } from 'boundlab/methods';
-import { gaussian, noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, noNoise, pair, splitDented, tiltedCopies, uniformRing } from 'boundlab/scenarios';
 
 /** Two nodes with one parabola, who agree after every round. */
 const two = (start: number, a: number, T: number) =>
@@ -89,4 +89,16 @@ export default theorem({
     },
   },
   without: { mixing: { counterexample: on(split(0.1), { rho: 0 }), reason: 'a network said to agree in one round' } },
+  demo: {
+    on: ({ T }) =>
+      on(
+        splitDented({ n: 6, pull: 0.1, d: 32, spread: 4, start: 1 }),
+        uniformRing({ n: 6 }),
+        coordinateSigns({ size: 4 }),
+        { a: 4.4 / Math.sqrt(T) },
+      ),
+    sweep: { T: [100, 1e5] },
+    exponent: -1 / 2,
+    runs: 3,
+  },
 });

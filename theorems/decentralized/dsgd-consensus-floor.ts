@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { decentralizedSgd } from 'boundlab/methods';
-import { noNoise, pair, rademacher, tiltedCopies } from 'boundlab/scenarios';
+import { coordinateSigns, noNoise, pair, rademacher, splitDented, tiltedCopies, uniformRing } from 'boundlab/scenarios';
 
 const two = (pull: number, weight: number) =>
   on(tiltedCopies({ shape: 'bowl', curvature: 1, start: [0], pulls: [[pull], [-pull]] }), pair({ weight }), {
@@ -50,5 +50,21 @@ export default theorem({
   },
   without: {
     'mixing after the step': { method: decentralizedSgd, counterexample: pulled, reason: 'mixing before it' },
+  },
+  demo: {
+    on: ({ n }) => {
+      const gap = (4 / 3) * Math.sin(Math.PI / n) ** 2;
+      const problem = on(splitDented({ n, pull: 1, d: 16, spread: 4, start: 1 }), uniformRing({ n }));
+      return on(problem, coordinateSigns({ size: 1 }), { a: 6e-5 / gap, T: Math.ceil(3 / gap) });
+    },
+    sweep: { n: [8, 88] },
+    against: 'spectralGap',
+    minDecades: 2,
+    exponent: -2,
+    runs: 3,
+    xLabel: 'spectral gap of rings with 8 to 88 nodes',
+    yLabel: 'mean squared disagreement',
+    skipReversal: 'the theorem holds for -f as well',
+    note: 'The step size is the same on all rings. The heterogeneity causes this rate; noise alone grows more slowly than its bound.',
   },
 });

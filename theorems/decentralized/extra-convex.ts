@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { extra } from 'boundlab/methods';
-import { pair, tiltedQuadratics } from 'boundlab/scenarios';
+import { pair, splitQuadratic, tiltedQuadratics, uniformRing } from 'boundlab/scenarios';
 
 /** Two nodes that agree on the optimum. */
 const slope = on(
@@ -59,5 +59,10 @@ export default theorem({
         },
       },
     },
+  },
+  demo: {
+    on: on(splitQuadratic({ n: 8, pull: 1, d: 32, spread: 4, start: 1 }), uniformRing({ n: 8 }), { c: 0.5 }),
+    sweep: { k: [30, 3e4] },
+    exponent: -1,
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { exactDiffusion } from 'boundlab/methods';
-import { pair, tiltedQuadratics } from 'boundlab/scenarios';
+import { pair, splitQuadratic, tiltedQuadratics, uniformRing } from 'boundlab/scenarios';
 
 const alike = on(
   tiltedQuadratics({ curvatures: [[1], [1]], tilts: [[0], [0]], minimizer: [0], start: [1] }),
@@ -51,5 +51,12 @@ export default theorem({
     },
     'rate^k*D^2': 'different data said to cost nothing',
     '((1 + rho)/2)^k*(D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2)': 'the rate of gossip alone',
+  },
+  demo: {
+    on: ({ kappa }) =>
+      on(splitQuadratic({ n: 4, pull: 1, d: 32, spread: kappa, start: 1 }), uniformRing({ n: 4 }), { c: 0.9 }),
+    sweep: { kappa: [30, 3e4] },
+    stepsTo: 1e-8,
+    exponent: 1,
   },
 });

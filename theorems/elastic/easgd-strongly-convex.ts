@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
-import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, noNoise, quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
 const exact = on(parabola(1), noNoise({ sigma2: 0 }), { p: 1 });
@@ -37,5 +37,19 @@ export default theorem({
       reason: 'the center said to be as fast as a worker alone',
     },
     'start + floor/2': { counterexample: noisy, reason: 'half the floor' },
+  },
+  demo: {
+    on: on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
+      alpha: 0.05,
+      beta: 0.9,
+      h: 0.066,
+      T: 200,
+    }),
+    sweep: { p: [1, 128] },
+    minDecades: 2,
+    exponent: -1,
+    runs: 8,
+    xLabel: 'p (number of workers)',
+    note: 'The runs start at the minimizer. This bound shows no speed-up; elastic/easgd-center-variance predicts the exponent -1.',
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { leaderSgd } from 'boundlab/methods';
-import { gaussian, quadratic } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
 const alone = (h: number, T: number, start = 0) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), { h, pull: 1, p: 1, T });
@@ -25,4 +25,17 @@ export default theorem({
   tightness: { 0.6: alone(1, 12) },
   mutants: { '(1 - eta*mu)^k*Delta': 'no floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half of it' },
   without: { h: { counterexample: alone(3.9, 12, 1), reason: 'steps near 2/L' } },
+  demo: {
+    on: ({ h }) =>
+      on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
+        p: 4,
+        pull: h,
+        T: Math.ceil(10 / h),
+      }),
+    sweep: { h: [0.001, 1] },
+    against: 'eta',
+    exponent: 1,
+    runs: 8,
+    note: 'The runs start at the minimizer, so they measure only the noise floor.',
+  },
 });

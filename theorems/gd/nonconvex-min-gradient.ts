@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
-import { quadratic, sawtooth, slope } from 'boundlab/scenarios';
+import { quadratic, sawtooth, slope, spectralDented } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
 const endless = on(slope({ slope: [-1], L: 1, start: [0] }), { h: 1, T: 10, Delta: 1 });
@@ -68,5 +68,12 @@ export default theorem({
         'when k >= 0': { counterexample: on(bowl, { h: 1.9, T: 1 }), reason: 'the form of short steps for long ones' },
       },
     },
+  },
+  demo: {
+    on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { h: 1 }),
+    claim: 'exact',
+    sweep: { k: [10, 1e4] },
+    exponent: -1,
+    note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
   },
 });

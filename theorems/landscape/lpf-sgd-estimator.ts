@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
+import { lopsidedSquare, quadratic, spectralSoftAbsolute } from 'boundlab/scenarios';
 
 const bowl = (start: number, q: number, M: number, T: number) =>
   on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { h: 1, q, M, T });
@@ -35,5 +35,11 @@ export default theorem({
       counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0.1] }), { h: 0.2, q: 10, M: 20, T: 200 }),
       reason: 'a blur that does not move the minimum',
     },
+  },
+  demo: {
+    on: ({ T }) => on(spectralSoftAbsolute({ d: 100, spread: 4, start: 1 }), { M: 4, h: 1, q: 0.1 / Math.sqrt(T) }),
+    sweep: { T: [10, 1e4] },
+    exponent: -1,
+    note: 'The width of the filter shrinks like 1/sqrt(T). A fixed width leaves a floor.',
   },
 });

@@ -1,6 +1,14 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
-import { gaussian, gaussianDip, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
+import {
+  coordinateSigns,
+  gaussian,
+  gaussianDip,
+  lopsidedSquare,
+  noNoise,
+  quadratic,
+  spectralSoftAbsolute,
+} from 'boundlab/scenarios';
 
 const parabola = (start: number, h: number, T: number, sigma2: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h, H: 1, M: 2, T });
@@ -36,5 +44,17 @@ export default theorem({
       reason: 'far from the minimum the gradient vanishes, and the gap stays',
     },
     h: { counterexample: parabola(10, 1.1, 1, 0.001), reason: 'longer steps overshoot' },
+  },
+  demo: {
+    on: on(spectralSoftAbsolute({ d: 32, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
+      h: 0.01,
+      H: 10,
+      T: 2000,
+    }),
+    sweep: { M: [1, 128] },
+    minDecades: 2,
+    exponent: -1,
+    xLabel: 'M (number of workers)',
+    note: 'The runs start at the minimizer, so they measure only the noise floor.',
   },
 });

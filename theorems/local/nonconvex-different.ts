@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, noNoise, splitDented, tiltedCopies } from 'boundlab/scenarios';
 
 const bowls = (start: number, pulls: readonly number[]) =>
   tiltedCopies({ shape: 'bowl', curvature: 1, start: [start], pulls: pulls.map((pull) => [pull]) });
@@ -68,5 +68,14 @@ export default theorem({
         },
       },
     },
+  },
+  demo: {
+    on: ({ T }) =>
+      on(splitDented({ n: 4, pull: 0.5, d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 2 }), {
+        H: 4,
+        h: 1.5 / Math.sqrt(T),
+      }),
+    sweep: { T: [100, 1e5] },
+    exponent: -1 / 2,
   },
 });

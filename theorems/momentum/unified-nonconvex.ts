@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { gaussian, gaussianDip, huber, noNoise } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, gaussianDip, huber, noNoise, spectralDented } from 'boundlab/scenarios';
 
 const dip = on(gaussianDip({ start: 1 }), noNoise({ sigma2: 0 }));
 
@@ -68,5 +68,11 @@ export default theorem({
       }),
       reason: 'ten times the curvature that is claimed',
     },
+  },
+  demo: {
+    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { beta: 0.9, s: 0, c: 0.1 }),
+    sweep: { T: [300, 3e5] },
+    exponent: -1 / 2,
+    runs: 3,
   },
 });

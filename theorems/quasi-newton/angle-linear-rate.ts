@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { inexactSteepestDescent } from 'boundlab/methods';
-import { quadratic, relativeError } from 'boundlab/scenarios';
+import { quadratic, relativeError, spectralQuadratic } from 'boundlab/scenarios';
 
 /** A round bowl, and a direction turned as far as the error allows. */
 const round = (eps: number) =>
@@ -39,5 +39,13 @@ export default theorem({
       counterexample: on(valley, { mu: 0.9 }),
       reason: 'a valley eighteen times flatter than claimed',
     },
+  },
+  demo: {
+    on: ({ kappa }) =>
+      on(spectralQuadratic({ d: 100, spread: kappa, start: 1 }), relativeError({ eps: 0, kind: 'short' })),
+    sweep: { kappa: [10, 1e4] },
+    stepsTo: 1e-20,
+    exponent: 1,
+    note: 'The direction is the exact gradient, so this is steepest descent with exact line search.',
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
+import { coordinateSigns, gaussian, noNoise, quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
 const exact = noNoise({ sigma2: 0 });
 const parabola = (sigma2: number, T: number) =>
@@ -50,5 +50,11 @@ export default theorem({
       counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact, { c: 1.5, s: 2, T: 100, mu: 0.5 }),
       reason: 'five times the curvature that there is: the start is forgotten too slowly',
     },
+  },
+  demo: {
+    on: on(spectralQuadratic({ d: 100, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), { c: 2, s: 4 }),
+    sweep: { k: [50, 5e4] },
+    exponent: -1,
+    runs: 8,
   },
 });

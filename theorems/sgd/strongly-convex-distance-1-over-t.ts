@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
-import { noNoise, rademacher, stronglyConvexOnBox } from 'boundlab/scenarios';
+import { coordinateSigns, noNoise, rademacher, spectralQuadraticOnBox, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const bowl = (mu: number, start: number) => stronglyConvexOnBox({ mu, radius: 1, kink: 0, lean: 0, start: [start] });
 /** The first step leads across a kink at the minimizer. */
@@ -44,5 +44,11 @@ export default theorem({
       counterexample: on(bowl(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
       reason: 'steps fade early',
     },
+  },
+  demo: {
+    on: on(spectralQuadraticOnBox({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 })),
+    sweep: { k: [30, 3e4] },
+    exponent: -1,
+    runs: 8,
   },
 });

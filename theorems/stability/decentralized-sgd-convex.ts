@@ -1,14 +1,16 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
-import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { nodes } from './nodes.js';
+import { hilltops, linearLosses, plantedClassification } from 'boundlab/scenarios';
+import { type Mixing, nodes, sampledNodes } from './nodes.js';
 
 /** Each node takes the share w from the next one in a ring; of that, the share v from the one before instead. */
-const ring = nodes((to, from, M, _, number) => {
+const ringWeights: Mixing = (to, from, M, _, number) => {
   const [w, v] = [number('w'), number('v')];
   const away = (links: number): number => Number((to + links + M) % M === from);
   return (1 - w) * away(0) + w * ((1 - v) * away(1) + v * away(-1));
-});
+};
+const ring = nodes(ringWeights);
+const sampled = sampledNodes(ringWeights);
 /** All examples +w, one of them replaced by -w. */
 const signs = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), ring({ sample: rows('0 0; 0 0'), by: 1 }));
 const hill = on(hilltops({ tilts: [0, 0.1, -0.1], start: 0 }), ring({ sample: rows('1 0; 0 0'), by: 2 }));
@@ -54,5 +56,17 @@ export default theorem({
       reason: 'a node that only talks',
     },
     convex: { counterexample: on(hill, { T: 5, h: 2, w: 0.5, v: 0 }), reason: 'a hilltop' },
+  },
+  demo: {
+    experiment: sampled,
+    on: ({ n }) =>
+      on(plantedClassification({ n: 5000, d: 20 }), sampled({ M: 4, n }), { h: 0.05, w: 2 / 3, v: 0.5, T: 100 }),
+    sweep: { n: [30, 3000] },
+    minDecades: 2,
+    exponent: -1,
+    runs: 100,
+    xLabel: 'n (examples of each node)',
+    yLabel: 'expected distance of the coupled runs',
+    skipReversal: 'small steps in either direction are stable',
   },
 });

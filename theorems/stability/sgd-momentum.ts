@@ -1,10 +1,11 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
+import { neighbouringDatasetRuns, sampledNeighbouringRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
-import { linearLosses } from 'boundlab/scenarios';
+import { linearLosses, plantedClassification } from 'boundlab/scenarios';
 
 const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
 const sgd = heavy('mu');
+const sampled = sampledNeighbouringRuns(sgdWithWeightDecay({ lambda: 'mu', beta: 'beta' }));
 
 /** Two examples +w, one of them replaced by -w. */
 const signs = (beta: number) =>
@@ -48,5 +49,16 @@ export default theorem({
       counterexample: signs(0),
       reason: 'linear losses: the runs part for ever',
     },
+  },
+  demo: {
+    experiment: sampled,
+    on: ({ n }) => on(plantedClassification({ n: 5000, d: 50 }), sampled({ n }), { h: 0.02, q: 1, beta: 0.9, T: 300 }),
+    sweep: { n: [100, 1e4] },
+    minDecades: 2,
+    exponent: -1,
+    runs: 200,
+    xLabel: 'n (number of examples)',
+    yLabel: 'expected distance of the coupled runs',
+    skipReversal: 'the weight decay makes steps in either direction stable',
   },
 });

@@ -1,9 +1,11 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
+import { neighbouringDatasetRuns, sampledNeighbouringRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
-import { hilltops, linearLosses } from 'boundlab/scenarios';
+import { hilltops, linearLosses, plantedClassification } from 'boundlab/scenarios';
 
-const sgd = neighbouringDatasetRuns(sgdWithWeightDecay({ lambda: 'mu' }));
+const method = sgdWithWeightDecay({ lambda: 'mu' });
+const sgd = neighbouringDatasetRuns(method);
+const sampled = sampledNeighbouringRuns(method);
 /** All n examples +w, one of them replaced by -w. */
 const signs = (n: number, q: number, T: number) =>
   on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: Array(n).fill(0), place: 0, by: 1 }), {
@@ -54,5 +56,16 @@ export default theorem({
       }),
       reason: 'beside a hilltop two runs part, whichever example comes next',
     },
+  },
+  demo: {
+    experiment: sampled,
+    on: ({ n }) => on(plantedClassification({ n: 5000, d: 50 }), sampled({ n }), { h: 0.1, q: 0.4, T: 100 }),
+    sweep: { n: [100, 1e4] },
+    minDecades: 2,
+    exponent: -1,
+    runs: 200,
+    xLabel: 'n (number of examples)',
+    yLabel: 'expected distance of the coupled runs',
+    skipReversal: 'the weight decay makes steps in either direction stable',
   },
 });

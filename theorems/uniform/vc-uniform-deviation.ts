@@ -50,4 +50,11 @@ export default theorem({
   examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
   mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'the rate 1/n of classifiers that make no error' },
   without: { 'a finite VC dimension': { variant: { allSets: true }, reason: 'all finite sets' } },
+  demo: {
+    on: on(sample({}), { d: 4, delta: 0.1 }),
+    sweep: { n: [20, 2e4] },
+    exponent: -1 / 2,
+    runs: 60,
+    yLabel: '90% quantile of the largest deviation',
+  },
 });
