@@ -1,3 +1,4 @@
+import { reproductionSvg } from '../api/format/plots/reproduction.js';
 import type { ReportData } from '../api/report/data.js';
 import { escaped } from '../api/report/escaped.js';
 import type { ReportContent } from '../api/report.js';
@@ -22,6 +23,7 @@ const SCREENS = [
     'State a method and its assumptions, and write ? for the bound: get a tight bound, a matching theorem, or both.',
   ],
   ['known', 'What is known', 'The best known guarantee for each function class, from exact and from noisy gradients.'],
+  ['rates', 'Reproduced rates', 'The rates of the theorems, measured on problems of realistic size and on real data.'],
   [
     'schedules',
     'Draw a learning-rate schedule',
@@ -66,11 +68,7 @@ export function* siteFiles({
     },
     ...SCREENS.map(([view, title, says]) => ({
       ...{ path: `${view}.html`, title: `${title}. boundlab`, says, route: `#/${view}` },
-      body: `<h1>${title}</h1><p>${says}</p>${
-        view === 'false'
-          ? plainList(onlyRefuted(data), (id) => `theorem/${id}.html`)
-          : '<p>This page computes its results in the browser, and needs JavaScript.</p>'
-      }`,
+      body: `<h1>${title}</h1><p>${says}</p>${withoutScripts(view, data)}`,
     })),
     ...stories.map(({ name, title, html }) => ({
       ...{ path: `notebook/${name}.html`, title: `${title}. boundlab`, route: `#/notebook/${name}` },
@@ -94,6 +92,13 @@ export function* siteFiles({
     `<?xml version="1.0" encoding="UTF-8"?>\n<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${places.join('\n')}\n</urlset>\n`,
   ];
   yield ['robots.txt', `User-agent: *\nAllow: /\nSitemap: ${addressOf('sitemap.xml', url)}\n`];
+}
+
+function withoutScripts(view: (typeof SCREENS)[number][0], data: ReportData): string {
+  if (view === 'false') return plainList(onlyRefuted(data), (id) => `theorem/${id}.html`);
+  if (view !== 'rates') return '<p>This page computes its results in the browser, and needs JavaScript.</p>';
+  const figures = data.rates.map((rate) => `<a href="theorem/${rate.id}.html">${reproductionSvg([rate])}</a>`);
+  return `<div class="rate-figures">${figures.join('')}</div>`;
 }
 
 function onlyRefuted(data: ReportData): ReportData {

@@ -138,6 +138,7 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/handout', '.handout article svg'],
   ['#/schedules', '.editor svg'],
   ['#/false', '.false-claims'],
+  ['#/rates', '.rate-figures svg'],
   ['#/notebook', '.story table'],
   ['#/', '.doors'],
 ];
@@ -167,7 +168,7 @@ async function isInView(locator: Locator): Promise<boolean> {
 }
 
 const VIEWS = [
-  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
+  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
   ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`, `#/handout?of=${EXACT}`],
 ];
 

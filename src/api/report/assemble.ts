@@ -12,6 +12,7 @@ import { ordersOf } from './orders.js';
 import { knownOf } from './rateTable.js';
 import { relatedTo } from './related.js';
 import { rounded } from './rounded.js';
+import { rateEntries } from './storedRates.js';
 import { theoremEntry } from './theoremEntry.js';
 
 /** What the page needs to begin with: lists of theorems, and the figure of the first page. */
@@ -27,6 +28,7 @@ export function reportData(input: ReportInput): ReportData {
     schedules: shapes(),
     known: knownOf(input),
     orders: ordersOf(input),
+    rates: rateEntries(input),
     stories: (input.stories ?? []).map(({ name, title, theorems }) => ({ name, title, theorems })),
   };
 }

@@ -1,5 +1,6 @@
 import type { Stage } from '../../simulation/theorem.js';
 import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
+import type { ReproductionPlot } from '../format/plots/reproduction.js';
 import type { Reach } from '../interactive/iterationsToTarget.js';
 import type { Curve } from '../interactive/picture.js';
 import type { LiveAnswer } from '../interactive/protocol.js';
@@ -27,8 +28,19 @@ export interface ReportData extends FirstData {
   readonly known: Known;
   /** Orders in which to read, the book's first. */
   readonly orders: readonly OrderEntry[];
+  /** The stored results of the demonstrations. */
+  readonly rates: readonly RateEntry[];
   /** Notebooks, without their texts. */
   readonly stories: readonly Omit<Story, 'html'>[];
+}
+
+/** The figure of one demonstration, with its caption. */
+export interface RateEntry extends ReproductionPlot {
+  readonly id: string;
+  readonly demoIndex: number;
+  /** The scenarios, in words. */
+  readonly problem: readonly string[];
+  readonly note?: string;
 }
 
 /** An order in which theorems can be read. */

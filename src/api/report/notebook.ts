@@ -36,6 +36,8 @@ export function storyOf(name: string, { cells }: Notebook, ids: readonly string[
   };
 }
 
+const percentEncoded = (character: string): string => `%${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
 function codeHtml({ source, metadata, outputs = [] }: Cell): string {
   const code = `<pre>${escaped(joined(source))}</pre>`;
   const shown = outputs.map(({ text, data = {} }) => {
@@ -43,7 +45,8 @@ function codeHtml({ source, metadata, outputs = [] }: Cell): string {
       (type) => data[type] && joined(data[type]),
     );
     if (table) return `<div class="scroll">${table}</div>`;
-    if (svg) return `<img alt="" src="data:image/svg+xml,${encodeURIComponent(svg)}">`;
+    // Escaping only the characters that a URL or the attribute would misread compresses better.
+    if (svg) return `<img alt="" src='data:image/svg+xml,${svg.replace(/[%#'&\n\r\t]/g, percentEncoded)}'>`;
     if (png) return `<img alt="" src="data:image/png;base64,${png.trim()}">`;
     return text ? `<pre class="wrap">${escaped(joined(text))}</pre>` : '';
   });

@@ -16,7 +16,8 @@ export function roundedPicture<P extends Picture>(picture: P): P {
   return picture.kind === 'plane' ? { ...short, values: withDigits(picture.values, 3) } : short;
 }
 
-const withDigits = <Data>(data: Data, digits: number): Data =>
+/** Rounds every number of JSON data to significant digits. */
+export const withDigits = <Data>(data: Data, digits: number): Data =>
   JSON.parse(JSON.stringify(data), (_, value) =>
     typeof value === 'number' ? Number(value.toPrecision(digits)) : value,
   );

@@ -8,8 +8,9 @@ import { KnownPage } from './known/KnownPage.js';
 import { Masthead } from './Masthead.js';
 import { StoryPage } from './notebook/NotebookPage.js';
 import { headline } from './phrases.js';
+import { RatesPage } from './Rates.js';
 import { useReachable } from './reachable.js';
-import { type Route, useRoute } from './route.js';
+import { hashOf, type Route, useRoute } from './route.js';
 import { SchedulePage } from './schedule/SchedulePage.js';
 import { useReturning } from './scrollRestoration.js';
 import { TheoremPage } from './theorem/TheoremPage.js';
@@ -49,6 +50,7 @@ export function App({ first, data }: Props) {
           <span>
             Every number on this page was computed by boundlab {first.version}, level {first.level}, seed {first.seed}.
           </span>
+          <a href={hashOf('rates')}>Gallery of reproduced rates</a>
           <span>Nothing you type leaves this page.</span>
         </div>
       </footer>
@@ -66,6 +68,8 @@ function Page({ first, data, route: { view, id, query } }: Props & { readonly ro
       return <KnownPage data={data} query={query} />;
     case 'theorem':
       return <TheoremPage data={data} id={id} query={query} />;
+    case 'rates':
+      return <RatesPage data={data} />;
     case 'schedules':
       return <SchedulePage data={data} query={query} />;
     case 'false':
@@ -84,6 +88,7 @@ function titleOf({ theorems, stories }: ReportData, { view, id }: Route): string
     theorem: '',
     ask: 'Ask',
     known: 'What is known',
+    rates: 'Reproduced rates',
     schedules: 'Draw a schedule',
     false: 'Known false claims',
     handout: 'Handout',

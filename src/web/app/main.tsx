@@ -11,6 +11,7 @@ import './style/theorem.css';
 import './style/ask.css';
 import './style/compared.css';
 import './style/rateTable.css';
+import './style/rates.css';
 import './style/book.css';
 import './style/schedule.css';
 import './style/notebook.css';

@@ -1,7 +1,17 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** The pages; all else that an address says is kept by the page it leads to. */
-export const VIEWS = ['front', 'theorem', 'ask', 'known', 'schedules', 'false', 'notebook', 'handout'] as const;
+export const VIEWS = [
+  'front',
+  'theorem',
+  'ask',
+  'known',
+  'rates',
+  'schedules',
+  'false',
+  'notebook',
+  'handout',
+] as const;
 export type PageName = (typeof VIEWS)[number];
 export type Query = Readonly<Record<string, string>>;
 

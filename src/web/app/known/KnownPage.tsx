@@ -50,7 +50,8 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
       <div class="title two asks">
         <h1>What is the best known guarantee?</h1>
         <p class="lead">
-          Each row is an assumption on <i>f</i>, and each column a gradient oracle. Set your own parameters.
+          Each row is an assumption on <i>f</i>, and each column a gradient oracle. Set your own parameters, or see{' '}
+          <a href={hashOf('rates')}>the rates measured</a>.
         </p>
       </div>
       <div class="numbers">

@@ -13,6 +13,7 @@ import { Formula } from '../Math.js';
 import { Stories } from '../notebook/NotebookPage.js';
 import { useSeen } from '../painted.js';
 import { headline, tightText } from '../phrases.js';
+import { TheoremRates } from '../Rates.js';
 import { hashOf, type Query, remember } from '../route.js';
 import { Answers } from './Answers.js';
 import { Claim, Claims } from './Claim.js';
@@ -160,6 +161,7 @@ function Loaded({
               {idea && <Idea idea={idea} without={without} />}
             </section>
           )}
+          <TheoremRates data={data} id={theorem.id} />
           {theorem.compared && <Compared id={theorem.id} compared={theorem.compared} />}
           <Related data={data} theorem={theorem} />
           <Walks data={data} id={theorem.id} />
