@@ -22,6 +22,7 @@ const SUITES = [
 
 /** These files start first within their suite, so that no core is idle while one of them finishes. */
 const LONGEST_FILES = [
+  'rates.handbook',
   'theorems.handbook',
   'web/page.slow',
   'cli/everyExample.slow',

@@ -1,4 +1,4 @@
-/** `npm run bench [-- start | methods | simulation | statistics | worst-case | proofs | questions | found-proofs | asked | sharper | handbook | check | page]`: prints the tables that README and notes quote. */
+/** `npm run bench [-- start | methods | simulation | statistics | worst-case | proofs | questions | found-proofs | asked | sharper | handbook | check | rates | page]`: prints the tables that README and notes quote. */
 import { spawnSync } from 'node:child_process';
 import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +7,7 @@ import { methodsBench } from './methods.js';
 import { pageBench } from './page.js';
 import { proofsBench } from './proofs.js';
 import { askedBench, foundProofsBench, questionsBench, sharperBench } from './questions.js';
+import { ratesBench } from './rates.js';
 import { simulationBench } from './simulation.js';
 import { startBench } from './start.js';
 import { statisticsBench } from './statistics.js';
@@ -49,6 +50,7 @@ const sections: Readonly<Record<string, (words: readonly string[]) => Promise<st
   sharper: sharperBench,
   handbook: handbookBench,
   check: checkBench,
+  rates: ratesBench,
   page: pageBench,
 };
 const wanted = process.argv.slice(2).filter((word) => word in sections);

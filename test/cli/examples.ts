@@ -13,6 +13,8 @@ export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 
 /** These judge the whole handbook, which other tests do. */
 const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
+/** test/rates.handbook.ts and test/testing/demo/onData.nightly.ts run these long demonstrations. */
+const LONG = /^reproduce( .*--data .*)?$/;
 /** test/docs/tutorials.slow.ts checks this file. */
 const TUTORIAL = 'check ./linear-rate.ts';
 /** A training step that is wrong, and needs PyTorch: test/diagnostics/optimizers/real.ts runs it. */
@@ -37,7 +39,9 @@ const commands = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
 const isCommand = (text: string): boolean => commands.some((name) => `${text} `.startsWith(`${name} `));
 const runnable = (texts: readonly string[]): string[] => [
   ...new Set(
-    texts.map(placed).filter((text) => isCommand(text) && text !== TUTORIAL && !WHOLE.test(text) && !FAULTY.test(text)),
+    texts
+      .map(placed)
+      .filter((text) => isCommand(text) && text !== TUTORIAL && ![WHOLE, LONG, FAULTY].some((kind) => kind.test(text))),
   ),
 ];
 

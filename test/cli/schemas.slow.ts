@@ -22,6 +22,7 @@ const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['run', 'run sgd/noisy-quadratic-exact --runs 3'],
   // It diverges beyond what doubles hold.
   ['run', `run ${GD} --set h=50 --ignore-assumptions --steps 500 --instance ${BOWL}`],
+  ['reproduce', `reproduce ${GD} sgd/strong-growth`],
   ['worst-case', `worst-case ${GD} --steps 2 --certify certificate.json --export program.dat-s`],
   ['verify', 'verify certificate.json'],
   ['worst-case', `worst-case ${GD} --steps 1`],

@@ -42,7 +42,7 @@ describe('boundlab run', () => {
   });
 
   it('gives the exact expectation beside the mean of the runs', async () => {
-    const { runs, claims, rows } = await table('sgd/strongly-convex-additive-noise', '--runs', '50', '--steps', '3');
+    const { runs, claims, rows } = await table('sgd/strongly-convex-additive-noise', '--runs', '50', '--tight');
     expect(runs).toBe(50);
     expect(claims[0].testMethod).toBe('exact expectation by moments');
     expect(rows.at(-1)?.claims[0]?.ratio).toBeCloseTo(1, 12);

@@ -1,0 +1,59 @@
+/** Tests the `reproduce` command: its reports, figures and exit statuses. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { Reproduction } from '../../../src/api/reproduce.js';
+import { exampleFiles } from '../../docs/pages.js';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+
+const NESTEROV = 'momentum/nesterov-convex';
+const { text: example } = exampleFiles('ts').find(({ name }) => name === 'my-rate.ts')!;
+
+it('prints the verdict and the evidence', async () => {
+  const { status, stdout } = await boundlab(['reproduce', NESTEROV]);
+  expect(status).toBe(0);
+  await expect(stdout).toMatchFileSnapshot('snapshots/reproduce.txt');
+});
+
+it('prints one table for a pattern, and skips the theorems without a demonstration', async () => {
+  const { status, stdout, stderr } = await boundlab(['reproduce', 'gd/*']);
+  expect(status).toBe(0);
+  expect(stderr).toMatch(/^\[1\/5\] gd\//);
+  await expect(stdout).toMatchFileSnapshot('snapshots/reproduce-table.txt');
+});
+
+it.each(['svg', 'html'])('writes a figure as %s that needs no script', async (extension) => {
+  const folder = emptyFolder();
+  const ended = await boundlab(['reproduce', NESTEROV, '--json', '--quiet', '--plot', `rate.${extension}`], folder);
+  const [{ points }] = jsonLines<Reproduction>(ended);
+  const figure = readFileSync(join(folder, `rate.${extension}`), 'utf8');
+  expect(figure).toContain('fitted exponent −1.96, predicted −2');
+  // One more circle is in the legend.
+  expect(figure.match(/<circle/g)).toHaveLength(points.length + 1);
+  expect(figure).not.toMatch(/<script|NaN|undefined/);
+});
+
+it.each([
+  ['', '', 0, 'REPRODUCED'],
+  ['4*k*h + 2', '400*k*h + 2', 1, 'BOUND EXCEEDED'],
+  ['exponent: -1', 'exponent: -2', 3, 'NOT REPRODUCED'],
+  ['x - eta*', 'x + eta*', 1, 'BOUND EXCEEDED'],
+])('runs the example of the guide with "%s" replaced by "%s"', async (before, after, status, headline) => {
+  const folder = emptyFolder();
+  const path = writeText(folder, 'my-rate.ts', example.replace(before, after));
+  const ended = await boundlab(['reproduce', path, '--plot', 'rate.svg'], folder);
+  expect(ended).toMatchObject({ status, stdout: expect.stringMatching(new RegExp(`^${headline}  my-rate`)) });
+  expect(readFileSync(join(folder, 'rate.svg'), 'utf8')).not.toMatch(/NaN|Infinity/);
+});
+
+it.each([
+  [['gd/descent-lemma'], 'has no demonstration'],
+  [[NESTEROV, '--demo-index', '1'], 'no demonstration with index 1'],
+  [[NESTEROV, '--plot', 'rate.png'], '.svg or .html'],
+  [[NESTEROV, '--model', 'mlp'], 'a model needs a data set'],
+  [[NESTEROV, '--data', 'mnist'], 'unknown data set "mnist"'],
+  [['--data', 'fashion-mnist'], 'no theorem was given'],
+])('rejects %j', async (args, message) => {
+  const ended = await boundlab(['reproduce', ...args], emptyFolder());
+  expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
+});

@@ -1,0 +1,32 @@
+/** Runs every demonstration of the handbook, and compares the results with those that the page shows. */
+import { describe, expect, it } from 'vitest';
+import { storedRates } from '../src/api/report/storedRates.js';
+import { countDemos, reproduce } from '../src/api/reproduce.js';
+import { library } from './support/library.js';
+import { byRun } from './support/nightly.js';
+import { expectStored } from './support/storedRates.js';
+
+const demos = Object.keys(library.theorems).flatMap((id) =>
+  Array.from({ length: countDemos(library.theorems[id]) }, (_, demoIndex) => ({ id, demoIndex })),
+);
+const stored = storedRates.filter(({ data }) => !data);
+const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
+
+it('has demonstrations for at least 45 theorems, and a stored figure for each', () => {
+  expect(new Set(demos.map(({ id }) => id)).size).toBeGreaterThanOrEqual(45);
+  const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
+  expect(names(stored), 'Run npm run rates.').toEqual(names(demos));
+});
+
+describe.each(demos)('demonstration $demoIndex of $id', ({ id, demoIndex }) => {
+  it('reproduces its rate and its stored figure', () => {
+    const result = reproduce(id, { demoIndex });
+    expect(result).toMatchObject({ status: 'reproduced', failures: [] });
+    expectStored(result);
+  });
+
+  for (const seed of freshSeeds)
+    it(`reproduces its rate with the seed ${seed}`, () => {
+      expect(reproduce(id, { demoIndex, seed }).failures).toEqual([]);
+    });
+});

@@ -1,0 +1,27 @@
+/** Compares a result of `reproduce` with theorems/rates.json. */
+import { expect } from 'vitest';
+import { storedRates, toStoredRate } from '../../src/api/report/storedRates.js';
+import type { Reproduction } from '../../src/api/reproduce.js';
+
+/** The stored numbers have 4 digits, so a change in the last bit of a result can change them by this much. */
+const ROUNDING = 1e-3;
+
+/** Replaces the numbers by matchers. Slopes near 0 are compared absolutely. */
+function roughly(value: unknown, key = ''): unknown {
+  if (typeof value === 'number') {
+    const scale = Math.max(Math.abs(value), key === 'boundSlope' ? 1 : Number.MIN_VALUE / ROUNDING);
+    return expect.toSatisfy((actual: number) => Math.abs(actual - value) <= 1.001 * ROUNDING * scale, `about ${value}`);
+  }
+  if (Array.isArray(value)) return value.map((item) => roughly(item));
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, roughly(item, name)]));
+}
+
+export function expectStored(result: Reproduction): void {
+  const stored = storedRates.find(
+    ({ id, demoIndex, data }) =>
+      id === result.id && demoIndex === result.demoIndex && data?.model === result.data?.model,
+  );
+  const command = `npm run rates -- ${result.id}${result.data ? ' --data' : ''}`;
+  expect(toStoredRate(result), `If the change is intended, run ${command}`).toEqual(roughly(stored));
+}
