@@ -34,6 +34,7 @@ export default defineConfig({
         'tutorials/case-studies': 'Case studies',
       }),
       section('How to: work with results', {
+        'how-to/reproduce-a-rate': 'Reproduce a rate',
         'how-to/replay-a-counterexample': 'Replay a counterexample',
         'how-to/resolve-inconclusive': 'Resolve an inconclusive verdict',
         'how-to/write-a-proof': 'Add a proof',
