@@ -1,15 +1,21 @@
 /** `boundlab`: the functions that define theorems, one function for each use case, and the errors. */
 
+export { type AnalysisResult, type AnalyzeOptions, analyze } from './api/analyze.js';
 export { type AskOptions, type AskResult, ask } from './api/ask.js';
 export { type BestRateOptions, type BestRateResult, bestRate } from './api/bestRate.js';
+export { type BoundOptions, type BoundResult, bound } from './api/bound.js';
 export { type Builtin, builtins } from './api/builtins.js';
 export { type CheckOptions, check } from './api/check.js';
+export { type CheckIterateOptions, checkIterate, type IterateCheck } from './api/checkIterate.js';
+export { type CompareOptions, type Comparison, compare, type SweepOptions, sweep } from './api/compare.js';
+export type { DataInput, DataProblem } from './api/data.js';
 export * from './api/definers.js';
 export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './api/format/explain.js';
 export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
 export { library, type UserDefinitions } from './api/handbook.js';
 export type { ListResult } from './api/list.js';
 export { list } from './api/listHandbook.js';
+export { type DrawOptions, draw, type Oracles, oracles, type ProblemDescription } from './api/problems.js';
 export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
 export { type ReproduceOptions, type Reproduction, reproduce } from './api/reproduce.js';
@@ -33,6 +39,7 @@ export {
 } from './api/schedule.js';
 export { type Series, type SeriesOptions, series } from './api/series.js';
 export { show, type TheoremDescription } from './api/show.js';
+export { type TestProblem, type TestProblemsOptions, testProblems } from './api/testProblems.js';
 export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
 export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
 export { BoundlabError, DefinitionError, InstanceError, ScenarioError, UnsupportedError } from './common/errors.js';

@@ -31,6 +31,8 @@ export default defineConfig({
         'tutorials/write-a-theorem': 'Write, test and prove a bound',
         'tutorials/sgd': 'A bound in expectation for SGD',
         'tutorials/infer-a-bound': 'Infer a rate and a step size',
+        'tutorials/python': 'Use boundlab from Python',
+        'tutorials/your-data': 'From a CSV file to a step size',
         'tutorials/case-studies': 'Case studies',
       }),
       section('How to: work with results', {
@@ -59,15 +61,16 @@ export default defineConfig({
       section('How to: test training code', {
         'how-to/test-an-optimizer': 'Test an optimizer',
         'how-to/test-a-training-loop': 'Test a training loop',
+        'how-to/diagnose-a-training-run': 'Diagnose a training run',
         'how-to/external-method': 'Check a theorem on external code',
         'how-to/evaluate-a-schedule': 'Evaluate a schedule',
+        'how-to/analyze-data': 'Analyze a data set',
       }),
       section('How to: integrate', {
         'how-to/test-suites': 'Vitest, fast-check and pytest',
         'how-to/continuous-integration': 'Continuous integration',
         'how-to/cluster': 'Slurm and Kubernetes',
         'how-to/ai-assistant': 'AI assistants',
-        'how-to/python': 'Python',
       }),
       section('Reference', {
         'reference/theorem-fields': 'Theorem fields',
@@ -75,6 +78,8 @@ export default defineConfig({
         'reference/questions': 'Questions with ?',
         'reference/builtins': 'Built-in names',
         'reference/cli': 'Commands',
+        'reference/python': 'Python',
+        'reference/serve': 'JSON and JSON-RPC',
         'reference/exit-status': 'Exit status and errors',
         'reference/glossary': 'Glossary',
       }),

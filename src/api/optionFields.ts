@@ -8,11 +8,13 @@ import {
   code,
   either,
   flag,
+  listOf,
   number,
   record,
   recordOf,
   text,
 } from '../common/validateFields.js';
+import { LOSS_NAMES } from '../diagnostics/data/model.js';
 import { LEVELS } from '../simulation/effort.js';
 
 const integer =
@@ -45,10 +47,27 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   ignoreAssumptions: flag,
   tight: flag,
   at: either(numbers, calls, 'an object of indices, or a function'),
+  problem: record,
+  noise: text,
+  values: recordOf(listOf(number, 'a list of numbers'), 'a list of numbers'),
+  count: integer(0),
+  k: integer(0),
+  iterates: listOf(anything, 'a list of vectors'),
   x: record,
   y: record,
-  data: text,
+  // The user's data
+  data: either(text, record, 'the name of a data set, or { input, loss, ... }'),
   model: oneOf('logistic', 'mlp'),
+  loss: oneOf(...LOSS_NAMES),
+  ridge: (value) => (Number.isFinite(value) && (value as number) >= 0 ? undefined : 'a number >= 0'),
+  standardize: flag,
+  intercept: flag,
+  huberThreshold: positive,
+  label: text,
+  weights: text,
+  dropMissing: flag,
+  target: positive,
+  all: flag,
   // Effort and accuracy
   seed: integer(0),
   level: oneOf(...Object.keys(LEVELS)),
@@ -68,7 +87,7 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   demoIndex: integer(0),
   ablation: integer(0),
   proof: flag,
-  valueOnly: flag,
+  valueOnly: either(flag, oneOf('unless violated'), "true, false or 'unless violated'"),
   lowDimension: flag,
   minimize: text,
   // Additional results

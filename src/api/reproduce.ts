@@ -3,6 +3,7 @@
 import { DefinitionError } from '../common/errors.js';
 import { knownLetter } from '../language/check/symbolTable.js';
 import { AXES } from '../problems/assumption.js';
+import { at } from '../problems/scenario.js';
 import { claimStatement } from '../simulation/describe.js';
 import { subject } from '../simulation/experiment.js';
 import type { LabeledData } from '../testing/demo/classifiers.js';
@@ -13,6 +14,7 @@ import { isStochastic, moveToData } from '../testing/demo/onData.js';
 import { assess, type RuleFailure, refuteReversed } from '../testing/demo/rules.js';
 import { Sweep, type SweepOptions } from '../testing/demo/sweep.js';
 import { type Control, reporter } from './control.js';
+import { type DataProblem, loadProblem } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 
@@ -25,9 +27,9 @@ export interface ReproduceOptions extends UserDefinitions {
   readonly seed?: number;
   /** The number of independent runs at each point, if the method is random. Default: as declared, or 4. */
   readonly runs?: number;
-  /** Trains a model on this data set instead: 'fashion-mnist'. The exponent is then reported, but not tested. */
-  readonly data?: string;
-  /** With `data`: multinomial logistic regression, or a network of about 10,000 weights. Default 'logistic'. */
+  /** Trains on 'fashion-mnist' instead, or a linear model on the user's data. The exponent is then reported, but not tested. */
+  readonly data?: string | DataProblem;
+  /** With 'fashion-mnist': multinomial logistic regression, or a network of about 10,000 weights. Default 'logistic'. */
   readonly model?: ModelName;
 }
 
@@ -74,7 +76,10 @@ export interface Reproduction {
   readonly note?: string;
   readonly data?: {
     readonly name: string;
-    readonly model: ModelName;
+    /** For the user's data: the loss. */
+    readonly model: ModelName | DataProblem['loss'];
+    /** Whether f* is certified. Otherwise the lower bound 0 takes its role. */
+    readonly hasMinimizer?: boolean;
     /** Estimated constants are not bounds, so the theorem need not hold with them. */
     readonly constants: 'certified' | 'estimated';
     /** Whether the measured values come from one run, with full gradients at log-spaced iterations only. */
@@ -153,7 +158,11 @@ const finite = (value: number | undefined): number | null => (Number.isFinite(va
 /** The data sets that `data` can name. */
 function loadData(name: string): LabeledData {
   if (name === 'fashion-mnist') return loadFashionMnist();
-  throw new DefinitionError({ where: 'data', problem: `unknown data set "${name}"`, advice: 'Use fashion-mnist.' });
+  throw new DefinitionError({
+    where: 'data',
+    problem: `unknown data set "${name}"`,
+    advice: 'Use fashion-mnist, or the path of an existing CSV or LIBSVM file.',
+  });
 }
 
 function chooseProblem(
@@ -161,17 +170,41 @@ function chooseProblem(
   { data: name, model }: ReproduceOptions,
   report: (message: string) => void,
 ): { demo: Demo; data?: Reproduction['data'] } {
-  if (name === undefined && model !== undefined)
+  if (typeof name !== 'string' && model !== undefined)
     throw new DefinitionError({
       where: 'model',
-      problem: 'a model needs a data set',
-      advice: 'Add --data fashion-mnist.',
+      problem: name === undefined ? 'a model needs a data set' : 'the model for a data file is set by --loss',
+      advice: 'Use --model with --data fashion-mnist.',
     });
   if (name === undefined) return { demo };
+  if (typeof name !== 'string') return onUserData(demo, name, report);
   report('computing the constants of the model');
   const problem = dataProblem(loadData(name), model ?? 'logistic');
   const data = { name, model: model ?? 'logistic', constants: problem.constants, approximate: isStochastic(demo) };
   return { demo: moveToData(demo, problem), data };
+}
+
+function onUserData(
+  demo: Demo,
+  problem: DataProblem,
+  report: (message: string) => void,
+): { demo: Demo; data: Reproduction['data'] } {
+  const { certified, data } = loadProblem(problem, demo.about.library, {
+    onProgress: ({ message }) => report(message),
+  });
+  const [objective, noise] = [data.instance.objective, data.instance.noise].map(({ scenario, instance }) =>
+    at(data.scenarios[scenario], instance),
+  );
+  return {
+    demo: moveToData(demo, { objective, noise, constants: 'certified' }),
+    data: {
+      name: certified.model.name,
+      model: problem.loss,
+      hasMinimizer: certified.minimizer.status === 'certified',
+      constants: 'certified',
+      approximate: isStochastic(demo),
+    },
+  };
 }
 
 /** Real data follow no power law. Their bound is tested only if the constants are certified and the values are exact. */

@@ -4,14 +4,15 @@ import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
 import { type ComparedRow, rowIndices } from '../simulation/comparedRows.js';
 import { claimText } from '../simulation/describe.js';
-import { floatField, type Subject, subject } from '../simulation/experiment.js';
+import { type Composed, floatField, type Subject, subject } from '../simulation/experiment.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
 import type { Claim, ObservedRow } from '../simulation/theorem.js';
 import { claimNumber, completedTrial, type UserPoint } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
+import { type DataProblem, theoremOnData } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { type RecordColumn, recordsOf } from './records.js';
-import { type ChosenRun, demoRun, tightRun, typicalRun } from './runDefaults.js';
+import { type ChosenRun, demoRun, tightRun, typicalRun, typicalRunOn } from './runDefaults.js';
 import { type Series, seriesIn } from './seriesData.js';
 import {
   type SamplingOptions,
@@ -21,6 +22,8 @@ import {
 } from './testCaseOptions.js';
 
 export interface RunOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
+  /** Runs on a linear model of the user's data instead of a scenario. Stochastic gradients come from sampled rows. */
+  readonly data?: DataProblem;
   /** Uses the longest test case that the theorem lists as tight or as an example. Default false. */
   readonly tight?: boolean;
 }
@@ -92,18 +95,27 @@ export function runWithExports(
 }
 
 function simulate(theorem: TheoremInput, options: RunOptions, control?: Control): Simulation {
-  const loaded = resolveTheorem(theorem, options, [...SIMULATION_OPTIONS, 'tight']);
+  const resolved = resolveTheorem(theorem, options, [...SIMULATION_OPTIONS, 'tight', 'data']);
+  if (options.data && (options.scenario ?? options.instance) !== undefined)
+    throw new InstanceError({
+      where: '--data',
+      problem: 'this option cannot be combined with --scenario or --instance',
+    });
+  const { loaded, instance } = options.data
+    ? theoremOnData(resolved, options.data, options, control)
+    : { loaded: resolved, instance: options.instance };
   reporter(control)('simulating');
-  const given = toSimulationOptions(options);
+  const given = toSimulationOptions({ ...options, instance });
   const { about, trial, runs } = chooseRun(subject(loaded.id, loaded.theorem, loaded.library), given, options);
   return new Simulation(about, trial, { ...given, runs: given.runs ?? runs });
 }
 
-function chooseRun(about: Subject, given: UserPoint, { tight, seed = 1 }: RunOptions): ChosenRun {
+function chooseRun(about: Subject, given: UserPoint, { tight, data, seed = 1 }: RunOptions): ChosenRun {
   const hasProblem = given.instance !== undefined || given.scenario !== undefined;
   if (tight && hasProblem)
     throw new InstanceError({ where: 'tight', problem: 'this cannot be combined with an instance or a scenario' });
   if (tight) return tightRun(about, given);
+  if (data) return typicalRunOn(about, given.instance as Composed, given, seed);
   if (given.instance !== undefined) return { about, trial: completedTrial(about, given, seed) };
   return (hasProblem ? undefined : demoRun(about, given)) ?? typicalRun(about, given, seed);
 }

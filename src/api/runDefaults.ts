@@ -105,6 +105,14 @@ export function typicalRun(about: Subject, given: UserPoint, seed: number): Chos
   return { about, trial: completedTrial(about, point, seed) };
 }
 
+/** Runs on a given instance with parameters from the middle of their ranges, or with random ones if those are not admissible. */
+export function typicalRunOn(about: Subject, instance: Composed, given: UserPoint, seed: number): ChosenRun {
+  const fixed = { T: DEMO_STEPS, ...medianChoices(about), ...parametersOf(about, given) };
+  const parameters = chooseParameters(about, instance, MIDDLE, fixed);
+  const isAdmissible = parameters && ruledOut(about, { instance, parameters }) === undefined;
+  return { about, trial: isAdmissible ? { instance, parameters } : completedTrial(about, given, seed) };
+}
+
 function distinctObjectives(all: readonly Setting[]): Setting[] {
   const objectiveOf = ({ parts }: Setting): string | undefined => parts.find(([axis]) => axis === 'objective')?.[1];
   return [...new Map(all.map((setting) => [objectiveOf(setting), setting])).values()].slice(0, OBJECTIVES);

@@ -3,12 +3,16 @@
 import { InstanceError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import { mistuningCost, type ScheduleCost, type SchedulePart, scheduleCost } from '../diagnostics/schedules/cost.js';
-import { type LoggedSchedule, parseScheduleLog } from '../diagnostics/schedules/log.js';
+import { deepSpeedRates, parseDeepSpeedConfig } from '../diagnostics/schedules/deepSpeed.js';
+import { findSchedule, type LoggedSchedule, parseScheduleLog } from '../diagnostics/schedules/log.js';
+import { completeRun } from '../diagnostics/schedules/partialRun.js';
 import { learningRates, SHAPES } from '../diagnostics/schedules/shapes.js';
+import { readEvents } from '../diagnostics/schedules/tensorBoard.js';
 import { type Control, reporter } from './control.js';
 
 export { type LogOptions, learningRatesFromLog } from '../diagnostics/schedules/log.js';
 export type { ShapeOptions } from '../diagnostics/schedules/shapes.js';
+export { isEventFile } from '../diagnostics/schedules/tensorBoard.js';
 export {
   type LoggedSchedule,
   learningRates,
@@ -19,10 +23,14 @@ export {
   scheduleCost,
 };
 
-/** The name of a built-in schedule, the text of a training log, or one learning rate per iteration. */
+/**
+ * The name of a built-in schedule; the text of a training log or of a DeepSpeed configuration; the TensorBoard event files
+ * of one run, oldest first; or one learning rate per iteration.
+ */
 export type ScheduleInput =
   | string
   | { readonly name: string; readonly log: string }
+  | { readonly name: string; readonly events: readonly Uint8Array[] }
   | { readonly name: string; readonly rates: ArrayLike<number> };
 
 export interface ScheduleOptions {
@@ -45,20 +53,25 @@ export interface ScheduleResult extends ScheduleCost {
   readonly name: string;
   /** For a built-in schedule: its shape in words. */
   readonly description?: string;
-  /** Up to three of the `parts` whose rescaling improves `factor` by more than 0.1%, best first. */
+  /** Up to three of the `parts` whose rescaling improves `factor` by more than 0.1%, best first. None for a `partial` log. */
   readonly improvements: readonly SchedulePart[];
   /** The largest factor by which the worst case grows if the peak is doubled or halved. */
   readonly mistuningFactor: number;
+  /** The setting in which the numbers are exact. */
+  readonly model: typeof SCHEDULE_MODEL;
   /** The id of the theorem that gives the worst case. */
   readonly theorem: string;
   /** For a log: the name of the learning rates. */
   readonly column?: string;
+  /** For a checkpoint or a resumed log: the part of the run that it covers. The `notes` say what was evaluated. */
+  readonly partial?: LoggedSchedule['partial'];
   /** For a log: what was read, and what was assumed. */
   readonly notes?: readonly string[];
 }
 
 export const SCHEDULE_NAMES: readonly string[] = Object.keys(SHAPES);
 export const DEFAULT_STEPS = 1000;
+export const SCHEDULE_MODEL = 'convex Lipschitz objective, last iterate of (stochastic) subgradient descent';
 
 /**
  * Computes the worst case of a schedule relative to linear decay, each at its best peak learning rate. The result is
@@ -80,16 +93,17 @@ export function scheduleWithRates(
 ): { result: ScheduleResult; rates: Float64Array } {
   const name = typeof input === 'string' ? input : input.name;
   reporter(control)(`evaluating ${name}`);
-  const { rates, column, notes } = readRates(input, options);
+  const { rates, column, partial, notes } = readRates(input, options);
   const { steps, factor, bestPeak, parts } = scheduleCost(rates);
   const improvements = parts.filter((part) => part.factor < factor * (1 - 1e-3)).sort((a, b) => a.factor - b.factor);
   const result: ScheduleResult = {
     schema: 'boundlab/schedule@1',
     name,
     description: typeof input === 'string' ? SHAPES[input].says : undefined,
-    ...{ steps, factor, bestPeak, parts, column, notes },
-    improvements: improvements.slice(0, 3),
+    ...{ steps, factor, bestPeak, parts, column, partial, notes },
+    improvements: partial ? [] : improvements.slice(0, 3),
     mistuningFactor: mistuningCost(2),
+    model: SCHEDULE_MODEL,
     theorem: 'schedule/any-schedule-last-iterate-exact',
   };
   return { result, rates };
@@ -104,12 +118,22 @@ export function compareSchedules(options: ScheduleOptions = {}, control?: Contro
 function readRates(input: ScheduleInput, options: ScheduleOptions): Partial<LoggedSchedule> & { rates: Float64Array } {
   if (typeof input === 'string') return { rates: builtinRates(input, options) };
   const where = `boundlab schedule ${input.name}`;
-  if ('log' in input) {
-    expectOnly(options, ['column'], where, 'with a training log');
-    return parseScheduleLog(input.log, input.name, options);
+  if ('rates' in input) {
+    expectOnly(options, [], where, 'with a scheduler or a list of learning rates');
+    return { rates: Float64Array.from(input.rates) };
   }
-  expectOnly(options, [], where, 'with a scheduler or a list of learning rates');
-  return { rates: Float64Array.from(input.rates) };
+  const { name } = input;
+  const config = 'log' in input ? parseDeepSpeedConfig(input.log) : undefined;
+  if (config) {
+    expectOnly(options, ['warmup'], where, 'with a DeepSpeed configuration');
+    return deepSpeedRates(config, name, options);
+  }
+  expectOnly(options, ['column'], where, 'with a training log');
+  const log =
+    'log' in input
+      ? parseScheduleLog(input.log, name, options)
+      : findSchedule([readEvents(input.events, name)], name, options);
+  return completeRun(log, name);
 }
 
 function builtinRates(name: string, options: ScheduleOptions): Float64Array {

@@ -30,6 +30,7 @@ const entries = {
   'outside/thread': 'src/diagnostics/optimizers/thread.ts',
   'cli/main': 'src/cli/main.ts',
   'cli/compiler': 'src/api/node/jitFlags.ts',
+  'cli/serve': 'src/cli/serve/main.ts',
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
   'cli/buildIndex': 'src/api/catalog/buildIndex.ts',
@@ -63,12 +64,22 @@ const program = {
   // Node prints the source line of an uncaught error, which would otherwise be an entire chunk.
   lineLimit: 120,
   chunkNames: 'chunks/[name]-[hash]',
-  external: ['node:*', 'commander', 'esbuild', 'piscina', 'playwright-core', 'vitest'],
+  // Papa Parse requires 'stream' only for an interface that is not used here.
+  external: ['node:*', 'stream', 'commander', 'esbuild', 'piscina', 'playwright-core', 'vitest'],
   define: { BOUNDLAB_VERSION: JSON.stringify(version) },
   legalComments: 'linked',
   metafile: true,
 };
 const { metafile } = await written(program);
+
+/** The Python wheel contains the server, the chunks that it imports, and its data. It locates `dist` by plots.js. */
+const serverFiles = new Set(['dist/cli/serve.js', 'dist/plots.js']);
+for (const file of serverFiles)
+  for (const { path, external } of metafile.outputs[file].imports) if (!external) serverFiles.add(path);
+writeFileSync(
+  join(root, 'dist', 'cli', 'serve.files.json'),
+  JSON.stringify([...serverFiles, 'package.json', 'dist/handbook.json', 'dist/data/fashion-mnist.bin.gz']),
+);
 
 /** The engine for a browser's worker, as one script: the report bears it as text. */
 await written({

@@ -19,6 +19,18 @@ export interface CommandText {
   readonly load: () => Promise<Action>;
 }
 
+/** The options that turn a data file into an objective. */
+const LOSS_OPTIONS = [
+  'loss',
+  'ridge',
+  'standardize',
+  'noIntercept',
+  'huberThreshold',
+  'label',
+  'weights',
+  'dropMissing',
+] as const;
+
 /** The commands, in the order of --help. A command of a group has two words in its usage. */
 export const COMMANDS: readonly CommandText[] = [
   {
@@ -97,6 +109,8 @@ export const COMMANDS: readonly CommandText[] = [
       'scenario',
       'instance',
       'tight',
+      'dataFile',
+      ...LOSS_OPTIONS,
       'set',
       'steps',
       'runs',
@@ -128,7 +142,7 @@ export const COMMANDS: readonly CommandText[] = [
       'Exit status: 0 reproduced, 1 a bound was exceeded, 2 invalid input, 3 not reproduced.',
     ],
     examples: ['reproduce gd/nonconvex-min-gradient', 'reproduce gd/convex-last-iterate-exact --plot rate.svg'],
-    options: ['demoIndex', 'demoRuns', 'seed', 'data', 'model', 'ratePlot', 'json', 'quiet'],
+    options: ['demoIndex', 'demoRuns', 'seed', 'data', 'model', ...LOSS_OPTIONS, 'ratePlot', 'json', 'quiet'],
     load: async () => (await import('./commands/reproduce.js')).reproduce,
   },
   {
@@ -225,10 +239,22 @@ export const COMMANDS: readonly CommandText[] = [
     load: async () => (await import('./commands/ask.js')).ask,
   },
   {
+    usage: 'analyze <data>',
+    description: 'Certify L, mu and the noise of a linear model on a data file, and prescribe step sizes',
+    details: [
+      'Give a CSV or LIBSVM file and --loss. The objective is the mean loss over the rows.',
+      'Limits: 500 MB, 1,000,000 rows, 2,000,000 columns, and 25,000,000 stored entries.',
+    ],
+    examples: ['analyze breast-cancer.csv --loss logistic --ridge 0.01 --standardize --plot rates.html'],
+    options: [...LOSS_OPTIONS, 'target', 'allTheorems', 'seed', 'plot', 'json', 'quiet'],
+    load: async () => (await import('./commands/analyze.js')).analyze,
+  },
+  {
     usage: 'schedule [name]',
     description: 'Compare the worst case of a learning-rate schedule with that of linear decay',
     details: [
-      'Give the name of a schedule, a training log, or a PyTorch or Optax expression.',
+      'Give the name of a schedule, a training log, a TensorBoard event file or its folder,',
+      'a DeepSpeed configuration, or a PyTorch or Optax expression.',
       'Without an argument, all built-in schedules are compared.',
     ],
     examples: [
@@ -356,5 +382,13 @@ export const COMMANDS: readonly CommandText[] = [
     examples: ['mcp', 'mcp --timeout 300 --memory 4000'],
     options: ['timeout', 'memory'],
     load: async () => (await import('./commands/mcp.js')).mcp,
+  },
+  {
+    usage: 'serve',
+    description: 'Answer JSON-RPC 2.0 requests on stdin and stdout, as the Python package does',
+    details: ['Each message is one line. The server ends when its input is closed, or when its parent process ends.'],
+    examples: ['serve'],
+    options: [],
+    load: async () => (await import('./commands/serve.js')).serve,
   },
 ];

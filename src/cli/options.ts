@@ -34,6 +34,14 @@ function positive(flag: string, most = Number.POSITIVE_INFINITY): (text: string)
   };
 }
 
+function nonnegative(flag: string): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (text.trim() && value >= 0 && Number.isFinite(value)) return value;
+    throw rejected(flag, 'a number >= 0', shown(text));
+  };
+}
+
 function fraction(flag: string): (text: string) => number {
   return positive(flag, 1);
 }
@@ -192,9 +200,34 @@ export const OPTIONS = {
     ),
   demoRuns: () =>
     option('--runs <n>', 'Use n independent runs at each point (default: as declared)', whole('--runs', 2)),
-  data: () => new Option('--data <name>', 'Train a model on real data instead: fashion-mnist'),
-  model: () => new Option('--model <name>', 'With --data, choose logistic (the default) or mlp'),
+  data: () =>
+    new Option('--data <name>', 'Train on real data instead: fashion-mnist, or a CSV or LIBSVM file with --loss'),
+  model: () => new Option('--model <name>', 'With --data fashion-mnist, choose logistic (the default) or mlp'),
   ratePlot: () => new Option('--plot <file>', 'Write the figures as an image (.svg) or a page (.html)'),
+
+  // analyze, and the data of other commands
+  dataFile: () => new Option('--data <file>', 'Use a linear model on this CSV or LIBSVM file; requires --loss'),
+  loss: () => new Option('--loss <name>', 'Use this loss for each row: logistic, squared or huber'),
+  ridge: () => option('--ridge <r>', 'Add r/2 |x|^2 to the mean loss (default: 0)', nonnegative('--ridge')),
+  standardize: () => new Option('--standardize', 'Give each feature mean 0 and variance 1'),
+  noIntercept: () => new Option('--no-intercept', 'Do not add a column of ones'),
+  huberThreshold: () =>
+    option(
+      '--huber-threshold <t>',
+      'Set the residual at which the Huber loss becomes linear (default: 1)',
+      positive('--huber-threshold'),
+    ),
+  label: () =>
+    new Option('--label <column>', 'Select the labels of a CSV file by name or position (default: the last column)'),
+  weights: () => new Option('--weights <column>', 'Weight the rows of a CSV file by this column'),
+  dropMissing: () => new Option('--drop-missing', 'Skip the rows of a CSV file that have a missing value'),
+  target: () =>
+    option(
+      '--target <gap>',
+      'Count the iterations to this accuracy (default: about 1/1000 of the initial gap)',
+      positive('--target'),
+    ),
+  allTheorems: () => new Option('--all', 'List all theorems whose assumptions are certified'),
 
   // worst-case
   tolerance: () =>

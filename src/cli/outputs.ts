@@ -3,16 +3,24 @@
  * that types and schemas can not disagree: WorstCaseJson is `boundlab/schemas/worst-case.json`.
  */
 
+import type { AnalysisResult } from '../api/analyze.js';
 import type { AskResult } from '../api/ask.js';
 import type { BestRateResult } from '../api/bestRate.js';
+import type { BoundResult } from '../api/bound.js';
 import type { Builtin } from '../api/builtins.js';
 import type { ListEntry } from '../api/catalog/listEntry.js';
+import type { IterateCheck } from '../api/checkIterate.js';
 import type { ScenarioResult } from '../api/checkScenario.js';
+import type { Comparison } from '../api/compare.js';
+import type { Diagnosis } from '../api/diagnose.js';
 import type { OptimizerResult } from '../api/optimizer.js';
+import type { ProblemDescription } from '../api/problems.js';
+import type { ProveResult } from '../api/prove.js';
 import type { Reproduction } from '../api/reproduce.js';
 import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
+import type { TestProblem } from '../api/testProblems.js';
 import type { VerificationResult } from '../api/verify.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
 import type { ProofFile } from '../proofs/checker/read.js';
@@ -49,6 +57,8 @@ export type ProveJson = ProveOutput;
 export type AskJson = AskResult;
 /** `prove --best-rate --json` */
 export type RateJson = BestRateResult;
+/** `analyze --json` */
+export type AnalyzeJson = AnalysisResult;
 /** A line of `schedule --json`. */
 export type ScheduleJson = ScheduleResult;
 /** A line of `optimizer --json`. */
@@ -61,6 +71,18 @@ export type VerifyJson = VerificationResult;
 export type NewJson = NewOutput;
 /** `report --json` */
 export type ReportJson = ReportOutput;
+/** The result of `prove` in `serve`, which contains the exported files. */
+export type ProveResultJson = ProveResult;
+/** The result of `bound` in `serve`. */
+export type BoundJson = BoundResult;
+/** The result of `compare`, `sweep` and `series` in `serve`. */
+export type ComparisonJson = Comparison;
+/** The result of `draw`, or an entry of that of `testProblems`, in `serve`. */
+export type ProblemJson = ProblemDescription | TestProblem;
+/** The result of `diagnose` in `serve`. */
+export type DiagnosisJson = Diagnosis;
+/** The result of `checkIterate` in `serve`. */
+export type IterateJson = IterateCheck;
 /** The file of `worst-case --certify`. */
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */

@@ -91,7 +91,7 @@ export class ExampleFolder {
 
   /** Runs a line of the program in this process, unless it calls what is in this folder, or waits for its input to end. */
   async run(line: string): Promise<Ended> {
-    if (/^(cluster submit|mcp|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
+    if (/^(cluster submit|mcp|serve|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
     this.makeRoom(line);
     return boundlab(splitWords(line), this.folder);
   }
@@ -133,6 +133,7 @@ export class ExampleFolder {
       `step,lr\n${rates.map(({ step, learning_rate }) => `${step},${learning_rate}`).join('\n')}\n`,
     );
     this.write('train.log', rates.map((rate) => `{'loss': 1.5, 'learning_rate': ${rate.learning_rate}}\n`).join(''));
+    this.write('breast-cancer.csv', read('docs/data/breast-cancer.csv'));
     this.write('trainer_state.json', JSON.stringify({ log_history: rates }));
     const prepared = [
       'worst-case gd/convex-last-iterate-exact --steps 2 --certify proof.json',

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder, writeText } from './boundlab.js';
+import { exchange, request } from './serveClient.js';
 
 const SCHEMAS = fileURLToPath(new URL('../../dist/schemas/', import.meta.url));
 const GD = 'gd/convex-last-iterate-exact';
@@ -31,12 +32,29 @@ const PRINTED: readonly (readonly [schema: string, line: string])[] = [
   ['ask', `ask ${GD}`],
   ['ask', 'ask composite/fista'],
   ['rate', 'prove gd/strongly-convex-distance --best-rate --set L=4 mu=1 eta=0.25'],
+  ['analyze', 'analyze run.csv --loss huber --ridge 1 --target 0.001'],
   ['schedule', 'schedule --steps 100'],
   ['schedule', 'schedule run.csv'],
   ['optimizer', 'optimizer --from-recording recordings.jsonl'],
   ['builtins', 'builtins convex'],
   ['new', 'new method my-step'],
   ['report', 'report gd/pl-linear'],
+];
+
+const problem = { scenario: 'convex/huber', instance: { L: 1, kink: 1, start: 2 } };
+const measurements = {
+  ...{ epsilon: 1e-16, steps: 1, stepSize: 0.5, saved: [0, 1], chords: [], bisection: [], rows: [] },
+  points: [2, 1].map((x, step) => ({ step, value: x ** 2 / 2, gradientNorm: x, norm: x })),
+  pairs: [{ points: [0, 1], distance: 1, gradientDistance: 1 }],
+};
+/** Requests to `serve` for the results that no command prints. */
+const SERVED: readonly (readonly [schema: string, method: string, params: object])[] = [
+  ['bound', 'bound', { symbols: { L: 1, D: 1, h: 1, k: 1 } }],
+  ['comparison', 'sweep', { problem, steps: 3, values: { h: [1] } }],
+  ['problem', 'testProblems', { count: 0, set: { h: 1 } }],
+  ['iterate', 'checkIterate', { problem, k: 1, iterates: [[1]], set: { h: 1 } }],
+  ['diagnosis', 'diagnose', { measurements }],
+  ['prove-result', 'prove', { latex: true }],
 ];
 
 /** A schema that refuses what it does not describe: readers must not, but we want to know. */
@@ -81,6 +99,11 @@ describe('JSON Schemas of the package', () => {
     for (const file of ['certificate.json', 'proof.json', 'my-bound.counterexample.json']) {
       const name = file.split('.').at(-2)!;
       expect(faults(name, readFileSync(join(folder, file), 'utf8').replaceAll('\n', ''))).toEqual([]);
+      seen.add(name);
+    }
+    for (const [name, method, params] of SERVED) {
+      const { data } = exchange([request(method, { theorem: GD, ...params })]).at(-1).result;
+      expect({ method, faults: faults(name, JSON.stringify([data].flat()[0])) }).toEqual({ method, faults: [] });
       seen.add(name);
     }
     expect([...schemas.keys()].filter((name) => !seen.has(name))).toEqual([]);

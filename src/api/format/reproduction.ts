@@ -43,7 +43,7 @@ export function explainReproduction(result: Reproduction): string {
   return [head, `  ${result.claim}`, '', ...formatRows(rows, 2)].join('\n');
 }
 
-const REVERSED = { fails: 'fails, as it must', passes: 'passes', skipped: 'skipped' };
+const REVERSED = { fails: 'fails, as it must', passes: 'passes', skipped: 'not tried' };
 
 function rateText({ fitted, interval, predicted, boundSlope }: Reproduction): string {
   const error = interval === null ? '' : ` +- ${interval.toFixed(3)}`;
@@ -74,7 +74,7 @@ function dataText({ data }: Reproduction): string[] {
   return [
     'The exponent is reported but not tested, because real data follow no single power law.',
     data.constants === 'certified'
-      ? 'The constants are certified, with the lower bound 0 instead of f*.'
+      ? `The constants are certified${data.hasMinimizer ? '' : ', with the lower bound 0 instead of f*'}.`
       : 'The constants are ESTIMATED from a pilot run, so the bound is not a guarantee here.',
     ...(data.approximate
       ? ['The measured values are approximate: they use full gradients at log-spaced iterations.']

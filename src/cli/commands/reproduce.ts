@@ -1,6 +1,8 @@
 /** The `reproduce` command: runs demonstrations, and prints one report for each or one table for all. */
 
+import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
+import type { DataOptions } from '../../api/data.js';
 import { reproductionPage, reproductionSvg } from '../../api/format/plots/reproduction.js';
 import { explainReproduction, formatExponent, STATUS_WORDS } from '../../api/format/reproduction.js';
 import {
@@ -9,6 +11,7 @@ import {
   type Reproduction,
   reproduce as reproduceOne,
 } from '../../api/reproduce.js';
+import { dataOptions, dataProblem } from '../dataFile.js';
 import { expectWritable, writeWhole } from '../files.js';
 import { loadedTheorem, type OpenedLibrary, open, select, theoremOf } from '../loadTheoremFiles.js';
 import { showProgress } from '../progress.js';
@@ -16,7 +19,8 @@ import { stderr, stdout } from '../streams.js';
 import { columns, green, red } from '../table.js';
 import { EXIT, UsageError } from '../usage.js';
 
-interface Options extends ReproduceOptions {
+interface Options extends ReproduceOptions, DataOptions {
+  readonly data?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly plot?: string;
@@ -25,7 +29,9 @@ interface Options extends ReproduceOptions {
 /** Up to this many results are printed in full. More get a table, and only the failures a full report. */
 const MAX_REPORTS = 3;
 
-export async function reproduce(args: string[], { json, quiet, plot, ...options }: Options): Promise<number> {
+export async function reproduce(args: string[], flags: Options): Promise<number> {
+  const { json, quiet, plot, demoIndex, seed, runs, model } = flags;
+  const options = { demoIndex, seed, runs, model, data: chooseData(flags) };
   const draw = plot === undefined ? undefined : plotter(plot);
   const opened = await open(args);
   const tasks = selectDemos(opened, args, options);
@@ -52,6 +58,12 @@ export async function reproduce(args: string[], { json, quiet, plot, ...options 
   }
   if (results.some(({ status }) => status === 'bound-exceeded')) return EXIT.wrong;
   return results.some(hasFailed) ? EXIT.inconclusive : EXIT.asExpected;
+}
+
+/** `--data` names a file if that exists or a loss is described, and otherwise a built-in data set. */
+function chooseData(flags: Options): ReproduceOptions['data'] {
+  const hasLoss = Object.values(dataOptions(flags)).some((value) => value !== undefined);
+  return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
 
 const hasFailed = ({ failures }: Reproduction): boolean => failures.length > 0;

@@ -1,13 +1,17 @@
 /** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
 
+import type { DataOptions } from '../../api/data.js';
 import { type RunOptions, type RunRow, type RunTable, runWithExports } from '../../api/run.js';
+import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeWhole } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, open, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
 import { columns, dim, shortNumber } from '../table.js';
 
-interface Options extends RunOptions, InlineOptions {
+interface Options extends Omit<RunOptions, 'data'>, DataOptions, InlineOptions {
+  readonly data?: string;
+  readonly quiet?: boolean;
   readonly json?: boolean;
   readonly claimIndex?: number;
   readonly plot?: string;
@@ -20,15 +24,20 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
   const opened = await open([argument, ...files], options.inlineFile);
-  const { table, series, records } = runWithExports(loadedTheorem(opened, selectOne(opened, argument).id), {
-    ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
-    tight: options.tight,
-    plot: plot !== undefined,
-    records: parquet !== undefined,
-  });
+  const { table, series, records } = runWithExports(
+    loadedTheorem(opened, selectOne(opened, argument).id),
+    {
+      ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
+      tight: options.tight,
+      plot: plot !== undefined,
+      records: parquet !== undefined,
+      data: dataProblem(options),
+    },
+    dataProgress(options),
+  );
   if (plot && format && series) await plotting?.writePlot(plot, format, series);
   if (parquet && records) writeWhole(parquet, (await import('../parquet.js')).parquetOf(records, metadata(table)));
-  stdout().write(json ? `${JSON.stringify(table, spelledOut)}\n` : `${text(table)}\n`);
+  stdout().write(json ? `${JSON.stringify(table, spelledOut)}\n` : `${text(table, options.data !== undefined)}\n`);
   for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);
   return 0;
 }
@@ -54,7 +63,7 @@ function spelledOut(_key: string, value: unknown): unknown {
 const MOST_ROWS = 24;
 const MOST_COLUMNS = 9;
 
-function text(table: RunTable): string {
+function text(table: RunTable, isOnData: boolean): string {
   const { id, title, scenario, instance, params, constants, claims, runs, outside } = table;
   const numbers = (named: Readonly<Record<string, number>>): string =>
     Object.entries(named)
@@ -64,7 +73,7 @@ function text(table: RunTable): string {
   return [
     `${id}: ${title}`,
     ...(outside ? [`The theorem's conditions are not met: ${outside}.`] : []),
-    `on ${scenario}: ${JSON.stringify(instance)}`,
+    isOnData ? `on the ${scenario}` : `on ${scenario}: ${JSON.stringify(instance)}`,
     `with ${numbers({ ...constants, ...params })}${runs > 1 ? `; ${runs} runs, seed ${table.seed}` : ''}`,
     ...claims.map((claim, i) => `claim ${i}: ${claim.text}  (${claim.testMethod})`),
     '',

@@ -1,13 +1,15 @@
 /** The `schedule` command: reads a learning-rate schedule and prints how it compares with linear decay. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { COLUMNS } from '../../api/format/layout.js';
 import { scheduleFigure } from '../../api/format/plots/schedule.js';
 import { isPythonExpression, type PythonOptions, schedulerRates } from '../../api/node/python.js';
 import {
   compareSchedules,
   DEFAULT_STEPS,
+  isEventFile,
+  SCHEDULE_MODEL,
   SCHEDULE_NAMES,
   type ScheduleInput,
   type ScheduleOptions,
@@ -16,6 +18,7 @@ import {
 } from '../../api/schedule.js';
 import { steps as stepsText } from '../../common/pluralize.js';
 import { didYouMean } from '../../common/suggestions.js';
+import { decodeText } from '../dataFile.js';
 import { plotFormat, writeFigures } from '../plot.js';
 import { stderr, stdout } from '../streams.js';
 import { bold, columns, shortNumber, wrapped } from '../table.js';
@@ -44,7 +47,9 @@ export async function schedule([argument]: string[], options: Options): Promise<
   const name = existsSync(argument) ? basename(argument) : argument;
   const title = `${name}: ${factorText(result.factor)}`;
   if (plot && format)
-    await writeFigures(plot, format, name, (theme) => [scheduleFigure(name, rates, result.bestPeak, { theme, title })]);
+    await writeFigures(plot, format, name, (theme) => [
+      scheduleFigure(name, rates, result.bestPeak, { theme, title, subtitle: MODEL_LINE }),
+    ]);
   stdout().write(`${json ? JSON.stringify({ ...result, name }) : scheduleText({ ...result, name })}\n`);
   if (plot) stderr().write(`Wrote ${plot}.\n`);
   return 0;
@@ -54,10 +59,22 @@ async function readInput(name: string, options: Options): Promise<ScheduleInput>
   if (SCHEDULE_NAMES.includes(name)) return name;
   if (isPythonExpression(name) && !existsSync(name))
     return { name, rates: await schedulerRates(name, options.steps ?? DEFAULT_STEPS, options) };
+  const files = readFiles(name);
+  if (files.length === 0)
+    throw new FileError({
+      where: name,
+      problem: 'this folder has no TensorBoard event files',
+      advice: 'Give a log file, or the folder of one run that has the files events.out.tfevents.*.',
+    });
+  return files.length > 1 || isEventFile(files[0]) ? { name, events: files } : { name, log: decodeText(files[0]) };
+}
+
+/** Reads a file, or the event files of a folder. Their names begin with the time, so a resumed run comes last. */
+function readFiles(name: string): Uint8Array[] {
   try {
-    const bytes = readFileSync(name);
-    // PowerShell redirects output as UTF-16.
-    return { name, log: new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes) };
+    if (!statSync(name).isDirectory()) return [readFileSync(name)];
+    const events = readdirSync(name).filter((file) => file.includes('tfevents'));
+    return events.sort().map((file) => readFileSync(join(name, file)));
   } catch (error) {
     throw new FileError({
       where: `boundlab schedule ${name}`,
@@ -66,6 +83,8 @@ async function readInput(name: string, options: Options): Promise<ScheduleInput>
     });
   }
 }
+
+const MODEL_LINE = `Model: ${SCHEDULE_MODEL}.`;
 
 const factorText = (factor: number): string => `${factor.toFixed(3)} times the worst case of the best schedule`;
 
@@ -77,21 +96,22 @@ function scheduleText(result: ScheduleResult): string {
       ...notes.map((note) => wrapped(note, COLUMNS, '  ')),
     ].join('\n'),
     [
-      `${factorText(factor)}, linear decay`,
+      `${factorText(factor)}, linear decay${result.partial ? ' (under the assumption above)' : ''}`,
+      `  ${MODEL_LINE}`,
       `  The best peak learning rate is ${shortNumber(bestPeak, 3)} times the best peak for linear decay.`,
       `  Doubling or halving the peak multiplies the worst case by at most ${shortNumber(mistuningFactor, 3)}.`,
     ].join('\n'),
     improvementsText(result),
     wrapped(
-      'These values are exact for the last iterate of the (stochastic) subgradient method on convex functions with ' +
-        `bounded gradients. See: boundlab show ${theorem}`,
+      `These values are exact in that model. They do not predict the loss of a neural network. See: boundlab show ${theorem}`,
       COLUMNS,
       '',
     ),
   ].join('\n\n');
 }
 
-function improvementsText({ improvements }: ScheduleResult): string {
+function improvementsText({ improvements, partial }: ScheduleResult): string {
+  if (partial) return 'No changes are suggested, because the log covers only a part of the run.';
   if (improvements.length === 0) return 'Rescaling any one tenth of the run improves the worst case by at most 0.1%.';
   const table = columns(
     ['steps', 'multiply learning rate by', 'resulting ratio to linear decay'],
@@ -116,5 +136,5 @@ function comparison(results: readonly ScheduleResult[]): string {
     ]),
     ['left', 'right', 'right', 'left'],
   );
-  return `${table}\n\nBoth columns are relative to linear decay, for ${stepsText(results[0].steps)} at the best peak learning rate.`;
+  return `${table}\n\nBoth columns are relative to linear decay, for ${stepsText(results[0].steps)} at the best peak learning rate.\n${MODEL_LINE}`;
 }

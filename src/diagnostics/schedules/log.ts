@@ -3,7 +3,11 @@ import { listed } from '../../common/suggestions.js';
 import { alongSteps } from './log/alongSteps.js';
 import { countOf } from './log/count.js';
 import { columnOf } from './log/entries.js';
-import { runOf } from './log/run.js';
+import { isNamedRate } from './log/names.js';
+import { expectSchedule } from './log/plausibility.js';
+import { type LogReading, readingsOf } from './log/readings.js';
+import { UNNAMED } from './log/record.js';
+import { type PartialRun, runOf } from './log/run.js';
 
 export interface LogOptions {
   /** Number of steps of the run, where the log does not say it. */
@@ -18,6 +22,8 @@ export interface LoggedSchedule {
   readonly rates: Float64Array;
   /** What the log calls them. */
   readonly column: string;
+  /** If the log lacks the beginning or the end of its run: the part that `rates` covers. */
+  readonly partial?: PartialRun;
   /** What was read, and what was assumed, in sentences. */
   readonly notes: readonly string[];
 }
@@ -43,18 +49,34 @@ export function learningRatesFromLog(text: string, where: string, options?: LogO
 }
 
 /** {@link learningRatesFromLog}, with what was read and what was assumed. */
-export function parseScheduleLog(
-  text: string,
-  where: string,
-  { steps, column: wanted }: LogOptions = {},
-): LoggedSchedule {
+export function parseScheduleLog(text: string, where: string, options: LogOptions = {}): LoggedSchedule {
   if (text.includes('\0'))
     throw new InstanceError({
       where,
       problem: 'this is a binary file, not a text log',
-      advice: 'Export the learning rate as CSV from TensorBoard or Weights & Biases.',
+      advice:
+        'Export the learning rate as CSV. The only binary logs that `boundlab schedule` reads are TensorBoard event files.',
     });
-  const column = columnOf(text.replace(/^\uFEFF/, ''), where, wanted);
+  return findSchedule(readingsOf(text.replace(/^\uFEFF/, ''), where), where, options);
+}
+
+/** @throws InstanceError if the learning rates of so many steps would not fit into memory. */
+export function expectLength(steps: number, where: string): void {
+  if (steps > MOST)
+    throw new InstanceError({
+      where,
+      problem: `the run has ${steps} steps, more than the limit of ${MOST}`,
+      advice: 'If the log counts something other than steps, give the number of steps with --steps.',
+    });
+}
+
+/** Finds the learning rates among the records of a log, and places them in its run. */
+export function findSchedule(
+  readings: Iterable<LogReading>,
+  where: string,
+  { steps, column: wanted }: LogOptions,
+): LoggedSchedule {
+  const column = columnOf(readings, where, wanted);
   const count = countOf(column);
   const logged = column.entries.flatMap(({ rate }, i) => (count.at[i] >= 0 ? [{ at: count.at[i], rate }] : []));
   const { points, again } = withoutRepeats(logged);
@@ -65,6 +87,7 @@ export function parseScheduleLog(
     });
   if (points.every(({ rate }) => rate === 0))
     throw new InstanceError({ where, problem: 'no learning rate is above 0' });
+  if (wanted === undefined) expectSchedule(column, count, where);
   const isOver = points[points.length - 1].rate === 0;
   const run = runOf(
     points.map(({ at }) => at),
@@ -72,12 +95,7 @@ export function parseScheduleLog(
     isOver,
     steps,
   );
-  if (run.steps > MOST)
-    throw new InstanceError({
-      where,
-      problem: `the run has ${run.steps} steps, more than the limit of ${MOST}`,
-      advice: 'If the log counts something other than steps, give the number of steps with --steps.',
-    });
+  expectLength(run.steps, where);
   return {
     rates: alongSteps(
       run.at,
@@ -86,11 +104,13 @@ export function parseScheduleLog(
       run.steps,
     ),
     column: column.name,
+    partial: run.partial,
     notes: [
-      `${points.length} rates called ${shown(column.name)}, ${count.name ? `placed by ${shown(count.name)}` : 'evenly spaced'}.`,
+      `${points.length} rates ${column.name === UNNAMED ? 'without a name' : `called ${shown(column.name)}`}, ${count.name ? `placed by ${shown(count.name)}` : 'evenly spaced'}.`,
       ...(column.others.length > 0
         ? [`The log also has ${listed(column.others.map(shown))}; select a column with --column.`]
         : []),
+      ...(isNamedRate(column.name) || wanted !== undefined ? [] : ['These numbers are assumed to be learning rates.']),
       ...again,
       ...run.notes,
     ],

@@ -34,7 +34,11 @@ export function moveToData(demo: Demo, problem: DataProblem): Demo {
       advice,
     });
   if (!about.theorem.method || !sweepsIterations(demo))
-    throw new DefinitionError({ where, problem: 'on real data, only k or T of a method can be swept', advice });
+    throw new DefinitionError({
+      where,
+      problem: 'on real data, only k or T of a method can be swept',
+      advice: `${advice} For a linear rate on a data file, use \`boundlab run\` with --data.`,
+    });
 
   const scenarios = Object.fromEntries(parts.map(({ scenario }) => [scenario.title, scenario]));
   const measures = isStochastic(demo) ? about.theorem.measures.map(withSparseGradients) : about.theorem.measures;

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
@@ -25,6 +26,17 @@ describe('boundlab schedule, with the log of a run', () => {
     writeFileSync(join(folder, 'train.log'), Buffer.from('\uFEFFstep,lr\r\n300,0.7\r\n600,0.4\r\n900,0.1', 'utf16le'));
     const ended = await boundlab(['schedule', 'train.log', '--steps', '999', '--json'], folder);
     expect(jsonLines(ended)).toMatchObject([{ name: 'train.log', steps: 999, column: 'lr' }]);
+  });
+
+  it.each([
+    ['run-config.yaml', 2, /^$/],
+    ['checkpoint-400-of-1000.json', 0, /^1\.000 times[\s\S]*No changes are suggested/m],
+    ['events.out.tfevents.0.example', 0, /1000 steps\n.*"train\/learning_rate"[\s\S]*^1\.000 times/m],
+    ['resumed-run', 0, /1000 steps[\s\S]*^1\.000 times/m],
+    ['deepspeed.json', 0, /^1\.01[78] times/m],
+  ])('reads %s', async (file, status, output) => {
+    const folder = fileURLToPath(new URL('../../diagnostics/schedules', import.meta.url));
+    expect(await boundlab(['schedule', file], folder)).toMatchObject({ status, stdout: expect.stringMatching(output) });
   });
 
   it.each([

@@ -103,10 +103,12 @@ describe('ratesOfLog', () => {
     const line = (step: number) => `iteration ${step}/1000 | lr ${linear(step, 1000)}`;
     const half = parseScheduleLog([50, 100, 150].map(line).join('\n'), 'run.log');
     expect(half.rates).toHaveLength(150);
-    expect(half.notes).toContain('The log ends at 150 of 1000; later steps are not evaluated.');
+    expect(half.notes).toContain('The log ends at 150 of 1000.');
+    expect(half.partial).toEqual({ first: 1, last: 150, planned: 1000, resumed: false, unfinished: true });
     const late = parseScheduleLog([900, 950, 1000].map(line).join('\n'), 'run.log');
     expect(late.rates).toHaveLength(150);
-    expect(late.notes).toContain('The log begins at 851; earlier steps are not evaluated.');
+    expect(late.notes).toContain('The log begins at 851.');
+    expect(late.partial).toEqual({ first: 851, last: 1000, planned: 1000, resumed: true, unfinished: false });
   });
 
   it('is told how long a run was where its log does not say it', () => {
@@ -114,8 +116,10 @@ describe('ratesOfLog', () => {
     expect(parseScheduleLog(log, 'run.log').notes.join()).toContain('assuming that the run ends with the log');
     expect(read(log, { steps: 1000 })).toHaveLength(1000);
     expect(read(log, { steps: 1000 })[999]).toBeCloseTo(0.1 / 101, 12);
-    // So far behind the last line only if the log counts something else.
-    expect(parseScheduleLog(log, 'run.log', { steps: 5000 }).notes).toContain('Its 900 steps are spread over 5000.');
+    expect(parseScheduleLog(log, 'run.log', { steps: 5000 }).notes).toContain('The log ends at 900 of 5000.');
+    // A schedule that has reached 0 is complete, so its log counts something other than steps.
+    const finished = parseScheduleLog(log.replace('0.1', '0'), 'run.log', { steps: 5000 });
+    expect(finished.notes).toContain('Its 900 steps are spread over 5000.');
   });
 
   it('says which of several runs it judges, and takes another by name', () => {

@@ -1,4 +1,5 @@
 /** Plotly figures as plain data: `boundlab/plots`. */
+export { type AnalysisFigureOptions, analysisFigure } from './analysis.js';
 export type * from './figure.js';
 export { notation } from './notation.js';
 export type { Scales, WorstPoint } from './plotWindow.js';
@@ -7,6 +8,7 @@ export { type ReproductionPlot, type ReproductionSvgOptions, reproductionSvg } f
 export { type ScanFigureOptions, scanFigure } from './scan.js';
 export { type ScheduleFigureOptions, scheduleFigure } from './schedule.js';
 export { type SeriesFigureOptions, seriesFigure } from './series.js';
+export { type SvgSize, toSvg } from './svg.js';
 export { type Theme, type ThemeName, themeOf } from './theme.js';
 export { type VerdictFigureOptions, verdictFigure } from './verdict.js';
 export { type HorizonPoint, type WorstCaseFigureOptions, worstCaseFigure } from './worstCase.js';

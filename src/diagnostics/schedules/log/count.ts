@@ -24,7 +24,7 @@ const NEARLY_ALL = 0.9;
 
 /** What is counted in most of the places that name a rate: steps if they are, else epochs, samples or tokens, else the lines. */
 export function countOf(column: LogColumn): LogCount {
-  const names = namesIn(column.entries.map(({ fields }) => fields));
+  const names = namesIn(column.entries.map(({ fields }) => fields)).filter((name) => name !== column.name);
   const [steps, epochs] = [ALL_STEPS, ALL_EPOCHS].map((patterns) => saidOf(patterns, column));
   const counts = [
     ...namesLike(STEP, names).map((name) => counted('steps', name, column, steps)),

@@ -2,7 +2,7 @@ import { InstanceError, shown } from '../../../common/errors.js';
 import { known, listed } from '../../../common/suggestions.js';
 import { numberIn, textIn } from './cells.js';
 import { CURVE, NOT_TRAINING, namesLike, PART, RATE, RUN } from './names.js';
-import { readingsOf } from './readings.js';
+import type { LogReading } from './readings.js';
 import { type LogFields, type LogRecord, namesIn } from './record.js';
 
 /** A learning rate, and what else is said with it. */
@@ -26,10 +26,10 @@ export interface LogColumn {
  * @param wanted  name of the column, or part of it; else it is one that training tools use
  * @throws InstanceError  that names the line or entry
  */
-export function columnOf(text: string, where: string, wanted?: string): LogColumn {
+export function columnOf(readings: Iterable<LogReading>, where: string, wanted?: string): LogColumn {
   let best: LogColumn | undefined;
   let all: string[] = [];
-  for (const { records, about } of readingsOf(text)) {
+  for (const { records, about } of readings) {
     const training = ofTraining(records);
     const names = namesIn(training.map(({ fields }) => fields));
     if (all.length === 0) all = names;
@@ -49,7 +49,6 @@ export function columnOf(text: string, where: string, wanted?: string): LogColum
     if (most.rates > 1) break;
   }
   if (best) return best;
-  if (/^\s*[[{]/.test(text) && all.length === 0) throw new InstanceError({ where, problem: 'the JSON is incomplete' });
   return refused(all, where, wanted);
 }
 

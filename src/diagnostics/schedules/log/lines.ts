@@ -1,7 +1,7 @@
 import { NUMBER } from './cells.js';
 import { fieldsOf, json } from './json.js';
 import { EPOCH, namesLike } from './names.js';
-import { countUpTo, type LogLine, type LogRecord } from './record.js';
+import { countUpTo, type LogLine, type LogRecord, UNNAMED } from './record.js';
 
 const WORD = String.raw`[a-z_][\w/.()-]{0,80}`;
 /** `lr: 1e-4`, `'lr': '1e-4'`, `lr=[1e-4, 1e-4]`, `lr 1e-4`, `| lr | 1e-4`, `iteration 50/ 1000`; and a count without a name, `[50/1000]`. */
@@ -24,7 +24,7 @@ export function recordsOf(lines: readonly LogLine[]): LogRecord[] {
     const isData = typeof data === 'object' && data !== null;
     // A line that breaks off may end in half a number.
     if (!isData && text.startsWith('{') && !text.endsWith('}')) continue;
-    const fields = isData ? fieldsOf(Array.isArray(data) ? { lr: data } : data) : pairsIn(text);
+    const fields = isData ? fieldsOf(Array.isArray(data) ? { [UNNAMED]: data } : data) : pairsIn(text);
     if (fields.length === 0) continue;
     const isNew = isData || namesLike(EPOCH, [fields[0][0]]).length > 0 || fields.some(([name]) => open.has(name));
     if (isNew || records.length === 0) {

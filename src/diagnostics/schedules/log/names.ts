@@ -1,9 +1,17 @@
+import { UNNAMED } from './record.js';
+
 const LR = '(?<![a-z])(?:lr|learning[ _-]?rate)s?(?![a-z])';
 /** 'max_lr' and 'lr_decay' are what a schedule is made from. */
 const SETTING = '(?<![a-z])(?:initial|base|min|max|peak|target|warmup|decay|mult|scale|factor|scheduler?)(?![a-z])';
 
 // What a log is read for, by what training tools call it: the best names first.
-export const RATE = [new RegExp(`^(?!.*${SETTING}).*${LR}`, 'i'), new RegExp(LR, 'i'), /(?:^|\/)eta$/i, /^value$/i];
+export const RATE = [
+  new RegExp(`^(?!.*${SETTING}).*${LR}`, 'i'),
+  new RegExp(LR, 'i'),
+  /(?:^|\/)eta$/i,
+  /^value$/i,
+  new RegExp(`^${UNNAMED}$`),
+];
 
 export const STEP = [
   /(?:global|current|completed)[ _-]?(?:step|iter|iteration|batch)|num[ _-]?updates/i,
@@ -33,3 +41,6 @@ export function namesLike(patterns: readonly RegExp[], names: Iterable<string>):
   const fitting = patterns.flatMap((pattern) => all.filter(({ plain }) => pattern.test(plain)));
   return [...new Set(fitting.map(({ name }) => name))];
 }
+
+/** Tests whether a name means a learning rate, and not a setting of one or just any value. */
+export const isNamedRate = (name: string): boolean => namesLike([RATE[0]], [name]).length > 0;

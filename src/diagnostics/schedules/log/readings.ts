@@ -1,3 +1,4 @@
+import { InstanceError } from '../../../common/errors.js';
 import { json, listsIn } from './json.js';
 import { recordsOf } from './lines.js';
 import type { LogFields, LogLine, LogRecord } from './record.js';
@@ -18,7 +19,7 @@ const RULE = /^[\s|+:=-]*$/;
 const COLOURS = /\u001b\[[\d;]*[A-Za-z]/g;
 
 /** The ways to read a text, the strictest first: JSON, a table, a record a line. */
-export function* readingsOf(text: string): Generator<LogReading> {
+export function* readingsOf(text: string, where: string): Generator<LogReading> {
   const whole = json(text);
   if (typeof whole === 'object' && whole !== null) {
     yield* listsIn(whole);
@@ -33,5 +34,8 @@ export function* readingsOf(text: string): Generator<LogReading> {
     const records = tableOf(lines, separator);
     if (records) yield { records, about };
   }
-  yield { records: recordsOf(lines), about };
+  const records = recordsOf(lines);
+  if (records.length === 0 && /^\s*[[{]/.test(text))
+    throw new InstanceError({ where, problem: 'the JSON is incomplete' });
+  yield { records, about };
 }

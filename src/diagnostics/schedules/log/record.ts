@@ -31,6 +31,9 @@ export function namesIn(all: Iterable<LogFields>): string[] {
 const SECONDS = 1e8;
 const MILLISECONDS = 1e11;
 
+/** The name of a column of numbers without a heading. */
+export const UNNAMED = 'unnamed';
+
 /** Rows without a heading: rates, steps and rates, or a curve of TensorBoard or MLflow, which begin with the time. */
 export function unnamed(rows: readonly (readonly unknown[])[]): LogFields[] {
   const firsts = rows.map(([first]) => numberIn(first) ?? Number.NaN);
@@ -38,7 +41,7 @@ export function unnamed(rows: readonly (readonly unknown[])[]): LogFields[] {
   const names = (width: number): string[] => {
     if (width === 3 && firsts[0] > MILLISECONDS) return ['time', 'value', 'step'];
     if (width === 3 && firsts[0] > SECONDS) return ['time', 'step', 'value'];
-    return width === 2 && isCounted && rows.length > 1 ? ['step', 'lr'] : ['lr'];
+    return width === 2 && isCounted && rows.length > 1 ? ['step', UNNAMED] : [UNNAMED];
   };
   return rows.map((row) => new Map(names(row.length).map((name, i) => [name, row[i]])));
 }

@@ -1,6 +1,21 @@
 import { steps as counted } from '../../../common/pluralize.js';
 import type { LogCount } from './count.js';
-import { spanOf } from './span.js';
+import { type LogSpan, spanOf } from './span.js';
+
+/** The part of a run that a log covers, in the unit that the log counts. */
+export interface PartialRun {
+  readonly first: number;
+  readonly last: number;
+  /** The last count of the planned run, if it is known. */
+  readonly planned?: number;
+  /** Whether the beginning of the run is missing. */
+  readonly resumed: boolean;
+  /** Whether its end is missing. */
+  readonly unfinished: boolean;
+}
+
+/** A log that lacks less than this fraction at either end counts as complete. */
+const NEGLIGIBLE = 0.01;
 
 /** Where in a run its rates are known. */
 export interface LoggedRun {
@@ -8,6 +23,7 @@ export interface LoggedRun {
   readonly at: readonly number[];
   readonly length: number;
   readonly steps: number;
+  readonly partial?: PartialRun;
   /** What was assumed, in sentences. */
   readonly notes: readonly string[];
 }
@@ -39,12 +55,16 @@ export function runOf(at: readonly number[], count: LogCount, isOver: boolean, s
     );
     return { ...run, notes: [...notes, ...run.notes] };
   }
-  const { total = 0, reached } = count;
-  const { start, from, end, isKnown } = spanOf(at, [isSteps && said ? said : 0, total], reached, isOver);
-  const run = { at: at.map((one) => one - from), length: end - from, notes };
+  const { reached } = count;
+  const { start, from, end, isKnown } = spanOf(at, [isSteps && said ? said : 0, count.total ?? 0], reached, isOver);
+  // A log that counts steps and ends before the given length is a checkpoint.
+  const isCutShort = isSteps && count.name !== '' && !isOver && said !== undefined && start + said > end;
+  const total = isCutShort ? said : (count.total ?? 0);
   const breaksOff = start + total > end;
-  if (from > start) notes.push(`The log begins at ${from}; earlier steps are not evaluated.`);
-  if (breaksOff) notes.push(`The log ends at ${end - 1} of ${total}; later steps are not evaluated.`);
+  const partial = partialRun({ start, from, end }, total);
+  const run = { at: at.map((one) => one - from), length: end - from, partial, notes };
+  if (from > start) notes.push(`The log begins at ${from}.`);
+  if (breaksOff) notes.push(`The log ends at ${end - 1} of ${total}.`);
   if (!isSteps) return { ...run, steps };
   if (said !== undefined && said !== end - start && said !== total) {
     notes.push(`Its ${counted(run.length)} are spread over ${said}.`);
@@ -55,6 +75,13 @@ export function runOf(at: readonly number[], count: LogCount, isOver: boolean, s
       'The log does not give the length of the run; assuming that the run ends with the log. Set it with --steps.',
     );
   return { ...run, steps: Math.round(run.length) };
+}
+
+function partialRun({ start, from, end }: Omit<LogSpan, 'isKnown'>, total: number): PartialRun | undefined {
+  const negligible = NEGLIGIBLE * Math.max(total, end - start);
+  const [resumed, unfinished] = [from - start > negligible, start + total - end > negligible];
+  const planned = total > 0 ? start + total - 1 : undefined;
+  return resumed || unfinished ? { first: from, last: end - 1, planned, resumed, unfinished } : undefined;
 }
 
 /** Epochs of the whole run: as planned, else as many as were begun, if little is left of the last. */

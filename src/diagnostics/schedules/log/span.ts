@@ -27,6 +27,8 @@ export function spanOf(at: readonly number[], totals: readonly number[], reached
   // Who counts from 0 logs at 0, 50, 100 or at 49, 99, 149.
   const start = first === 0 || (gaps[0] > 1 && (first + 1) % gaps[0] === 0) ? 0 : 1;
   const from = Math.max(start, first - gaps[0] + 1);
+  // A log at 0, 50, ..., 1000 that ends with the rate 0 has 1000 steps: its last line comes after the last one.
+  if (isOver && first === 0 && interval > 1 && last % interval === 0) return { start, from, end: last, isKnown: true };
   const ends = totals.map((total) => (total === last ? last + 1 : start + total));
   if (reached > last) ends.push(reached + 1);
   const said = ends.find((end) => end > last && end - start - last <= Math.max(interval, lastGap));

@@ -1,0 +1,26 @@
+/** The `analyze` command: prints the certified constants of a data file, and step sizes with their guarantees. */
+
+import { type AnalyzeOptions, analyze as analyzeData } from '../../api/analyze.js';
+import { analysisFigure } from '../../api/format/plots/analysis.js';
+import { analysisText } from '../analysisReport.js';
+import { dataOptions, dataProgress, readDataFile } from '../dataFile.js';
+import { plotFormat, writeFigures } from '../plot.js';
+import { stderr, stdout } from '../streams.js';
+
+interface Options extends AnalyzeOptions {
+  readonly plot?: string;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+export async function analyze([path]: string[], options: Options): Promise<number> {
+  const { plot, json, target, seed, all } = options;
+  const format = plot === undefined ? undefined : plotFormat(plot);
+  const result = analyzeData(readDataFile(path), { ...dataOptions(options), target, seed, all }, dataProgress(options));
+  stdout().write(`${json ? JSON.stringify(result) : analysisText(result)}\n`);
+  if (plot && format) {
+    await writeFigures(plot, format, result.name, (theme) => [analysisFigure(result, { theme })]);
+    stderr().write(`Wrote ${plot}.\n`);
+  }
+  return 0;
+}

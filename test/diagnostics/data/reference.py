@@ -1,0 +1,79 @@
+"""Writes the public data sets that the tests of `analyze` use, and their constants as computed by NumPy.
+
+Run `python reference.py` with NumPy, SciPy and scikit-learn installed. The tests read only the files that it writes.
+"""
+
+import json
+from pathlib import Path
+
+import numpy as np
+import scipy
+import sklearn
+from scipy.optimize import minimize
+from scipy.special import expit
+from sklearn import datasets
+
+HERE = Path(__file__).parent
+FILES = {
+    "../../../docs/data/breast-cancer.csv": (datasets.load_breast_cancer(), "benign"),
+    "diabetes.csv": (datasets.load_diabetes(scaled=False), "progression"),
+    "wine.csv": (datasets.load_wine(), "cultivar 2"),
+}
+FILES["wine.csv"][0].target = FILES["wine.csv"][0].target == 1
+
+CASES = [
+    ("../../../docs/data/breast-cancer.csv", {"loss": "logistic", "ridge": 0.01, "standardize": True}),
+    ("diabetes.csv", {"loss": "squared"}),
+    ("diabetes.csv", {"loss": "squared", "ridge": 0.1, "standardize": True, "intercept": False}),
+    ("diabetes.csv", {"loss": "squared", "standardize": True, "weights": "age"}),
+    ("diabetes.csv", {"loss": "huber", "standardize": True, "huberThreshold": 20}),
+    ("wine.csv", {"loss": "logistic", "ridge": 0.001}),
+    ("wine.csv", {"loss": "logistic", "ridge": 0.1, "standardize": True}),
+]
+
+
+def constants(data, loss, ridge=0.0, standardize=False, intercept=True, huberThreshold=1.0, weights=None):
+    A, y = data.data, data.target.astype(float)
+    n = len(y)
+    w = np.ones(n)
+    if weights:
+        column = data.feature_names.index(weights)
+        w, A = A[:, column] / A[:, column].mean(), np.delete(A, column, axis=1)
+    if standardize:
+        A = (A - A.mean(0)) / A.std(0)
+    if intercept:
+        A = np.c_[A, np.ones(n)]
+    h, sign = huberThreshold, 2 * y - 1
+    value, slope, curvature, max_curvature, max_slope = {
+        "squared": (lambda t: (t - y) ** 2 / 2, lambda t: t - y, np.ones_like, 1, None),
+        "huber": (lambda t: scipy.special.huber(h, t - y), lambda t: np.clip(t - y, -h, h), lambda t: abs(t - y) < h, 1, h),
+        "logistic": (lambda t: np.logaddexp(0, -sign * t), lambda t: -sign * expit(-sign * t), lambda t: expit(t) * expit(-t), 1 / 4, 1),
+    }[loss]
+    f = lambda x: (w * value(A @ x)).mean() + ridge / 2 * x @ x
+    rows = lambda x: (w * slope(A @ x))[:, None] * A + ridge * x
+    gradient = lambda x: rows(x).mean(0)
+    hessian = lambda x: (A.T * (w * curvature(A @ x))) @ A / n + ridge * np.eye(A.shape[1])
+    start = np.zeros(A.shape[1])
+    x = minimize(f, start, jac=gradient, hess=hessian, method="trust-exact").x
+    for _ in range(10):
+        x = x - np.linalg.solve(hessian(x), gradient(x))
+    spectrum = np.linalg.svd(np.sqrt(w / n)[:, None] * A, compute_uv=False) ** 2
+    squares = (A * A).sum(1)
+    result = {
+        "L": max_curvature * spectrum[0] + ridge,
+        "mu": ridge + (spectrum[-1] if loss == "squared" else 0),
+        "rowL": max_curvature * (w * squares).max() + ridge,
+        **({"variance": max_slope**2 * (w * w * squares).mean()} if max_slope else {}),
+        "varianceAtMinimizer": (rows(x) ** 2).sum(1).mean(),
+        "D": np.linalg.norm(x),
+        "Delta": f(start) - f(x),
+    }
+    return {"constants": result, "minimum": f(x)}
+
+
+for path, (data, label) in FILES.items():
+    lines = [[*data.feature_names, label], *([f"{a:.10g}" for a in row] for row in np.c_[data.data, data.target])]
+    (HERE / path).write_text("".join(",".join(line) + "\n" for line in lines))
+origin = f"reference.py with NumPy {np.__version__}, SciPy {scipy.__version__} and scikit-learn {sklearn.__version__}"
+cases = [{"file": path, "options": options, **constants(FILES[path][0], **options)} for path, options in CASES]
+(HERE / "reference.json").write_text(json.dumps({"origin": origin, "cases": cases}, indent=2) + "\n")
