@@ -1,2 +1,2 @@
 /** `boundlab/fast-check`: problems with certified constants as inputs for property-based tests. */
-export { arbitrary, type GeneratedProblem } from './api/problems.js';
+export { arbitrary, type GeneratedProblem, type ProblemSource } from './api/problems.js';

@@ -2,9 +2,10 @@
  * `boundlab/notebook`: figures and tables in the cells of a Jupyter notebook with TypeScript (tslab). Node only.
  */
 
+import { writeFileSync } from 'node:fs';
 import type { Figure } from './api/format/plots/figure.js';
-import { BrowserError } from './api/node/browser.js';
-import { openStudio, type Studio } from './api/node/image.js';
+import { type SvgSize, toSvg } from './api/format/plots/svg.js';
+import { imageOf } from './api/node/image.js';
 import { optimizeLate } from './api/node/jitFlags.js';
 import { escaped } from './api/report/escaped.js';
 import { BoundlabError } from './common/errors.js';
@@ -12,14 +13,10 @@ import { BoundlabError } from './common/errors.js';
 // The kernel is a process of its own.
 optimizeLate();
 
-export interface ShowOptions {
-  /** In CSS pixels; 860 and the figure's own height, or 480, where missing. */
-  readonly width?: number;
-  readonly height?: number;
+export interface ShowOptions extends SvgSize {
   /**
-   * 'svg' and 'png' are drawn by an installed Chromium. 'plotly' hands the figure to the notebook's own plotly renderer:
-   * then it can be zoomed and hovered over, but a page or a viewer without one shows nothing. A picture where missing,
-   * as SVG unless that is large; 'plotly' where there is no Chromium.
+   * Default 'svg', which needs no other program. 'png' is drawn by Plotly in an installed Chromium. 'plotly' is interactive,
+   * and needs a Plotly renderer in the notebook.
    */
   readonly as?: 'svg' | 'png' | 'plotly';
 }
@@ -28,31 +25,31 @@ export type TableRow = Readonly<Record<string, string | number | boolean | null>
 
 const WIDTH = 860;
 const HEIGHT = 480;
-/** A larger SVG is shown as PNG: notebooks are kept under version control with what they show. */
-const MOST_SVG = 90_000;
-/** What keeps the kernel from ending: a browser is closed after so many milliseconds without a figure. */
-const IDLE = 1500;
 
 /** Shows a Plotly figure, or the text of an SVG image, below the cell. */
 export async function show(figure: Figure | string, options: ShowOptions = {}): Promise<void> {
   const display = kernelDisplay('show');
   if (typeof figure === 'string') return display.raw('image/svg+xml', figure);
   const size = { width: options.width ?? WIDTH, height: options.height ?? figure.layout.height ?? HEIGHT };
-  if (options.as === 'plotly') return showInteractive(figure, size);
-  const studio = await studioOrAdvice();
-  if (typeof studio === 'string') {
-    display.raw('text/plain', studio);
-    return showInteractive(figure, size);
-  }
-  try {
-    if (options.as !== 'png') {
-      const svg = new TextDecoder().decode(await studio.imageOf(figure, 'svg', size));
-      if (options.as === 'svg' || svg.length <= MOST_SVG) return display.raw('image/svg+xml', svg);
-    }
-    display.raw('image/png', await studio.imageOf(figure, 'png', size));
-  } finally {
-    closeWhenIdle();
-  }
+  if (options.as === 'plotly') showInteractive(figure, size);
+  else if (options.as === 'png') display.raw('image/png', await imageOf(figure, 'png', size));
+  else display.raw('image/svg+xml', toSvg(figure, size));
+}
+
+/** Saves a figure, or the text of an SVG image, as an SVG file. This needs no browser. */
+export function saveSvg(figure: Figure | string, path: string, size?: SvgSize): void {
+  writeFileSync(path, `${typeof figure === 'string' ? figure : toSvg(figure, size)}\n`);
+}
+
+/** Saves rows as a CSV file, with all digits. The columns are the keys of the first row. */
+export function saveCsv(rows: readonly TableRow[], path: string): void {
+  const columns = Object.keys(rows[0] ?? {});
+  const field = (value: TableRow[string]): string => {
+    const text = String(value ?? '');
+    return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  };
+  const lines = [columns, ...rows.map((row) => columns.map((column) => row[column]))];
+  writeFileSync(path, lines.map((line) => `${line.map(field).join(',')}\n`).join(''));
 }
 
 /** Shows rows below the cell as a table; numbers to four digits. */
@@ -101,29 +98,4 @@ function kernelDisplay(where: string): Display {
     problem: 'this works only in a Jupyter notebook with the TypeScript kernel tslab',
     advice: 'Outside a notebook, use `boundlab run ID --plot FILE`, or pass the figure to Plotly.',
   });
-}
-
-let opened: Promise<Studio> | undefined;
-let idle: NodeJS.Timeout | undefined;
-
-/** The studio that is open, or a new one; where there is no Chromium, what to install. */
-async function studioOrAdvice(): Promise<Studio | string> {
-  clearTimeout(idle);
-  opened ??= openStudio('pictures in a notebook');
-  try {
-    return await opened;
-  } catch (error) {
-    opened = undefined;
-    if (error instanceof BrowserError) return error.message;
-    throw error;
-  }
-}
-
-function closeWhenIdle(): void {
-  clearTimeout(idle);
-  idle = setTimeout(() => {
-    const last = opened;
-    opened = undefined;
-    last?.then((studio) => studio.close());
-  }, IDLE);
 }

@@ -2,7 +2,7 @@
 
 import { expect, vi } from 'vitest';
 import { type CheckOptions, check } from './api/check.js';
-import { explainVerdict, verdictStatus } from './api/format/explain.js';
+import { explainVerdict, holds } from './api/format/explain.js';
 import { formatRatio } from './api/format/layout.js';
 import type { OptimizerOptions, OptimizerSource } from './api/optimizer.js';
 import { isTight, largestRatio } from './api/tightness.js';
@@ -66,8 +66,7 @@ function tightnessResult(verdict: Verdict, ratio: number | undefined, expectatio
 expect.extend({
   async toHold(theorem: string | Theorem, options?: CheckOptions): Promise<Result> {
     const verdict = timedCheck(theorem, options);
-    const holds = verdict.verdict === 'holds' && verdictStatus(verdict) === 'as expected';
-    return result(holds, verdict, 'to hold', explainVerdict(verdict));
+    return result(holds(verdict), verdict, 'to hold', explainVerdict(verdict));
   },
   async toBeViolated(theorem: string | Theorem, options?: CheckOptions): Promise<Result> {
     const verdict = timedCheck(theorem, options);

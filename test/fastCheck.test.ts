@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitrary, type GeneratedProblem } from '../src/fastCheck.js';
+import { theorem } from '../src/index.js';
 
 const length = (x: readonly number[]): number => Math.hypot(...x);
 const minus = (x: readonly number[], y: readonly number[], c = 1): number[] => x.map((entry, i) => entry - c * y[i]);
@@ -36,6 +37,21 @@ describe('problems for fast-check', () => {
         expect(constants.mu).toBeLessThanOrEqual(constants.L);
       }),
     );
+  });
+
+  it('satisfy given assumptions, or those of a theorem', () => {
+    const mine = theorem({
+      assumes: ['convex', 'smooth(M)', 'minimizer'],
+      method: 'x+ = x - ∇f(x)/M',
+      claim: 'gap <= M*D^2',
+    });
+    for (const source of [mine, mine.assumptions])
+      fc.assert(
+        fc.property(arbitrary(source), ({ constants: { M, D }, gradient, start }) => {
+          expect(length(gradient(start))).toBeLessThanOrEqual(M * D * (1 + 1e-9) + 1e-9);
+        }),
+        { numRuns: 20, seed: 1 },
+      );
   });
 
   it('are functions: others are refused', () => {

@@ -1,6 +1,9 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Figure } from '../src/api/format/plots/index.js';
-import { show, table, tableHtml } from '../src/notebook.js';
+import { saveCsv, saveSvg, show, table, tableHtml } from '../src/notebook.js';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],
@@ -29,14 +32,14 @@ describe('show', () => {
     ]);
   });
 
-  it('says what to install where there is no Chromium, and shows the figure by plotly', async () => {
+  it('shows an SVG without Chromium', async () => {
     const shown = listening();
     vi.stubEnv('PATH', '');
     vi.stubEnv('CHROME_PATH', '');
     vi.stubEnv('CHROMIUM', '');
     await show(figure);
-    expect(shown.map(([type]) => type)).toEqual(['text/plain', 'application/vnd.plotly.v1+json']);
-    expect(shown[0][1]).toContain('apt install chromium');
+    expect(shown).toEqual([['image/svg+xml', expect.stringMatching(/^<svg .*height="200".*>measured</s)]]);
+    await expect(show(figure, { as: 'png' })).rejects.toThrow('apt install chromium');
   });
 
   it('says so outside of a notebook', async () => {
@@ -51,6 +54,17 @@ describe('table', () => {
     const shown = listening();
     table([{ k: 1 }]);
     expect(shown).toEqual([['text/html', tableHtml([{ k: 1 }])]]);
+  });
+});
+
+describe('saving', () => {
+  it('writes a figure as SVG, and a table as CSV with quotes and all digits', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'boundlab-notebook-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    saveSvg(figure, join(folder, 'figure.svg'));
+    saveCsv([{ k: 1 / 3, 'a, b': 'a "rate"', none: null }], join(folder, 'table.csv'));
+    expect(readFileSync(join(folder, 'figure.svg'), 'utf8')).toMatch(/^<svg xmlns/);
+    expect(readFileSync(join(folder, 'table.csv'), 'utf8')).toBe('k,"a, b",none\n0.3333333333333333,"a ""rate""",\n');
   });
 });
 

@@ -72,7 +72,7 @@ export function resolveTheorem(
 }
 
 /** Adds the user's scenarios and assumptions to the built-in ones. */
-function libraryWith(user: UserDefinitions): Library {
+export function libraryWith(user: UserDefinitions): Library {
   // The prover identifies the built-in assumptions by their names.
   const redefined = Object.entries(user.assumptions ?? {}).find(
     ([name, assumption]) => (under(assumptions, name) ?? assumption) !== assumption,

@@ -17,11 +17,16 @@ interface CompletedTheorem {
  * Infers the assumptions and ranges that a one-line theorem leaves out, and defines the theorem.
  *
  * @param set - Values that the caller fixes, or '?' for a value to optimize.
+ * @param fields - Further fields of the theorem, such as `testRanges`. They must not define symbols.
  * @throws {@link DefinitionError} if the update rule or the claim is invalid.
  */
-export function inlineTheorem(parts: InlineSpec, set?: Readonly<Record<string, number | '?'>>): CompletedTheorem {
+export function inlineTheorem(
+  parts: InlineSpec,
+  set?: Readonly<Record<string, number | '?'>>,
+  fields: object = {},
+): CompletedTheorem {
   const { text, file, supposed } = completed(parts, set);
-  return { theorem: defineTheorem(text), spec: text, source: file, inferred: supposed };
+  return { theorem: defineTheorem({ ...fields, ...text }), spec: text, source: file, inferred: supposed };
 }
 
 /** Returns the names of the built-in methods, which can stand in for an update rule. */

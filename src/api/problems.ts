@@ -1,72 +1,303 @@
-/** Generates objective functions with certified constants from a scenario. */
+/** Objective functions with known constants: drawn from a scenario, or declared by the user. */
 
 import fc from 'fast-check';
-import { DefinitionError } from '../common/errors.js';
+import { DefinitionError, InstanceError } from '../common/errors.js';
 import { plainKernels } from '../numerics/kernels.js';
+import { hash } from '../numerics/random.js';
+import { floatField } from '../numerics/spaces/float64.js';
+import { record, sample } from '../problems/generators.js';
 import type { Problem } from '../problems/problem.js';
-import type { Scenario } from '../problems/scenario.js';
-import { allFacts, nameOf, scenarioNamed } from '../simulation/registry.js';
-import { library } from './handbook.js';
+import { scenario as defineScenario, type Scenario } from '../problems/scenario.js';
+import type { Located } from '../simulation/experiment.js';
+import { allFacts, candidates, type Library, nameOf, requirementsOf, scenarioNamed } from '../simulation/registry.js';
+import type { Theorem } from '../simulation/theorem.js';
+import { library as handbook, libraryWith, type UserDefinitions } from './handbook.js';
+import { validateOptions } from './optionFields.js';
 
-/** An objective function with its starting point, minimizer and certified constants. */
-export interface GeneratedProblem {
-  /** The scenario and the instance, as `boundlab run --scenario NAME --instance JSON` takes them. */
-  readonly scenario: string;
-  readonly instance: unknown;
+/** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
+export type ProblemReference = Pick<Located, 'scenario' | 'instance'>;
+
+/** An objective function with its initial point, minimizer and constants, as plain data. */
+export interface ProblemDescription extends ProblemReference {
+  readonly schema: 'boundlab/problem@1';
+  /** The title of the scenario. */
+  readonly title: string;
   readonly dimension: number;
   readonly start: readonly number[];
   readonly minimizer?: readonly number[];
-  /** Value at the minimizer. */
+  /** The value at the minimizer. */
   readonly minimum?: number;
-  /** The certified constants by their symbols in theorems: { L: 2, mu: 0.1 }. */
+  /** The constants by their symbols in theorems: { L: 2, mu: 0.1, D: 1 }. */
   readonly constants: Readonly<Record<string, number>>;
+}
+
+/** The name of a scenario, your own scenario, a list of assumptions, or a theorem, which stands for its assumptions. */
+export type ProblemSource = string | Scenario | readonly string[] | Theorem;
+
+export interface DrawOptions extends UserDefinitions {
+  /** The random seed. Default 1. */
+  readonly seed?: number;
+  /** Describes this instance of the scenario instead of a random one. */
+  readonly instance?: unknown;
+}
+
+/** A scenario may reject an instance that has the right shape. */
+const ATTEMPTS = 100;
+
+/**
+ * Draws an objective function. The result depends only on the arguments, so several methods can run on the same problem.
+ *
+ * @throws {@link DefinitionError} if the scenario or an assumption is unknown, or no scenario satisfies the assumptions.
+ * @example
+ * draw('data/logistic-regression', { seed: 2 }).constants.L;
+ * draw(['strongly-convex(mu)', 'smooth(L)', 'minimizer']).scenario;
+ */
+export function draw(source: ProblemSource, options: DrawOptions = {}): ProblemDescription {
+  validateOptions(options, ['seed', 'instance', 'scenarios', 'assumptions']);
+  const { seed = 1, instance } = options;
+  const { library, names, assumptions } = resolveSource(source, libraryWith(options));
+  if (instance !== undefined) {
+    if (assumptions.length > 0)
+      throw new DefinitionError({
+        where: 'instance',
+        problem: 'an instance belongs to one scenario',
+        advice: 'Give the name of its scenario instead of assumptions.',
+      });
+    return describeProblem(library, { scenario: names[0], instance });
+  }
+  const scenario = names[(hash(seed, 'scenario') >>> 0) % names.length];
+  return drawFromScenario(library, scenario, seed, assumptions);
+}
+
+/** Draws an instance of one scenario. `assumptions` determine the symbols of its constants. */
+export function drawFromScenario(
+  library: Library,
+  scenario: string,
+  seed: number,
+  assumptions: readonly string[],
+): ProblemDescription {
+  for (let attempt = 1; ; attempt++)
+    try {
+      const instance = sample(library.scenarios[scenario].instance, hash(seed, scenario, attempt));
+      return describeProblem(library, { scenario, instance }, assumptions);
+    } catch (error) {
+      if (!(error instanceof InstanceError) || attempt === ATTEMPTS) throw error;
+    }
+}
+
+/** Builds an instance and describes it. `assumptions` determine the symbols of its constants. */
+export function describeProblem(
+  library: Library,
+  { scenario, instance }: ProblemReference,
+  assumptions: readonly string[] = [],
+): ProblemDescription {
+  const problem = build(library, { scenario, instance });
+  const { dim: dimension, start, minimizer, minimum } = problem;
+  const { title } = library.scenarios[scenario];
+  const constants = constantsOf(library, problem, assumptions);
+  return { schema: 'boundlab/problem@1', scenario, instance, title, dimension, start, minimizer, minimum, constants };
+}
+
+/** The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. */
+export interface Oracles {
+  /** f(x), without h. */
   value(x: ArrayLike<number>): number;
+  /** The gradient of f, or a subgradient. */
   gradient(x: ArrayLike<number>): number[];
+  /** h(x), or 0 if the problem has no h. */
+  penalty(x: ArrayLike<number>): number;
+  /** The minimizer of h(u) + |u - x|^2/(2*step). For a feasible set this is the projection, and without h it is x. */
+  prox(x: ArrayLike<number>, step: number): number[];
 }
 
 /**
- * Returns a fast-check arbitrary for the problems of a scenario. Failing problems shrink like any other value.
+ * Returns the functions of a problem, which throw an {@link InstanceError} for a vector of the wrong length.
  *
- * @param scenario - The name of a built-in scenario, or your own scenario.
+ * @example
+ * const problem = draw('convex/huber');
+ * oracles(problem).gradient(problem.start);
+ */
+export function oracles(reference: ProblemReference, options: UserDefinitions = {}): Oracles {
+  return oraclesOf(build(libraryWith(options), reference));
+}
+
+function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
+  const f = objective!.float64(plainKernels);
+  const entries = (x: ArrayLike<number>): number[] => Array.from(expectDimension(x, dim));
+  const scalars = (x: ArrayLike<number>) => entries(x).map(floatField.of);
+  return {
+    value: (x) => f.value(plainKernels.place(entries(x))),
+    gradient(x) {
+      const out = plainKernels.floats(dim);
+      f.gradient(plainKernels.place(entries(x)), out);
+      return [...out];
+    },
+    penalty: (x) => (proximal ? floatField.toNumber(proximal.value(floatField, scalars(x))) : 0),
+    prox(x, step) {
+      const out = scalars(x);
+      proximal?.prox(floatField, out, floatField.of(step), out);
+      return out.map(floatField.toNumber);
+    },
+  };
+}
+
+/** @throws {@link InstanceError} unless the vector has this many entries. */
+export function expectDimension<T extends ArrayLike<number>>(x: T, dimension: number, where = 'x'): T {
+  if (x.length === dimension) return x;
+  throw new InstanceError({ where, expected: `a vector of length ${dimension}`, received: `length ${x.length}` });
+}
+
+export interface GeneratedProblem extends ProblemDescription, Oracles {}
+
+/**
+ * Returns a fast-check arbitrary for problems. Failing problems shrink like any other value.
+ *
  * @throws {@link DefinitionError} if the scenario is unknown, or describes noise, a network or a compressor.
  * @example
  * fc.assert(fc.property(arbitrary('convex/huber'), (f) => f.value(f.start) >= f.minimum!));
+ * arbitrary(['convex', 'smooth(L)', 'minimizer']);
  */
-export function arbitrary(scenario: string | Scenario): fc.Arbitrary<GeneratedProblem> {
-  const found = typeof scenario === 'string' ? scenarioNamed(library, scenario, 'arbitrary') : scenario;
-  const name = typeof scenario === 'string' ? scenario : nameOf(library, scenario);
-  if (found.axis !== 'objective')
-    throw new DefinitionError({
-      where: 'arbitrary',
-      problem: `the scenario ${name} generates the ${found.axis}, not the objective`,
-      advice: 'Choose a scenario that generates objective functions.',
+export function arbitrary(source: ProblemSource): fc.Arbitrary<GeneratedProblem> {
+  const { library, names, assumptions } = resolveSource(source, handbook);
+  const generate = (scenario: string, instance: unknown): GeneratedProblem[] => {
+    try {
+      const description = describeProblem(library, { scenario, instance }, assumptions);
+      // What fast-check prints of a counterexample.
+      const text = { [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}` };
+      return [{ ...description, ...oraclesOf(build(library, description)), ...text }];
+    } catch (error) {
+      if (error instanceof InstanceError) return [];
+      throw error;
+    }
+  };
+  const perScenario = names.map((name) => library.scenarios[name].instance.draw({}).map((one) => generate(name, one)));
+  return fc
+    .oneof(...perScenario)
+    .filter((built) => built.length > 0)
+    .map(([problem]) => problem);
+}
+
+/** An objective function that the user computes, with the properties that the user asserts. */
+export interface DeclaredProblem {
+  readonly title: string;
+  /** Returns f(x) and the gradient, which has the length of `start`. */
+  readonly evaluate: (x: Float64Array) => readonly [value: number, gradient: readonly number[]];
+  readonly start: readonly number[];
+  /** For example ['convex', 'smooth(L)']. A given `minimizer` adds the assumption of that name. */
+  readonly assumes: readonly string[];
+  /** A value for each symbol in `assumes`. */
+  readonly constants: Readonly<Record<string, number>>;
+  readonly minimizer?: readonly number[];
+}
+
+/**
+ * Turns the user's function into a scenario whose only instance is `{}`. The assumptions are trusted, not verified.
+ *
+ * @throws {@link DefinitionError} if an assumption is unknown, or one of its constants has no value.
+ */
+export function declaredScenario(declared: DeclaredProblem): Scenario {
+  const { title, evaluate, start, assumes, constants, minimizer } = declared;
+  const dim = start.length;
+  const facts: Record<string, number[]> = minimizer ? { minimizer: [] } : {};
+  const reject = (problem: string): never => {
+    throw new DefinitionError({ where: title, problem });
+  };
+  for (const { requirement, assumption } of requirementsOf(handbook, { assumptions: assumes, claims: [] }, title))
+    facts[requirement.fact] = (assumption.constants ?? []).map(({ symbol: usual }, i) => {
+      const symbol = requirement.symbols[i] ?? usual;
+      return constants[symbol] ?? reject(`the constant ${symbol} of ${requirement.property} has no value`);
     });
-  return found.instance
-    .draw({})
-    .map((instance) => toProblem(name, instance, found.build(instance as never) as Problem));
+  if (facts.minimizer && !minimizer) reject('the assumption "minimizer" needs the coordinates of a minimizer');
+  if (minimizer) expectDimension(minimizer, dim, 'minimizer');
+  let last: { readonly x: Float64Array; readonly result: ReturnType<typeof evaluate> } | undefined;
+  const at = (x: Float64Array): ReturnType<typeof evaluate> => {
+    if (!last?.x.every((entry, i) => entry === x[i])) last = { x: x.slice(), result: evaluate(x.slice()) };
+    return last.result;
+  };
+  const objective: Problem['objective'] = {
+    dim,
+    float64: () => ({
+      value: (x) => at(x)[0],
+      gradient: (x, out) => out.set(expectDimension(at(x)[1], dim, 'gradient')),
+    }),
+  };
+  const build = (): Problem => ({
+    ...{ dim, start, minimizer, objective, facts },
+    minimum: minimizer && at(Float64Array.from(minimizer))[0],
+  });
+  return defineScenario({ title, satisfies: Object.keys(facts).join(' '), instance: record({}), build });
 }
 
-function toProblem(scenario: string, instance: unknown, problem: Problem): GeneratedProblem {
-  const { dim, start, minimizer, minimum, objective } = problem;
-  const f = objective!.float64(plainKernels);
-  return {
-    ...{ scenario, instance, dimension: dim, start, minimizer, minimum, constants: constantsOf(problem) },
-    value: (x) => f.value(plainKernels.place(Array.from(x))),
-    gradient(x) {
-      const out = plainKernels.floats(dim);
-      f.gradient(plainKernels.place(Array.from(x)), out);
-      return [...out];
-    },
-    // What fast-check prints of a counterexample.
-    [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}`,
-  } as GeneratedProblem;
+interface ResolvedSource {
+  readonly library: Library;
+  /** The scenarios to draw from. */
+  readonly names: readonly string[];
+  readonly assumptions: readonly string[];
 }
 
-/** Collects the certified constants. Those that the scenario declares take precedence over implied ones. */
-function constantsOf({ facts }: Problem): Record<string, number> {
+function resolveSource(source: ProblemSource, library: Library): ResolvedSource {
+  if (typeof source === 'string') return { library, names: [expectObjective(library, source)], assumptions: [] };
+  if ('build' in source) {
+    const name = nameOf(library, source);
+    return resolveSource(name, { ...library, scenarios: { ...library.scenarios, [name]: source } });
+  }
+  const assumptions = 'assumptions' in source ? source.assumptions : source;
+  return { library, names: objectivesSatisfying(library, assumptions), assumptions };
+}
+
+/** Lists the scenarios whose objective functions satisfy the assumptions. */
+export function objectivesSatisfying(library: Library, assumptions: readonly string[]): string[] {
+  const objectives = candidates(library, { assumptions, claims: [] }, 'assumptions').find(
+    ({ axis }) => axis === 'objective',
+  );
+  if (objectives?.scenarios.length) return objectives.scenarios.map(([name]) => name);
+  throw new DefinitionError({
+    where: 'assumptions',
+    problem: objectives ? `no scenario satisfies ${assumptions.join(', ')}` : 'none concerns the objective function',
+    advice: "Give assumptions such as ['convex', 'smooth(L)', 'minimizer'], or the name of a scenario.",
+  });
+}
+
+function expectObjective(library: Library, name: string): string {
+  const { axis } = scenarioNamed(library, name, 'scenario');
+  if (axis === 'objective') return name;
+  throw new DefinitionError({
+    where: 'scenario',
+    problem: `the scenario ${name} generates the ${axis}, not the objective`,
+    advice: 'Choose a scenario that generates objective functions.',
+  });
+}
+
+function build(library: Library, { scenario, instance }: ProblemReference): Problem {
+  const family = library.scenarios[expectObjective(library, scenario)];
+  // A worst-case function may lie outside the ranges that the scenario samples from.
+  family.instance.check(instance, scenario, {}, true);
+  const problem = family.build(instance) as Problem;
+  if (problem.objective) return problem;
+  throw new DefinitionError({
+    where: 'scenario',
+    problem: `${scenario} has no objective function, but for example an operator or online losses`,
+  });
+}
+
+/** Collects the constants of the given assumptions. Without any, declared constants take precedence over implied ones. */
+function constantsOf(library: Library, problem: Problem, assumptions: readonly string[]): Record<string, number> {
+  const { facts: declared, start, minimizer, minimum } = problem;
+  const facts = allFacts(library, declared);
+  const named =
+    assumptions.length > 0
+      ? requirementsOf(library, { assumptions, claims: [] }, 'assumptions').map(({ requirement }) => requirement)
+      : Object.keys({ ...declared, ...facts })
+          .reverse()
+          .map((fact) => ({ fact, property: fact, symbols: [] }));
   const constants: Record<string, number> = {};
-  for (const [property, values] of Object.entries({ ...allFacts(library, facts), ...facts }).reverse())
-    for (const [i, { symbol }] of (library.assumptions[property]?.constants ?? []).entries())
-      constants[symbol] = values[i];
+  for (const { fact, property, symbols } of named)
+    for (const [i, value] of (facts[fact] ?? []).entries()) {
+      const symbol = symbols[i] ?? library.assumptions[property]?.constants?.[i]?.symbol;
+      if (symbol !== undefined) constants[symbol] = value;
+    }
+  if (minimizer) constants.D = Math.sqrt(start.reduce((sum, entry, i) => sum + (entry - minimizer[i]) ** 2, 0));
+  const { value, penalty } = oraclesOf(problem);
+  if (minimum !== undefined) constants.Delta = value(start) + penalty(start) - minimum;
   return constants;
 }

@@ -1,7 +1,7 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
 import { type Glance, glance } from '../pep/evidence.js';
-import { quantifierText } from '../simulation/describe.js';
+import { claimStatement, quantifierText } from '../simulation/describe.js';
 import { subject } from '../simulation/experiment.js';
 import type { Citation } from '../simulation/reference.js';
 import { type Statement, statementOf } from '../simulation/statement.js';
@@ -16,6 +16,12 @@ export interface TheoremDescription extends Omit<Statement, 'claims' | 'sources'
   readonly sources: readonly (Omit<Citation, 'work'> & { readonly reference?: Citation['work'] })[];
   /** Test cases that attain the bound, each with the command that runs it. */
   readonly tightCases: readonly (Statement['tightCases'][number] & { readonly command: string })[];
+}
+
+/** Returns the statement of a theorem, and its claims as they were written. Unlike {@link show}, it solves no PEP. */
+export function statement(input: TheoremInput, options: UserDefinitions = {}): Statement & { statements: string[] } {
+  const { id, theorem, library } = resolveTheorem(input, options, []);
+  return { ...statementOf(id, theorem, library), statements: theorem.claims.map(claimStatement) };
 }
 
 /**

@@ -1,5 +1,7 @@
 /** The use case `worst-case`: solves the performance estimation problem (PEP) of a claim. */
-import { UnsupportedError } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
+import { questionOf } from '../inference/query.js';
+import { isOpen } from '../inference/unknown.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
 import { type Certified, certify } from '../pep/certificate/certify.js';
 import { confirmedVerdict } from '../pep/evidence.js';
@@ -23,8 +25,11 @@ export interface WorstCaseOptions extends UserDefinitions {
   readonly claimIndex?: number;
   /** The relative gap between the solver's lower and upper estimate, from 1e-10 to 1e-4. Default 1e-8. */
   readonly tolerance?: number;
-  /** Skips the construction of a worst-case function. The verdict then cannot be `violated`. */
-  readonly valueOnly?: boolean;
+  /**
+   * Skips the construction of a worst-case function. The verdict then cannot be `violated`. With 'unless violated', the
+   * function is constructed only if the value exceeds the bound.
+   */
+  readonly valueOnly?: boolean | 'unless violated';
   /** Also searches for a worst case in few dimensions. */
   readonly lowDimension?: boolean;
   /** Also verifies a bound on the worst case in rational arithmetic, and returns `files.certificate`. */
@@ -48,6 +53,8 @@ export interface ComparedWorstCase extends WorstCase {
   readonly expected: Claim['expected'];
   /** Whether the verdict is the expected one. A requested certificate that is missing makes it `inconclusive`. */
   readonly outcome: 'passed' | 'failed' | 'inconclusive';
+  /** Set if the bound contains a `?`. There is then nothing to compare with: `bound` is NaN and the verdict `inconclusive`. */
+  readonly query?: true;
 }
 
 export interface WorstCaseResult extends ComparedWorstCase {
@@ -76,6 +83,7 @@ const DEFAULT_STEPS = [10, 5, 2, 1];
 
 /**
  * Computes the worst case of a claim over its whole function class, after a fixed number of iterations.
+ * The bound may be `?`.
  *
  * @param theorem - The id of a handbook theorem, or a theorem.
  * @param options - The number of iterations, the parameter values, and the additional results to compute.
@@ -90,10 +98,49 @@ const DEFAULT_STEPS = [10, 5, 2, 1];
 export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {}, control?: Control): WorstCaseResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
   const about = subject(loaded.id, loaded.theorem, loaded.library);
+  const { claimIndex = 0 } = options;
+  const claim = about.theorem.claims[claimIndex];
+  if (!claim || !isOpen(claim.right)) {
+    const result = compareWithBound(about, options, loaded.called, control);
+    const needsFunction =
+      options.valueOnly === 'unless violated' && result.verdict !== 'holds' && result.status === 'solved';
+    return needsFunction ? compareWithBound(about, { ...options, valueOnly: false }, loaded.called, control) : result;
+  }
+  if (options.certify)
+    throw new InstanceError({
+      where: 'certify',
+      problem: 'the claim has a ? instead of a bound to certify',
+      advice: 'State a bound, or use `ask`, which infers and certifies one.',
+    });
+  // `questionOf` puts a provisional bound in place of the ?, which determines the initial condition of the PEP.
+  const result = compareWithBound(
+    questionOf(about, claimIndex).about,
+    { ...options, claimIndex },
+    loaded.called,
+    control,
+  );
+  return {
+    ...result,
+    statement: claimStatement(claim),
+    bound: Number.NaN,
+    boundOverWorst: Number.NaN,
+    worstFunction: result.worstFunction && { ...result.worstFunction, replay: undefined },
+    verdict: 'inconclusive',
+    outcome: result.exactness === 'contradiction' ? 'failed' : result.status === 'solved' ? 'passed' : 'inconclusive',
+    query: true,
+  };
+}
+
+function compareWithBound(
+  about: Subject,
+  options: WorstCaseOptions,
+  called: string,
+  control?: Control,
+): WorstCaseResult {
   const watch = solverWatch(control);
   const { minimized, ...solved } = firstSupported(
     options.steps === undefined ? DEFAULT_STEPS : [options.steps],
-    (steps) => solve(about, { ...options, steps }, watch, loaded.called),
+    (steps) => solve(about, { ...options, steps }, watch, called),
   );
   const { posed } = solved;
   const { summary, certificate } = options.certify

@@ -21,6 +21,8 @@ export function asPage(notebook) {
       (_, code, display, inline) => code ?? formula(display ?? inline, inline === undefined),
     );
   const shown = ({ data, ...output }) => {
+    const markdown = data?.['text/markdown'];
+    if (markdown) return { ...output, data: { 'text/markdown': prose([markdown].flat().join('')) } };
     const svg = data?.['image/svg+xml'];
     if (!svg) return data ? { ...output, data } : output;
     const base64 = Buffer.from([svg].flat().join('')).toString('base64');

@@ -1,11 +1,12 @@
 /**
- * `npm run notebooks [-- NAME...] [--write] [--folder DIR] [--pages DIR]`: executes the notebooks and fails on any
- * error.
+ * `npm run notebooks [-- NAME...] [--write] [--folder DIR] [--pages DIR] [--python PYTHON]`: executes the notebooks
+ * and fails on any error. Python notebooks run in PYTHON, which must have the package. --install-kernel only registers the
+ * TypeScript kernel with Jupyter.
  *
  * Executed copies go to `report/notebooks` as HTML; with --write the notebooks themselves take their new outputs. tslab
  * reports a type error on stderr only and goes on, so whatever a cell says there is an error.
  */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   existsSync,
@@ -35,6 +36,8 @@ const NEEDED = 'the Debian packages jupyter-nbconvert, python3-ipykernel and jup
 const { values, positionals } = parseArgs({
   options: {
     write: { type: 'boolean' },
+    'install-kernel': { type: 'boolean' },
+    python: { type: 'string', default: 'python3' },
     folder: { type: 'string', default: join(root, 'notebooks') },
     pages: { type: 'string', default: join(root, 'report', 'notebooks') },
   },
@@ -48,17 +51,40 @@ function fail(message) {
   process.exit(2);
 }
 
-/** A kernel that runs the installed tslab with this Node, where Jupyter looks for kernels. */
+/** Writes the kernels where Jupyter looks for them: the installed tslab with this Node, and the chosen Python. */
 function kernelFolder(temporary) {
-  const kernel = join(temporary, 'kernels', 'tslab');
-  mkdirSync(kernel, { recursive: true });
   const tslab = join(root, 'node_modules', 'tslab', 'bin', 'tslab');
-  const argv = [process.execPath, ...OPTIMIZE_LATE, tslab, 'kernel', '--config-path={connection_file}'];
-  writeFileSync(
-    join(kernel, 'kernel.json'),
-    JSON.stringify({ argv, display_name: 'TypeScript', language: 'typescript' }),
-  );
+  const kernels = {
+    tslab: {
+      argv: [process.execPath, ...OPTIMIZE_LATE, tslab, 'kernel', '--config-path={connection_file}'],
+      display_name: 'TypeScript',
+      language: 'typescript',
+    },
+    python3: {
+      argv: [values.python, '-Xfrozen_modules=off', '-m', 'ipykernel_launcher', '-f', '{connection_file}'],
+      display_name: 'Python 3',
+      language: 'python',
+    },
+  };
+  for (const [name, kernel] of Object.entries(kernels)) {
+    mkdirSync(join(temporary, 'kernels', name), { recursive: true });
+    writeFileSync(join(temporary, 'kernels', name, 'kernel.json'), JSON.stringify(kernel));
+  }
   return temporary;
+}
+
+function installKernel(temporary) {
+  const args = [
+    'kernelspec',
+    'install',
+    '--user',
+    '--log-level=WARN',
+    join(kernelFolder(temporary), 'kernels', 'tslab'),
+  ];
+  if (spawnSync('jupyter', args, { stdio: 'inherit' }).status !== 0)
+    fail(`cannot install the kernel. Install ${NEEDED}.`);
+  console.log('Installed the Jupyter kernel "TypeScript" (tslab). Open the notebooks with: jupyter lab notebooks');
+  process.exit(0);
 }
 
 /** Notebooks import 'boundlab', which in a clone is the clone itself. */
@@ -153,11 +179,14 @@ if (unknown.length > 0) fail(`no notebook ${unknown.join(', ')}. There are ${kno
 const wanted = positionals.length > 0 ? positionals : known;
 
 linkSelf();
-mkdirSync(pages, { recursive: true });
 const temporary = mkdtempSync(join(tmpdir(), 'notebooks-'));
 process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
+if (values['install-kernel']) installKernel(temporary);
+mkdirSync(pages, { recursive: true });
 const env = {
   ...process.env,
+  // A progress bar would leave an empty output behind, depending on the speed of the machine.
+  ...(values.write && { BOUNDLAB_PROGRESS: '0' }),
   JUPYTER_PATH: [kernelFolder(temporary), process.env.JUPYTER_PATH].filter(Boolean).join(':'),
 };
 const waiting = [...new Set([...LONGEST, ...wanted])].filter((name) => wanted.includes(name)).values();

@@ -32,5 +32,5 @@ copyFileSync(join(root, 'docs', 'reasons.md'), join(root, 'dist', 'report', 'rea
 /** Notebooks with their outputs, which a report shows as stories. */
 cpSync(join(root, 'notebooks'), join(root, 'dist', 'report', 'notebooks'), {
   recursive: true,
-  filter: (path) => !/checkpoints/.test(path),
+  filter: (path) => !/checkpoints/.test(path) && path !== join(root, 'notebooks', 'python'),
 });

@@ -32,6 +32,7 @@ export interface WorstCase extends KnownSides {
   readonly upper: number;
   /** Whether it is the smallest left side, of a claim >=. */
   readonly least: boolean;
+  /** @nullable if the bound is `?` */
   readonly bound: number;
   /** @nullable where the worst case is 0 */
   readonly boundOverWorst: number;

@@ -116,7 +116,7 @@ export function allFacts(library: Library, facts: Facts): Facts {
 /** The axes a theorem needs, each with the scenarios that satisfy what it assumes there. */
 export function candidates(
   library: Library,
-  theorem: Theorem,
+  theorem: Assuming & Pick<Theorem, 'method' | 'problem'>,
   where: string,
 ): { axis: Axis; scenarios: [string, Scenario][] }[] {
   const needs = new Map<Axis, string[]>();

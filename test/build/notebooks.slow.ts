@@ -41,6 +41,15 @@ describe.runIf(jupyter)('npm run notebooks', () => {
     expect(status).toBe(1);
   });
 
+  it('installs a kernel that Jupyter finds', () => {
+    const env = { ...process.env, JUPYTER_DATA_DIR: folder };
+    expect(spawnSync('node', ['src/build/notebooks.mjs', '--install-kernel'], { env }).status).toBe(0);
+    const { kernelspecs } = JSON.parse(
+      spawnSync('jupyter', ['kernelspec', 'list', '--json'], { env }).stdout.toString(),
+    );
+    expect(kernelspecs.tslab).toMatchObject({ resource_dir: join(folder, 'kernels', 'tslab') });
+  });
+
   it('fails on an exception', { timeout: 120_000 }, () => {
     const { status, stdout } = executed(code("throw new Error('no such bound');"));
     expect(stdout).toContain('no such bound');

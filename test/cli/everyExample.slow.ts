@@ -19,28 +19,10 @@ describe('every line that is shown', () => {
   );
 });
 
-const python = spawnSync('python3', ['--version']).status === 0;
 const torch = spawnSync('python3', ['-c', 'import pytest, torch']).status === 0;
-const blocks = exampleFiles('python');
-const isTest = ({ name }: { readonly name: string }): boolean => name.startsWith('test_');
-
-describe.runIf(python)('from Python (skipped where there is no python3)', () => {
-  it.each(blocks.filter((block) => !isTest(block)))(
-    '$name reads what is printed',
-    { timeout: 120_000 },
-    ({ name, text }) => {
-      folder.write(name, text);
-      expect(folder.shell(`python3 ${name}`)).toMatchObject({
-        status: 0,
-        stdout: expect.stringMatching(/^gd\/pl-linear holds \{'ratio': /m),
-        stderr: '',
-      });
-    },
-  );
-});
 
 describe.runIf(torch)('in a test suite of Python (skipped where there is no PyTorch)', () => {
-  it.each(blocks.filter(isTest))('$name passes', { timeout: 120_000 }, ({ name, text }) => {
+  it.each(exampleFiles('python'))('$name passes', { timeout: 120_000 }, ({ name, text }) => {
     folder.write(name, text);
     expect(folder.shell(`python3 -m pytest ${name}`)).toMatchObject({ status: 0 });
   });

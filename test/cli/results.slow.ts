@@ -100,7 +100,9 @@ describe('boundlab check --shard and boundlab cluster merge', () => {
 
     const half = await boundlab(['cluster', 'merge', 's1'], folder);
     expect(half.status).toBe(2);
-    expect(half.stderr).toContain('error: only 2 of 3 results are present\n  hint: Missing: gd/convex-last-iterate-exact.');
+    expect(half.stderr).toContain(
+      'error: only 2 of 3 results are present\n  hint: Missing: gd/convex-last-iterate-exact.',
+    );
   });
 
   it('does not join results of different options, or folders of something else', async () => {

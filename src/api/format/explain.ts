@@ -24,6 +24,10 @@ export function verdictStatus({ claims, stages }: Verdict): Standing {
   return off.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
 }
 
+/** Whether a test that expects the theorem to hold passes: every claim holds, every mutant is killed, and every proof checks. */
+export const holds = (verdict: Verdict): boolean =>
+  verdict.verdict === 'holds' && verdictStatus(verdict) === 'as expected';
+
 /** The first words of a report, and a remark on what they mean. */
 export interface Headline {
   readonly label: string;
@@ -72,6 +76,8 @@ export interface ExplanationOptions {
   readonly inferred?: readonly string[];
   /** Styles the verdict, for example with a color. */
   readonly highlight?: (label: string) => string;
+  /** Whether to suggest shell commands as next steps. Default true. */
+  readonly commands?: boolean;
 }
 
 export function headlineLines({ label, remark }: Headline, name: string, highlight = (text: string) => text): string[] {
@@ -81,7 +87,8 @@ export function headlineLines({ label, remark }: Headline, name: string, highlig
 }
 
 /** Formats a verdict as `boundlab check` prints it. */
-export function explainVerdict(verdict: Verdict, { name, inferred = [], highlight }: ExplanationOptions = {}): string {
+export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {}): string {
+  const { name, inferred = [], highlight, commands = true } = options;
   const header = [
     ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
     ...claimLines(verdict),
@@ -94,7 +101,7 @@ export function explainVerdict(verdict: Verdict, { name, inferred = [], highligh
     header,
     formatRows([reasons, ...evidence], 2),
     counterexampleSection(verdict),
-    nextSteps(verdict),
+    commands ? nextSteps(verdict) : [],
   ]);
 }
 

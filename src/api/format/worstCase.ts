@@ -31,7 +31,7 @@ export function explainWorstCase(result: WorstCaseResult, { name, highlight }: E
       result.classes.join(' + '),
     ],
     ['Worst case', ...valueLines(result)],
-    ['Claimed bound', boundText(result)],
+    ['Claimed bound', ...(result.query ? [] : [boundText(result)])],
     ...functionRows(result),
     ['Certificate', ...(result.certificate ? certificateLines(result.certificate) : [])],
     ['Solver', ...solverLines(result)],
@@ -43,9 +43,12 @@ export function explainWorstCase(result: WorstCaseResult, { name, highlight }: E
   ]);
 }
 
-function worstCaseHeadline({ verdict, expected, exactness, horizon, certificate }: WorstCaseResult): Headline {
+function worstCaseHeadline(result: WorstCaseResult): Headline {
+  const { verdict, expected, exactness, horizon, certificate, query, status } = result;
   if (exactness === 'contradiction')
     return { label: 'CONTRADICTION', remark: 'a run exceeds the computed worst case; please report this bug' };
+  if (query && status === 'solved')
+    return { label: 'SOLVED', remark: `at k = ${horizon} and the values below; numerical` };
   if (verdict === 'violated')
     return { label: expected === 'violated' ? 'REFUTED AS EXPECTED' : 'VIOLATED', remark: `at k = ${horizon}` };
   if (verdict === 'inconclusive')

@@ -4,11 +4,9 @@
  * It is no word of 'boundlab', so that only a file can start a program: what is typed into the page, or sent by an assistant, can't
  * import this.
  */
-import { shown, UnsupportedError } from '../../common/errors.js';
-import { type Method, method } from '../../simulation/method.js';
-import { refusable } from '../../simulation/testRunner.js';
-import { ClosedRuns } from './closedRuns.js';
+import { shown } from '../../common/errors.js';
 import { OutsideError } from './error.js';
+import { externalMethod } from './externalMethod.js';
 import { isExpression, type OptimizerSource } from './program.js';
 import { speaksOf } from './settings.js';
 import { waitingFor } from './syncProcess.js';
@@ -37,19 +35,7 @@ export function program(
   { python, seconds = SECONDS }: ProgramOptions = {},
 ) {
   const source = sourceOf(code, Object.keys(settings));
-  const runs = new ClosedRuns(code, () => waitingFor(source, { python, seconds }));
-  const parameters: Method['parameters'] = Object.fromEntries(
-    Object.keys(settings).map((name) => [name, [name === 'lr' ? 'schedule' : 'scalar', name]]),
-  );
-  const init: Method['init'] = (context, given) => {
-    if (refusable(() => context.space.name) !== 'float64')
-      throw new UnsupportedError(
-        'an external program can only be simulated; `boundlab optimizer` identifies its update rule',
-      );
-    return runs.alone(context, given);
-  };
-  const latex = `\\texttt{${code.replace(/[\\^~]/g, ' ').replace(/[_{}$%&#]/g, '\\$&')}}`;
-  return method({ title: code, latex, parameters, init, outside: runs })(settings);
+  return externalMethod(code, settings, () => waitingFor(source, { python, seconds }));
 }
 
 /** @throws OutsideError for a setting that would change nothing */

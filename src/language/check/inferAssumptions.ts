@@ -106,7 +106,15 @@ export function completed(
 }
 
 /** Assumptions that say what x* is. */
-const DEFINE_MINIMIZER = ['minimizer', 'composite', 'constrained', 'splittable', 'online-losses'];
+const DEFINE_MINIMIZER = [
+  'minimizer',
+  'composite',
+  'constrained',
+  'splittable',
+  'online-losses',
+  'zero',
+  'fixed-point',
+];
 
 /** Returns the assumptions that provide the projection, proximal step or linear minimization oracle that a method calls. */
 function requiredSetting(lines: readonly Line[]): string[] {

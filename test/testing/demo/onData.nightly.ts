@@ -2,10 +2,11 @@
 import { it } from 'vitest';
 import { storedRates } from '../../../src/api/report/storedRates.js';
 import { reproduce } from '../../../src/api/reproduce.js';
+import type { ModelName } from '../../../src/testing/demo/dataProblem.js';
 import { expectStored } from '../../support/storedRates.js';
 
 it.each(storedRates.flatMap(({ id, data }) => (data ? { id, ...data } : [])))(
   'repeats $id with the model $model',
   { timeout: 600_000 },
-  ({ id, name, model }) => expectStored(reproduce(id, { data: name, model })),
+  ({ id, name, model }) => expectStored(reproduce(id, { data: name, model: model as ModelName })),
 );

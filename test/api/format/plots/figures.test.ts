@@ -8,6 +8,7 @@ import {
   scanFigure,
   seriesFigure,
   themeOf,
+  toSvg,
   verdictFigure,
   worstCaseFigure,
 } from '../../../../src/api/format/plots/index.js';
@@ -199,5 +200,33 @@ describe('verdictFigure', () => {
     const { x, marker } = named(figure, 'mutants');
     for (const ratio of x) expect(Number(ratio)).toBeGreaterThan(1);
     expect(marker?.symbol?.[0]).toBe('triangle-right');
+  });
+});
+
+describe('toSvg', () => {
+  it('writes only finite coordinates, for any series or scan', () => {
+    const anyFigure = fc.oneof(
+      anySeries.map((one) => seriesFigure(one)),
+      anyScan.map((one) => scanFigure(one)),
+    );
+    fc.assert(
+      fc.property(anyFigure, (figure) => {
+        expect(toSvg(figure)).not.toMatch(/="[^"]*(NaN|Infinity|undefined)/);
+      }),
+      { numRuns: 50 },
+    );
+  });
+
+  it('spaces decades evenly on a log axis, leaves gaps, and escapes text', () => {
+    const svg = toSvg({
+      data: [
+        { type: 'scatter', mode: 'lines', name: 'a < b<sup>2</sup>', x: [0, 1, 2, 3, 4], y: [1, 10, 100, null, 1] },
+      ],
+      layout: { yaxis: { type: 'log' } },
+    });
+    const [, first, second, third] = /M\S+ ([\d.]+)L\S+ ([\d.]+)L\S+ ([\d.]+)M/.exec(svg)!.map(Number);
+    expect(first - second).toBeGreaterThan(100);
+    expect(Math.abs(first - 2 * second + third)).toBeLessThanOrEqual(0.2);
+    expect(svg).toMatch(/a &lt; b<tspan[^>]*>2</);
   });
 });

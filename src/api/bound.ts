@@ -1,0 +1,211 @@
+/** The use case `bound`: evaluates the right side of a claim, without running the method. */
+
+import { InstanceError, shown } from '../common/errors.js';
+import { didYouMean } from '../common/suggestions.js';
+import { freeSymbols } from '../language/check/formula.js';
+import { sharedArena } from '../numerics/arena.js';
+import { floatField, floatSpace } from '../numerics/spaces/float64.js';
+import type { Scalar } from '../numerics/spaces/space.js';
+import { comparer } from '../simulation/compare.js';
+import { claimStatement, spoken } from '../simulation/describe.js';
+import { type Subject, scopeOf, subject } from '../simulation/experiment.js';
+import { brokenConditions } from '../simulation/generateTestCase.js';
+import { hypothesesOf } from '../simulation/hypotheses.js';
+import type { Measure, RunView } from '../simulation/measure.js';
+import { requirementsOf } from '../simulation/registry.js';
+import type { Claim, ParameterRule } from '../simulation/theorem.js';
+import { methodParameters } from '../simulation/trajectory.js';
+import { claimNumber } from '../simulation/userTestCase.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './withheldIterates.js';
+
+export interface BoundOptions extends UserDefinitions {
+  /** The index of the claim. Default 0. */
+  readonly claimIndex?: number;
+  /** Evaluates the formula even if the parameters violate the theorem's conditions. Default false. */
+  readonly ignoreAssumptions?: boolean;
+}
+
+export interface BoundResult {
+  readonly schema: 'boundlab/bound@1';
+  readonly id: string;
+  readonly claim: number;
+  readonly statement: string;
+  /** One value for each entry of the lists, or a single one. NaN where the claim's condition, such as k >= 1, is false. */
+  readonly values: readonly number[];
+}
+
+type Values = Readonly<Record<string, number>>;
+
+/**
+ * Evaluates the right side of a claim in float64.
+ *
+ * @param symbols - Values of k, the constants and the free parameters. Lists must have the same length.
+ * @throws {@link InstanceError} if a symbol is unknown or missing, or a parameter is outside its range.
+ * @example
+ * bound('gd/convex-last-iterate-exact', { L: 1, D: 1, h: 1, k: [0, 1, 2] }).values; // [1/2, 1/6, 1/10]
+ */
+export function bound(
+  theorem: TheoremInput,
+  symbols: Readonly<Record<string, number | readonly number[]>>,
+  options: BoundOptions = {},
+): BoundResult {
+  const loaded = resolveTheorem(theorem, options, ['claimIndex', 'ignoreAssumptions']);
+  const about = subject(loaded.id, loaded.theorem, loaded.library);
+  const { claimIndex = 0, ignoreAssumptions } = options;
+  const claim = claimNumber(about, claimIndex);
+  expectKnownSymbols(about, Object.keys(symbols));
+  const evaluate = boundEvaluator(about, claim, Object.keys(symbols), ignoreAssumptions);
+  const values = rowsOf(symbols).map(evaluate);
+  return { schema: 'boundlab/bound@1', id: about.id, claim: claimIndex, statement: claimStatement(claim), values };
+}
+
+function expectKnownSymbols({ id, theorem, library, mentioned }: Subject, given: readonly string[]): void {
+  const constants = requirementsOf(library, theorem, id, 'all').flatMap(({ requirement }) => requirement.symbols);
+  const names = [
+    ...new Set(['k', 'T', ...constants, ...Object.keys(theorem.parameters), ...[...mentioned].map(spoken)]),
+  ];
+  const unknown = given.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      problem: `unknown symbol "${unknown}"`,
+      advice: didYouMean(unknown, names).trim() || `Its symbols are ${names.join(', ')}.`,
+    });
+}
+
+function rowsOf(symbols: Readonly<Record<string, number | readonly number[]>>): Values[] {
+  const entries = Object.entries(symbols);
+  const [length = 1, other] = new Set(entries.flatMap(([, value]) => (Array.isArray(value) ? value.length : [])));
+  if (other !== undefined)
+    throw new InstanceError({ where: 'symbols', problem: `the lists have different lengths, ${length} and ${other}` });
+  return Array.from({ length }, (_, i) =>
+    Object.fromEntries(
+      entries.map(([name, values]) => {
+        const value: unknown = Array.isArray(values) ? values[i] : values;
+        if (typeof value === 'number') return [name, value];
+        throw new InstanceError({ where: name, expected: 'a number or a list of numbers', received: shown(value) });
+      }),
+    ),
+  );
+}
+
+const formulasOf = (rule: ParameterRule): string[] =>
+  rule.kind === 'formula' ? [rule.formula] : rule.kind === 'range' ? [rule.low, rule.high] : [];
+
+/**
+ * Returns a function that evaluates a bound from values of the given symbols.
+ *
+ * @throws {@link InstanceError} if the bound needs further symbols.
+ */
+export function boundEvaluator(
+  about: Subject,
+  claim: Claim,
+  given: readonly string[],
+  ignoreAssumptions = false,
+): (values: Values) => number {
+  const { id, theorem, library } = about;
+  const where = `theorem ${id}`;
+  const sequences = measuresIn(theorem, [claim.right]).filter(
+    ({ symbol }) => freeSymbols(claim.right).includes(symbol) && !given.includes(spoken(symbol)),
+  );
+  const missingIn = (formulas: readonly string[]): string[] =>
+    formulas.flatMap((formula) => freeSymbols(formula)).flatMap(missing);
+  const missing = (symbol: string): string[] => {
+    const rule = theorem.parameters[symbol];
+    if (given.includes(spoken(symbol))) return [];
+    if (sequences.some((measure) => measure.symbol === symbol)) return missing('k');
+    if (symbol === 'kappa') return ['L', 'mu'].flatMap(missing);
+    return rule?.kind === 'formula' ? missingIn([rule.formula]) : [symbol];
+  };
+  const isComputable = (formula: string): boolean => missingIn([formula]).length === 0;
+  const needed = [...new Set(missingIn([claim.right]))];
+  if (needed.length > 0 && !needed.includes('?')) throw missingSymbols(where, claim, needed);
+
+  // The hypotheses are tested as far as the given symbols determine them.
+  const parameters = Object.entries(hypothesesOf(theorem)).filter(
+    ([name, rule]) => missing(name).length === 0 && formulasOf(rule).every((end) => isComputable(end)),
+  );
+  const restricted = subject(
+    id,
+    {
+      ...theorem,
+      method: undefined,
+      parameters: Object.fromEntries(parameters),
+      where: theorem.where.filter(isComputable),
+    },
+    library,
+  );
+  const when =
+    claim.when && measuresIn(theorem, [claim.when]).length === 0 && isComputable(claim.when) ? claim.when : undefined;
+  const sides = comparer({ ...claim, left: '0', when, assumes: [] }, floatField, where);
+  const originalNames = new Map([...about.mentioned].map((symbol) => [spoken(symbol), symbol]));
+  let last: { readonly key: string; readonly scopeAt: (k?: number) => Record<string, Scalar> } | undefined;
+  const prepare = (values: Values): NonNullable<typeof last>['scopeAt'] => {
+    const pretend = Object.fromEntries(Object.entries(values).map(([name, x]) => [originalNames.get(name) ?? name, x]));
+    const testCase = { instance: { pretend }, parameters: pretend };
+    const broken = ignoreAssumptions ? undefined : brokenConditions(restricted, testCase, {}).next().value;
+    if (broken) throw new InstanceError({ where, problem: `the hypotheses do not hold: ${broken}` });
+    const scope = scopeOf(restricted, testCase, {}, floatField);
+    const tables = sequences.map((measure) => [measure.symbol, sequenceOf(about, claim, measure, scope)] as const);
+    return (k) => {
+      const current = tables.map(([symbol, at]) => [symbol, at(k!)]);
+      return { ...scope, ...(k !== undefined && { k: floatField.of(k) }), ...Object.fromEntries(current) };
+    };
+  };
+  return ({ k, ...values }) => {
+    if (k !== undefined && !(Number.isInteger(k) && k >= 0 && !(k > values.T)))
+      throw new InstanceError({ where: 'k', expected: 'an integer from 0 to the horizon T', received: String(k) });
+    const key = Object.values(values).join();
+    if (last?.key !== key) last = { key, scopeAt: prepare(values) };
+    const scope = last.scopeAt(k);
+    return sides.applies(scope) ? floatField.toNumber(sides.right(scope)) : Number.NaN;
+  };
+}
+
+const missingSymbols = (where: string, claim: Claim, symbols: readonly string[]): InstanceError =>
+  new InstanceError({
+    where,
+    problem: `the bound needs a value for ${symbols.map(spoken).join(', ')}`,
+    source: spoken(claim.right),
+  });
+
+/** Evaluates a measure that does not depend on the iterates, such as Nesterov's t_k or a sum of step sizes. */
+function sequenceOf(
+  { id, theorem }: Subject,
+  claim: Claim,
+  measure: Measure,
+  constants: Record<string, Scalar>,
+): (k: number) => Scalar {
+  const reject = (symbol: string): never => {
+    throw missingSymbols(`theorem ${id}`, claim, [symbol]);
+  };
+  const scope = 'T' in constants ? constants : Object.defineProperty({ ...constants }, 'T', { get: () => reject('T') });
+  const table: Scalar[] = [];
+  const fill = (last: number): void => {
+    const view: RunView = {
+      ...{ oracle: WITHHELD, streams: WITHHELD, minimizer: WITHHELD, minimum: WITHHELD, start: WITHHELD_VECTOR },
+      space: floatSpace(1, sharedArena()),
+      views: {},
+      scope,
+      get parameters() {
+        return theorem.method ? methodParameters(theorem.method, theorem.with, scope, floatField) : {};
+      },
+    };
+    const { each, read } = observeKnown(measure, view, () => false);
+    for (let k = 0; k <= last; k++) {
+      each?.(WITHHELD_VECTOR, k);
+      table[k] = read(WITHHELD_VECTOR, k) as Scalar;
+    }
+  };
+  return (k) => {
+    try {
+      // Doubling keeps the cost of a list of iterations linear.
+      if (k >= table.length) sharedArena().during(() => fill(Math.min(2 * k, Number(constants.T ?? Infinity))));
+    } catch (error) {
+      if (error instanceof Withheld) reject(measure.symbol);
+      throw error;
+    }
+    return table[k];
+  };
+}

@@ -1,0 +1,256 @@
+/** Draws a figure as SVG. Plotly itself needs a browser for that. */
+import type { Coordinate, Figure, FigureAxis, HeatmapTrace, Layout, Trace } from './figure.js';
+import { logTicks, padded, plain } from './scales.js';
+import { colorAt, contour, heatmap, marker, markerOf, type Plane, pathOf, scatter, stroke } from './svgMarks.js';
+import { element, linesOf, text, textWidth } from './svgText.js';
+import { themeOf } from './theme.js';
+
+/** In CSS pixels. */
+export interface SvgSize {
+  /** Default 860. */
+  readonly width?: number;
+  /** Default: the figure's own height, or 480. */
+  readonly height?: number;
+}
+
+interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Scale {
+  /** The position of a value along the axis, from 0 to 1. */
+  position(value: Coordinate): number;
+  readonly ticks: readonly { readonly value: Coordinate; readonly label: string }[];
+}
+
+const FONT = 13;
+const LEGEND = { row: 22, key: 38, gap: 18 };
+const COLOR_BAR = 110;
+
+/**
+ * Returns a figure as the text of an SVG file. This needs neither a browser nor Plotly.
+ *
+ * @example
+ * writeFileSync('rate.svg', toSvg(seriesFigure(series('gd/pl-linear'))));
+ */
+export function toSvg({ data, layout }: Figure, { width = 860, height = layout.height ?? 480 }: SvgSize = {}): string {
+  const theme = themeOf();
+  const traces = data.map((trace, i): Trace => {
+    if (trace.type !== 'scatter' || trace.line?.color || trace.marker?.color) return trace;
+    return { ...trace, line: { ...trace.line, color: theme.series[i % theme.series.length] } };
+  });
+  const hasGrid = traces.some(({ type }) => type === 'heatmap');
+  const [x, y] = (['x', 'y'] as const).map((name) =>
+    scaleOf(
+      layout[`${name}axis`] ?? {},
+      traces.flatMap((trace) => trace[name]),
+      hasGrid ? 0 : 0.05,
+    ),
+  );
+  const left = 44 + Math.max(20, ...y.ticks.map(({ label }) => textWidth(label, FONT)));
+  const keys = legendOf(layout.showlegend === false ? [] : traces, left, width);
+  const legendHeight = LEGEND.row * ((keys.at(-1)?.row ?? -1) + 1);
+  const box = {
+    left,
+    right: width - (hasGrid ? COLOR_BAR : 24),
+    top: layout.margin?.t ?? 24,
+    bottom: height - 60 - legendHeight,
+  };
+  const plane: Plane = {
+    x: (value) => box.left + x.position(value) * (box.right - box.left),
+    y: (value) => box.bottom + y.position(value) * (box.top - box.bottom),
+  };
+  const marks = traces.map((trace, i) => {
+    if (trace.type !== 'scatter') return trace.type === 'heatmap' ? heatmap(trace, plane) : contour(trace, plane);
+    const below = traces[i - 1];
+    return scatter(trace, plane, below?.type === 'scatter' ? below : undefined);
+  });
+  const area = { x: box.left, y: box.top, width: box.right - box.left, height: box.bottom - box.top };
+  const ink = layout.font?.color ?? theme.ink;
+  const content = [
+    element('rect', { width, height, fill: layout.paper_bgcolor ?? theme.paper }),
+    heading(layout),
+    axes(layout, { x, y }, plane, box),
+    // A nested viewport clips the marks, without an id that could collide with another figure on the page.
+    element('svg', { ...area, viewBox: Object.values(area).join(' ') }, marks.join('')),
+    decorations(layout, plane, box),
+    ...traces.map((trace) => (trace.type === 'heatmap' ? colorBar(trace, box) : '')),
+    ...keys.map((key) => legendEntry(key.trace, key.x, box.bottom + 68 + LEGEND.row * key.row)),
+  ];
+  const style = { 'font-family': layout.font?.family ?? 'sans-serif', fill: ink, color: ink };
+  const viewBox = `0 0 ${width} ${height}`;
+  return element('svg', { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox, ...style }, content.join('\n'));
+}
+
+function scaleOf(axis: FigureAxis, values: readonly Coordinate[], margin: number): Scale {
+  const categories = [...new Set(values.filter((value) => typeof value === 'string'))];
+  const isLog = axis.type === 'log';
+  const transform = (value: Coordinate): number =>
+    typeof value === 'string'
+      ? categories.indexOf(value)
+      : value === null
+        ? Number.NaN
+        : isLog
+          ? Math.log10(value)
+          : value;
+  const fitted = padded(values.map(transform).filter(Number.isFinite), false, margin) ?? [0, 1];
+  const [from, to] = axis.range ?? (axis.autorange === 'reversed' ? fitted.reverse() : fitted);
+  const position = (value: Coordinate): number => (transform(value) - from) / (to - from);
+  const range = [Math.min(from, to), Math.max(from, to)] as const;
+  const automatic = categories.length > 0 ? { tickvals: categories } : isLog ? logTicks(range, 'power') : {};
+  const { tickvals, ticktext }: FigureAxis = axis.tickvals ? axis : automatic;
+  const ticks = (tickvals ?? evenTicks(range.map((end) => (isLog ? 10 ** end : end)))).map((value, i) => ({
+    value,
+    label: ticktext?.[i] ?? (typeof value === 'number' ? plain(value, 8).replace('-', '−') : String(value)),
+  }));
+  return { position, ticks: ticks.filter(({ value }) => Math.abs(position(value) - 0.5) <= 0.5 + 1e-9) };
+}
+
+/** About six multiples of 1, 2 or 5 times a power of ten. */
+function evenTicks([low, high]: readonly number[]): number[] {
+  const unit = 10 ** Math.floor(Math.log10((high - low) / 8));
+  const step = unit * ([1, 2, 5].find((factor) => (high - low) / (factor * unit) <= 8) ?? 10);
+  return Array.from({ length: 9 }, (_, i) => (Math.ceil(low / step) + i) * step);
+}
+
+function heading({ title }: Layout): string {
+  if (!title) return '';
+  const { subtitle } = title;
+  const below = 26 + 21 * linesOf(title.text).length;
+  return (
+    text(title.text, 18, 28, 16) +
+    (subtitle ? text(subtitle.text, 18, below, 12.5, { fill: subtitle.font?.color }) : '')
+  );
+}
+
+function axes({ xaxis = {}, yaxis = {} }: Layout, scales: Record<'x' | 'y', Scale>, { x, y }: Plane, box: Box): string {
+  const { grid, muted } = themeOf();
+  const { left, right, top, bottom } = box;
+  const line = (d: string, color: string): string => element('path', { d, ...stroke({ color, width: 1 }) });
+  const centered = { 'text-anchor': 'middle' };
+  const middle = (top + bottom) / 2;
+  return [
+    ...scales.x.ticks.flatMap(({ value, label }) => [
+      xaxis.showgrid === false
+        ? ''
+        : line(
+            pathOf([
+              [x(value), top],
+              [x(value), bottom + 5],
+            ]),
+            xaxis.gridcolor ?? grid,
+          ),
+      text(label, x(value), bottom + 20, FONT, centered),
+    ]),
+    ...scales.y.ticks.flatMap(({ value, label }) => [
+      yaxis.showgrid === false
+        ? ''
+        : line(
+            pathOf([
+              [left - 5, y(value)],
+              [right, y(value)],
+            ]),
+            yaxis.gridcolor ?? grid,
+          ),
+      text(label, left - 9, y(value) + 4, FONT, { 'text-anchor': 'end' }),
+    ]),
+    line(
+      pathOf([
+        [left, top],
+        [left, bottom],
+        [right, bottom],
+      ]),
+      xaxis.linecolor ?? muted,
+    ),
+    text(xaxis.title?.text ?? '', (left + right) / 2, bottom + 44, FONT + 1, centered),
+    text(yaxis.title?.text ?? '', 24, middle, FONT + 1, { ...centered, transform: `rotate(-90 24 ${middle})` }),
+  ].join('');
+}
+
+const ANCHORS = { left: 'start', center: 'middle', right: 'end' };
+
+function decorations({ shapes = [], annotations = [], xaxis, yaxis }: Layout, plane: Plane, box: Box): string {
+  // On a log axis, Plotly positions an annotation by the logarithm, but a shape by the value.
+  const unlog = (value: number, axis?: FigureAxis, reference?: string): number =>
+    axis?.type === 'log' && reference !== 'paper' ? 10 ** value : value;
+  const x = (value: number, reference?: string): number =>
+    reference === 'paper' ? box.left + value * (box.right - box.left) : plane.x(value);
+  const y = (value: number, reference?: string): number =>
+    reference === 'paper' ? box.bottom + value * (box.top - box.bottom) : plane.y(value);
+  const lines = shapes.map(({ x0, x1, y0, y1, xref, yref, line }) =>
+    element('path', {
+      d: pathOf([
+        [x(x0, xref), y(y0, yref)],
+        [x(x1, xref), y(y1, yref)],
+      ]),
+      ...stroke(line),
+    }),
+  );
+  const labels = annotations.map((label) => {
+    const style = { fill: label.font?.color, 'text-anchor': ANCHORS[label.xanchor ?? 'center'] };
+    const baseline = { top: FONT, middle: 4, bottom: -4 }[label.yanchor ?? 'middle'];
+    return text(
+      label.text,
+      x(unlog(label.x, xaxis, label.xref), label.xref),
+      y(unlog(label.y, yaxis, label.yref), label.yref) + baseline,
+      label.font?.size ?? FONT,
+      style,
+    );
+  });
+  return [...lines, ...labels].join('');
+}
+
+function colorBar({ colorscale, colorbar, zmin, zmax }: HeatmapTrace, { right, top, bottom }: Box): string {
+  const SLICES = 60;
+  const y = (position: number): number => bottom + position * (top - bottom);
+  const slices = Array.from({ length: SLICES }, (_, i) => {
+    const size = { width: 14, height: (bottom - top) / SLICES + 0.5 };
+    return element('rect', {
+      x: right + 16,
+      y: y((i + 1) / SLICES),
+      ...size,
+      fill: colorAt(colorscale, (i + 0.5) / SLICES),
+    });
+  });
+  const labels = (colorbar.tickvals ?? [zmin, zmax]).map((value, i) =>
+    text(colorbar.ticktext?.[i] ?? plain(value), right + 35, y((value - zmin) / (zmax - zmin)) + 4, FONT),
+  );
+  const [x, middle] = [right + COLOR_BAR - 14, y(0.5)];
+  const style = { 'text-anchor': 'middle', transform: `rotate(-90 ${x} ${middle})` };
+  return [...slices, ...labels, text(colorbar.title?.text ?? '', x, middle, FONT, style)].join('');
+}
+
+/** Arranges the entries of the legend in rows. */
+function legendOf(traces: readonly Trace[], left: number, width: number): { trace: Trace; x: number; row: number }[] {
+  let [x, row] = [left, 0];
+  return traces
+    .filter(({ type, showlegend }) => showlegend ?? type === 'scatter')
+    .map((trace) => {
+      const size = LEGEND.key + textWidth(trace.name, FONT) + LEGEND.gap;
+      if (x > left && x + size > width) [x, row] = [left, row + 1];
+      x += size;
+      return { trace, x: x - size, row };
+    });
+}
+
+function legendEntry(trace: Trace, x: number, y: number): string {
+  const label = text(trace.name, x + LEGEND.key, y + 4, FONT);
+  if (trace.type === 'heatmap') return label;
+  const line = element('path', {
+    d: pathOf([
+      [x, y],
+      [x + 30, y],
+    ]),
+    ...stroke(trace.line),
+  });
+  if (trace.type === 'contour') return line + label;
+  return [
+    trace.fill ? element('rect', { x, y: y - 5, width: 30, height: 10, fill: trace.fillcolor }) : '',
+    trace.mode.includes('lines') ? line : '',
+    trace.mode.includes('markers') ? marker(markerOf(trace), 0, [x + 15, y], 16) : '',
+    label,
+  ].join('');
+}

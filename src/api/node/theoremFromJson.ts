@@ -1,0 +1,75 @@
+/** Defines a theorem that arrives as JSON from another process. */
+
+import { DefinitionError, shown } from '../../common/errors.js';
+import { externalMethod } from '../../diagnostics/optimizers/externalMethod.js';
+import type { RunPiece } from '../../diagnostics/optimizers/program.js';
+import { theorem as defineTheorem } from '../../language/check/theorem.js';
+import * as methods from '../../library/methods/index.generated.js';
+import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from '../handbook.js';
+import { builtinMethodNames, inlineTheorem } from '../inlineTheorem.js';
+
+export interface DefinedTheorem extends LoadedTheorem {
+  /** The assumptions and parameter ranges that were inferred. */
+  readonly inferred: readonly string[];
+}
+
+/** An optimizer that the other process runs. */
+interface RemoteOptimizer {
+  readonly name: string;
+  /** A formula for each hyperparameter, such as { lr: '1/L' }. */
+  readonly settings: Readonly<Record<string, string | number>>;
+  /** Returns the weights after each gradient of each piece. A piece with a `start` begins a new run. */
+  readonly follow: (pieces: readonly RunPiece[]) => number[][][];
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** These fields give a meaning to names, which the inference of assumptions would take for something else. */
+const DEFINING_FIELDS = ['where', 'symbols', 'claims', 'falseClaims'];
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
+
+/**
+ * Resolves a handbook id, or the fields of `theorem({...})`, in which `method` may also be the name of a
+ * built-in method, or an optimizer that the other process runs.
+ *
+ * A definition with one claim and no abbreviations is completed and seeded as on the command line, so both give the same verdict.
+ *
+ * @throws {@link DefinitionError} if the id is unknown or the definition is invalid.
+ */
+export function theoremFromJson(json: string | Fields, definitions: UserDefinitions = {}): DefinedTheorem {
+  if (isText(json)) return { ...resolveTheorem(json, definitions, []), inferred: [] };
+  if (Object(json) !== json)
+    throw new DefinitionError({ where: 'theorem', expected: 'an id or an object', received: shown(json) });
+  const { theorem, inferred } = define(json);
+  const file = json.title === undefined ? './my-bound.ts' : undefined;
+  return { ...resolveTheorem(theorem, { file, ...definitions }, []), inferred };
+}
+
+function define(fields: Fields): Pick<DefinedTheorem, 'theorem' | 'inferred'> {
+  const { title, assumes = [], method, parameters = {}, claim, ...others } = fields;
+  const lines = [method].flat();
+  const isOneLine = !DEFINING_FIELDS.some((name) => name in fields);
+  const isRecord = Object(parameters) === parameters && !Array.isArray(parameters);
+  if (isOneLine && isRecord && isTexts(lines) && isTexts(assumes) && isText(claim)) {
+    const ranges = Object.entries(parameters as Fields).map(([name, rule]) => [name, String(rule)]);
+    const spec = { method: lines.join('\n'), parameters: Object.fromEntries(ranges), claim };
+    const complete = (assumptions: readonly string[]) =>
+      inlineTheorem({ ...spec, assumes: assumptions, title: title as string | undefined }, undefined, others);
+    try {
+      return complete(assumes);
+    } catch (error) {
+      // The statements of a method can imply an assumption, whose constants the inference takes for parameters without a range.
+      if (!(error instanceof DefinitionError)) throw error;
+      return complete(defineTheorem({ ...fields, method: resolveMethod(method) } as Fields).assumptions);
+    }
+  }
+  return { theorem: defineTheorem({ ...fields, method: resolveMethod(method) } as Fields), inferred: [] };
+}
+
+function resolveMethod(method: unknown): unknown {
+  if (isText(method) && builtinMethodNames().includes(method)) return (methods as Fields)[method];
+  const { name, settings, follow } = Object(method) as RemoteOptimizer;
+  return typeof follow === 'function' ? externalMethod(name, settings, () => follow) : method;
+}

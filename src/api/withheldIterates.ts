@@ -1,0 +1,34 @@
+/** Finds out which measures can be computed without some iterates of a run, by giving them a vector that throws when it is read. */
+
+import { freeSymbols } from '../language/check/formula.js';
+import type { Measure, Observer, RunView } from '../simulation/measure.js';
+import type { Theorem } from '../simulation/theorem.js';
+
+/** Thrown when a measure reads a value that is withheld. */
+export class Withheld extends Error {}
+
+const throwWithheld = (): never => {
+  throw new Withheld();
+};
+
+/** Stands in for a vector, an oracle or a function. Every use throws {@link Withheld}. */
+export const WITHHELD = new Proxy(() => {}, { get: throwWithheld, apply: throwWithheld }) as never;
+
+/** The same for a vector only, which code tells from a function by its type. */
+export const WITHHELD_VECTOR = new Proxy({}, { get: throwWithheld }) as never;
+
+/** Starts a measure, which then sees the iterate only at the iterations that are known. */
+export function observeKnown(measure: Measure, view: RunView, isKnown: (k: number) => boolean): Observer {
+  const started = measure.start(view);
+  const { read, each }: Observer = typeof started === 'function' ? { read: started } : started;
+  return {
+    read: (x, k) => read(isKnown(k) ? x : WITHHELD_VECTOR, k),
+    each: each && ((x, k) => each(isKnown(k) ? x : WITHHELD_VECTOR, k)),
+  };
+}
+
+/** Lists the measures that some formulas use: at this iteration, at the previous one, or at the start. */
+export function measuresIn({ measures }: Theorem, formulas: readonly string[]): Measure[] {
+  const symbols = new Set(formulas.flatMap((formula) => freeSymbols(formula)));
+  return measures.filter(({ symbol }) => ['', 'Prev', '0'].some((suffix) => symbols.has(`${symbol}${suffix}`)));
+}

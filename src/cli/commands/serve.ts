@@ -1,0 +1,11 @@
+/** The command `serve`: answers JSON-RPC requests until standard input is closed. */
+
+import { isatty } from 'node:tty';
+import { serveStandardStreams } from '../serve/stdio.js';
+import { stderr } from '../streams.js';
+
+export async function serve(): Promise<number> {
+  if (isatty(0)) stderr().write('This server is meant to be started by a program. Press Ctrl-D to stop it.\n');
+  serveStandardStreams(process.ppid);
+  return 0;
+}

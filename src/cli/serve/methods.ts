@@ -1,0 +1,172 @@
+/** The methods of the JSON-RPC server. Each calls one use case, which validates the options, and adds the report as text. */
+import { analyze } from '../../api/analyze.js';
+import { ask } from '../../api/ask.js';
+import { bound } from '../../api/bound.js';
+import { builtins } from '../../api/builtins.js';
+import { check } from '../../api/check.js';
+import { checkIterate } from '../../api/checkIterate.js';
+import { compare, sweep, toComparison } from '../../api/compare.js';
+import type { Control } from '../../api/control.js';
+import { diagnose } from '../../api/diagnose.js';
+import { explainAnswer } from '../../api/format/answer.js';
+import { explainDiagnosis } from '../../api/format/diagnosis.js';
+import { type ExplanationOptions, explainVerdict, holds } from '../../api/format/explain.js';
+import { explainIterate } from '../../api/format/iterate.js';
+import { typesetAnswer, typesetClaim } from '../../api/format/latex.js';
+import { explainProof } from '../../api/format/proof.js';
+import { explainReplay } from '../../api/format/replay.js';
+import { explainReproduction } from '../../api/format/reproduction.js';
+import { explainWorstCase } from '../../api/format/worstCase.js';
+import type { UserDefinitions } from '../../api/handbook.js';
+import { list } from '../../api/list.js';
+import { type DefinedTheorem, theoremFromJson } from '../../api/node/theoremFromJson.js';
+import { type DeclaredProblem, declaredScenario, draw, oracles, type ProblemReference } from '../../api/problems.js';
+import { prove } from '../../api/prove.js';
+import { replay, replayOptions } from '../../api/replay.js';
+import { reproduce } from '../../api/reproduce.js';
+import { series } from '../../api/series.js';
+import { statement } from '../../api/show.js';
+import { testProblems } from '../../api/testProblems.js';
+import { worstCase } from '../../api/worstCase.js';
+import { InstanceError, shown } from '../../common/errors.js';
+import { analysisText } from '../analysisReport.js';
+import { handbook } from '../handbook.js';
+
+declare const BOUNDLAB_VERSION: string;
+
+/** The parameters of a request have not been validated yet, so they fit the argument of any use case. */
+export type Params = Readonly<Record<string, never>>;
+
+/** `data` is the result of the use case. */
+interface Response {
+  readonly data: unknown;
+  /** The report of the command line. */
+  readonly text?: string;
+  /** The formulas of the report, in LaTeX. */
+  readonly latex?: readonly string[];
+  /** For `check`: whether a test that expects the theorem to hold passes. */
+  readonly passed?: boolean;
+}
+
+type Method = (params: Params, control: Control) => Response;
+
+/** Replaces a problem that the client computes by a reference to a scenario. */
+function withProblem({ problem, ...options }: Params): { options: never; definitions: UserDefinitions } {
+  const declared: DeclaredProblem | undefined = Object(problem).declared;
+  if (!declared)
+    return { options: (problem === undefined ? options : { ...options, problem }) as never, definitions: {} };
+  return {
+    options: { ...options, problem: { ...Object(problem), scenario: declared.title, instance: {} } } as never,
+    definitions: { scenarios: { [declared.title]: declaredScenario(declared) } },
+  };
+}
+
+/** Remembers the last result, because a client sends the same theorem or problem with many requests in a row. */
+function cacheLast<T, R>(compute: (json: T) => R): (json: T) => R {
+  let last: { readonly key: string; readonly result: R } | undefined;
+  return (json) => {
+    const key = JSON.stringify(json);
+    if (!last || last.key !== key) last = { key, result: compute(json) };
+    return last.result;
+  };
+}
+
+const cachedTheorem = cacheLast(theoremFromJson);
+const cachedOracles = cacheLast(oracles);
+
+/** A function of the client is valid for one request only, so a theorem that contains one is not cached. */
+const resolve = (json: never, definitions: UserDefinitions): DefinedTheorem =>
+  definitions.scenarios || Object(Object(json).method).follow
+    ? theoremFromJson(json, definitions)
+    : cachedTheorem(json);
+
+const onTheorem =
+  (answer: (theorem: DefinedTheorem, options: never, control: Control) => Response): Method =>
+  ({ theorem, ...others }, control) => {
+    const { options, definitions } = withProblem(others);
+    return answer(resolve(theorem, definitions), options, control);
+  };
+
+function styleOf({ id, theorem, isUserTheorem, inferred }: DefinedTheorem): ExplanationOptions {
+  const name = isUserTheorem && id === 'my-bound' ? (theorem.method?.title ?? id) : id;
+  return { name: name.replaceAll('\n', '; '), inferred, commands: false };
+}
+
+function expectList(name: string, value: unknown): never[] {
+  if (Array.isArray(value)) return value as never[];
+  throw new InstanceError({ where: name, expected: 'a list', received: shown(value) });
+}
+
+export const METHODS: Readonly<Record<string, Method>> = {
+  hello: () => ({ data: { protocol: 1, version: BOUNDLAB_VERSION, node: process.versions.node } }),
+  list: ({ query = [] }) => ({ data: list(handbook(), [query].flat().map(String)) }),
+  builtins: ({ query = '' }) => ({ data: builtins(String(query)) }),
+  statement: onTheorem((defined, options) => ({
+    data: { ...statement(defined, options), inferred: defined.inferred },
+    latex: defined.theorem.claims.map((_, index) => typesetClaim(defined.theorem, index)),
+  })),
+  check: onTheorem((defined, options: object, control) => {
+    const data = check(defined, { ...options, now: () => performance.now() }, control);
+    const latex = defined.theorem.claims.map((_, index) => typesetClaim(defined.theorem, index));
+    return { data, text: explainVerdict(data, styleOf(defined)), latex, passed: holds(data) };
+  }),
+  replay: onTheorem((defined, { counterexample }: Params, control) => {
+    const data = replay(defined, replayOptions(Object(counterexample)), control);
+    const latex = [typesetClaim(defined.theorem, data.claim.index)];
+    return { data, text: explainReplay(data, defined.theorem, styleOf(defined)), latex };
+  }),
+  worstCase: onTheorem((defined, options, control) => {
+    const data = worstCase(defined, options, control);
+    return { data, text: explainWorstCase(data, styleOf(defined)), latex: [typesetClaim(defined.theorem, data.claim)] };
+  }),
+  ask: onTheorem((defined, options, control) => {
+    const data = ask(defined, options, control);
+    const text = data.map((answer) => explainAnswer(answer, styleOf(defined))).join('\n\n');
+    return { data, text, latex: [...new Set(data.flatMap((answer) => typesetAnswer(defined.theorem, answer)))] };
+  }),
+  prove: onTheorem((defined, options, control) => {
+    const data = prove(defined, options, control);
+    return { data, text: explainProof(data, styleOf(defined)), latex: [typesetClaim(defined.theorem, data.claim)] };
+  }),
+  reproduce: onTheorem((defined, options, control) => {
+    const data = reproduce(defined, options, control);
+    const index = statement(defined).statements.indexOf(data.claim);
+    return { data, text: explainReproduction(data), latex: index < 0 ? [] : [typesetClaim(defined.theorem, index)] };
+  }),
+  bound: onTheorem((defined, { symbols, ...options }: Params) => ({ data: bound(defined, Object(symbols), options) })),
+  series: onTheorem((defined, options, control) => ({ data: toComparison([series(defined, options, control)]) })),
+  sweep: onTheorem((defined, options, control) => ({ data: sweep(defined, options, control) })),
+  compare: ({ theorems, ...others }, control) => {
+    const { options, definitions } = withProblem(others);
+    const defined = expectList('theorems', theorems).map((theorem) => resolve(theorem, definitions));
+    return { data: compare(defined, options, control) };
+  },
+  draw: ({ source, ...others }) => {
+    const { options, definitions } = withProblem(others);
+    const { problem, ...drawOptions }: { problem?: ProblemReference } = options;
+    if (problem) return { data: draw(problem.scenario, { ...definitions, instance: problem.instance }) };
+    return { data: draw(typeof source === 'string' ? source : expectList('source', source).map(String), drawOptions) };
+  },
+  evaluate: ({ oracle, x, step, ...others }) => {
+    const { options, definitions } = withProblem(others);
+    const problem: ProblemReference = Object((options as Params).problem);
+    const all = definitions.scenarios ? oracles(problem, definitions) : cachedOracles(problem);
+    if (!Object.hasOwn(all, oracle))
+      throw new InstanceError({ where: 'oracle', expected: Object.keys(all).join(' or '), received: shown(oracle) });
+    const value = all[oracle as keyof typeof all](expectList('x', x), step);
+    return { data: typeof value === 'number' ? value : Float64Array.from(value) };
+  },
+  analyze: ({ input, ...options }, control) => {
+    const data = analyze(input, options as never, control);
+    return { data, text: analysisText(data) };
+  },
+  diagnose: ({ measurements, ...options }) => {
+    const data = diagnose(Object(measurements), options);
+    return { data, text: explainDiagnosis(data) };
+  },
+  testProblems: onTheorem((defined, options, control) => ({ data: testProblems(defined, options, control) })),
+  checkIterate: onTheorem((defined, options) => {
+    const data = checkIterate(defined, options);
+    return { data, text: explainIterate(data, defined.theorem, styleOf(defined)) };
+  }),
+};

@@ -1,0 +1,98 @@
+/** JSON-RPC 2.0 with one message per line. docs/reference/serve.md describes the protocol. */
+import type { Progress } from '../../api/control.js';
+import { BoundlabError, InstanceError, ScenarioError, UnsupportedError } from '../../common/errors.js';
+import { METHODS, type Params } from './methods.js';
+
+export interface LineChannel {
+  /** Waits for the next line. Returns nothing at the end of the input. */
+  read(): string | undefined;
+  write(line: string): void;
+}
+
+interface Message {
+  readonly id?: number | string | null;
+  readonly method?: unknown;
+  readonly params?: unknown;
+  readonly result?: unknown;
+  readonly error?: { readonly message?: string };
+}
+
+const CODES = { parse: -32700, request: -32600, method: -32601, params: -32602, internal: -32603, callback: -32000 };
+
+/** A function of the client failed. This is not a BoundlabError, which a check could take for a property of a test case. */
+class CallbackError extends Error {}
+
+/** Answers requests one after the other, until the input ends. */
+export function serveRequests(channel: LineChannel): void {
+  const send = (message: object): void => channel.write(JSON.stringify({ jsonrpc: '2.0', ...message }, encode));
+  const parse = (line: string): Message => Object(JSON.parse(line, (_, value) => decode(value, callClient)));
+  let callbacks = 0;
+
+  function callClient(handle: unknown, args: readonly unknown[]): unknown {
+    const id = `callback-${++callbacks}`;
+    send({ id, method: 'callback', params: { handle, args } });
+    const answer = parse(channel.read() ?? '{}');
+    if (answer.id === id && 'result' in answer) return answer.result;
+    throw new CallbackError(answer.error?.message ?? `expected the response to ${id}`);
+  }
+
+  function answer({ id, method, params = {} }: Message): object {
+    if (typeof method !== 'string') return failure(CODES.request, 'a request needs a "method"');
+    if (!Object.hasOwn(METHODS, method))
+      return failure(CODES.method, `unknown method "${method}"; the methods are ${Object.keys(METHODS).join(', ')}`);
+    if (Object(params) !== params || Array.isArray(params)) return failure(CODES.params, '"params" must be an object');
+    const onProgress = ({ message, fraction }: Progress): void =>
+      send({ method: 'progress', params: { id, message, fraction } });
+    try {
+      return { result: METHODS[method](params as Params, { onProgress }) };
+    } catch (error) {
+      return describeError(error);
+    }
+  }
+
+  for (let line = channel.read(); line !== undefined; line = channel.read()) {
+    if (line.trim() === '') continue;
+    let request: Message;
+    try {
+      request = parse(line);
+    } catch (error) {
+      send({ id: null, ...failure(CODES.parse, `invalid JSON: ${(error as Error).message}`) });
+      continue;
+    }
+    // A notification gets no response, and no method has a side effect.
+    if (request.id !== undefined || typeof request.method !== 'string')
+      send({ id: request.id ?? null, ...answer(request) });
+  }
+}
+
+const failure = (code: number, message: string, data?: object): object => ({ error: { code, message, data } });
+
+/** Every other input error, such as a syntax error in a formula, is an error in a definition. */
+const KINDS = { InstanceError, ScenarioError, UnsupportedError, DefinitionError: BoundlabError };
+
+function describeError(error: unknown): object {
+  const { message, stack } = error instanceof Error ? error : new Error(String(error));
+  if (error instanceof CallbackError) return failure(CODES.callback, message);
+  const [kind] = Object.entries(KINDS).find(([, type]) => error instanceof type) ?? [];
+  if (kind === undefined) return failure(CODES.internal, message, { stack });
+  const { where, problem, source, advice } = error as Partial<BoundlabError>;
+  return failure(CODES.params, message, { kind, where, problem, source, advice });
+}
+
+/** JSON has no NaN and no infinities, and long vectors are faster to transfer as bytes. */
+function encode(_key: string, value: unknown): unknown {
+  if (typeof value === 'number') return Number.isFinite(value) ? value : { $float: String(value) };
+  if (!(value instanceof Float64Array)) return value;
+  const bytes = Buffer.alloc(8 * value.length);
+  for (const [i, entry] of value.entries()) bytes.writeDoubleLE(entry, 8 * i);
+  return { $vector: bytes.toString('base64') };
+}
+
+function decode(value: unknown, callClient: (handle: unknown, args: readonly unknown[]) => unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if ('$float' in value) return Number(value.$float);
+  if ('$callback' in value) return (...args: unknown[]) => callClient(value.$callback, args);
+  if (!('$vector' in value)) return value;
+  const bytes = Buffer.from(String(value.$vector), 'base64');
+  return Array.from({ length: bytes.length / 8 }, (_, i) => bytes.readDoubleLE(8 * i));
+}

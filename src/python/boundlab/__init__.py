@@ -1,0 +1,69 @@
+"""Test, solve and prove convergence theorems of optimization.
+
+Examples
+--------
+>>> import boundlab as bl
+>>> mine = bl.theorem(assumes=["convex", "smooth(L)", "minimizer"], method="x+ = x - grad f(x)/L", claim="gap <= ?")
+>>> round(mine.worst_case(steps=5).value, 5)
+0.04545
+>>> mine.ask().result
+'gap <= L*D^2/(4*k + 2)'
+"""
+
+from ._diagnose import Diagnosis, diagnose
+from ._errors import (
+    BoundlabError,
+    DefinitionError,
+    EngineError,
+    InstanceError,
+    NodeNotFoundError,
+    ScenarioError,
+    UnsupportedError,
+)
+from ._generated import VERSION
+from ._linear import Analysis, LinearModel
+from ._optimizer import Optimizer, optimizer, torch_optimizer
+from ._problem import Problem, problem
+from ._results import Answer, Proof, Replay, Reproduction, Reproductions, Runs, Verdict, WorstCase, WorstCases
+from ._table import Table
+from ._testing import assert_holds, for_all
+from ._theorem import Theorem, builtins, compare, reproduce, search, theorem
+
+__version__ = VERSION
+
+__all__ = [
+    "theorem",
+    "Theorem",
+    "search",
+    "builtins",
+    "problem",
+    "Problem",
+    "compare",
+    "reproduce",
+    "assert_holds",
+    "for_all",
+    "optimizer",
+    "torch_optimizer",
+    "Optimizer",
+    "LinearModel",
+    "Analysis",
+    "diagnose",
+    "Diagnosis",
+    "Verdict",
+    "WorstCase",
+    "WorstCases",
+    "Answer",
+    "Proof",
+    "Replay",
+    "Reproduction",
+    "Reproductions",
+    "Runs",
+    "Table",
+    "BoundlabError",
+    "DefinitionError",
+    "InstanceError",
+    "ScenarioError",
+    "UnsupportedError",
+    "EngineError",
+    "NodeNotFoundError",
+]

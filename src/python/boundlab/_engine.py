@@ -1,0 +1,170 @@
+"""Runs the engine in a Node.js process, and calls it by JSON-RPC."""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import os
+import select
+import signal
+import subprocess
+import threading
+from collections.abc import Callable
+from typing import Any
+
+from . import _codec
+from ._errors import EngineError, from_response
+from ._node import find_node
+from ._progress import ProgressBar
+
+_TICK_MILLISECONDS = 250
+
+
+def _server_script() -> str:
+    package = os.path.dirname(os.path.abspath(__file__))
+    # The second folder is the root of a clone, for PYTHONPATH=src/python.
+    for root in (package, os.path.join(package, "..", "..", "..")):
+        if os.path.exists(script := os.path.join(root, "dist", "cli", "serve.js")):
+            return script
+    raise EngineError("the package has no engine. In a clone, run `npm ci` and then `pip install ./src/python`.")
+
+
+class _Engine:
+    """One Node.js process, which answers one request at a time."""
+
+    def __init__(self) -> None:
+        import tempfile
+
+        command = [find_node(), _server_script(), str(os.getpid())]
+        self.log = tempfile.TemporaryFile(buffering=0)
+        # In its own session the engine gets no Ctrl-C, which may be meant for other code. It ends when this process does.
+        # The pipes are unbuffered, so that they hold no lock and no data when the process forks.
+        self.process = subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self.log, bufsize=0, start_new_session=True
+        )
+        assert self.process.stdin and self.process.stdout
+        self.input, self.output = self.process.stdin, self.process.stdout
+        self.received = bytearray()
+
+    def request(self, line: bytes, callbacks: list[Callable[..., Any]]) -> tuple[dict[str, Any], Exception | None]:
+        """Return the response, and the exception of a callback if one failed."""
+        failure = None
+        with contextlib.closing(ProgressBar()) as progress:
+            self._write(line)
+            while "method" in (message := _codec.decode(self._read_line(progress))):
+                params = message["params"]
+                if message["method"] == "progress":
+                    progress.update(params["message"], params.get("fraction"))
+                    continue
+                reply = {"jsonrpc": "2.0", "id": message["id"]}
+                try:
+                    line = _codec.encode({**reply, "result": callbacks[params["handle"]](*params["args"])}, callbacks)
+                except Exception as error:
+                    failure = failure or error
+                    line = _codec.encode({**reply, "error": {"code": 1, "message": type(error).__name__}}, callbacks)
+                self._write(line)
+                progress.draw()
+        return message, failure
+
+    def _write(self, line: bytes) -> None:
+        rest = memoryview(line)
+        try:
+            while rest:
+                rest = rest[self.input.write(rest) :]
+        except BrokenPipeError:
+            raise self._ended() from None
+
+    def _read_line(self, progress: ProgressBar) -> bytes:
+        searched = 0
+        while (end := self.received.find(b"\n", searched)) < 0:
+            searched = len(self.received)
+            if hasattr(select, "poll"):
+                poller = select.poll()
+                poller.register(self.output, select.POLLIN)
+                while not poller.poll(_TICK_MILLISECONDS):
+                    progress.draw()
+            if not (chunk := self.output.read(1 << 16)):
+                raise self._ended()
+            self.received += chunk
+        line = bytes(self.received[:end])
+        del self.received[: end + 1]
+        return line
+
+    def _ended(self) -> EngineError:
+        status = self.process.wait()
+        self.log.seek(0)
+        output = self.log.read().decode(errors="replace").strip()[-2000:]
+        return EngineError(f"the engine ended unexpectedly with status {status}.\n{output}".strip())
+
+    def kill(self) -> None:
+        if self.process.poll() is None:
+            if hasattr(os, "killpg"):
+                # The group includes Node.js itself if the command is the wrapper of a version manager.
+                with contextlib.suppress(ProcessLookupError, PermissionError):
+                    os.killpg(self.process.pid, signal.SIGKILL)
+            self.process.kill()
+            self.process.wait()
+        self.release()
+
+    def release(self) -> None:
+        for file in (self.input, self.output, self.log):
+            file.close()
+
+
+_lock = threading.RLock()
+# The engine at depth 0 serves all threads. A callback that calls boundlab uses the next one, since the first is waiting for it.
+_engines: dict[int, _Engine] = {}
+_depth = 0
+
+
+def call(method: str, /, **params: Any) -> dict[str, Any]:
+    """Call a method of the engine. Parameters that are None are left out."""
+    __tracebackhide__ = True
+    global _depth
+    callbacks: list[Callable[..., Any]] = []
+    given = {name: value for name, value in params.items() if value is not None}
+    line = _codec.encode({"jsonrpc": "2.0", "id": 0, "method": method, "params": given}, callbacks)
+    with _lock:
+        depth = _depth
+        try:
+            _depth = depth + 1
+            if depth not in _engines or _engines[depth].process.poll() is not None:
+                _stop(depth)
+                _engines[depth] = _Engine()
+            response, failure = _engines[depth].request(line, callbacks)
+        except BaseException:
+            # After Ctrl-C the engine is still computing and cannot be interrupted. The next call starts a new one.
+            _stop(depth)
+            raise
+        finally:
+            _depth = depth
+    if failure:
+        raise failure
+    if "error" in response:
+        raise from_response(response["error"])
+    return response["result"]
+
+
+def _stop(depth: int) -> None:
+    if engine := _engines.pop(depth, None):
+        engine.kill()
+
+
+@atexit.register
+def _stop_all() -> None:
+    for depth in list(_engines):
+        _stop(depth)
+
+
+def _forget_after_fork() -> None:
+    """The engines belong to the parent, and the lock may be held by a thread that the child does not have."""
+    global _lock, _depth
+    for engine in _engines.values():
+        engine.release()
+        engine.process.returncode = 0
+    _engines.clear()
+    _lock, _depth = threading.RLock(), 0
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_forget_after_fork)

@@ -1,0 +1,141 @@
+"""Optimizers that are written in Python, as the method of a theorem."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from ._codec import Callback, Vector, to_array
+from ._errors import InstanceError, UnsupportedError
+
+if TYPE_CHECKING:
+    from numpy import float64
+    from numpy.typing import ArrayLike, NDArray
+
+    # Takes a gradient and the current hyperparameters, and returns the next iterate.
+    Run = Callable[[NDArray[float64], dict[str, float]], Any]
+
+
+@dataclass(frozen=True, repr=False)
+class Optimizer:
+    """Python code as the `method` of a theorem. Create one with `optimizer` or `torch_optimizer`.
+
+    It can be checked and run. A worst case or a proof needs the update rule as a formula.
+    """
+
+    name: str
+    settings: dict[str, str | float]
+    _start: Callable[[NDArray[float64], dict[str, float]], Run]
+
+    def _to_json(self) -> dict[str, Any]:
+        """Describe the optimizer for one request. Only the state of the current run is kept, and none after the request."""
+        run: Run
+        settings: dict[str, float] = {}
+
+        def follow(pieces: list[dict[str, Any]]) -> list[list[Vector]]:
+            nonlocal run
+            weights = []
+            for piece in pieces:
+                settings.update({name: float(value) for name, value in piece["settings"].items()})
+                if "start" in piece:
+                    run = self._start(to_array(piece["start"]), dict(settings))
+                weights.append([step(to_array(gradient)) for gradient in piece["gradients"]])
+            return weights
+
+        def step(gradient: NDArray[float64]) -> Vector:
+            x = run(gradient, settings)
+            if x is None or to_array(x).shape != gradient.shape:
+                received = "None" if x is None else f"shape {to_array(x).shape}"
+                raise InstanceError(
+                    f"{self.name}: expected the next iterate, of shape {gradient.shape}, got {received}."
+                )
+            return Vector(to_array(x).copy())
+
+        return {"name": self.name, "settings": self.settings, "follow": Callback(follow)}
+
+    def __repr__(self) -> str:
+        return f"<Optimizer {self.name}: {', '.join(f'{name} = {value}' for name, value in self.settings.items())}>"
+
+
+def _name(make: Callable[..., Any]) -> str:
+    name = getattr(make, "__name__", "")
+    return name if name.isidentifier() else "your optimizer"
+
+
+def optimizer(
+    make: Callable[..., Callable[[NDArray[float64], NDArray[float64]], ArrayLike]], /, **settings: str | float
+) -> Optimizer:
+    """Use an optimizer that is written with NumPy as the method of a theorem.
+
+    Parameters
+    ----------
+    make : callable
+        Called with the values of `settings` at the start of each run. It returns a function ``step(x, gradient)`` that
+        returns the next iterate. The gradient is taken at x, and is stochastic if the theorem assumes noise.
+    **settings : str or float
+        A formula for each hyperparameter, in the constants and parameters of the theorem.
+
+    Examples
+    --------
+    >>> descent = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="1/L")
+    >>> mine = bl.theorem(assumes=["convex", "smooth(L)", "minimizer"], method=descent, claim="gap <= L*D^2/(5*k + 2)")
+    >>> mine.check().verdict
+    'violated'
+    """
+
+    def start(x: NDArray[float64], initial: dict[str, float]) -> Run:
+        step = make(**initial)
+
+        def run(gradient: NDArray[float64], current: dict[str, float]) -> Any:
+            nonlocal x
+            if current != initial:
+                raise UnsupportedError(
+                    "the settings of `optimizer` cannot depend on k. Count the iterations in `step`."
+                )
+            result = step(x, gradient)
+            x = x if result is None else to_array(result)
+            return result
+
+        return run
+
+    return Optimizer(_name(make), settings, start)
+
+
+def torch_optimizer(make: Callable[..., Any], /, **settings: str | float) -> Optimizer:
+    """Use a `torch.optim` optimizer as the method of a theorem. It runs in float64, on one parameter tensor.
+
+    Parameters
+    ----------
+    make : callable
+        Called as ``make(params, **values)`` at the start of each run. An optimizer class will do.
+    **settings : str or float
+        A formula for each hyperparameter. The formula of `lr` may contain k, and then acts as a scheduler.
+
+    Examples
+    --------
+    >>> sgd = bl.torch_optimizer(torch.optim.SGD, lr="1/L")  # doctest: +SKIP
+    >>> smooth = ["convex", "smooth(L)", "minimizer"]
+    >>> bl.assert_holds(bl.theorem(assumes=smooth, method=sgd, claim="gap <= L*D^2/(4*k + 2)"))  # doctest: +SKIP
+    """
+
+    def start(x: NDArray[float64], initial: dict[str, float]) -> Run:
+        import torch
+
+        weights = torch.nn.Parameter(torch.from_numpy(x))
+        instance = make([weights], **initial)
+        previous = initial
+
+        def run(gradient: NDArray[float64], current: dict[str, float]) -> Any:
+            nonlocal previous
+            if current != previous:
+                for group in instance.param_groups:
+                    group["lr"] = current["lr"]
+                previous = dict(current)
+            weights.grad = torch.from_numpy(gradient)
+            instance.step()
+            return weights
+
+        return run
+
+    return Optimizer(_name(make), settings, start)

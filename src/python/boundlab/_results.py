@@ -1,0 +1,355 @@
+"""The results of a theorem's methods. They typeset themselves in Jupyter, and have `to_pandas()` and `plot()`."""
+
+from __future__ import annotations
+
+import functools
+import math
+import textwrap
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Self
+
+from . import _generated, _plot
+from ._errors import UnsupportedError
+from ._problem import Problem, problem
+from ._table import Row, Tabular, html_table, text_table
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+    from ._theorem import Theorem
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Report(_generated.Record, Tabular):
+    """A result that prints the report of the command line."""
+
+    theorem: Theorem
+    """The theorem that the result is about."""
+    text: str
+    """The report."""
+    latex: list[str]
+    """Its formulas in LaTeX."""
+
+    @classmethod
+    def _from_response(cls, theorem: Theorem, response: dict[str, Any], **others: Any) -> Self:
+        return cls._decode(response["data"], theorem=theorem, text=response["text"], latex=response["latex"], **others)
+
+    def __repr__(self) -> str:
+        return self.text
+
+    @property
+    def _label(self) -> str:
+        return self.text.partition("  ")[0]
+
+    def _repr_markdown_(self) -> str:
+        formulas = "".join(f"$${formula}$$\n\n" for formula in self.latex)
+        return f"**{self._label}**\n\n{formulas}```text\n{self.text}\n```"
+
+    def _repr_latex_(self) -> str:
+        return display_math([rf"\textbf{{{self._label}}}", *self.latex])
+
+
+def display_math(lines: list[str]) -> str:
+    return "$$\\begin{gathered}" + " \\\\ ".join(lines) + "\\end{gathered}$$"
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Verdict(Report, _generated.Verdict):
+    """The result of `Theorem.check`. It is true if the theorem passed. `to_pandas()` has one row for each claim.
+
+    Attributes
+    ----------
+    verdict : {"holds", "violated", "inconclusive"}
+        "holds" means that no counterexample was found. This is evidence, not a proof.
+    passed : bool
+        Whether every claim holds, every declared mutant was refuted, and every given proof checks.
+    counterexample : Counterexample or None
+        The test case, with the fields `at`, `measured`, `bound` and `description`.
+    claims : list
+        The verdict and the largest measured/bound (`tightness`) of each claim.
+    """
+
+    passed: bool
+
+    def __bool__(self) -> bool:
+        return self.passed
+
+    def _rows(self) -> list[Row]:
+        return [{"claim": c.statement, "verdict": c.verdict, "ratio": c.tightness} for c in self.claims]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the run on the counterexample, or else the largest measured/bound in each scenario. Return the axes."""
+        if found := self.counterexample:
+            options = {"claimIndex": found.claim, "seed": found.seed, "ignoreAssumptions": found.outside}
+            return self.theorem._series(found.instance, found.params, **options).plot(ax)
+        ratios = sorted((one.max_ratio, one.name) for one in self.scenarios if one.max_ratio is not None)[-20:]
+        ax = _plot.axes(ax)
+        ax.barh([name for _, name in ratios], [ratio for ratio, _ in ratios])
+        ax.axvline(1, linestyle="--", color="gray")
+        ax.set_xlabel("largest measured/bound")
+        return ax
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Replay(Report, _generated.Replay):
+    """The result of `Theorem.replay`. `to_pandas()` has both sides of the claim in each arithmetic.
+
+    Attributes
+    ----------
+    verdict : {"holds", "violated", "inconclusive"}
+        The verdict for this test case only.
+    """
+
+    def _rows(self) -> list[Row]:
+        return [side.raw for side in self.sides]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the run on the test case next to the bound. Return the axes."""
+        return self.theorem._series(
+            self.instance, self.params, claimIndex=self.claim["index"], ignoreAssumptions=True
+        ).plot(ax)
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class WorstCase(Report, _generated.WorstCaseOutput):
+    """The result of `Theorem.worst_case` for one horizon.
+
+    Attributes
+    ----------
+    value : float
+        The largest value of the claim's left side over the function class. It is numerical, between `lower` and `upper`.
+    bound : float
+        The claimed bound, or NaN if the claim has a `?`.
+    symbols : dict
+        The values of all constants and parameters, including the defaults.
+    status : str
+        "solved", or why `value` is not reliable.
+    """
+
+    _request: dict[str, Any]
+
+    def __float__(self) -> float:
+        return float(self.value)
+
+    @functools.cached_property
+    def problem(self) -> Problem:
+        """A function on which the method attains the worst case, with its initial point. It is constructed on first use."""
+        data = self.raw if self.worst_function else self.theorem._call("worstCase", **self._request)["data"]
+        if not (test_case := data.get("worstFunction", {}).get("trial")):
+            reason = data.get("whyNoFunction", "the worst case consists of more than an objective function")
+            raise UnsupportedError(f"no worst-case function is available: {reason}")
+        objective = test_case["instance"]["objective"]
+        return problem(objective["scenario"], instance=objective["instance"])
+
+    def _rows(self) -> list[Row]:
+        bound = {} if self.query else {"bound": self.bound}
+        symbols = {name: value for name, value in self.symbols.items() if name != "T"}
+        return [{"k": self.horizon, "worst_case": self.value, **bound, **symbols}]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the worst case and the bound as points. `worst_case(steps=range(1, 11))` gives a curve. Return the axes."""
+        return WorstCases([self]).plot(ax)
+
+
+class WorstCases(list[WorstCase], Tabular):
+    """The result of `Theorem.worst_case` for several horizons: a list of `WorstCase`, with one row for each."""
+
+    def _rows(self) -> list[Row]:
+        return [row for worst in self for row in worst._rows()]
+
+    def __repr__(self) -> str:
+        return text_table(self._rows())
+
+    def _repr_html_(self) -> str:
+        return html_table(self._rows())
+
+    def plot(self, ax: Axes | None = None, label: str = "worst case") -> Axes:
+        """Plot the worst cases and the bound against k, on logarithmic axes if possible. Return the axes."""
+        ax = _plot.axes(ax)
+        horizons, values, bounds = ([getattr(worst, name) for worst in self] for name in ("horizon", "value", "bound"))
+        (line,) = ax.plot(horizons, values, marker="o", label=label)
+        if any(map(math.isfinite, bounds)):
+            ax.plot(horizons, bounds, linestyle="--", marker="_", color=line.get_color(), label="bound")
+        if all(value > 0 for value in horizons + values):
+            ax.set(xscale="log", yscale="log")
+            ax.set_xticks(horizons if len(horizons) <= 12 else horizons[:: len(horizons) // 6])
+            ax.xaxis.set_major_formatter("{x:g}")
+            ax.set_xticks([], minor=True)
+        ax.set_xlabel("$k$")
+        _plot.legend(ax)
+        return ax
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Answer(Report, _generated.AskResult):
+    """The result of `Theorem.ask`. `to_pandas()` has the worst cases to which the formula was fitted.
+
+    Attributes
+    ----------
+    result : str or None
+        The claim with the formula, such as "gap <= L*D^2/(4*k + 2)". None if no formula was found; `why` has the reason.
+    status : {"proved", "certified", "fits", "none"}
+        Only "proved" holds for every k. "fits" matches the computed values, and "certified" was also verified at one k.
+    parts : list
+        If there are several queries, such as a step size and a bound: all answers. The attributes are those of the last.
+    """
+
+    parts: list[_generated.AskResult]
+
+    def _rows(self) -> list[Row]:
+        return [{"k": one.k, **one.at, "value": one.value} for one in self.values]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the computed values of `?` against k, with one line for each setting of the other symbols. Return the axes."""
+        ax = _plot.axes(ax)
+        settings: dict[str, list[tuple[float, float]]] = {}
+        for one in self.values:
+            label = ", ".join(f"{name} = {value:.3g}" for name, value in one.at.items())
+            settings.setdefault(label, []).append((one.k, one.value))
+        for label, points in sorted(settings.items(), key=lambda item: -len(item[1]))[:6]:
+            ax.plot(*zip(*sorted(points)), marker="o", label=label)
+        ax.set(xlabel="$k$", ylabel="value of ?", title=self.result or "no formula found")
+        _plot.legend(ax)
+        return ax
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Proof(Report, _generated.ProveResult):
+    """The result of `Theorem.prove`. It is true if the claim was proved. `to_pandas()` has the coefficients of the proof.
+
+    Attributes
+    ----------
+    status : {"proved", "proved in part", "not found"}
+        "not found" does not mean that the claim is false.
+    region : list of str or None
+        The values of k and of the parameters that the proof covers.
+    lyapunov_functions : list of str or None
+        The Lyapunov (potential) functions.
+    files : dict or None
+        The texts that were requested, under "latex" and "lean".
+    """
+
+    def __bool__(self) -> bool:
+        return self.status == "proved"
+
+    def _rows(self) -> list[Row]:
+        return [
+            {"case": index, "part": part, "term": term, "coefficient": coefficient}
+            for index, case in enumerate(self.raw.get("proof", []))
+            for part in ("potential", "terms", "start", "step", "end")
+            for term, coefficient in case.get(part, {}).items()
+        ]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the bound next to the exact worst case for k = 1 to 10, which shows how tight it is. Return the axes."""
+        return self.theorem.worst_case(range(1, 11), claim=int(self.claim)).plot(ax)
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Reproduction(Report, _generated.Reproduction):
+    """The result of `reproduce` for one theorem. `to_pandas()` has the measured value and the bound at each point.
+
+    Attributes
+    ----------
+    variable : str
+        The symbol on the horizontal axis, such as "k", "T" or "kappa".
+    predicted, fitted : float
+        The exponent of the theorem, and the slope of the measurements on logarithmic axes.
+    agrees : bool
+        Whether the rate was reproduced. `failures` has the reasons if not.
+    vacuous : bool
+        Whether the bound is above the initial value everywhere, so that it guarantees no progress.
+    """
+
+    def _rows(self) -> list[Row]:
+        return [{self.variable: one["x"], "measured": one["measured"], "bound": one["bound"]} for one in self.points]
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the measurements and the bound on logarithmic axes. Return the axes."""
+        ax = _plot.axes(ax)
+        x, measured, bound = ([one[key] or math.nan for one in self.points] for key in ("x", "measured", "bound"))
+        slope = "" if self.fitted is None else f", slope {self.fitted:.2f} (predicted {self.predicted:.3g})"
+        (line,) = ax.loglog(x, measured, marker="o", markersize=3, label=f"measured{slope}")
+        ax.loglog(
+            x, bound, linestyle="--", color=line.get_color(), label="bound (vacuous)" if self.vacuous else "bound"
+        )
+        ax.set(xlabel=self.x_label, ylabel=textwrap.fill(self.y_label, 36), title=self.theorem.name)
+        _plot.legend(ax)
+        return ax
+
+
+class Reproductions(list[Reproduction], Tabular):
+    """The result of `reproduce` for several theorems: a list of `Reproduction`, with one row for each."""
+
+    def _rows(self) -> list[Row]:
+        columns = ("variable", "predicted", "fitted", "status", "vacuous")
+        return [{"theorem": one.theorem.name} | {column: getattr(one, column) for column in columns} for one in self]
+
+    def __repr__(self) -> str:
+        return text_table(self._rows())
+
+    def _repr_html_(self) -> str:
+        return html_table(self._rows())
+
+    def plot(self, ax: Sequence[Axes] | None = None) -> Sequence[Axes]:
+        """Plot each reproduction in its own panel. Return their axes."""
+        return [one.plot(panel) for one, panel in zip(self, _plot.panels(ax, len(self)))]
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class Runs(_generated.Comparison, Tabular):
+    """The result of `compare`, `Theorem.run` and `Theorem.sweep`.
+
+    `to_pandas()` has the columns theorem, k, measured, bound and ratio, and one for each swept parameter.
+
+    Attributes
+    ----------
+    curves : list
+        One for each run, with the fields `at` (the iterations), `measured`, `bound`, `params` and `constants`.
+    """
+
+    names: list[str]
+    """The name of each run's theorem."""
+    swept: list[str]
+    """The parameters of a sweep."""
+
+    def _rows(self) -> list[Row]:
+        return [
+            {"theorem": name}
+            | {symbol: curve.varied[symbol] for symbol in self.swept}
+            | {curve.index: k, "measured": measured, "bound": bound, "ratio": ratio}
+            for name, curve in zip(self.names, self.curves)
+            for k, measured, bound, ratio in zip(curve.at, curve.measured["values"], curve.bound, curve.ratio)
+        ]
+
+    def _labels(self) -> list[str]:
+        return [
+            ", ".join([*([] if self.swept else [name]), *(f"{symbol} = {x:.4g}" for symbol, x in curve.varied.items())])
+            for name, curve in zip(self.names, self.curves)
+        ]
+
+    def _summary(self) -> list[Row]:
+        return [
+            {"run": label, "problem": curve.scenario, "claim": curve.text}
+            | (
+                {curve.index: curve.at[-1], "measured": curve.measured["values"][-1], "bound": curve.bound[-1]}
+                if curve.at
+                else {}
+            )
+            | ({"note": f"hypotheses not met: {curve.outside}"} if curve.outside else {})
+            | ({"bound violated": "yes"} if any(curve.broken) else {})
+            for label, curve in zip(self._labels(), self.curves)
+        ]
+
+    def __repr__(self) -> str:
+        return text_table(self._summary())
+
+    def _repr_html_(self) -> str:
+        return html_table(self._summary())
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot each run as a solid line and its bound as a dashed line. Return the axes."""
+        ax = _plot.axes(ax)
+        _plot.draw_curves(ax, self.curves, self._labels(), self.scales)
+        return ax

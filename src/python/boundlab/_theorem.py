@@ -1,0 +1,598 @@
+"""Theorems: their definition, and everything that the engine computes about them."""
+
+from __future__ import annotations
+
+import copy
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal, overload
+
+from . import _generated
+from ._codec import Vector, to_array
+from ._engine import call
+from ._errors import DefinitionError, InstanceError
+from ._optimizer import Optimizer
+from ._problem import Problem
+from ._results import (
+    Answer,
+    Proof,
+    Replay,
+    Reproduction,
+    Reproductions,
+    Runs,
+    Verdict,
+    WorstCase,
+    WorstCases,
+    display_math,
+)
+from ._table import Table
+
+if TYPE_CHECKING:
+    from numpy import float64
+    from numpy.typing import ArrayLike, NDArray
+
+    from ._generated import TheoremId
+
+Level = Literal["default", "full", "deep"]
+
+_REPLAYED_FIELDS = ("claim", "instance", "params", "at", "run", "seed", "level", "runs", "outside")
+
+
+class Theorem:
+    """Assumptions, a method, and claims about its iterates. Create one with `theorem`.
+
+    Methods with a `claim` argument take the index of a claim, from 0. Other keyword arguments are values of symbols.
+
+    Attributes
+    ----------
+    name : str
+        The id in the handbook, or the title, or else the update rule.
+    raw : dict
+        The statement as JSON: `claims`, `assumptions`, `parameters`, `method`, `sources` and more.
+    """
+
+    def __init__(self, definition: str | dict[str, Any]) -> None:
+        self._definition = definition
+        response = self._call("statement")
+        self.raw: dict[str, Any] = response["data"]
+        method_title = self.raw.get("method", self.raw)["title"].replace("\n", "; ")
+        self.name: str = definition if isinstance(definition, str) else definition.get("title", method_title)
+        self._has_title = isinstance(definition, str) or "title" in definition
+        self._latex: list[str] = response["latex"]
+
+    def _to_json(self) -> str | dict[str, Any]:
+        if isinstance(self._definition, dict) and isinstance(method := self._definition.get("method"), Optimizer):
+            return {**self._definition, "method": method._to_json()}
+        return self._definition
+
+    def _call(self, method: str, /, **params: Any) -> dict[str, Any]:
+        __tracebackhide__ = True
+        return call(method, theorem=self._to_json(), **params)
+
+    def with_claim(self, claim: str) -> Theorem:
+        """Return a theorem with the same assumptions and method, and another claim.
+
+        Raises
+        ------
+        DefinitionError
+            If the claim is invalid, or this theorem is from the handbook.
+        """
+        if isinstance(self._definition, str):
+            raise DefinitionError(
+                f"{self.name} is from the handbook, and cannot be changed. Use bl.theorem(assumes=...)."
+            )
+        fields = {name: value for name, value in self._definition.items() if name not in ("claims", "mutants", "proof")}
+        return Theorem({**fields, "claim": claim})
+
+    def check(
+        self, *, seed: int = 1, level: Level = "default", quick: bool = False, budget: float | None = None
+    ) -> Verdict:
+        """Search for a counterexample, as `boundlab check` does. A violated claim is a result, not an exception.
+
+        Parameters
+        ----------
+        seed : int, default 1
+        level : {"default", "full", "deep"}
+            The effort.
+        quick : bool, default False
+            Skip the long search that a theorem outside the handbook gets.
+        budget : float, optional
+            Seconds of further search, if no counterexample was found.
+
+        Examples
+        --------
+        >>> bl.theorem("gd/pl-linear").check().verdict
+        'holds'
+        """
+        __tracebackhide__ = True
+        response = self._call("check", seed=seed, level=level, quick=quick, budget=budget)
+        return Verdict._from_response(self, response, passed=response["passed"])
+
+    def replay(self, counterexample: _generated.Counterexample | Mapping[str, Any]) -> Replay:
+        """Recompute a counterexample, with 60 digits if possible.
+
+        Parameters
+        ----------
+        counterexample : Counterexample or dict
+            The `counterexample` of a verdict, or the dict that a failed `assert_holds` prints.
+        """
+        saved = counterexample.raw if isinstance(counterexample, _generated.Counterexample) else counterexample
+        return Replay._from_response(self, self._call("replay", counterexample=saved))
+
+    @overload
+    def worst_case(
+        self, steps: int, *, claim: int | None = ..., certify: bool = ..., **symbols: float
+    ) -> WorstCase: ...
+
+    @overload
+    def worst_case(
+        self, steps: Iterable[int], *, claim: int | None = ..., certify: bool = ..., **symbols: float
+    ) -> WorstCases: ...
+
+    def worst_case(
+        self, steps: int | Iterable[int], *, claim: int | None = None, certify: bool = False, **symbols: float
+    ) -> WorstCase | WorstCases:
+        """Compute the worst case over the function class by solving a performance estimation problem (PEP).
+
+        The bound may be `?`. The initial condition is ``|x0 - x*| <= D``, or ``f(x0) - f* <= Delta`` if the bound uses that.
+
+        Parameters
+        ----------
+        steps : int or iterable of int
+            The number of iterations. Several give a list.
+        claim : int, optional
+        certify : bool, default False
+            Also verify the bound in exact arithmetic.
+        **symbols : float
+            Values of constants and parameters. The result lists the defaults, such as L = 1, D = 1 and mu = 0.1.
+
+        Raises
+        ------
+        UnsupportedError
+            If the theorem has no PEP formulation.
+
+        Examples
+        --------
+        >>> round(bl.theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1).value, 5)
+        0.04545
+
+        References
+        ----------
+        Drori and Teboulle (2014); Taylor, Hendrickx and Glineur (2017).
+        """
+        if isinstance(steps, Iterable) and not isinstance(steps, str):
+            return WorstCases(self.worst_case(k, claim=claim, certify=certify, **symbols) for k in steps)
+        request = {"steps": steps, "set": symbols, "claimIndex": claim}
+        response = self._call("worstCase", **request, certify=certify, valueOnly="unless violated")
+        return WorstCase._from_response(self, response, _request=request)
+
+    def ask(
+        self, *, claim: int | None = None, steps: int | None = None, proof: bool = True, **symbols: float | Literal["?"]
+    ) -> Answer:
+        """Infer the tight formula for each `?`, from the worst cases at several points, and try to prove it.
+
+        Parameters
+        ----------
+        claim : int, optional
+        steps : int, optional
+            The longest horizon, for a step-size schedule ``?_k`` or several unknown parameters.
+        proof : bool, default True
+            Whether to search for a proof, which takes longest.
+        **symbols : float or "?"
+            Fixed values. "?" requests the best value of a parameter.
+
+        Examples
+        --------
+        >>> bl.theorem(assumes=["convex", "smooth(L)"], method="x+ = x - grad f(x)/L", claim="gap <= ?").ask().result
+        'gap <= L*D^2/(4*k + 2)'
+        """
+        response = self._call("ask", claimIndex=claim, steps=steps, proof=proof, set=symbols)
+        parts = [_generated.AskResult._decode(part) for part in response["data"]]
+        return Answer._from_response(self, {**response, "data": parts[-1].raw}, parts=parts)
+
+    def prove(self, *, claim: int = 0, latex: bool = False, lean: bool = False) -> Proof:
+        """Search for a Lyapunov function that proves a claim for every k, and check it in exact arithmetic.
+
+        Parameters
+        ----------
+        claim : int, default 0
+        latex, lean : bool, default False
+            Also return the proof as LaTeX or as Lean 4 source, in the result's `files`.
+
+        Examples
+        --------
+        >>> bl.theorem("gd/convex-last-iterate-exact").prove().status
+        'proved'
+        """
+        return Proof._from_response(self, self._call("prove", claimIndex=claim, latex=latex, lean=lean))
+
+    def reproduce(
+        self,
+        *,
+        demo: int = 0,
+        seed: int = 1,
+        runs: int | None = None,
+        data: Literal["fashion-mnist"] | None = None,
+        model: Literal["logistic", "mlp"] | None = None,
+    ) -> Reproduction:
+        """Measure the theorem's rate on a problem of realistic size, and compare the fitted with the predicted exponent.
+
+        Parameters
+        ----------
+        demo : int, default 0
+            The index of the demonstration, if the theorem has several.
+        seed : int, default 1
+            The seed of the noise.
+        runs : int, optional
+            The number of runs at each point, if the method is random.
+        data, model : str, optional
+            Train this model on real data instead. The exponent is then reported, but not tested.
+
+        Raises
+        ------
+        DefinitionError
+            If the theorem has no `demo` field.
+        """
+        response = self._call("reproduce", demoIndex=demo, seed=seed, runs=runs, data=data, model=model)
+        return Reproduction._from_response(self, response)
+
+    def bound(self, *, claim: int = 0, ignore_assumptions: bool = False, **symbols: ArrayLike) -> NDArray[float64]:
+        """Evaluate the right side of a claim, without a run.
+
+        Parameters
+        ----------
+        claim : int, default 0
+        ignore_assumptions : bool, default False
+            Evaluate the formula even if a parameter is outside the theorem's range.
+        **symbols : array_like
+            Values of k, the constants and the free parameters. They are broadcast against each other.
+
+        Returns
+        -------
+        numpy.ndarray
+            Of the broadcast shape, or a scalar. NaN where the claim's condition, such as k >= 1, is false.
+
+        Raises
+        ------
+        InstanceError
+            If a symbol is missing, unknown or out of range.
+
+        Examples
+        --------
+        >>> bl.theorem("gd/convex-last-iterate-exact").bound(L=1, D=1, h=1, k=[0, 2])
+        array([0.5, 0.1])
+        """
+        import numpy
+
+        arrays = numpy.broadcast_arrays(*map(to_array, symbols.values()))
+        columns = {name: Vector(array.ravel()) for name, array in zip(symbols, arrays)}
+        response = self._call("bound", symbols=columns, claimIndex=claim, ignoreAssumptions=ignore_assumptions)
+        return to_array(response["data"]["values"]).reshape(arrays[0].shape if arrays else ())[()]
+
+    def run(self, on: Problem, steps: int, **options: Any) -> Runs:
+        """Run the method on a problem, next to the bound. The options are those of `compare`."""
+        return compare([self], on, steps, **options)
+
+    def sweep(self, on: Problem, steps: int, **options: Any) -> Runs:
+        """Run the method on a problem for several values of its parameters.
+
+        Parameters
+        ----------
+        on : Problem
+        steps : int
+        **options
+            The options of `compare`. A parameter may have a list of values, and every combination is run.
+
+        Examples
+        --------
+        >>> gd = bl.theorem("gd/convex-last-iterate-exact")
+        >>> len(gd.sweep(on=bl.problem("convex/huber"), steps=20, h=[0.25, 0.5, 1]).curves)
+        3
+        """
+        values = {name: list(value) for name, value in options.items() if _is_list(value)}
+        fixed = {name: value for name, value in options.items() if name not in values}
+        data = self._call("sweep", values=values, **_run_options(on, steps, **fixed))["data"]
+        return Runs._decode(data, names=[self.name] * len(data["curves"]), swept=list(values))
+
+    def _series(self, instance: Any, parameters: Mapping[str, float], **options: Any) -> Runs:
+        data = self._call("series", instance=instance, set=parameters, **options)["data"]
+        return Runs._decode(data, names=[self.name], swept=[])
+
+    def problems(
+        self, *, count: int = 50, seed: int = 1, steps: int | None = None, **parameters: float
+    ) -> list[Problem]:
+        """Return problems that satisfy the hypotheses: worst-case functions, tight examples, and `count` random ones.
+
+        The worst-case functions are those of this theorem's method after 1 to 20 iterations, if it has a PEP.
+
+        Parameters
+        ----------
+        count : int, default 50
+        seed : int, default 1
+        steps : int, optional
+            The horizon T. Required if the step size or the bound depends on it.
+        **parameters : float
+            A value for each parameter that the theorem does not prescribe.
+
+        Raises
+        ------
+        InstanceError
+            If a parameter has no value, or the theorem assumes noise or a network.
+        """
+        return [
+            Problem(raw)
+            for raw in self._call("testProblems", count=count, seed=seed, steps=steps, set=parameters)["data"]
+        ]
+
+    def assert_bound(
+        self, problem: Problem, x: ArrayLike, k: int, *, claim: int | None = None, **parameters: float
+    ) -> None:
+        """Assert that your solver's k-th iterate satisfies the theorem's bound, up to rounding errors.
+
+        Parameters
+        ----------
+        problem : Problem
+        x : array_like of shape (d,) or (k, d)
+            The iterate x_k. For a claim about a minimum or an average, pass x_1, ..., x_k as rows.
+        k : int
+            The number of iterations that the solver made.
+        claim : int, optional
+            By default, every claim that can be evaluated from `x` is tested.
+        **parameters : float
+            Values of parameters and of T, if the problem does not come from `for_all` or `problems`.
+
+        Raises
+        ------
+        AssertionError
+            If the bound is violated or x is not finite. The message describes the problem and both sides.
+        InstanceError
+            If the problem violates the hypotheses, or no claim can be evaluated.
+        """
+        __tracebackhide__ = True
+        array = to_array(x)
+        if array.ndim not in (1, 2):
+            raise InstanceError(f"x: expected a vector or a list of vectors, got an array of shape {array.shape}.")
+        iterates = [Vector(row) for row in (array if array.ndim == 2 else array[None])]
+        values = {**problem.raw.get("set", {}), **parameters}
+        response = self._call(
+            "checkIterate", problem=_reference(problem), k=k, iterates=iterates, set=values, claimIndex=claim
+        )
+        if response["data"]["verdict"] != "holds":
+            raise AssertionError(response["text"])
+
+    def _source(self) -> str:
+        """Return a Python expression for this theorem. Code cannot be printed, so a variable stands for it."""
+        if isinstance(self._definition, str):
+            return f"bl.theorem({self._definition!r})"
+        if isinstance(self._definition.get("method"), Optimizer):
+            return "your_theorem"
+        return f"bl.theorem({', '.join(f'{name}={value!r}' for name, value in self._definition.items())})"
+
+    def _replay_source(self, counterexample: _generated.Counterexample) -> str:
+        saved = {name: counterexample.raw[name] for name in _REPLAYED_FIELDS if name in counterexample.raw}
+        return f"{self._source()}.replay({saved!r})"
+
+    def _hypotheses(self) -> list[tuple[str, list[str]]]:
+        raw = self.raw
+        rows: list[tuple[str, list[str]]] = [
+            ("Assumes", [assumption["text"] for assumption in raw["assumptions"]] + raw["given"]),
+            ("Parameters", raw["parameters"] + raw["where"]),
+            ("Inferred", raw["inferred"]),
+        ]
+        return [(label, texts) for label, texts in rows if texts]
+
+    def __repr__(self) -> str:
+        method = [("Method", self.raw["method"]["title"].split("\n"))] if "method" in self.raw else []
+        claims = [(f"Claim {i}", [text]) for i, text in enumerate(self.raw["statements"])]
+        rows: list[tuple[str, list[str]]] = [*method, *self._hypotheses(), *claims]
+        heading = self.name if self._has_title else "Theorem"
+        return "\n".join([heading, *(f"  {label:<11} {', '.join(texts)}" for label, texts in rows)])
+
+    def _formulas(self) -> list[str]:
+        notes = [
+            r" \quad \text{(known to be false)}" * (claim["expected"] == "violated") for claim in self.raw["claims"]
+        ]
+        method = [self.raw["method"]["latex"]] if "method" in self.raw else []
+        return [*method, *(latex + note for latex, note in zip(self._latex, notes))]
+
+    def _repr_markdown_(self) -> str:
+        title = re.sub(r"[\\`*_$<>\[\]|]", r"\\\g<0>", self.raw["title"]) if self._has_title else "Theorem"
+        rows = [f"{label}: {', '.join(f'`{text}`' for text in texts)}" for label, texts in self._hypotheses()]
+        return "\n\n".join([f"**{title}**", *rows, *(f"$${formula}$$" for formula in self._formulas())])
+
+    def _repr_latex_(self) -> str:
+        return display_math(self._formulas())
+
+
+def theorem(
+    id: TheoremId | str | None = None,
+    /,
+    *,
+    assumes: str | Sequence[str] | None = None,
+    method: str | Sequence[str] | Optimizer | None = None,
+    parameters: Mapping[str, str | float] | None = None,
+    claim: str | None = None,
+    **fields: Any,
+) -> Theorem:
+    """Load a theorem from the handbook, or define your own. Formulas are plain text or LaTeX.
+
+    Parameters
+    ----------
+    id : str, optional
+        A handbook id such as "gd/pl-linear". `search` finds ids.
+    assumes : list of str
+        Such as ``["convex", "smooth(L)", "minimizer"]``. ``builtins("assumptions")`` lists the names.
+    method : str, list of str or Optimizer
+        An update rule such as "x+ = x - eta*grad f(x)", several of them, the name of a built-in method, or Python code.
+    parameters : dict, optional
+        A range or a formula for each parameter, such as ``{"h": "(0, 1]", "eta": "h/L"}``.
+    claim : str
+        Such as "gap <= L*D^2/(4*k + 2)". `gap` is f(x_k) - f*, and `D` is |x_0 - x*|. The bound may be `?`.
+    **fields
+        Further fields of a theorem file, such as `title`, `where`, `when`, `mutants` and `test_ranges`. Without `where`,
+        `symbols` or `claims`, assumptions that the formulas need are inferred and reported, as on the command line.
+
+    Raises
+    ------
+    DefinitionError
+        If the id is unknown, or a field is invalid.
+
+    Examples
+    --------
+    >>> momentum = bl.theorem(
+    ...     assumes=["convex", "smooth(L)", "minimizer"],
+    ...     method=["x+ = y - grad f(y)/L", "y+ = x+ + k/(k + 3)*(x+ - x)"],
+    ...     claim="gap <= 2*L*D^2/(k + 1)^2",
+    ... )
+    """
+    named: dict[str, Any] = {
+        "assumes": [assumes] if isinstance(assumes, str) else assumes,
+        "method": method,
+        "parameters": parameters,
+    }
+    given = {name: value for name, value in {**named, "claim": claim, **fields}.items() if value is not None}
+    if id is None:
+        definition = {
+            _camel_case(name): value if isinstance(value, Optimizer) else copy.deepcopy(value)
+            for name, value in given.items()
+        }
+        if callable(definition.get("method")):
+            raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
+        return Theorem(definition)
+    if given or not isinstance(id, str):
+        raise DefinitionError(
+            "theorem: give either a handbook id, or keyword arguments such as method=... and claim=...."
+        )
+    return Theorem(id)
+
+
+def as_theorem(subject: Theorem | str) -> Theorem:
+    return subject if isinstance(subject, Theorem) else theorem(subject)
+
+
+def _camel_case(name: str) -> str:
+    return re.sub(r"_(\w)", lambda match: match[1].upper(), name)
+
+
+def _is_list(value: Any) -> bool:
+    return isinstance(value, Iterable) and not isinstance(value, str) and getattr(value, "ndim", 1) > 0
+
+
+def _reference(problem: Problem) -> dict[str, Any]:
+    if not isinstance(problem, Problem):
+        raise InstanceError(f"expected a Problem, such as bl.problem('data/logistic-regression'), got {problem!r}.")
+    return problem._reference
+
+
+def _run_options(
+    on: Problem,
+    steps: int,
+    claim: int = 0,
+    noise: str | None = None,
+    runs: int | None = None,
+    seed: int = 1,
+    ignore_assumptions: bool = False,
+    **parameters: float,
+) -> dict[str, Any]:
+    options = {"claimIndex": claim, "noise": noise, "runs": runs, "seed": seed, "ignoreAssumptions": ignore_assumptions}
+    return {"problem": _reference(on), "steps": steps, "set": parameters, **options}
+
+
+def compare(
+    theorems: Sequence[Theorem | TheoremId | str] | Mapping[str, Theorem | TheoremId | str],
+    on: Problem,
+    steps: int,
+    *,
+    claim: int = 0,
+    noise: str | None = None,
+    runs: int | None = None,
+    seed: int = 1,
+    ignore_assumptions: bool = False,
+    **parameters: float,
+) -> Runs:
+    """Run the methods of several theorems on the same problem, each next to its bound.
+
+    Parameters
+    ----------
+    theorems : list or dict
+        Theorems or handbook ids. The keys of a dict are used as their names.
+    on : Problem
+    steps : int
+        The number of iterations.
+    claim : int, default 0
+        The index of each theorem's claim.
+    noise : str, optional
+        The scenario of the gradient noise. By default one that fits is chosen, and the result names it.
+    runs : int, optional
+        The number of runs of a random method, 100 by default.
+    seed : int, default 1
+        The seed of the noise.
+    ignore_assumptions : bool, default False
+        Run even if the hypotheses are not met.
+    **parameters : float
+        Values for the theorems that have these parameters. If one free parameter is left out, it gets the value in its
+        range with the smallest bound at the last iteration, and the legend shows it.
+
+    Raises
+    ------
+    InstanceError
+        If the problem violates the hypotheses of a theorem, or a parameter has no value.
+
+    Examples
+    --------
+    >>> p = bl.problem("data/logistic-regression")
+    >>> runs = bl.compare(["gd/convex-last-iterate-exact", "momentum/nesterov-convex"], on=p, steps=200)
+    >>> list(runs.to_pandas().columns)
+    ['theorem', 'k', 'measured', 'bound', 'ratio']
+    """
+    if isinstance(theorems, (str, Theorem)):
+        theorems = [theorems]
+    subjects = [as_theorem(one) for one in (theorems.values() if isinstance(theorems, Mapping) else theorems)]
+    names = list(theorems) if isinstance(theorems, Mapping) else [one.name for one in subjects]
+    options = _run_options(on, steps, claim, noise, runs, seed, ignore_assumptions, **parameters)
+    data = call("compare", theorems=[one._to_json() for one in subjects], **options)["data"]
+    return Runs._decode(data, names=names, swept=[])
+
+
+@overload
+def reproduce(theorems: Theorem | str, /, **options: Any) -> Reproduction: ...  # type: ignore
+
+
+@overload
+def reproduce(theorems: Iterable[Theorem | str], /, **options: Any) -> Reproductions: ...
+
+
+def reproduce(theorems: Theorem | str | Iterable[Theorem | str], /, **options: Any) -> Reproduction | Reproductions:
+    """Measure the rate of one theorem, or of each in a list. The options are those of `Theorem.reproduce`.
+
+    Examples
+    --------
+    >>> rate = bl.reproduce("gd/convex-last-iterate-exact")
+    >>> rate.predicted, round(rate.fitted, 1), rate.agrees
+    (-1, -1.0, True)
+    """
+    if isinstance(theorems, (str, Theorem)):
+        return as_theorem(theorems).reproduce(**options)
+    return Reproductions(one.reproduce(**options) for one in [*map(as_theorem, theorems)])
+
+
+def search(query: str = "") -> Table:
+    """List the theorems of the handbook that match keywords, an author, or a pattern such as "gd/*".
+
+    Examples
+    --------
+    >>> bl.search("gd/pl-linear")[0]["id"]
+    'gd/pl-linear'
+    """
+    entries = call("list", query=[query] if query else [])["data"]["entries"]
+    return Table(
+        {"id": entry["id"], "title": entry["title"], "claim": next((c["statement"] for c in entry["claims"]), None)}
+        for entry in entries
+    )
+
+
+def builtins(query: str = "") -> Table:
+    """List built-in names: "assumptions", "methods", "measures", "scenarios", "schedules", or those that match a word."""
+    return Table(
+        {key: row[key] for key in ("kind", "name", "description")} for row in call("builtins", query=query)["data"]
+    )

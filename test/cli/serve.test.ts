@@ -1,0 +1,52 @@
+/** Tests the JSON-RPC protocol of `boundlab serve`. test/python tests the server as a process. */
+import { describe, expect, it } from 'vitest';
+import { exchange, request } from './serveClient.js';
+
+const GD = 'gd/convex-last-iterate-exact';
+const mine = { assumes: ['convex'], method: 'x+ = x - grad f(x)/L', claim: 'gap <= ?' };
+
+describe('serve', () => {
+  it('answers each malformed message with its error code, and goes on', () => {
+    const lines = ['{', '3', request('nothing', {}), request('bound', []), request('bound', { theorem: 7 })];
+    const responses = exchange([...lines, '', '{"method": "bound"}', request('draw', { source: 'convex/huber' })]);
+    expect(responses.map(({ error }) => error?.code)).toEqual([-32700, -32600, -32601, -32602, -32602, undefined]);
+  });
+
+  it('reports the kind and the parts of an input error', () => {
+    const [{ error }] = exchange([request('check', { theorem: GD, sead: 1 })]);
+    expect(error.data).toMatchObject({ kind: 'DefinitionError', advice: expect.stringContaining('seed') });
+  });
+
+  it('tags numbers that JSON lacks, and decodes vectors', () => {
+    const k = { $vector: Buffer.from(Float64Array.of(0, 1).buffer).toString('base64') };
+    const [{ result }] = exchange([request('bound', { theorem: GD, claimIndex: 1, symbols: { L: 1, D: 1, h: 1, k } })]);
+    expect(result.data.values).toEqual([{ $float: 'NaN' }, 0.5]);
+  });
+
+  it('sends progress before the result, and solves the PEP of a claim with ?', () => {
+    const messages = exchange([request('worstCase', { theorem: mine, steps: 2 })]);
+    expect(messages[0]).toMatchObject({ method: 'progress', params: { id: 1 } });
+    const { data, text } = messages.at(-1).result;
+    expect(data).toMatchObject({ value: expect.closeTo(0.1, 7), query: true, outcome: 'passed' });
+    expect(text).toMatch(/^SOLVED/);
+    expect(text).not.toContain('Claimed bound');
+  });
+
+  it('constructs a worst-case function only to refute a bound, if that is requested', () => {
+    const solve = (claim: string) =>
+      exchange([request('worstCase', { theorem: { ...mine, claim }, steps: 1, valueOnly: 'unless violated' })]).at(-1)
+        .result.data;
+    expect(solve('gap <= L*D^2/6')).not.toHaveProperty('worstFunction');
+    expect(solve('gap <= L*D^2/7')).toMatchObject({ verdict: 'violated' });
+  });
+
+  it('calls back into the client, and ends the request if the callback fails', () => {
+    const declared = { title: 'f', evaluate: { $callback: 5 }, start: [2], assumes: ['convex'], constants: {} };
+    const evaluate = request('evaluate', { problem: { declared }, oracle: 'value', x: [3] });
+    const [call, success] = exchange([evaluate, '{"id": "callback-1", "result": [9, [6]]}']);
+    expect(call).toMatchObject({ id: 'callback-1', method: 'callback', params: { handle: 5 } });
+    expect(success.result.data).toBe(9);
+    const [, failure] = exchange([evaluate, '{"id": "callback-1", "error": {"message": "NameError"}}']);
+    expect(failure).toMatchObject({ id: 1, error: { code: -32000, message: 'NameError' } });
+  });
+});

@@ -1,0 +1,23 @@
+"""Fixtures for the tests of the Python package. `.ci/python` runs them on the installed wheel."""
+
+import os
+
+import boundlab as bl
+import pytest
+
+os.environ["MPLBACKEND"] = "agg"
+
+
+@pytest.fixture(scope="session")
+def gd():
+    return bl.theorem("gd/convex-last-iterate-exact")
+
+
+@pytest.fixture(scope="session")
+def mine():
+    return bl.theorem(assumes=["convex", "smooth(L)", "minimizer"], method="x+ = x - grad f(x)/L", claim="gap <= ?")
+
+
+@pytest.fixture(autouse=True)
+def in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)

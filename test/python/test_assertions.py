@@ -1,0 +1,121 @@
+"""Tests `assert_holds`, `for_all`, and optimizers that are written in Python."""
+
+import gc
+import traceback
+import weakref
+
+import boundlab as bl
+import numpy as np
+import pytest
+
+SMOOTH = ["convex", "smooth(L)", "minimizer"]
+TIGHT = "gap <= L*D^2/(4*k + 2)"
+
+
+def replay_line(error):
+    return "\n".join([str(error), *getattr(error, "__notes__", [])]).partition("Replay: ")[2]
+
+
+def fista(p, steps, faulty=False):
+    x = y = p.start
+    t = 1
+    for _ in range(steps):
+        previous = y if faulty else x
+        x = p.prox(y - p.gradient(y) / p.L, 1 / p.L)
+        t, last_t = (1 + np.sqrt(1 + 4 * t * t)) / 2, t
+        y = x + (last_t - 1) / t * (x - previous)
+    return x
+
+
+def test_failure_shows_the_counterexample_and_a_line_that_replays_it(mine):
+    with pytest.raises(AssertionError, match="Counterexample at k = 1") as failure:
+        bl.assert_holds(mine.with_claim("gap <= L*D^2/(5*k + 2)"))
+    assert "\n" not in replay_line(failure.value)
+    assert eval(replay_line(failure.value)).verdict == "violated"
+
+
+def test_strict_requires_a_mutant(mine):
+    with pytest.raises(AssertionError, match="declares no mutant"):
+        bl.assert_holds(mine.with_claim(TIGHT), quick=True, strict=True)
+
+
+def test_for_all_refutes_a_faulty_fista_and_replays_it():
+    @bl.for_all("momentum/nesterov-convex", count=0)
+    def solver(p, theorem):
+        theorem.assert_bound(p, fista(p, 20, faulty=True), k=20)
+
+    with pytest.raises(AssertionError, match="Counterexample at k = 20") as failure:
+        solver()
+    with pytest.raises(AssertionError) as again:
+        eval(replay_line(failure.value))
+    assert str(again.value) == str(failure.value)
+
+
+class TestForAllInAClass:
+    @pytest.mark.parametrize("steps", [3])
+    @bl.for_all("composite/fista", count=10)
+    def test_leaves_fixtures_to_pytest(self, p, theorem, steps, tmp_path):
+        assert tmp_path.is_dir()
+        theorem.assert_bound(p, fista(p, steps), k=steps)
+
+
+def test_diverging_solver_fails_the_assertion():
+    @bl.for_all("momentum/nesterov-convex", count=0)
+    def solver(p, theorem):
+        x = p.start
+        with np.errstate(all="ignore"):
+            for _ in range(5):
+                x = x - 1e200 * p.gradient(x)
+        theorem.assert_bound(p, x, k=5)
+
+    with pytest.raises(AssertionError, match="not finite"):
+        solver()
+
+
+def test_optimizer_with_half_the_step_is_refuted_and_freed():
+    steps = weakref.WeakSet()
+
+    def make(lr):
+        steps.add(step := lambda x, gradient: x - lr * gradient / 2)
+        return step
+
+    your_theorem = bl.theorem(assumes=SMOOTH, method=bl.optimizer(make, lr="1/L"), claim=TIGHT)
+    with pytest.raises(AssertionError, match="VIOLATED") as failure:
+        bl.assert_holds(your_theorem)
+    assert eval(replay_line(failure.value)).verdict == "violated"
+    gc.collect()
+    assert len(steps) == 0
+
+
+def test_stateful_optimizer_runs_like_its_update_rule():
+    def make(lr):
+        velocity = 0
+
+        def step(x, gradient):
+            nonlocal velocity
+            velocity = velocity / 2 + gradient
+            x -= lr * velocity
+            return x
+
+        return step
+
+    methods = [bl.optimizer(make, lr="1/(2*L)"), "x+ = x - grad f(x)/(2*L) + (x - x-)/2"]
+    theorems = [bl.theorem(assumes=SMOOTH, method=method, claim="gap <= L*D^2") for method in methods]
+    code, rule = bl.compare(theorems, on=bl.problem("data/least-squares"), steps=10).curves
+    assert code.measured["values"] == pytest.approx(rule.measured["values"], abs=1e-12)
+
+
+def test_exception_in_a_callback_keeps_its_traceback(gd):
+    def faulty_step(x, gradient):
+        return {}["momentum"]
+
+    with pytest.raises(KeyError) as failure:
+        bl.assert_holds(bl.theorem(assumes=SMOOTH, method=bl.optimizer(lambda: faulty_step), claim=TIGHT))
+    assert traceback.extract_tb(failure.tb)[-1].name == "faulty_step"
+    assert gd.bound(L=1, D=1, h=1, k=0) == 0.5
+
+
+@pytest.mark.parametrize("step, message", [(lambda x, g: None, "got None"), (lambda x, g: [x], "got shape")])
+def test_optimizer_must_return_the_next_iterate(step, message):
+    with pytest.raises(bl.InstanceError, match=message):
+        bl.theorem(assumes=SMOOTH, method=bl.optimizer(lambda: step), claim=TIGHT).check()

@@ -1,0 +1,96 @@
+"""Tests the parts that need PyTorch. `.ci/optimizers` runs them; `.ci/python` leaves them out."""
+
+import boundlab as bl
+import pytest
+import torch
+
+SMOOTH = ["convex", "smooth(L)", "minimizer"]
+TIGHT = "gap <= L*D^2/(4*k + 2)"
+
+
+class MySGD(torch.optim.Optimizer):
+    def __init__(self, params, lr):
+        super().__init__(params, {"lr": lr})
+
+    @torch.no_grad()
+    def step(self):
+        for group in self.param_groups:
+            for weights in group["params"]:
+                weights -= group["lr"] * weights.grad
+
+
+def test_my_optimizer():
+    sgd = bl.torch_optimizer(lambda params, lr: MySGD(params, lr=lr), lr="1/L")
+    bl.assert_holds(bl.theorem(assumes=SMOOTH, method=sgd, claim=TIGHT))
+
+
+def test_weight_decay_is_refuted():
+    sgd = bl.torch_optimizer(torch.optim.SGD, lr="1/L", weight_decay="L/10")
+    with pytest.raises(AssertionError, match="Counterexample"):
+        bl.assert_holds(bl.theorem(assumes=SMOOTH, method=sgd, claim=TIGHT))
+
+
+def test_learning_rate_follows_its_schedule():
+    methods = [bl.torch_optimizer(torch.optim.SGD, lr="1/(L*(k + 2))"), "x+ = x - grad f(x)/(L*(k + 2))"]
+    theorems = [bl.theorem(assumes=SMOOTH, method=method, claim="gap <= L*D^2") for method in methods]
+    code, rule = bl.compare(theorems, on=bl.problem("data/least-squares"), steps=10).curves
+    assert code.measured["values"] == pytest.approx(rule.measured["values"], abs=1e-12)
+
+
+@bl.for_all("gd/convex-last-iterate-exact", h=1, count=20)
+def test_float32_training_loop(p, theorem):
+    x = torch.tensor(p.start, dtype=torch.float32, requires_grad=True)
+    optimizer = torch.optim.SGD([x], lr=p.eta)
+    for _ in range(10):
+        x.grad = torch.tensor(p.gradient(x), dtype=torch.float32)
+        optimizer.step()
+    theorem.assert_bound(p, x, k=10)
+
+
+def network(activation, dtype=torch.float32):
+    torch.manual_seed(0)
+    inputs = torch.randn(60, 4, dtype=dtype)
+    targets = torch.sin(inputs.sum(1, keepdim=True))
+    return torch.nn.Sequential(torch.nn.Linear(4, 8), activation, torch.nn.Linear(8, 1)).to(dtype), (inputs, targets)
+
+
+def diagnose(model, data, make=lambda params: torch.optim.SGD(params, lr=0.05), loss=torch.nn.MSELoss(), **options):
+    return bl.diagnose(model, loss, data, make(model.parameters()), steps=50, checkpoints=3, **options)
+
+
+def test_network_is_not_convex_and_the_witness_shows_it():
+    model, (inputs, targets) = network(torch.nn.Tanh())
+    report = diagnose(model, (inputs, targets))
+    assert (report["convex"].status, report.jump_step, report.conditional_bound.applies) == ("refuted", None, True)
+
+    def loss_at(x):
+        torch.nn.utils.vector_to_parameters(torch.tensor(x), model.double().parameters())
+        return torch.nn.functional.mse_loss(model(inputs.double()), targets.double()).item()
+
+    a, middle, b = map(loss_at, report.witnesses["convex"])
+    assert middle - (a + b) / 2 == pytest.approx(report["convex"].excess)
+
+
+def test_relu_has_a_jump():
+    assert "The gradient jumps" in diagnose(*network(torch.nn.ReLU())).text
+
+
+@pytest.mark.parametrize("dtype", [torch.float32, torch.float64])
+def test_linear_regression_has_its_known_constants(dtype):
+    _, (inputs, targets) = network(torch.nn.Identity(), dtype)
+    model = torch.nn.Linear(4, 1, bias=False).to(dtype)
+    rows = 2 * (model(inputs) - targets).detach().double() * inputs.double()
+    mu, *_, L = torch.linalg.eigvalsh(2 * inputs.double().T @ inputs.double() / 60).tolist()
+    report = diagnose(model, (inputs, targets), constants={"L": L, "mu": mu})
+    assert [one.status for one in report.findings] == ["not refuted", "declared", "declared", "not refuted"]
+    assert report["smooth"].value == pytest.approx(L, rel=1e-4)
+    assert report["bounded-variance"].value >= rows.var(0, correction=0).sum().item() * (1 - 1e-5)
+
+
+def test_other_methods_and_losses_get_no_conclusion_that_does_not_apply():
+    model, data = network(torch.nn.Dropout())
+    assert diagnose(model, data).conditional_bound is None
+    model, data = network(torch.nn.BatchNorm1d(8))
+    loader = torch.utils.data.DataLoader(torch.utils.data.TensorDataset(*data), batch_size=20, shuffle=True)
+    report = diagnose(model, loader, torch.optim.Adam, torch.nn.MSELoss(reduction="sum"))
+    assert (report.conditional_bound, report["bounded-variance"].value) == (None, None)
