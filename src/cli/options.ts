@@ -34,6 +34,14 @@ function positive(flag: string, most = Number.POSITIVE_INFINITY): (text: string)
   };
 }
 
+function nonnegative(flag: string): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (text.trim() && value >= 0 && Number.isFinite(value)) return value;
+    throw rejected(flag, 'a number >= 0', shown(text));
+  };
+}
+
 function fraction(flag: string): (text: string) => number {
   return positive(flag, 1);
 }
@@ -172,8 +180,9 @@ export const OPTIONS = {
   noTimings: () => new Option('--no-timings', 'With --json, set all timings to 0 so that the output is reproducible'),
 
   // run
-  scenario: () => new Option('--scenario <name>', 'Use this scenario (default: drawn from those that apply)'),
-  instance: () => option('--instance <json>', 'Use this problem instance (default: drawn)', json('--instance')),
+  scenario: () => new Option('--scenario <name>', 'Use a random instance of this scenario, the same for every theorem'),
+  instance: () => option('--instance <json>', 'Use this problem instance', json('--instance')),
+  tight: () => new Option('--tight', 'Use a test case that the theorem lists as tight or as an example'),
   steps: () => option('--steps <n>', 'Set the number of iterations', whole('--steps', 0)),
   ignoreAssumptions: () => new Option('--ignore-assumptions', "Run even if the theorem's conditions are not met"),
   parquet: () => new Option('--parquet <file>', 'Write every iteration of every run as a Parquet file'),
@@ -181,6 +190,44 @@ export const OPTIONS = {
   unusedWorkers: () => option('--workers <n>', '', whole('--workers', 1)).hideHelp(),
   unusedQuiet: () => new Option('--quiet').hideHelp(),
   unusedAlpha: () => option('--alpha <p>', '', fraction('--alpha')).hideHelp(),
+
+  // reproduce
+  demoIndex: () =>
+    option(
+      '--demo-index <i>',
+      'Select one demonstration; the first has index 0 (default: all)',
+      whole('--demo-index', 0),
+    ),
+  demoRuns: () =>
+    option('--runs <n>', 'Use n independent runs at each point (default: as declared)', whole('--runs', 2)),
+  data: () =>
+    new Option('--data <name>', 'Train on real data instead: fashion-mnist, or a CSV or LIBSVM file with --loss'),
+  model: () => new Option('--model <name>', 'With --data fashion-mnist, choose logistic (the default) or mlp'),
+  ratePlot: () => new Option('--plot <file>', 'Write the figures as an image (.svg) or a page (.html)'),
+
+  // analyze, and the data of other commands
+  dataFile: () => new Option('--data <file>', 'Use a linear model on this CSV or LIBSVM file; requires --loss'),
+  loss: () => new Option('--loss <name>', 'Use this loss for each row: logistic, squared or huber'),
+  ridge: () => option('--ridge <r>', 'Add r/2 |x|^2 to the mean loss (default: 0)', nonnegative('--ridge')),
+  standardize: () => new Option('--standardize', 'Give each feature mean 0 and variance 1'),
+  noIntercept: () => new Option('--no-intercept', 'Do not add a column of ones'),
+  huberThreshold: () =>
+    option(
+      '--huber-threshold <t>',
+      'Set the residual at which the Huber loss becomes linear (default: 1)',
+      positive('--huber-threshold'),
+    ),
+  label: () =>
+    new Option('--label <column>', 'Select the labels of a CSV file by name or position (default: the last column)'),
+  weights: () => new Option('--weights <column>', 'Weight the rows of a CSV file by this column'),
+  dropMissing: () => new Option('--drop-missing', 'Skip the rows of a CSV file that have a missing value'),
+  target: () =>
+    option(
+      '--target <gap>',
+      'Count the iterations to this accuracy (default: about 1/1000 of the initial gap)',
+      positive('--target'),
+    ),
+  allTheorems: () => new Option('--all', 'List all theorems whose assumptions are certified'),
 
   // worst-case
   tolerance: () =>

@@ -121,7 +121,10 @@ export function methodOf(text: MethodText, setting: RuleSetting = {}, where = 'm
   // Many theorems have the same lines, and can share their compiled code.
   const names = steps.flatMap((line) => parseStatements({ text: line, where })).flatMap(symbolsOfStatement);
   const words = new Set(names);
-  const relevant = { ...setting, numbers: setting.numbers?.filter((name) => words.has(name)) };
+  const relevant = {
+    ...setting,
+    numbers: setting.numbers?.filter((name) => words.has(name) || words.has(name.slice(0, -1))),
+  };
   const key = JSON.stringify([steps, { ...relevant, point: setting.point && sizesOf(setting.point).map(keyOf) }]);
   const known = untitled.get(key) ?? tunable(written({ title: steps.join(', '), steps }, relevant, where));
   // Errors name the field of the theorem, so only a method that has none is kept.

@@ -116,7 +116,7 @@ export function allFacts(library: Library, facts: Facts): Facts {
 /** The axes a theorem needs, each with the scenarios that satisfy what it assumes there. */
 export function candidates(
   library: Library,
-  theorem: Theorem,
+  theorem: Assuming & Pick<Theorem, 'method' | 'problem'>,
   where: string,
 ): { axis: Axis; scenarios: [string, Scenario][] }[] {
   const needs = new Map<Axis, string[]>();
@@ -129,6 +129,7 @@ export function candidates(
     scenarios: Object.entries(axis === 'objective' && problem ? ownScenario(problem) : library.scenarios).filter(
       ([, scenario]) =>
         scenario.axis === axis &&
+        !scenario.demoOnly &&
         satisfiesAll(library, scenario, facts) &&
         !isForeign(library, scenario, facts, needs.get('noise')),
     ),

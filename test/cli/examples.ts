@@ -13,6 +13,8 @@ export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 
 /** These judge the whole handbook, which other tests do. */
 const WHOLE = /^(check|report)( --random-seeds \d+)?$/;
+/** test/rates.handbook.ts and test/testing/demo/onData.nightly.ts run these long demonstrations. */
+const LONG = /^reproduce( .*--data .*)?$/;
 /** test/docs/tutorials.slow.ts checks this file. */
 const TUTORIAL = 'check ./linear-rate.ts';
 /** These need the real PyTorch: test/diagnostics/optimizers/real.ts runs them. */
@@ -39,7 +41,9 @@ const runnable = (texts: readonly string[]): string[] => [
   ...new Set(
     texts
       .map(placed)
-      .filter((text) => isCommand(text) && text !== TUTORIAL && !WHOLE.test(text) && !NEEDS_PYTORCH.test(text)),
+      .filter(
+        (text) => isCommand(text) && text !== TUTORIAL && ![WHOLE, LONG, NEEDS_PYTORCH].some((kind) => kind.test(text)),
+      ),
   ),
 ];
 
@@ -89,7 +93,7 @@ export class ExampleFolder {
 
   /** Runs a line of the program in this process, unless it calls what is in this folder, or waits for its input to end. */
   async run(line: string): Promise<Ended> {
-    if (/^(cluster submit|mcp|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
+    if (/^(cluster submit|mcp|serve|optimizer)\b|^schedule "/.test(line)) return this.shell(`boundlab ${line}`);
     this.makeRoom(line);
     return boundlab(splitWords(line), this.folder);
   }
@@ -132,6 +136,7 @@ export class ExampleFolder {
       `step,lr\n${rates.map(({ step, learning_rate }) => `${step},${learning_rate}`).join('\n')}\n`,
     );
     this.write('train.log', rates.map((rate) => `{'loss': 1.5, 'learning_rate': ${rate.learning_rate}}\n`).join(''));
+    this.write('breast-cancer.csv', read('docs/data/breast-cancer.csv'));
     this.write('trainer_state.json', JSON.stringify({ log_history: rates }));
     const prepared = [
       'worst-case gd/convex-last-iterate-exact --steps 2 --certify proof.json',

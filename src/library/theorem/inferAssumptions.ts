@@ -50,7 +50,15 @@ const RANGES: Readonly<Record<string, string>> = {
 const COMMON = ['k', 'T', 'd', 'D', 'Delta'];
 
 /** Assumptions that define x*. */
-const DEFINE_MINIMIZER = ['minimizer', 'composite', 'constrained', 'splittable', 'online-losses'];
+const DEFINE_MINIMIZER = [
+  'minimizer',
+  'composite',
+  'constrained',
+  'splittable',
+  'online-losses',
+  'zero',
+  'fixed-point',
+];
 
 /**
  * Adds a minimizer if the claim refers to one, the assumptions behind L, mu and G, and the usual ranges of parameters.

@@ -278,6 +278,7 @@ class TheoremBuilder {
       tight,
       mutants,
       ablations,
+      demo: spec.demo,
       skipReasons: spec.skipReasons ?? {},
     };
   }

@@ -16,6 +16,7 @@ import type { MethodText, Tuned } from '../../simulation/method.js';
 import type { Invariant, Proof, ReasonedLine, Theorem } from '../../simulation/theorem.js';
 import type { Experiment } from '../experiments/experiment.js';
 import type { OwnAssumption } from './customAssumption.js';
+import type { DemoSpec } from './demoSpec.js';
 import type { Placeable } from './testCase.js';
 
 /** 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'; editors offer the standard letters, which the `&` keeps apart from the rest. */
@@ -146,6 +147,8 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
   /** More places to try and to show, of which nothing is promised. */
   readonly examples?: TestCases<P>;
+  /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
+  readonly demo?: DemoSpec | readonly DemoSpec[];
   /** Why a stage does not apply, where the engine can't know. */
   readonly skipReasons?: Theorem['skipReasons'];
 }
@@ -245,6 +248,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   claims: record,
   falseClaims: recordOf(either(text, record, ''), 'who published it'),
   examples: evidence,
+  demo: either(record, listOf(record, ''), '{ on, sweep, exponent }, or a list of these'),
   skipReasons: record,
   ...CLAIM_FIELDS,
 };
