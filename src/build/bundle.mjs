@@ -78,7 +78,14 @@ for (const file of serverFiles)
   for (const { path, external } of metafile.outputs[file].imports) if (!external) serverFiles.add(path);
 writeFileSync(
   join(root, 'dist', 'cli', 'serve.files.json'),
-  JSON.stringify([...serverFiles, 'package.json', 'dist/handbook.json', 'dist/data/fashion-mnist.bin.gz']),
+  JSON.stringify([
+    ...serverFiles,
+    'package.json',
+    'dist/handbook.json',
+    'dist/data/fashion-mnist.bin.gz',
+    'dist/reference/math.cjs',
+    'dist/reference/math.js.LICENSE.txt',
+  ]),
 );
 
 /** The engine for a browser's worker, as one script: the report bears it as text. */
