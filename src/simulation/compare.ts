@@ -190,11 +190,13 @@ function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
   const overflows =
     bounding.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) || (isInfinite(ln) && Number.isNaN(rn));
   if (overflows && !outside && A === floatField) return SKIPPED;
+  const zeros = bounding.filter((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
+  // A step size 1/L does not exist if L = 0, and the bound L*D^2 is 0 then: nothing is claimed in that limit.
+  if (Number.isNaN(ln) && rn === 0 && zeros.some((symbol) => symbol !== 'k') && !outside) return SKIPPED;
   const isBadBound = Number.isNaN(rn) || (isInfinite(rn) && Number.isFinite(ln));
   if (!isBadBound || outside || A !== floatField) return UNDEFINED;
   // D^2/k at k = 0, or D^2/eta with eta = D/G, is 0/0 if the run starts at the minimizer: nothing is claimed in that limit.
-  const hasZero = bounding.some((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
-  if (Number.isNaN(rn) && hasZero) return SKIPPED;
+  if (Number.isNaN(rn) && zeros.length > 0) return SKIPPED;
   if (isInputBound(context, scope)) expectFiniteBound(context, scope, rn);
   return UNDEFINED;
 }

@@ -134,6 +134,10 @@ table('sides that are not finite', [
   [-INF, '<=', 1, 'undefined', 0, { nonNegative: true }],
   [INF, '<=', 1, 'undefined', 0],
   [NAN, '<=', 1, 'undefined', 0],
+  [NAN, '<=', 0, 'undefined', 0],
+  // A constant is 0, as L can be, and the step size is a multiple of its inverse.
+  [NAN, '<=', 0, 'skipped', 0, { isConstant: true }],
+  [NAN, '<=', 1, 'undefined', 0, { isConstant: true }],
   [NAN, '>=', 1, 'undefined', 0],
   [NAN, '=', 1, 'undefined', 0],
   [INF, '=', 1, 'undefined', 0],
