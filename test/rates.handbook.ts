@@ -1,4 +1,4 @@
-/** Runs every demonstration of the handbook, and compares the results with those that the page shows. */
+/** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
 import { describe, expect, it } from 'vitest';
 import { storedRates } from '../src/api/report/storedRates.js';
 import { countDemos, reproduce } from '../src/api/reproduce.js';
@@ -9,6 +9,36 @@ import { expectStored } from './support/storedRates.js';
 const demos = Object.keys(library.theorems).flatMap((id) =>
   Array.from({ length: countDemos(library.theorems[id]) }, (_, demoIndex) => ({ id, demoIndex })),
 );
+/** The central results. The nightly run has the demonstrations of all theorems. */
+const CENTRAL = [
+  'adam/nonconvex-momentum',
+  'adaptive/adagrad-nonconvex',
+  'decentralized/d-psgd',
+  'decentralized/dsgd-consensus-floor',
+  'elastic/easgd-strongly-convex',
+  'gd/convex-last-iterate-exact',
+  'gd/nonconvex-min-gradient',
+  'gd/pl-linear',
+  'gd/strongly-convex-distance',
+  'gossip/linear-consensus',
+  'landscape/sam-stochastic-nonconvex',
+  'local/local-sgd-identical-convex',
+  'momentum/nesterov-convex',
+  'momentum/nesterov-strongly-convex',
+  'momentum/unified-nonconvex',
+  'newton/local-quadratic',
+  'sgd/convex-lipschitz-average-fixed-step',
+  'sgd/nonconvex-fixed-step',
+  'sgd/pl-constant-step',
+  'sgd/strongly-convex-distance-1-over-t',
+  'stability/erm-regularized',
+  'stability/sgd-convex-uniform',
+  'subgradient/fixed-step',
+  'sync/minibatch-sgd-nonconvex',
+  'uniform/finite-class-hoeffding',
+  'vr/saga-strongly-convex',
+];
+const selected = byRun({ regular: demos.filter(({ id }) => CENTRAL.includes(id)), nightly: demos });
 const stored = storedRates.filter(({ data }) => !data);
 const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
 
@@ -18,7 +48,7 @@ it('has demonstrations for at least 45 theorems, and a stored figure for each', 
   expect(names(stored), 'Run npm run rates.').toEqual(names(demos));
 });
 
-describe.each(demos)('demonstration $demoIndex of $id', ({ id, demoIndex }) => {
+describe.each(selected)('demonstration $demoIndex of $id', ({ id, demoIndex }) => {
   it('reproduces its rate and its stored figure', () => {
     const result = reproduce(id, { demoIndex });
     expect(result).toMatchObject({ status: 'reproduced', failures: [] });

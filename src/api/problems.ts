@@ -1,6 +1,5 @@
 /** Objective functions with known constants: drawn from a scenario, or declared by the user. */
 
-import fc from 'fast-check';
 import { DefinitionError, InstanceError } from '../common/errors.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
@@ -91,7 +90,7 @@ export function describeProblem(
   { scenario, instance }: ProblemReference,
   assumptions: readonly string[] = [],
 ): ProblemDescription {
-  const problem = build(library, { scenario, instance });
+  const problem = buildProblem(library, { scenario, instance });
   const { dim: dimension, start, minimizer, minimum } = problem;
   const { title } = library.scenarios[scenario];
   const constants = constantsOf(library, problem, assumptions);
@@ -118,10 +117,10 @@ export interface Oracles {
  * oracles(problem).gradient(problem.start);
  */
 export function oracles(reference: ProblemReference, options: UserDefinitions = {}): Oracles {
-  return oraclesOf(build(libraryWith(options), reference));
+  return oraclesOf(buildProblem(libraryWith(options), reference));
 }
 
-function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
+export function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
   const f = objective!.float64(plainKernels);
   const entries = (x: ArrayLike<number>): number[] => Array.from(expectDimension(x, dim));
   const scalars = (x: ArrayLike<number>) => entries(x).map(floatField.of);
@@ -145,36 +144,6 @@ function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
 export function expectDimension<T extends ArrayLike<number>>(x: T, dimension: number, where = 'x'): T {
   if (x.length === dimension) return x;
   throw new InstanceError({ where, expected: `a vector of length ${dimension}`, received: `length ${x.length}` });
-}
-
-export interface GeneratedProblem extends ProblemDescription, Oracles {}
-
-/**
- * Returns a fast-check arbitrary for problems. Failing problems shrink like any other value.
- *
- * @throws {@link DefinitionError} if the scenario is unknown, or describes noise, a network or a compressor.
- * @example
- * fc.assert(fc.property(arbitrary('convex/huber'), (f) => f.value(f.start) >= f.minimum!));
- * arbitrary(['convex', 'smooth(L)', 'minimizer']);
- */
-export function arbitrary(source: ProblemSource): fc.Arbitrary<GeneratedProblem> {
-  const { library, names, assumptions } = resolveSource(source, handbook);
-  const generate = (scenario: string, instance: unknown): GeneratedProblem[] => {
-    try {
-      const description = describeProblem(library, { scenario, instance }, assumptions);
-      // What fast-check prints of a counterexample.
-      const text = { [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}` };
-      return [{ ...description, ...oraclesOf(build(library, description)), ...text }];
-    } catch (error) {
-      if (error instanceof InstanceError) return [];
-      throw error;
-    }
-  };
-  const perScenario = names.map((name) => library.scenarios[name].instance.draw({}).map((one) => generate(name, one)));
-  return fc
-    .oneof(...perScenario)
-    .filter((built) => built.length > 0)
-    .map(([problem]) => problem);
 }
 
 /** An objective function that the user computes, with the properties that the user asserts. */
@@ -235,7 +204,7 @@ interface ResolvedSource {
   readonly assumptions: readonly string[];
 }
 
-function resolveSource(source: ProblemSource, library: Library): ResolvedSource {
+export function resolveSource(source: ProblemSource, library: Library): ResolvedSource {
   if (typeof source === 'string') return { library, names: [expectObjective(library, source)], assumptions: [] };
   if ('build' in source) {
     const name = nameOf(library, source);
@@ -268,7 +237,7 @@ function expectObjective(library: Library, name: string): string {
   });
 }
 
-function build(library: Library, { scenario, instance }: ProblemReference): Problem {
+export function buildProblem(library: Library, { scenario, instance }: ProblemReference): Problem {
   const family = library.scenarios[expectObjective(library, scenario)];
   // A worst-case function may lie outside the ranges that the scenario samples from.
   family.instance.check(instance, scenario, {}, true);

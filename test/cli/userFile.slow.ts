@@ -86,7 +86,7 @@ describe('a file that can not be used', () => {
         'mute.ts',
         "import { theorem } from 'boundlab';\nexport default theorem({ title: 'x', source: 'notes' });\n",
       ),
-      'mute.ts:2: error: theorem "x": expected a claim, got none\n  hint: Write claim: \'gap <= ...\'.\n',
+      'mute.ts:2: error: theorem "x": the theorem has no claim\n  hint: Write claim: \'gap <= ...\'.\n',
     ],
     [
       'misspells a field',
@@ -111,15 +111,23 @@ describe('a theorem that is ill formed', () => {
     [
       'a syntax error',
       [BOUND, 'L*D^2 / (4*k*h + 2'],
-      /expected "\)" to close the "\(", got the end of "gap <= L\*D\^2 \/ \(4\*k\*h \+ 2"/,
+      /expected "\)" to close the bracket, got the end of the formula\n {4}gap <= L\*D\^2 \/ \(4\*k\*h \+ 2\n {29}\^/,
     ],
-    ['an unknown symbol', [BOUND, 'Lf*D^2 / (4*k*h + 2)'], /got "Lf" in "Lf\*D\^2.*\n {2}hint: .*Known here: D, .*L, /],
+    [
+      'an unknown symbol',
+      [BOUND, 'Lf*D^2 / (4*k*h + 2)'],
+      /the symbol "Lf" is not defined\n {4}gap <= Lf.*\n {11}\^\^\n {2}hint: /,
+    ],
     [
       'a measure by its name in code',
       ["claim: 'gap <=", "claim: 'averageGap <="],
-      /the symbol of a measure, got "averageGap", its name in code\n {2}hint: Write meanGap\./,
+      /"averageGap" is not defined\n.*\n.*\n {2}hint: In a formula this measure is called meanGap\./,
     ],
-    ['a mistyped parameter', [BOUND, 'L*D^2 / (4*k*hh + 2)'], /got "hh" .*\n {2}hint: Did you mean "h"/],
+    [
+      'a mistyped parameter',
+      [BOUND, 'L*D^2 / (4*k*hh + 2)'],
+      /"hh" is not defined\n.*\n.*\n {2}hint: Did you mean "h"/,
+    ],
     ['a wrong dimension', [BOUND, 'L*D / (4*k*h + 2)'], /different units: F for "gap", but F\/X/],
     ['a bound that is NaN', [BOUND, 'L*D^2*sqrt(h - 0.5)'], /the right side is NaN/],
     ['a negative bound', [BOUND, 'L*D^2*(h - 0.5)'], /the right side is -.*, but gap is never negative/],

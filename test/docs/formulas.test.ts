@@ -20,7 +20,7 @@ function rowsUnder(header: string): string[][] {
 
 const formulasIn = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, formula]) => formula);
 
-const lastValue = (spec: object): number => run(theorem(spec as never)).rows.at(-1)!.claims[0]!.right;
+const lastValue = (spec: object): number => run(theorem(spec as never), { tight: true }).rows.at(-1)!.claims[0]!.right;
 
 /** Evaluates a formula with the vectors and the matrix of the page. */
 function onData(formula: string, where?: Record<string, string>): number {

@@ -158,7 +158,7 @@ const claimOn = ({ about, text }: Construct, right = text): string =>
 
 /** Returns the right side of the claim after some iterations. */
 function rightSide(spec: Partial<TestText>, iterations?: number): number {
-  const { rows } = run(theorem(spec as never));
+  const { rows } = run(theorem(spec as never), { tight: true });
   return rows.find(({ at }) => iterations === undefined || at.k === iterations)!.claims[0]!.right;
 }
 

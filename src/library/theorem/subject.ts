@@ -13,7 +13,7 @@ import { NOW, reference } from '../../language/ir/build.js';
 import { expand } from '../../language/ir/expand.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
-import { isApply, isScalar, keyOf, squaredNormOf } from '../../language/ir/traverse.js';
+import { isApply, isScalar, keyOf, squaredNormOf, subexpressions } from '../../language/ir/traverse.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { fail, type Source, spanText } from '../../language/syntax/source.js';
 import { called, letter } from '../../language/untyped/astBuilders.js';
@@ -44,7 +44,7 @@ export interface TheoremSubject {
   abbreviated?(expr: Expr): string;
 }
 
-/** Returns a function that finds the name of a definition from its expanded value. */
+/** Returns a function that finds the name of a definition from its expanded value, if that consists of scalars. */
 export function definitionNamer(
   { variables }: Definitions,
   prepare: (expr: Expr) => Expr,
@@ -62,11 +62,11 @@ export function definitionNamer(
         one.name,
       ] as const,
   );
-  const names = new Map(
-    values.flatMap(([value, name]) =>
-      value.op === 'literal' || value.op === 'variable' ? [] : [[keyOf(value), name]],
-    ),
-  );
+  const isAbbreviation = (value: Expr): boolean =>
+    value.op !== 'literal' &&
+    value.op !== 'variable' &&
+    subexpressions(value).every((part) => isScalar(part) && part.op !== 'oracle' && part.op !== 'reduce');
+  const names = new Map(values.flatMap(([value, name]) => (isAbbreviation(value) ? [[keyOf(value), name]] : [])));
   return (part) => names.get(keyOf(part));
 }
 

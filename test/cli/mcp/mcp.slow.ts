@@ -94,7 +94,7 @@ describe('boundlab mcp', () => {
   });
 
   it.each([
-    ['gap <= L*R^2 / k', /Here \|x_0 - x\*\| is D\./],
+    ['gap <= L*R^2 / k', /initial distance \|x_0 - x\*\| is D\./],
     ['gap <= D^2 / k', /different units: F for "gap"/],
   ])('names the right word for %s', PATIENCE, async (claim, sentence) => {
     const answer = await call(client, 'check', { theorem: claiming(claim) });

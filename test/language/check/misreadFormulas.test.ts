@@ -30,7 +30,7 @@ const gap = (k: number): number => total(iterate(k).map((entry, i) => (SPECTRUM[
 const define = (spec: Spec) => theorem(spec as never);
 
 function evaluate(spec: Spec, side: 'left' | 'right', k?: number): number | undefined {
-  const { rows } = run(define(spec));
+  const { rows } = run(define(spec), { tight: true });
   return rows.find(({ at }) => at.k === k)!.claims[0]?.[side];
 }
 
@@ -405,7 +405,9 @@ describe('other conventions for the iteration index', () => {
 
   it('tests a claim about x_T in the last iteration only', () => {
     const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: 'f(x_T) - f* <= L*D^2/T', examples }));
+    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: 'f(x_T) - f* <= L*D^2/T', examples }), {
+      tight: true,
+    });
     expect(rows.map(({ claims }) => claims[0]?.left)).toEqual([
       ...Array(4).fill(undefined),
       expect.closeTo(gap(4), 10),
@@ -440,7 +442,7 @@ describe('the first iterations of a claim', () => {
     ['sum_{j<k} gap_j', 0],
   ])('are skipped until %s has all its terms', (right, first) => {
     const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: `gap <= ${right}`, examples }));
+    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: `gap <= ${right}`, examples }), { tight: true });
     expect(rows.findIndex(({ claims }) => claims[0])).toBe(first);
   });
   refuses(

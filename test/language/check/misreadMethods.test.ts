@@ -21,7 +21,7 @@ const build = (spec: Spec): Theorem => theorem({ assumes: STRONGLY_CONVEX, claim
 /** Both sides of the claim at step k. By default f = x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 3), so L = 2. */
 function sidesAt(k: number, spec: Spec): { left: number; right: number } {
   const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-  const { rows } = run(build({ examples: tried, ...spec }), {});
+  const { rows } = run(build({ examples: tried, ...spec }), { tight: true });
   return rows.find(({ at }) => at.k === k)!.claims[0] as never;
 }
 
