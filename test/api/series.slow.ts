@@ -29,7 +29,7 @@ describe('series', () => {
 
   it('gives the numbers of run', () => {
     const { at, bound, measured, params } = series(FIXED);
-    const { rows, params: same } = run(FIXED);
+    const { rows, params: same } = run(FIXED, { tight: true });
     expect(params).toEqual(same);
     expect(at).toEqual(rows.map(({ at: { k } }) => k));
     expect(bound).toEqual(rows.map(({ claims }) => claims[0]?.right));

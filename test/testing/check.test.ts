@@ -285,6 +285,6 @@ describe('a theorem', () => {
   it('is told apart from nonsense when it is written down', () => {
     expect(() => theorem({ method: gradientDescent })).toThrow(/has no claim/);
     expect(() => theorem({ method: gradientDescent, claims: {} })).toThrow(/has no claim/);
-    expect(() => theorem({ claim: '1 <= 2' })).toThrow(/a method, an experiment, or data/);
+    expect(() => theorem({ claim: '1 <= 2' })).toThrow(/no method, no experiment and no data/);
   });
 });

@@ -41,7 +41,7 @@ export function inferPositions(
       .flatMap(targetsOf)
       .map(({ variable }) => variable),
   );
-  const candidates = open.length > MAX_STATES ? [new Set<Variable>(), new Set(open)] : likeliest(steps, fixed, open);
+  const candidates = open.length > MAX_STATES ? [new Set<Variable>(), new Set(open)] : likeliest(all, fixed, open);
   const iterate = known ?? soleIterate(candidates, open, span);
   const unclear = open.find(
     (one) =>
@@ -107,7 +107,8 @@ class Weights {
         expressionsOf(statement)
           .map((expr) => this.weightOf(expr))
           .at(-1) ?? 0;
-      if (statement.kind !== 'assign') continue;
+      // Only the oracle calls of an initial value count, because a position may start at 0.
+      if (statement.kind !== 'assign' || isInitial(statement)) continue;
       const { variable } = statement.target;
       if (isScalar(statement.target)) {
         if (variable.role === 'local') this.numbers.set(variable, this.numbers.of(statement.value));

@@ -123,6 +123,12 @@ export function readTargets(statements: readonly StatementNode[], declared?: str
       scripts.some((script) => offsetOf(script)?.symbol === undefined && offsetOf(script)) ? [] : head.name,
     ),
   );
+  // `any z0` chooses an initial value, also if z keeps it forever.
+  for (const { head, scripts } of statements.flatMap((one) =>
+    one.kind === 'choose' ? one.targets.map((node) => scriptsOf(node)!) : [],
+  ))
+    if (head.name.endsWith('0') || scripts.some((script) => script.kind === 'number' && script.digits === '0'))
+      changing.add(head.name.replace(/0$/, ''));
   const targets = nodes.map((node, i): [Node, Target] => [node, readTarget(node, uses[i], counter, changing)]);
   return { counter, hasSuperscripts: nodes.some(({ kind }) => kind === 'power'), targets: new Map(targets) };
 }

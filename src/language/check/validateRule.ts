@@ -52,8 +52,8 @@ export function validateRule(rule: UpdateRule): void {
 export function rejectRedeclared({ statements, iterate, notation }: UpdateRule, declared: readonly string[]): void {
   for (const { variable, span } of allStatements(statements).flatMap(targetsOf)) {
     const { name, role } = variable;
-    const names = role === 'state' && variable !== iterate ? [name, `${name}0`, `${name}${notation.first}`] : [name];
-    const other = names.find((one) => declared.includes(one));
+    const names = variable === iterate ? [name] : [name, `${name}0`, `${name}${notation.first}`];
+    const other = role === 'state' && names.find((one) => declared.includes(one));
     if (other)
       fail(
         span,

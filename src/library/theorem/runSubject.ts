@@ -11,6 +11,7 @@ import { checkSequence, isSequence } from '../../language/check/sequence.js';
 import { freeSubscripts, measuredVariable, type RunDeclarations, runScope } from '../../language/check/theoremScope.js';
 import { UnitInference } from '../../language/check/unitInference.js';
 import {
+  apply,
   COUNTER,
   conjunction,
   literal,
@@ -23,7 +24,7 @@ import {
 } from '../../language/ir/build.js';
 import { dimension, standardDimensions } from '../../language/ir/dimension.js';
 import { expand } from '../../language/ir/expand.js';
-import type { Expr, Notation, Reference, Type, Variable } from '../../language/ir/nodes.js';
+import type { Expr, Notation, Reference, Statement, Type, Variable } from '../../language/ir/nodes.js';
 import { inexactGradientOf, withoutRows } from '../../language/ir/rewrites.js';
 import { firstAllowedBy, fromIteration, scheduleOf } from '../../language/ir/schedule.js';
 import type { Letter } from '../../language/ir/symbolTable.js';
@@ -177,7 +178,9 @@ export class RunSubject implements TheoremSubject {
       isComposite: spec.isComposite,
       signs: { ...spec.signs, statements: checked?.statements ?? [] },
       units: () =>
-        (this.units ??= new UnitInference((of) => this.unitOf(of, iterate)).learn(checked?.statements ?? [])),
+        (this.units ??= new UnitInference((of) => this.unitOf(of, iterate)).learn(
+          this.flow ? this.eulerStep() : (checked?.statements ?? []),
+        )),
       meaningOf: (measure) => this.meaningOf(measure),
       formulaOf: (schedule) => this.methodParameter(schedule.variable.name),
       isBuiltIn: (name) => this.isBuiltIn(name),
@@ -512,6 +515,15 @@ export class RunSubject implements TheoremSubject {
       ),
     );
     return isForward ? { first, next } : { last: first, before: next };
+  }
+
+  /** Returns one step of Euler's method for the flow, from which the units of its variables follow. */
+  private eulerStep(): Statement[] {
+    const duration = reference(variable('dt', 'argument'));
+    return [...this.flow!].map(([name, rate]) => {
+      const target = this.scope.check({ kind: 'name', name, subscripts: [], span: rate.span }) as Reference;
+      return { kind: 'assign', target, value: apply('multiply', [duration, this.scope.check(rate)]) };
+    });
   }
 
   private derivative(node: Node, scope: Scope): Expr | undefined {

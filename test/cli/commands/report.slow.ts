@@ -60,7 +60,7 @@ describe('boundlab report', () => {
 
   it.each([
     ['a folder that is none', ['nowhere'], /no theorem has this id\n {2}hint: .*A folder of results/],
-    ['a folder of something else', ['.'], /another folder/],
+    ['a folder of something else', ['.'], /the folder has no results/],
     ['a place that can not be written', ['--out', '/proc/handbook.html'], /cannot write the file/],
     ['a folder to write to', ['--out', 'there'], /this is a folder, not a file/],
   ])('refuses %s with one error, with status 2, and leaves nothing behind', async (_, args, says) => {

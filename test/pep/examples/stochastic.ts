@@ -51,7 +51,6 @@ export const stochastic: Family = {
     claim: 'E[V] <= (1 - eta*mu)*V0 when k = 1',
     steps: 1,
     at: { L: 1, mu: 0.1, n: 5 },
-    isUncertified: true,
   },
   point_saga: {
     assumes: [...components, 'minimizer', 'stored-points'],
