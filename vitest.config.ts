@@ -27,7 +27,6 @@ const LONGEST_FILES = [
   'web/page.slow',
   'cli/everyExample.slow',
   'cli/mcp/mcp.slow',
-  'cli/cluster/submit.slow',
   'testing/check.test',
 ].map((name) => `/test/${name}.ts`);
 

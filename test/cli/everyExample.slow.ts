@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { exampleFiles } from '../docs/pages.js';
+import { everyNth } from '../support/nightly.js';
 import { ExampleFolder, expectedStatus, HELPED, WRITTEN } from './examples.js';
 
 const folder = new ExampleFolder();
 
 describe('every line that is shown', () => {
-  it.each([...new Set([...HELPED.flatMap(([, ...more]) => more), ...WRITTEN])])(
+  it.each(everyNth(2, [...new Set([...HELPED.flatMap(([, ...more]) => more), ...WRITTEN])]))(
     'boundlab %s',
     { timeout: 120_000 },
     async (line) => {

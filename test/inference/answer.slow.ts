@@ -142,5 +142,8 @@ it('says of a sum that proofs do not know that it is not proved', () => {
   const text = { ...smooth, parameters: { eta: '1/L' }, claim: 'sum_{j<=k} gap_j <= ?' };
   const question = questionOf(subject('sum', theorem(text), library), 0);
   const answer = proved(question, { status: 'fits', bound: '(k + 1)*L*D^2/2' } as Answer);
-  expect(answer).toMatchObject({ status: 'fits', unproved: expect.stringMatching(/^the prover does not support the quantity sum_/) });
+  expect(answer).toMatchObject({
+    status: 'fits',
+    unproved: expect.stringMatching(/^the prover does not support the quantity sum_/),
+  });
 });
