@@ -64,6 +64,8 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
   };
   if (!engine) return { outcome: 'not-applicable', why: 'no PEP solver was provided', ...none };
   const { claims } = runner.subject.theorem;
+  if (claims.length === 0)
+    return { outcome: 'not-applicable', why: 'every claim is about sup[...], and has its own PEP', ...none };
   const answers = engine(runner.subject, level);
   const found = answers.flatMap((answer, claim) =>
     'verdict' in answer ? [confirmed(runner, { ...answer, claim })] : [],

@@ -3,7 +3,7 @@
 import { apply, literal, magnitude } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { contains, isApply, isLiteral, isScalar } from '../ir/traverse.js';
-import type { Node } from '../syntax/ast.js';
+import { bareName, type Node, soleArgument } from '../syntax/ast.js';
 import { parseClaim } from '../syntax/parser.js';
 import { fail, type Source, spanText, wholeSpan } from '../syntax/source.js';
 import { addOrSubtract, expectScalar } from './operators.js';
@@ -46,7 +46,7 @@ export function checkClaim(source: Source, scope: Scope, prepare: Prepare): Chec
   const { statement, when } = parseClaim(source);
   if (statement?.kind === 'binary' && (statement.operator === '<' || statement.operator === '>'))
     fail(statement.span, 'a strict inequality cannot be tested numerically', `Write ${statement.operator}= instead.`);
-  if (!statement || !isWholeClaim(statement))
+  if (!statement || !isCompleteClaim(statement))
     return fail(statement?.span ?? wholeSpan(source), 'this is not a claim', FORMS);
   return {
     ...new ClaimChecker(scope, prepare).statement(statement),
@@ -60,27 +60,29 @@ export function checkVariant(
   claim: CheckedClaim,
   scope: Scope,
   prepare: Prepare,
-): { claim: CheckedClaim; isWhole: boolean } {
+): { claim: CheckedClaim; isComplete: boolean } {
   const { statement, when } = parseClaim(source);
   const checker = new ClaimChecker(scope, prepare);
   const condition = when ? expectScalar(prepare(scope.check(when))) : claim.when;
-  const isWhole =
-    statement?.kind === 'binary' && (claim.relation === '<=>' ? statement.operator === '<=>' : isWholeClaim(statement));
-  if (isWhole) return { claim: { ...checker.statement(statement), when: condition }, isWhole };
-  if (!statement) return { claim: { ...claim, when: condition }, isWhole };
+  const isComplete =
+    statement?.kind === 'binary' &&
+    (claim.relation === '<=>' ? statement.operator === '<=>' : isCompleteClaim(statement));
+  if (isComplete) return { claim: { ...checker.statement(statement), when: condition }, isComplete };
+  if (!statement) return { claim: { ...claim, when: condition }, isComplete };
   const right = prepare(scope.check(statement));
-  if (claim.vectors) return { claim: { ...vectorEquality(claim.vectors[0], right), when: condition }, isWhole: true };
+  if (claim.vectors)
+    return { claim: { ...vectorEquality(claim.vectors[0], right), when: condition }, isComplete: true };
   return {
     claim: {
       ...claim,
       right: expectScalar(claim.sense.kind === 'expectation' ? averaged(right) : right),
       when: condition,
     },
-    isWhole,
+    isComplete,
   };
 }
 
-const isWholeClaim = (node: Node): boolean =>
+const isCompleteClaim = (node: Node): boolean =>
   node.kind === 'group' ? false : node.kind === 'binary' && ['<=', '>=', '=', '<=>', '->'].includes(node.operator);
 
 const isExpectation = (expr: Expr): boolean => expr.op === 'statistic' && expr.statistic === 'expectation';
@@ -105,7 +107,7 @@ class ClaimChecker {
     if (operator !== '<=' && operator !== '>=' && operator !== '=')
       return fail(node.span, 'this is not a claim', FORMS);
     if (left.kind === 'bracket' && left.callee.name === 'P')
-      return this.probability(left.args[0], operator, this.scalar(right));
+      return this.probability(soleArgument(left), operator, this.scalar(right));
     const worstCase = worstCaseOf(left);
     if (worstCase)
       return {
@@ -124,9 +126,15 @@ class ClaimChecker {
   }
 
   /** `P[gap > c] <= delta` is `P[gap <= c] >= 1 - delta`. */
-  private probability(written: Node, operator: '<=' | '>=' | '=', bound: Expr): CheckedClaim {
-    const isUniform = written.kind === 'reduce' && written.operator === 'all' && !written.binder.upper;
-    const event = isUniform ? written.body : written;
+  private probability(eventNode: Node, operator: '<=' | '>=' | '=', bound: Expr): CheckedClaim {
+    const isUniform = eventNode.kind === 'reduce' && eventNode.operator === 'all' && !eventNode.binder.upper;
+    if (isUniform && eventNode.binder.lower)
+      fail(
+        eventNode.binder.lower.value.span,
+        'this range cannot have a lower limit',
+        'Write P[for all k: ...] >= 1 - delta when k >= 1.',
+      );
+    const event = isUniform ? eventNode.body : eventNode;
     const relations: Readonly<Record<string, ClaimRelation>> =
       operator === '>='
         ? { '<=': '<=', '>=': '>=', '=': '=', '<=>': '<=>' }
@@ -136,14 +144,18 @@ class ClaimChecker {
     const relation = event.kind === 'binary' && relations[event.operator];
     if (!relation)
       return fail(
-        written.span,
+        eventNode.span,
         'this form of a claim about a probability is not supported',
         "Write 'P[gap <= ...] >= 1 - delta' or 'P[gap > ...] <= delta'.",
       );
     const failure = operator === '<=' ? bound : complement(bound);
     if (bound.op === 'literal' && !(Number(bound.digits) > 0 && Number(bound.digits) < 1))
       fail(bound.span, 'this probability is not strictly between 0 and 1');
-    const sense = { kind: 'probability', failure, over: isUniform ? written.binder.variable.name : undefined } as const;
+    const sense = {
+      kind: 'probability',
+      failure,
+      over: isUniform ? eventNode.binder.variable.name : undefined,
+    } as const;
     return { sense, left: this.scalar(event.left), relation, right: this.scalar(event.right) };
   }
 }
@@ -154,13 +166,11 @@ function worstCaseOf(node: Node): { of: Node; tuned?: string } | undefined {
     node.kind === 'product' ? node.factors.map(({ operand }) => operand) : [node]
   ).toReversed();
   if (last.kind !== 'bracket' || last.callee.name !== 'sup') return undefined;
-  const tuned =
-    first?.kind === 'bracket' && first.callee.name === 'min' && first.args[0].kind === 'name'
-      ? first.args[0].name
-      : undefined;
-  if (extra || (first && !tuned) || last.args.length > 1)
+  const tuned = first?.kind === 'bracket' && first.callee.name === 'min' ? bareName(soleArgument(first)) : undefined;
+  const isJuxtaposed = node.kind !== 'product' || node.factors.every(({ operator }) => operator === '');
+  if (extra || (first && !tuned) || !isJuxtaposed)
     fail(node.span, 'this is not a worst case', "Write 'sup[gap] <= ...' or 'min[c] sup[gap] <= ...'.");
-  return { of: last.args[0], tuned };
+  return { of: soleArgument(last), tuned };
 }
 
 /** Returns 1 - p: delta for 1 - delta, and 0.1 for 0.9. */

@@ -49,12 +49,12 @@ export class Definitions {
   /**
    * Declares the definitions in a scope.
    *
-   * @param taken - The names of the parameters, which cannot be defined as well.
+   * @param parameterNames - The names of the parameters, which cannot be defined as well.
    */
   constructor(
     sources: readonly DefinitionSource[],
     private readonly scope: Scope,
-    taken: ReadonlySet<string>,
+    parameterNames: ReadonlySet<string>,
   ) {
     const parsed = sources.map(({ key, value }) => ({ key: parseExpression(key), value }));
     const families = new Set(
@@ -72,7 +72,7 @@ export class Definitions {
     }
     for (const [name, entries] of byName) {
       if (entries.length === 0) continue;
-      if (taken.has(name))
+      if (parameterNames.has(name))
         fail(entries[0].span, `${name} is both a parameter and a definition`, 'Remove or rename one of them.');
       const defined = variable(name, 'definition', { axes: axesOf(entries) });
       this.variables.push(defined);
@@ -159,8 +159,8 @@ export class Definitions {
     );
     const axes = axesOf(this.entries.get(defined)!).map((axis, i): Axis => {
       const size = this.sizeOf(rule.patterns[i], equations, i);
-      const { size: written } = rule.patterns[i] as Exclude<Pattern, number>;
-      return size ? { first: Math.min(axis.first ?? 1, 1), size, isDeclared: written !== undefined } : axis;
+      const { size: explicit } = rule.patterns[i] as Exclude<Pattern, number>;
+      return size ? { first: Math.min(axis.first ?? 1, 1), size, isDeclared: explicit !== undefined } : axis;
     });
     this.inference.determine(defined, type, axes);
     defined.equations = equations.map(({ pattern, value }) => ({ pattern, value: widen(value, type) }));
@@ -186,20 +186,20 @@ export class Definitions {
   private template(entry: Entry): FunctionTemplate {
     const { name, patterns, parameters = [] } = entry;
     const instantiate = (types: readonly Type[], span: Span): DefinedFunction => {
-      const known = this.instances
+      const existing = this.instances
         .get(name)
         ?.find((one) => one.parameters.every(({ type }, i) => isSameType(type, types[i])));
-      if (known) return known;
+      if (existing) return existing;
       if (this.calling.has(name)) fail(span, `the function ${name} is defined in terms of itself`);
       this.calling.add(name);
       try {
         const indices = patterns.map((pattern) => this.index((pattern as Exclude<Pattern, number>).name));
         const own = parameters.map((parameter, i) => variable(parameter, 'argument', { type: types[i] }));
-        const written = this.scope.with([...indices, ...own]).check(entry.value as Node);
+        const explicit = this.scope.with([...indices, ...own]).check(entry.value as Node);
         const offsets = patterns.map((pattern) => (pattern as Exclude<Pattern, number>).offset);
         const body = indices.reduce(
           (value, index, i) => (offsets[i] ? substitute(value, index, plus(reference(index), -offsets[i])) : value),
-          written,
+          explicit,
         );
         const instance = { name, indices, parameters: own, body };
         this.instances.set(name, [...(this.instances.get(name) ?? []), instance]);

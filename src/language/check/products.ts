@@ -3,7 +3,7 @@
 import { apply, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { constantIndex, contains, hasTime, isScalar } from '../ir/traverse.js';
-import { bareName, type Factor, type Node, type NodeOf } from '../syntax/ast.js';
+import { bareName, type Factor, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { fail, spanning, spanText } from '../syntax/source.js';
 import { checkCall } from './calls.js';
 import {
@@ -233,18 +233,17 @@ const STATISTICS = new Map<string, ExprOf<'statistic'>['statistic']>([
 ]);
 
 /** Checks `E[z]`, `P[z > 0]`, `Var[x]`, the coordinate `x[1]`, or the product `a[b + c]`. */
-function checkBracket({ callee, args, span }: NodeOf<'bracket'>, scope: Scope): Expr[] {
+function checkBracket(node: NodeOf<'bracket'>, scope: Scope): Expr[] {
+  const { callee, args, span } = node;
   const statistic = STATISTICS.get(callee.name);
   if (statistic) {
-    if (callee.subscripts.length > 0)
-      fail(callee.span, `${callee.name} takes no subscript`, `${callee.name}[...] is over all that is random.`);
-    if (args.length > 1) fail(span, `${callee.name}[...] takes one argument`);
+    const operand = soleArgument(node);
     // Var[x_i] is the variance of any one x_i.
     const [free] =
-      statistic === 'variance' && args[0].kind === 'name'
-        ? args[0].subscripts.flatMap((one) => bareName(one) ?? [])
+      statistic === 'variance' && operand.kind === 'name'
+        ? operand.subscripts.flatMap((one) => bareName(one) ?? [])
         : [];
-    const of = scope.with(free ? [variable(free, 'index', { isInteger: true, sort: 'component' })] : []).check(args[0]);
+    const of = scope.with(free ? [variable(free, 'index', { isInteger: true, sort: 'component' })] : []).check(operand);
     return [{ op: 'statistic', statistic, args: [of], type: statistic === 'expectation' ? of.type : SCALAR, span }];
   }
   const whole = checkName(callee, scope.child({ hasScalarPoints: false }));

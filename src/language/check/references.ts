@@ -92,10 +92,10 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
       'A star marks the minimizer or the minimum. A product needs an operand after the *.',
     );
   const [{ name }] = spellings(node);
-  const known = scope.valueNames().filter((one) => !one.endsWith('*'));
+  const declaredNames = scope.valueNames().filter((one) => !one.endsWith('*'));
   const hint =
     under(scope.context.suggestions ?? {}, name) ??
-    (of ? `Write ${name}(x) for its value.` : meantBy(name, known).trim());
+    (of ? `Write ${name}(x) for its value.` : meantBy(name, declaredNames).trim());
   return fail(node.span, `the symbol "${name}" is not defined`, hint || 'Declare it in `parameters` or `where`.');
 }
 
@@ -113,10 +113,14 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
   const indices = subscripts.map((subscript) => expectScalar(scope.check(subscript)));
   const { time } = scope.context;
   if (time && hasTime(first)) {
-    const written = mark ? plus(time.now, mark === '+' ? 1 : -1) : suffix === undefined ? superscript : literal(suffix);
+    const explicitTime = mark
+      ? plus(time.now, mark === '+' ? 1 : -1)
+      : suffix === undefined
+        ? superscript
+        : literal(suffix);
     if (mark && superscript) fail(span, 'the iteration is given twice');
     // x0 is the initial point however the iterations are counted.
-    return timedReference(binding, indices, suffix === 0 ? literal(time.first) : written, scope, span);
+    return timedReference(binding, indices, suffix === 0 ? literal(time.first) : explicitTime, scope, span);
   }
   const isConstantSequence = binding.isSequence && time && first.axes.length === 0;
   if (mark && !isConstantSequence)
@@ -147,7 +151,7 @@ export const isSize = (expr: Expr): boolean =>
 function familyReference(of: Variable, indices: readonly Expr[], span: Span): Expr {
   if (indices.length >= of.axes.length) {
     const member: Expr = reference(of, indices.slice(0, of.axes.length), span);
-    return indices.slice(of.axes.length).reduce((whole, index) => entry(whole, index, span), member);
+    return indices.slice(of.axes.length).reduce((array, index) => entry(array, index, span), member);
   }
   const { size } = of.axes[indices.length];
   if (!size)
@@ -193,7 +197,7 @@ function timedReference(
   const { first, now } = scope.context.time!;
   const [single, family] = [1, 2].map((count) => binding.variables.find(({ axes }) => axes.length === count));
   const position = given ? -1 : timePosition(subscripts, family !== undefined, single !== undefined, scope);
-  const written = given ?? subscripts[position];
+  const explicitTime = given ?? subscripts[position];
   const indices = subscripts.filter((_, i) => i !== position);
   const of = (indices.length > 0 && family) || single;
   if (!of) return fail(span, `${family!.name} has one value for each component`, `Write ${family!.name}_i.`);
@@ -201,7 +205,7 @@ function timedReference(
   if (coordinates.some(isIteration)) fail(span, 'the iteration is given twice');
   if (of.role !== 'definition') binding.prepare?.(of, span);
   const unclear = coordinates.find((index) => [...freeVariables(index)].some(({ sort }) => !sort));
-  if (unclear && !written && of.type.kind === 'vector')
+  if (unclear && !explicitTime && of.type.kind === 'vector')
     fail(
       span,
       `"${spanText(unclear.span)}" could be an iteration or a coordinate`,
@@ -209,11 +213,11 @@ function timedReference(
         ? `Add notation: { horizon: '${unclear.variable.name}' } if it is the number of iterations, or write ${of.name}[${unclear.variable.name}].`
         : `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
     );
-  const time = written
-    ? plus(written, (binding.shift?.(of) ?? 0) - first)
+  const time = explicitTime
+    ? plus(explicitTime, (binding.shift?.(of) ?? 0) - first)
     : (binding.defaultTime?.(of) ?? plus(now, (binding.shift?.(of) ?? 0) - first));
   if ((constantIndex(time) ?? 0) < -1 || (first > 0 && constantIndex(time) === -1))
     fail(span, `"${spanText(span)}" is before the start`, `The initial value has the index ${first}.`);
   const member: Expr = reference(of, [...indices.slice(0, of.axes.length - 1), time], span);
-  return coordinates.reduce((whole, index) => entry(whole, index, span), member);
+  return coordinates.reduce((array, index) => entry(array, index, span), member);
 }

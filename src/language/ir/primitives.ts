@@ -2,6 +2,17 @@
 
 import type { functions } from './functions.js';
 
+/** The names under which formulas call the oracles that belong to no function. */
+export const ORACLE_NAMES: Readonly<Partial<Record<string, string>>> = {
+  project: 'proj',
+  linearMinimizer: 'lmo',
+  steepest: 'steepest',
+  sample: 'g',
+  inexactGradient: 'd',
+  compress: 'C',
+  mixingWeight: 'W',
+};
+
 /** A function of scalars, such as `sqrt`. It acts on vectors entry by entry. */
 export type ScalarFunction = keyof typeof functions;
 

@@ -2,7 +2,8 @@
 
 import type { CheckedClaim } from '../check/claim.js';
 import { COUNTER, HORIZON, literal, NOW, oracleIndices, reference } from '../ir/build.js';
-import type { Expr, ExprOf, Norm, Notation, Primitive, Query, Reference, Statement, UpdateRule } from '../ir/nodes.js';
+import type { Expr, ExprOf, Norm, Notation, Primitive, Reference, Statement, UpdateRule } from '../ir/nodes.js';
+import { ORACLE_NAMES } from '../ir/primitives.js';
 import {
   allStatements,
   constantIndex,
@@ -52,16 +53,6 @@ const NORM_SUBSCRIPTS: Readonly<Record<Exclude<Norm, 'p'>, string>> = {
   frobenius: '_F',
   spectral: '_2',
   nuclear: '_*',
-};
-
-const ORACLE_NAMES: Readonly<Partial<Record<Query, string>>> = {
-  project: 'proj',
-  linearMinimizer: 'lmo',
-  steepest: 'steepest',
-  sample: 'g',
-  inexactGradient: 'd',
-  compress: 'C',
-  mixingWeight: 'W',
 };
 
 type Printed = readonly [text: string, precedence: number];

@@ -1,6 +1,6 @@
 /** The syntax tree. It records what was written; the checker decides what each name and operator means. */
 
-import type { Span } from './source.js';
+import { fail, type Span } from './source.js';
 
 export type Node = Syntax & { readonly span: Span };
 
@@ -138,6 +138,13 @@ export function allNodes(node: Node, found: Node[] = []): Node[] {
 /** Returns the name of a node that is a name without subscripts or marks. */
 export const bareName = (node: Node | undefined): string | undefined =>
   node?.kind === 'name' && node.subscripts.length === 0 && !node.mark ? node.name : undefined;
+
+/** Returns the argument of `E[...]`, `P[...]` or `sup[...]`, which take no subscript and no second argument. */
+export function soleArgument({ callee: { name, subscripts, span }, args }: NodeOf<'bracket'>): Node {
+  if (subscripts.length > 0) fail(span, `${name} takes no subscript`, `Write ${name}[...].`);
+  if (args.length > 1) fail(args[1].span, `${name}[...] takes one argument`);
+  return args[0];
+}
 
 /** Removes the parentheses around a node. */
 export const ungrouped = (node: Node): Node => (node.kind === 'group' ? ungrouped(node.operand) : node);

@@ -387,17 +387,17 @@ export class ExpressionParser {
     const [binders, body] = [this.binders(), this.product()];
     if (operator !== 'prod' || !endsAtParenthesis(body, binders)) return this.reduction(from, operator, binders, body);
     const [{ operand }, ...outside] = body.factors;
-    const whole = { ...this.reduction(from, operator, binders, operand), span: { ...operand.span, from } };
-    return this.node(from, { kind: 'product', factors: [{ operator: '', operand: whole }, ...outside] });
+    const nested = { ...this.reduction(from, operator, binders, operand), span: { ...operand.span, from } };
+    return this.node(from, { kind: 'product', factors: [{ operator: '', operand: nested }, ...outside] });
   }
 
   private reduction(from: number, operator: Reduction, binders: readonly Binder[], body: Node): Node {
-    const whole = binders.reduceRight<Node>(
+    const nested = binders.reduceRight<Node>(
       (inner, binder) => this.node(from, { kind: 'reduce', operator, binder, body: inner }),
       body,
     );
-    if (whole.kind === 'reduce') expectClearBody(whole);
-    return whole;
+    if (nested.kind === 'reduce') expectClearBody(nested);
+    return nested;
   }
 
   /** Parses the subscript and the superscript of a sum. */

@@ -10,12 +10,12 @@ import type {
   ExprOf,
   Norm,
   Primitive,
-  Query,
   Reference,
   Statement,
   UpdateRule,
   Variable,
 } from '../ir/nodes.js';
+import { ORACLE_NAMES } from '../ir/primitives.js';
 import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
 import {
   allStatements,
@@ -64,15 +64,6 @@ const NORMS: Readonly<Partial<Record<Norm, string>>> = {
   frobenius: 'F',
   spectral: '2',
   nuclear: '*',
-};
-
-const CALLS: Readonly<Partial<Record<Query, string>>> = {
-  project: 'proj',
-  linearMinimizer: 'lmo',
-  steepest: 'steepest',
-  sample: 'g',
-  inexactGradient: 'd',
-  compress: 'C',
 };
 
 const DISTRIBUTIONS: Readonly<Record<Exclude<Distribution, 'integers' | 'permutation'>, string>> = {
@@ -161,9 +152,9 @@ class Converter {
 
   private binding(variable: Variable, convert: (name: Tree) => Tree): Tree {
     const outer = this.bound.get(variable);
-    const taken = new Set(['k', ...this.bound.values()]);
+    const usedNames = new Set(['k', ...this.bound.values()]);
     const isFree = (name: string): boolean =>
-      !taken.has(name) || (this.conversion.isForDisplay === true && name === variable.symbol);
+      !usedNames.has(name) || (this.conversion.isForDisplay === true && name === variable.symbol);
     const name =
       [(variable.sort === 'iteration' && this.conversion.indexName) || variable.symbol, ...'jlmpqr'].find(isFree) ??
       variable.symbol;
@@ -191,13 +182,13 @@ class Converter {
   }
 
   private entry(expr: ExprOf<'entry'>): Tree {
-    const [whole, index] = expr.args.map(this.tree);
+    const [array, index] = expr.args.map(this.tree);
     if (expr.args[0].type.kind === 'vector' && isLiteral(expr.args[0].type.size, 1) && isLiteral(expr.args[1], 1))
-      return whole;
+      return array;
     const [of] = expr.args;
     // A numeral after a variable that changes would be taken for an iteration.
-    const isAmbiguous = of.op === 'variable' && timeOf(of) && !whole.mark && !whole.index && index.is === 'number';
-    return withIndex(whole, isAmbiguous ? [index, letter('k')] : [index]);
+    const isAmbiguous = of.op === 'variable' && timeOf(of) && !array.mark && !array.index && index.is === 'number';
+    return withIndex(array, isAmbiguous ? [index, letter('k')] : [index]);
   }
 
   private applied(expr: ExprOf<'apply'>): Tree {
@@ -218,7 +209,7 @@ class Converter {
     const isIteration = expr.index.sort === 'iteration';
     const declared = this.conversion.declaredRange?.(index.name!);
     const [size, otherSize] = declared ? [declared] : impliedSizes(uses);
-    const isWhole =
+    const coversAll =
       !isIteration &&
       isLiteral(first, 1) &&
       (size ? !otherSize && isSame(size, last) : last.op === 'variable' && last.variable.role === 'count');
@@ -232,7 +223,7 @@ class Converter {
         impliedFirst(uses) === 1 &&
         !(expr.by === 'mean' && upper.is === '<') &&
         uses.every((use) => use.first !== 0);
-    const range = isWhole ? index : hasImpliedFirst ? upper : made('and', made('<=', this.tree(first), index), upper);
+    const range = coversAll ? index : hasImpliedFirst ? upper : made('and', made('<=', this.tree(first), index), upper);
     return withIndex(made(expr.by === 'all' ? 'every' : expr.by, this.tree(body)), [range]);
   }
 
@@ -255,7 +246,7 @@ class Converter {
     const subscripts = oracleIndices(expr).filter((index) => of?.role !== 'loss' || !isVariable(index, COUNTER));
     const index = subscripts.map(this.tree);
     const [point, second] = expr.args.slice(0, expr.args.length - expr.indexCount).map(this.tree);
-    const name = of?.symbol ?? CALLS[query]!;
+    const name = of?.symbol ?? ORACLE_NAMES[query]!;
     switch (query) {
       case 'minimizer':
         return { ...letter('x'), mark: '*' };

@@ -52,9 +52,14 @@ export class ClaimReader {
 
   /** Returns the parts of a claim that a variant changes. */
   variant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
-    const { claim: checked, isWhole } = checkVariant(source, claim.checked, this.subject.scope, this.subject.prepare);
+    const { claim: checked, isComplete } = checkVariant(
+      source,
+      claim.checked,
+      this.subject.scope,
+      this.subject.prepare,
+    );
     const { parts } = this.convert(checked);
-    if (isWhole) return { ...parts, when: parts.when ?? (claim.parts.when && '1') };
+    if (isComplete) return { ...parts, when: parts.when ?? (claim.parts.when && '1') };
     const { quantifier: _, ...formulas } = parts;
     const changes = Object.entries(formulas).filter(([field, text]) => text !== claim.parts[field as keyof ClaimParts]);
     return Object.fromEntries(changes.map(([field, text]) => [field, text ?? '1']));
@@ -102,15 +107,17 @@ export class ClaimReader {
   convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {
     const [left, right] = [checked.left, checked.right].map(formulas.formula);
     this.sides.set(left, formulas.moved(checked.left)).set(right, formulas.moved(checked.right));
-    const written = {
+    const baseParts = {
       left,
       is: checked.relation,
       right,
       when: formulas.condition([left, right]),
       quantifier: this.quantifier(checked, formulas, right),
     };
-    const extra = this.extraCondition(written);
-    const parts = extra ? { ...written, when: written.when ? `(${written.when}) and ${extra}` : extra } : written;
+    const extra = this.extraCondition(baseParts);
+    const parts = extra
+      ? { ...baseParts, when: baseParts.when ? `(${baseParts.when}) and ${extra}` : extra }
+      : baseParts;
     const isMeasured = (formula: string): boolean => freeSymbols(formula).some(this.isMeasured);
     const isSwapped =
       checked.sense.kind === 'always' &&

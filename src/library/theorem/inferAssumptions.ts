@@ -1,13 +1,15 @@
 /** Completes a theorem that is given on a command line or in a form with the assumptions and ranges that it leaves out. */
 
 import { DefinitionError } from '../../common/errors.js';
+import { inferFirstIndex } from '../../language/check/firstIndex.js';
 import { spellings } from '../../language/check/references.js';
 import { checkUpdateRule } from '../../language/check/updateRule.js';
 import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
 import { letters } from '../../language/ir/symbolTable.js';
 import { allStatements, expressionsOf, isApply, isQuery, subexpressions } from '../../language/ir/traverse.js';
-import { allNodes, type NameNode } from '../../language/syntax/ast.js';
+import { allNodes, type NameNode, type Node } from '../../language/syntax/ast.js';
 import { parseClaim } from '../../language/syntax/parser.js';
+import { parseStatements } from '../../language/syntax/statements.js';
 import { freeSymbols } from '../../language/untyped/formula.js';
 import { requirement } from '../../problems/assumption.js';
 import { parametersOf } from '../../simulation/compile/method.js';
@@ -75,11 +77,11 @@ export function completed(
   const assumedConstants = assumes.flatMap((one) => requirement(one).symbols);
   const given = new Set([...COMMON, ...Object.keys(parameters), ...assumedConstants]);
   const builtIn = namedMethod(method);
+  const { statement, when } = parseClaim({ text: claim, where: 'claim' });
+  const claimNodes = [statement ?? [], when ?? []].flat();
   const rule = builtIn
     ? builtIn.checked
-    : checkUpdateRule([{ text: method, where: 'method' }], {
-        numbers: [...Object.keys(parameters), ...assumedConstants],
-      });
+    : checkLines(method, claimNodes, [...Object.keys(parameters), ...assumedConstants]);
   const open = Object.values(builtIn?.parameters ?? parametersOf(rule!)).flatMap(([, formula]) => freeSymbols(formula));
   const constantNames = [...COMMON, ...Object.keys(CONSTANTS), ...assumedConstants];
   const steps = builtIn ? [] : stepSizes(rule!).filter((name) => !constantNames.includes(name));
@@ -90,7 +92,7 @@ export function completed(
   );
   const symbols = Object.fromEntries(steps.filter((name) => name !== 'eta').map((name) => [name, letters.eta]));
   const chosen = { ...ranges, ...(parameters as Readonly<Record<string, string>>) };
-  const inClaim = namesIn(claim);
+  const inClaim = namesIn(claimNodes);
   const inRanges = Object.values(chosen).flatMap((range) => range.match(/[A-Za-z]\w*/g) ?? []);
   const used = new Set([
     ...inClaim.map((node) => spellings(node)[0].name),
@@ -123,11 +125,16 @@ export function completed(
   };
 }
 
+/** Checks a method as `theorem` will, where the claim can make it count from 1. */
+function checkLines(text: string, claim: readonly Node[], numbers: readonly string[]): UpdateRule {
+  const source = { text, where: 'method' };
+  const first = inferFirstIndex(parseStatements(source), claim);
+  return checkUpdateRule([source], { numbers, notation: first && { first } });
+}
+
 /** Returns the names in a claim, including the a of `a(b)`, which may be a product. */
-function namesIn(claim: string): NameNode[] {
-  const { statement, when } = parseClaim({ text: claim, where: 'claim' });
-  return [statement ?? [], when ?? []]
-    .flat()
+function namesIn(nodes: readonly Node[]): NameNode[] {
+  return nodes
     .flatMap((node) => allNodes(node))
     .flatMap((node) => (node.kind === 'name' ? node : node.kind === 'call' ? node.callee : []));
 }

@@ -86,8 +86,8 @@ export class RunQuantities {
   /** Returns a formula that does not depend on the run. */
   constantFormula = (expr: Expr): string =>
     scalarFormula(this.withSchedules(expr), (part) => {
-      const known = this.libraryName(part);
-      if (known && parts(known).some(({ name }) => name === 'D' || name === 'Delta')) return known;
+      const builtIn = this.libraryName(part);
+      if (builtIn && parts(builtIn).some(({ name }) => name === 'D' || name === 'Delta')) return builtIn;
       return this.startQuantity(part) ?? onlyScalars(part);
     });
 
@@ -116,8 +116,8 @@ export class RunQuantities {
       if (expr.variable.role === 'state') this.addMeasure(expr.variable.symbol, { ...expr, args: [NOW] });
       return expr.variable.symbol + suffix;
     }
-    const whole = this.withMeanings(expr);
-    return this.startQuantity(whole) ?? this.libraryName(whole) ?? this.quantityName(whole);
+    const expanded = this.withMeanings(expr);
+    return this.startQuantity(expanded) ?? this.libraryName(expanded) ?? this.quantityName(expanded);
   }
 
   /** Replaces measures by their definitions. */
@@ -136,8 +136,8 @@ export class RunQuantities {
 
   private libraryName(expr: Expr): Tree | undefined {
     const isOfProblem = contains(expr, (part) => part.op === 'oracle' || part.op === 'norm');
-    const known = isOfProblem && isScalar(expr) ? libraryNameOf(expr) : undefined;
-    const name = known && (known.args[0] ?? known).name!;
+    const builtIn = isOfProblem && isScalar(expr) ? libraryNameOf(expr) : undefined;
+    const name = builtIn && (builtIn.args[0] ?? builtIn).name!;
     if (!name || !this.setting.isBuiltIn(baseSymbol(name))) return undefined;
     if (this.setting.isComposite && usesValueOf(expr, 'objective') && !usesValueOf(expr, 'regularizer'))
       fail(
@@ -145,7 +145,7 @@ export class RunQuantities {
         'f* is the minimum of f + h here, but this formula has f alone',
         'Write gap, f(x) + h(x) - f*, or f(x) + h(x) - f(x*) - h(x*).',
       );
-    return known;
+    return builtIn;
   }
 
   /** With the user's own function, a quantity of x0 and the function's parameters is a constant that conditions can use. */
@@ -195,7 +195,7 @@ export class RunQuantities {
         `the unit of "${spanText(expr.span)}" cannot be inferred`,
         "Check that its terms have the same unit, and give the units of parameters under `symbols`, as in { c: 'a constant [X^2/F]' }.",
       );
-    const known = {
+    const fields = {
       title: expr.op === 'variable' ? `${is} of the method` : is,
       symbol,
       dimension: unit && (unit.F !== 0 || unit.X !== 0) ? showDimension(unit) : '1',
@@ -212,7 +212,7 @@ export class RunQuantities {
       symbol,
       Object.assign(
         derived,
-        known,
+        fields,
         ownFunction ? { signed: true } : { is, signed: !isNonNegative(expr, signs) },
       ) as Measure,
     );

@@ -440,11 +440,11 @@ export class RunSubject implements TheoremSubject {
   }
 
   private checkedParameter(name: string, tuned: Method | Tuned, extraParameters: readonly string[]): Expr {
-    const { method, with: written } = asTuned(tuned);
+    const { method, with: overrides } = asTuned(tuned);
     const scope = this.scope.with(extraParameters.map((extra) => variable(extra, 'parameter')));
     // The formula of a parameter refers to the theorem's symbols, and never to the method's.
     for (const schedule of this.declarations.schedules) if (this.isSchedule(schedule.name)) scope.hide(schedule.name);
-    const text = written[name] ?? method.parameters[name][1];
+    const text = overrides[name] ?? method.parameters[name][1];
     const undeclared = text === name && method.checked && this.undeclaredUse(method, name, scope);
     if (undeclared)
       fail(
@@ -453,25 +453,25 @@ export class RunSubject implements TheoremSubject {
         `Give it a range or a value, as in parameters: { ${name}: '(0, 1]' }.`,
       );
     // The default formula of a parameter of a library method counts the iterations by k from 0.
-    if (written[name] === undefined) scope.declare('k', { value: NOW });
+    if (overrides[name] === undefined) scope.declare('k', { value: NOW });
     return checkScalar({ scope, prepare: (expr) => expr }, { text, where: this.at(`method, parameter ${name}`) });
   }
 
   /** Checks the formulas of a method's parameters, and includes those that `where` defines. */
   private withFormulas(tuned: Method | Tuned, extraParameters: readonly string[] = []): Tuned {
-    const { method, with: written } = asTuned(tuned);
-    expectParameters(method, written);
+    const { method, with: overrides } = asTuned(tuned);
+    expectParameters(method, overrides);
     const formulas = Object.keys(method.parameters).flatMap((name) => {
       if (name === 'k') return [];
       const expr = this.checkedParameter(name, tuned, extraParameters);
       const formula = this.constantFormula(this.prepare(expr));
       const isDefault =
-        written[name] === undefined &&
+        overrides[name] === undefined &&
         !references(expr).some((use) => use.variable.role === 'definition') &&
         (formula === name || method.parameters[name][1] !== name);
       return isDefault ? [] : [[name, formula] as const];
     });
-    return { method, with: { ...written, ...Object.fromEntries(formulas) } };
+    return { method, with: { ...overrides, ...Object.fromEntries(formulas) } };
   }
 
   /** Returns the lines of the method, and the formulas of the parameters that change between iterations. */

@@ -79,17 +79,17 @@ import {
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
   spec: TheoremSpec<P, V>,
 ): Theorem {
-  const written = spec as unknown as TheoremSpec<Rules>;
-  const title = (written as { title?: unknown } | undefined)?.title;
+  const input = spec as unknown as TheoremSpec<Rules>;
+  const title = (input as { title?: unknown } | undefined)?.title;
   const at = (field: string): string =>
     `${typeof title === 'string' ? `theorem "${title}"` : 'theorem'}${field && `, ${field}`}`;
-  checkFields(written, THEOREM_FIELDS, at(''), 'the fields of a theorem');
-  if (written.notation) checkFields(written.notation, NOTATION_FIELDS, at('notation'));
-  const normalized = normalizedNames({ ...written, ...namedAsked(written.method, written.parameters) }, at);
+  checkFields(input, THEOREM_FIELDS, at(''), 'the fields of a theorem');
+  if (input.notation) checkFields(input.notation, NOTATION_FIELDS, at('notation'));
+  const normalized = normalizedNames({ ...input, ...namedAsked(input.method, input.parameters) }, at);
   const hypotheses = normalized.parameters ?? {};
   const parameters = testedRules(hypotheses, normalized.testRanges ?? {}, at);
   const result = new TheoremBuilder({ ...normalized, parameters }, hypotheses, at).build();
-  specs.set(result, written);
+  specs.set(result, input);
   return result;
 }
 
@@ -188,10 +188,10 @@ class TheoremBuilder {
     );
     this.constants = [...(this.data?.names ?? this.ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
     const ofInstance = this.ownFunction ? [...this.ownFunction.instanceNames, 'x0', 'd'] : [];
-    const drawn = Object.entries(this.data?.rules ?? parameters).filter(
+    const sampledRanges = Object.entries(this.data?.rules ?? parameters).filter(
       ([name]) => name !== 'T' && !ofInstance.includes(name),
     );
-    this.rules = Object.fromEntries(drawn.map(([name, range]) => [name, this.parameterRule(name, range)]));
+    this.rules = Object.fromEntries(sampledRanges.map(([name, range]) => [name, this.parameterRule(name, range)]));
     this.reader = new ClaimReader(
       this.subject,
       (symbol) => this.runs?.isMeasured(symbol) ?? false,
@@ -413,9 +413,9 @@ class TheoremBuilder {
 
   private readClaims(): NamedClaim[] {
     const { spec } = this;
-    const written =
+    const input =
       spec.claim === undefined ? Object.entries(spec.claims ?? {}) : [[undefined, spec as ClaimSpec<Rules>] as const];
-    return written.map(([name, claim]) => {
+    return input.map(([name, claim]) => {
       const where = this.at(name === undefined ? 'claim' : `claims.${name}`);
       if (typeof claim.claim !== 'string')
         throw new DefinitionError({ where, expected: "a claim such as 'gap <= ...'", received: shown(claim.claim) });
@@ -532,26 +532,28 @@ class TheoremBuilder {
     return defined({ ...parts, quantifier, scale, tolerance });
   }
 
-  private testCase(written: Placeable, where: string): TestCase {
+  private testCase(input: Placeable, where: string): TestCase {
     const [least, most] = this.horizon();
-    const given = this.spec.parameters?.T !== undefined && least === most ? on({ T: most }, written) : on(written);
-    const whole = this.ownFunction?.withInstance(given, where) ?? this.data?.withInstance(given) ?? given;
-    const known = [...new Set([...this.parameterNames, ...(this.ownFunction?.instanceNames ?? []), ...this.constants])];
-    const unknown = Object.keys(whole.values).find((name) => !known.includes(name));
+    const given = this.spec.parameters?.T !== undefined && least === most ? on({ T: most }, input) : on(input);
+    const completeCase = this.ownFunction?.withInstance(given, where) ?? this.data?.withInstance(given) ?? given;
+    const allowedNames = [
+      ...new Set([...this.parameterNames, ...(this.ownFunction?.instanceNames ?? []), ...this.constants]),
+    ];
+    const unknown = Object.keys(completeCase.values).find((name) => !allowedNames.includes(name));
     if (unknown !== undefined)
       throw new DefinitionError({
         where,
         problem: `the test case sets "${unknown}", which the theorem does not have`,
-        advice: didYouMean(unknown, known).trim() || `It has ${known.join(', ')}.`,
+        advice: didYouMean(unknown, allowedNames).trim() || `It has ${allowedNames.join(', ')}.`,
       });
-    return caseOf(whole, this.parameterNames);
+    return caseOf(completeCase, this.parameterNames);
   }
 
   /** Of a family of test cases, a few members are taken from all over the ranges of the parameters. */
-  private testCases(written: TestCases<Rules> | undefined, where: string): TestCase[] {
-    if (written === undefined) return [];
-    if (typeof written !== 'function' || isPlace(written) || 'scenario' in written)
-      return [written].flat().map((one) => this.testCase(one as Placeable, where));
+  private testCases(input: TestCases<Rules> | undefined, where: string): TestCase[] {
+    if (input === undefined) return [];
+    if (typeof input !== 'function' || isPlace(input) || 'scenario' in input)
+      return [input].flat().map((one) => this.testCase(one as Placeable, where));
     const ranges = Object.entries({
       ...this.rules,
       T: ruleOf(this.spec.parameters?.T ?? this.horizon().join('..'), where),
@@ -561,13 +563,13 @@ class TheoremBuilder {
       .filter(([, values]) => values.length > 0);
     return Array.from({ length: FAMILY_SIZE }, (_, i) => {
       const values: Values = Object.fromEntries(samples.map(([name, all]) => [name, all[i % all.length]]));
-      return this.testCase(on(values, written(values as never)), where);
+      return this.testCase(on(values, input(values as never)), where);
     });
   }
 
   /** Returns the mutants that multiply the bound by a factor, each with the test case that must refute it. */
   private tightMutants(
-    written: TestCases<Rules> | undefined,
+    input: TestCases<Rules> | undefined,
     factor: number,
     where: string,
     target: Partial<Mutant>,
@@ -576,25 +578,25 @@ class TheoremBuilder {
       factor === ATTAINED
         ? 'the bound is attained on a test case'
         : `measured/bound is at least ${factor} on a test case`;
-    return this.testCases(written, where).map((on) => ({ ...target, factor, on, why }));
+    return this.testCases(input, where).map((on) => ({ ...target, factor, on, why }));
   }
 
   private evidenceOf(claim: NamedClaim, index: number): { mutants: Mutant[]; tight: TestCase[] } {
     const { where, spec } = claim;
-    const nearlyTight = Object.entries(spec.tightness ?? {}).flatMap(([ratio, written]) => {
+    const nearlyTight = Object.entries(spec.tightness ?? {}).flatMap(([ratio, input]) => {
       if (!(Number(ratio) > 0 && Number(ratio) < 1))
         throw new DefinitionError({
           where: `${where}.tightness`,
           problem: `the ratio ${ratio} is not between 0 and 1`,
           advice: 'For the ratio 1 use `attainedAt`.',
         });
-      return this.tightMutants(written, Number(ratio), `${where}.tightness`, { claim: index });
+      return this.tightMutants(input, Number(ratio), `${where}.tightness`, { claim: index });
     });
     const tight = [
       ...this.tightMutants(spec.attainedAt, ATTAINED, `${where}.attainedAt`, { claim: index }),
       ...nearlyTight,
     ];
-    const written = Object.entries(spec.mutants ?? {}).map(([text, one]): Mutant => {
+    const input = Object.entries(spec.mutants ?? {}).map(([text, one]): Mutant => {
       if (typeof one !== 'string') checkFields(one, MUTANT_FIELDS, `${where}.mutants`);
       const { reason, counterexample } = typeof one === 'string' ? { reason: one, counterexample: undefined } : one;
       const changes = defined(this.reader.variant({ text, where: `${where}.mutants` }, claim));
@@ -607,7 +609,7 @@ class TheoremBuilder {
     });
     // An equality has no smaller bound to refute.
     const isBound = claim.parts.is === '<=' || claim.parts.is === '>=';
-    return { tight: tight.map(({ on }) => on as TestCase), mutants: [...(isBound ? tight : []), ...written] };
+    return { tight: tight.map(({ on }) => on as TestCase), mutants: [...(isBound ? tight : []), ...input] };
   }
 
   /** @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own. */
@@ -756,11 +758,13 @@ class TheoremBuilder {
     const isPure =
       !this.spec.assumes &&
       (this.data ? units.every((unit) => unit === '1') : this.spec.experiment && units.length === 0);
-    const known = [
+    const allowedNames = [
       ...Object.keys({ ...(isPure ? {} : letters), ...this.symbols }),
       ...this.constants,
       ...measures.map(({ symbol }) => symbol),
     ];
-    return [...new Set(symbols)].filter((symbol) => !known.includes(symbol) && !known.includes(baseSymbol(symbol)));
+    return [...new Set(symbols)].filter(
+      (symbol) => !allowedNames.includes(symbol) && !allowedNames.includes(baseSymbol(symbol)),
+    );
   }
 }

@@ -237,12 +237,12 @@ export class CompiledRule {
       offsetOf(term) !== 0
     )
       return;
-    const isWhole =
+    const coversAll =
       isVariable(indicesOf(term)[0], sum.index) && isLiteral(first, 1) && isSame(last, term.variable.axes[0].size!);
     const changesAll = this.statements.some(
       (one) => one.kind === 'assign' && one.target.variable === term.variable && one.each,
     );
-    if (!isWhole || changesAll || isScalar(sum) || this.totals.has(keyOf(sum))) return;
+    if (!coversAll || changesAll || isScalar(sum) || this.totals.has(keyOf(sum))) return;
     const vector = this.builder.newVector();
     // The total is first computed from the initial values.
     this.c.write(sum, vector);

@@ -308,6 +308,18 @@ describe('expectations', () => {
   refuses('E takes no subscript', onRun('E_i[gap] <= D'));
 });
 
+describe('the brackets of a claim', () => {
+  refuses(
+    'takes one argument',
+    onRun('P[gap <= Delta, gap <= 0] >= 0.9'),
+    onRun('sup[gap, dist] <= Delta'),
+    onRun('min[c, b] sup[gap] <= Delta'),
+  );
+  refuses('takes no subscript', onRun('P_i[gap <= Delta] >= 0.9'), onRun('sup_j[gap] <= Delta'));
+  refuses('cannot have a lower limit', onRun('P[for all k >= 2: gap <= Delta] >= 0.9'));
+  refuses('this is not a worst case', onRun('min[c]/sup[gap] <= Delta'));
+});
+
 describe('names', () => {
   for (const name of ['s', 'q', 'v', 'lambda', 'S', 'step'])
     evaluates([onFunction(`${name}*|x|^2`, `${name}*f(x)`, 0, { parameters: { [name]: '2' } }), 56]);

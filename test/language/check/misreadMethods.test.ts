@@ -281,6 +281,11 @@ describe('an iterate that is not called x', () => {
 });
 
 describe('a theorem in one line', () => {
+  it('counts from 1 if the claim starts at the first iterate', () => {
+    const { text } = completed({ method: 'w_{t+1} = w_t - ∇F(w_t)/(L*t)', claim: 'F(w_T) <= F(w_1)' });
+    expect(theorem(text).notation).toMatchObject({ first: 1 });
+  });
+
   it('does not take the iterate for a parameter', () => {
     const { supposed } = completed({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
     expect(supposed).toEqual(['smooth(L)', 'minimizer', 'eta: (0, 1/L]']);
