@@ -1,9 +1,9 @@
 /** Checks sums, products, minima and maxima, and makes both limits of their index explicit. */
 
 import { COUNT, COUNTER, literal, reference, variable } from '../ir/build.js';
-import type { Expr, Variable } from '../ir/nodes.js';
+import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
 import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
-import { isOfRun } from '../ir/time.js';
+import { earliestUses, isOfRun } from '../ir/time.js';
 import {
   constantIndex,
   contains,
@@ -101,8 +101,7 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): Expr {
   // Sums over iterations start at 0, so that sum_{j=1}^{k} x_j and sum_{j<k} x_{j+1} are the same.
   const shift = index.sort === 'iteration' && !operator.startsWith('arg') ? (constantIndex(first) ?? 0) : 0;
   const shifted = shift === 0 ? body : substitute(body, index, plus(reference(index), shift));
-  if (time) expectAfterStart(substitute(body, index, first), time.first);
-  return {
+  const reduction: ExprOf<'reduce'> = {
     op: 'reduce',
     by: operator,
     index,
@@ -110,6 +109,8 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): Expr {
     type: body.type,
     span,
   };
+  if (time) expectAfterStart(reduction, time.first);
+  return reduction;
 }
 
 /** The iteration counter can be the index of a reduction only if the upper limit is given in terms of the horizon. */
@@ -192,13 +193,13 @@ function atIndex(body: Expr, iteration: Expr): Expr {
   return substitute(body, COUNTER, iteration);
 }
 
-/** Rejects the first term of a sum if it needs a value before the start. Counted from 0, x_{-1} is x_0 by convention. */
-function expectAfterStart(term: Expr, first: number): void {
-  const early = references(term).find((use) => isOfRun(use) && (constantIndex(timeOf(use)!) ?? 0) < first - 1);
+/** Rejects a sum that needs a value before the start. Counted from 0, x_{-1} is x_0 by convention. */
+function expectAfterStart(sum: ExprOf<'reduce'>, first: number): void {
+  const early = earliestUses(sum).find(({ time }) => (constantIndex(time) ?? 0) < first - 1)?.use;
   if (early)
     fail(
       early.span,
-      `in the first term "${spanText(early.span)}" is before the start`,
+      `in one of the terms "${spanText(early.span)}" is before the start`,
       `The initial value has the index ${first}.`,
     );
 }

@@ -3,7 +3,7 @@
 import { fail, spanText } from '../syntax/source.js';
 import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.js';
 import type { Expr } from './nodes.js';
-import { availableAfter, isOfRun } from './time.js';
+import { availableAfter, earliestUses, isOfRun } from './time.js';
 import {
   conjuncts,
   constantIndex,
@@ -32,7 +32,7 @@ export interface Schedule {
  * @param isAnytime - Tests whether the run is the same for every horizon. Then a claim may go beyond it, as x_{T+1} does.
  * @throws {@link FormulaError} if no iteration has all the values.
  */
-export function scheduleOf(parts: readonly Expr[], isAnytime = (): boolean => false): Schedule {
+export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean): Schedule {
   const all = conjunction(parts)!;
   const { offset, earliest, horizonOffset, fixed, unbounded } = availableAfter(all);
   if (unbounded)
@@ -77,12 +77,16 @@ const usesCounter = (expr: Expr): boolean =>
 function firstWithTerms(expr: Expr): number {
   // A conditional can treat the first iterations separately.
   const inner = expr.op === 'if' ? 0 : Math.max(0, ...expr.args.map(firstWithTerms));
-  if (expr.op !== 'reduce' || expr.index.sort !== 'iteration') return inner;
+  if (expr.op !== 'reduce') return inner;
+  const lags = earliestUses(expr).map(({ time }) => -(offsetFrom(time, COUNTER) ?? 0));
+  // A lag of 1 gives the initial value by convention.
+  const withValues = Math.max(inner, ...lags.filter((lag) => lag > 1));
+  if (expr.index.sort !== 'iteration') return withValues;
   const [from, to] = expr.args;
   const [start, end] = [constantIndex(from), offsetFrom(to, COUNTER)];
   const needsTerm = expr.by !== 'sum' && expr.by !== 'prod' && expr.by !== 'all';
   const nonempty = needsTerm && start !== undefined && end !== undefined ? start - end : 0;
-  return Math.max(inner, nonempty, -(offsetFrom(from, COUNTER) ?? 0));
+  return Math.max(withValues, nonempty, -(offsetFrom(from, COUNTER) ?? 0));
 }
 
 /** Replaces the horizon by the counter in iterations and in the limits of sums. */

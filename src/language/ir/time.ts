@@ -1,7 +1,7 @@
 /** Finds out after how many iterations all the values that an expression refers to exist. */
 
 import { COUNTER, HORIZON } from './build.js';
-import type { Expr, Reference } from './nodes.js';
+import type { Expr, ExprOf, Reference } from './nodes.js';
 import {
   constantIndex,
   contains,
@@ -10,6 +10,7 @@ import {
   mentions,
   offsetFrom,
   plus,
+  references,
   substitute,
   timeOf,
 } from './traverse.js';
@@ -59,10 +60,22 @@ export function availableAfter(expr: Expr): Availability {
   return found;
 }
 
+const decreasesWith = (time: Expr, { index }: ExprOf<'reduce'>): boolean =>
+  contains(time, (part) => isApply(part, 'subtract') && isVariable(part.args[1], index));
+
+/** Returns each value of the run that the index of a sum selects, at the earliest iteration that the sum reaches. */
+export const earliestUses = (sum: ExprOf<'reduce'>): { use: Reference; time: Expr }[] =>
+  references(sum.args[2])
+    .filter((use) => isOfRun(use) && mentions(timeOf(use)!, sum.index))
+    .map((use) => ({
+      use,
+      time: substitute(timeOf(use)!, sum.index, sum.args[decreasesWith(timeOf(use)!, sum) ? 1 : 0]),
+    }));
+
 /** Replaces the index of a sum in an iteration by the limit at which that iteration is latest. */
 function atLatest(time: Expr, sum: Expr): Expr {
   if (sum.op !== 'reduce' || !mentions(time, sum.index)) return time;
-  const isDecreasing = contains(time, (part) => isApply(part, 'subtract') && isVariable(part.args[1], sum.index));
+  const isDecreasing = decreasesWith(time, sum);
   const latest = substitute(time, sum.index, sum.args[isDecreasing ? 0 : 1]);
   return offsetFrom(time, sum.index) !== undefined || isDecreasing ? latest : time;
 }

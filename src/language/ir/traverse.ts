@@ -83,6 +83,8 @@ export function splitOffset(expr: Expr): Offset {
   if (expr.primitive === 'negate') return left.base ? { base: expr, offset: 0 } : { offset: 0 - left.offset };
   const sign = expr.primitive === 'add' ? 1 : -1;
   if (!right.base) return { base: left.base, offset: left.offset + sign * right.offset };
+  const cancels = sign < 0 && right.base.op === 'variable' && right.base.variable.isInteger;
+  if (cancels && left.base && isSame(left.base, right.base)) return { offset: left.offset - right.offset };
   return !left.base && sign > 0 ? { base: right.base, offset: left.offset + right.offset } : { base: expr, offset: 0 };
 }
 
