@@ -2,7 +2,7 @@
 
 import { COUNTER } from '../ir/build.js';
 import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.js';
-import { explicitStep } from '../ir/rewrites.js';
+import { explicitStep, objectiveTerms } from '../ir/rewrites.js';
 import {
   allStatements,
   constantIndex,
@@ -31,6 +31,7 @@ export function validateRule(rule: UpdateRule): void {
   validateInitialValues(initial, rule);
   validateOrder(steps, new Set(all.flatMap((one) => (one.kind === 'repeat' ? one.body : []))));
   for (const statement of all) for (const expr of expressionsOf(statement)) rejectUnavailable(expr);
+  for (const part of all.flatMap(expressionsOf).flatMap((expr) => subexpressions(expr))) rejectConcave(part);
   rejectZeroState(steps, initial);
   rejectZeroDivisor(steps, rule);
   const condition = all.find((one) => one.kind === 'suppose');
@@ -140,6 +141,25 @@ function rejectUnavailable(expr: Expr): void {
     fail(expr.span, `an update rule cannot use "${spanText(expr.span)}"`);
   for (const arg of expr.args) rejectUnavailable(arg);
 }
+
+/** The engines find a stationary point, which need not be a minimizer if the objective has a concave part. */
+function rejectConcave(expr: Expr): void {
+  if (expr.op !== 'minimize') return;
+  const terms = objectiveTerms(expr.args[0], expr.variable) ?? [];
+  const squares = terms.filter(({ kind }) => kind === 'square');
+  const subtractsFunction = terms.some(({ kind, factor }) => kind === 'function' && isNegated(factor));
+  if (subtractsFunction || (squares.length > 0 && squares.every(({ factor }) => isNegated(factor))))
+    fail(
+      expr.span,
+      'a minimum with a negative multiple of a function or of a squared distance is not supported',
+      'Check the signs. A proximal step minimizes f(u) + |u - x|^2/(2*eta).',
+    );
+}
+
+/** Tests whether a product has an odd number of minus signs. */
+const isNegated = (factor: Expr): boolean =>
+  isApply(factor, 'negate', 'multiply', 'divide', 'divideOrZero') &&
+  factor.args.reduce((isOdd, arg) => isOdd !== isNegated(arg), factor.primitive === 'negate');
 
 /** `z+ = z/2` without an initial value is most likely meant as a vector. */
 function rejectZeroState(steps: readonly Statement[], initial: readonly Statement[]): void {
