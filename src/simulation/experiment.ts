@@ -88,11 +88,13 @@ export function underTest(id: string, theorem: Theorem, library: Library): Subje
     ),
     ...theorem.claims.flatMap(claimFormulas),
   ];
+  // A method that uses a constant of the initial point has it as a parameter without a formula.
+  const ofMethod = ['D', 'Delta'].filter((name) => theorem.method?.parameters[name] && !theorem.with[name]);
   return {
     id,
     theorem,
     library: libraryFor(theorem, library),
-    mentioned: new Set(formulas.flatMap((formula) => freeSymbols(formula))),
+    mentioned: new Set([...formulas.flatMap((formula) => freeSymbols(formula)), ...ofMethod]),
   };
 }
 
