@@ -4,7 +4,7 @@ import { ownValue } from '../../common/suggestions.js';
 import { apply, literal, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
 import { isApply, mentions, rewrite } from '../ir/traverse.js';
-import { bareName, type Node } from '../syntax/ast.js';
+import { bareName, type Node, type NodeOf } from '../syntax/ast.js';
 import { fail } from '../syntax/source.js';
 import { expectScalar } from './operators.js';
 import { resolveName } from './references.js';
@@ -23,12 +23,11 @@ const COMPLEXITY = "Write 'gap <= eps after O(L*D^2/eps) steps'.";
 
 /** Returns the left side and the argument of O(...), or undefined for a statement without asymptotic notation. */
 export function checkAsymptotic(
-  statement: Node,
+  statement: NodeOf<'binary'>,
   after: Node | undefined,
   scope: Scope,
   prepare: (expr: Expr) => Expr,
 ): { left: Expr; right: Expr; asymptotic: Asymptotic } | undefined {
-  if (statement.kind !== 'binary') return undefined;
   const { operator, left, right } = statement;
   const check = (node: Node, within = scope): Expr => expectScalar(prepare(within.check(node)));
   if (after) {
@@ -59,7 +58,7 @@ function orderOf(node: Node, scope: Scope): { notation: Asymptotic['notation']; 
   if (node.kind !== 'call' || node.args.length !== 1) return undefined;
   const { callee } = node;
   const notation = ownValue(NOTATIONS, bareName(callee) ?? '');
-  if (!notation || scope.function(callee.name) || scope.context.isDeclared?.(callee.name)) return undefined;
+  if (!notation || scope.function(callee.name)) return undefined;
   return resolveName(callee, scope) === undefined ? { notation, argument: node.args[0] } : undefined;
 }
 

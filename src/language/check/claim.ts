@@ -4,7 +4,7 @@ import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from 
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { availableAfter } from '../ir/time.js';
 import { contains, isApply, isLiteral, isSame, isScalar, mentions, rewrite } from '../ir/traverse.js';
-import { allNodes, bareName, type NameNode, type Node, soleArgument } from '../syntax/ast.js';
+import { allNodes, bareName, type NameNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { parseClaim } from '../syntax/parser.js';
 import { fail, type Source, spanText, wholeSpan } from '../syntax/source.js';
 import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
@@ -102,8 +102,7 @@ export function checkVariant(
   const checker = new ClaimChecker(scope, prepare);
   const condition = when ? expectScalar(prepare(scope.check(when))) : claim.when;
   const isComplete =
-    statement?.kind === 'binary' &&
-    (claim.relation === '<=>' ? statement.operator === '<=>' : isCompleteClaim(statement));
+    statement !== undefined && isCompleteClaim(statement) && (claim.relation !== '<=>' || statement.operator === '<=>');
   if (isComplete) return { claim: { ...checker.statement(statement), when: condition }, isComplete };
   if (!statement) return { claim: { ...claim, when: condition }, isComplete };
   const right = prepare(scope.check(statement));
@@ -119,8 +118,10 @@ export function checkVariant(
   };
 }
 
-const isCompleteClaim = (node: Node): boolean =>
-  node.kind === 'group' ? false : node.kind === 'binary' && ['<=', '>=', '=', '<=>', '->'].includes(node.operator);
+type Statement = NodeOf<'binary'> & { readonly operator: ClaimRelation | '->' };
+
+const isCompleteClaim = (node: Node): node is Statement =>
+  node.kind === 'binary' && ['<=', '>=', '=', '<=>', '->'].includes(node.operator);
 
 const isExpectation = (expr: Expr): boolean => expr.op === 'statistic' && expr.statistic === 'expectation';
 
@@ -157,15 +158,12 @@ class ClaimChecker {
     private readonly prepare: Prepare,
   ) {}
 
-  statement(node: Node): CheckedClaim {
-    if (node.kind !== 'binary') return fail(node.span, 'this is not a claim', FORMS);
+  statement(node: Statement): CheckedClaim {
     const { operator, left, right } = node;
     if (operator === '->')
       return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
     if (operator === '<=>')
       return { sense: { kind: 'always' }, left: this.scalar(left), relation: operator, right: this.scalar(right) };
-    if (operator !== '<=' && operator !== '>=' && operator !== '=')
-      return fail(node.span, 'this is not a claim', FORMS);
     if (left.kind === 'bracket' && left.callee.name === 'P')
       return this.probability(soleArgument(left), operator, this.scalar(right));
     const worstCase = worstCaseOf(left);

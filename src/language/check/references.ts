@@ -178,7 +178,6 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
 function checkFixedValue(expr: Expr, { subscripts, mark }: Resolved, scope: Scope, span: Span): Expr {
   if (mark) fail(span, `"${spanText(span)}" does not change between iterations`, `Put a space before the ${mark}.`);
   const value = { ...expr, span };
-  if (value.type.kind === 'matrix' && subscripts.length === 1) expectOneIndex(subscripts[0], span);
   if (value.type.kind === 'identity' && subscripts.length === 1)
     return filled(value, [subscripts[0], subscripts[0]], scope, span);
   return subscripts.reduce<Expr>((of, subscript) => entry(of, scope.check(subscript), span), value);

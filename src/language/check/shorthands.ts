@@ -88,7 +88,7 @@ function withStartsChained(statements: readonly StatementNode[], iterateName = '
       : [node];
   const isStart = (node: Node): boolean => {
     const index = offsetOf(scriptsOf(node)?.scripts[0] ?? nameNode('k', node.span));
-    return index !== undefined && !index.symbol;
+    return index !== undefined && !index.symbol && index.offset <= 1;
   };
   return statements.flatMap((one): StatementNode[] => {
     const isChain = one.kind === 'suppose' && one.condition.kind === 'binary' && one.condition.operator === 'and';

@@ -196,7 +196,6 @@ export class LatexPrinter {
     if (expr.op === 'variable') return this.variable(expr, entries);
     const [array, index] = expr.args;
     if (expr.op === 'entry') return this.entry(array, [this.small(index), ...entries]);
-    if (entries.length === 0) return this.print(expr);
     if (expr.op === 'apply' && isApply(expr, 'sigma', 'lambda'))
       return layout.call(expr.primitive, [this.print(array)], entries);
     const fragment = this.print(expr);

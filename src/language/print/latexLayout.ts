@@ -184,11 +184,11 @@ export function negation(a: Fragment): Fragment {
 const UPRIGHT = /\\mathrm\{\w{2,}\}|\\(log|exp|sin|cos|arccos|min|max|operatorname|sum|prod)(?![a-z])/;
 
 /** Writes a product without a sign where that is readable: 4 k h, but 2 \cdot 3 and n\, \log(n). */
-export function product(a: Fragment, b: Fragment): Fragment {
+export function product(a: Fragment, b: Fragment, written?: string): Fragment {
   const left = closed(a, PRECEDENCE.negation);
   const { text: right, isOpen } = atLeast(b, PRECEDENCE.product);
   const sign = /^[\d.]/.test(right) ? ' \\cdot ' : UPRIGHT.test(left) || UPRIGHT.test(right) ? '\\, ' : ' ';
-  return { text: left + sign + right, precedence: PRECEDENCE.product, isOpen };
+  return { text: left + (written ?? sign) + right, precedence: PRECEDENCE.product, isOpen };
 }
 
 export const entrywiseProduct = (a: Fragment, b: Fragment): Fragment => ({

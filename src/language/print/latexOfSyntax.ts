@@ -153,14 +153,21 @@ class SyntaxPrinter {
     return others.reduce((all, { operator, operand }) => {
       const next = this.print(ungrouped(operand));
       if (operator === '/') return layout.quotient(all, next, this.isSmall);
+      if (operator === '·' && this.isVector(operand)) return layout.product(all, next, ' \\cdot ');
       if (operator === '⊙') return layout.entrywiseProduct(all, next);
       return operator === 'mod' ? layout.builtInCall('mod', [all, next]) : layout.product(all, next);
     }, this.print(first.operand));
   }
 
-  private range({ variable, lower, upper }: Binder): string {
+  private range({ variable, lower, upper, domain, except }: Binder): string {
+    const name = nameLatex(variable.name);
     const sign = (isStrict: boolean): string => (isStrict ? ' < ' : ' \\le ');
     const from = lower ? this.small(lower.value) + sign(lower.isStrict) : '';
-    return from + nameLatex(variable.name) + (upper ? sign(upper.isStrict) + this.small(upper.value) : '');
+    const conditions = [
+      (lower || upper) && from + name + (upper ? sign(upper.isStrict) + this.small(upper.value) : ''),
+      domain && `${name} \\in ${nameLatex(domain)}`,
+      except && `${name} \\ne ${this.small(except)}`,
+    ];
+    return conditions.filter(Boolean).join(', ') || name;
   }
 }

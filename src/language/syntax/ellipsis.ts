@@ -36,6 +36,7 @@ export function reductionOf(operator: Reduction, leading: readonly Node[], last:
     node && ungrouped(node).kind === 'number' ? Number((ungrouped(node) as { digits: string }).digits) : Number.NaN;
   const isRegular =
     pairs.length > 0 &&
+    !(numberOf(upper) < numberOf(lower) + leading.length) &&
     pairs.every(
       ([a, b]) => structureOf(ungrouped(a)) === structureOf(lower) && structureOf(ungrouped(b)) === structureOf(upper),
     ) &&

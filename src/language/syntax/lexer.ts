@@ -49,7 +49,7 @@ const SIGNS = new Map([
 const LONGEST_SIGN = Math.max(...[...SIGNS.keys()].map((sign) => sign.length));
 
 /** The `x->` that ends an inner product is no arrow, because nothing follows that x could tend to. */
-const MARK_AND_BRACKET = /(?<=\w)->(?=\s*($|[-+*/^<>=,)\]|])(?!\S)|[*/^,)\]|])/y;
+const MARK_AND_BRACKET = /(?<=\w)->(?=\s*($|[<>!]=|[-+*/^<>=,)\]|])(?!\S)|[*/^,)\]|])/y;
 const NUMBER = /(?:\d+(?:\.(?!\.)\d*)?|\.\d+)(?:e[-+]?\d+(?!\w))?/iy;
 const WORD = /‹[^›]*›\w*|[A-Za-z][A-Za-z0-9]*/y;
 /** In LaTeX two adjacent letters are a product. Three or more are a word. */
@@ -229,10 +229,10 @@ class Lexer {
   }
 
   /** Reads the argument of a command, which is a group or one symbol. Its braces give no tokens. */
-  private readArgument(): void {
+  private readArgument(from: number): void {
     const end = this.groupEnd();
     if (end === undefined) {
-      if (this.at >= this.text.length) this.reject('a command with an argument', { from: this.at - 1, to: this.at });
+      if (this.at >= this.text.length) this.reject('a command with an argument', { from, to: this.at });
       if (/[A-Za-z]/.test(this.text[this.at])) this.push('word', this.text[this.at], 1);
       else this.readOne();
       return;
@@ -247,7 +247,7 @@ class Lexer {
     const [first, isGlued, outerWord] = [this.tokens.length, from === this.end, this.word];
     const font = FONTS[command];
     if (font === 'upright' || font === 'operator') this.word = WORD;
-    this.readArgument();
+    this.readArgument(from);
     this.word = outerWord;
     const [head, next] = this.tokens.slice(first);
     const isEstimate = head?.text === '∇' && ['tilde', 'hat'].includes(ACCENTS[command]);
@@ -283,10 +283,10 @@ class Lexer {
     const first = this.tokens.length;
     this.push('sign', '_', 0);
     this.push('sign', '{', 0);
-    this.readArgument();
+    this.readArgument(from);
     this.push('sign', '}', 0);
     const below = this.tokens.splice(first);
-    this.readArgument();
+    this.readArgument(from);
     if (this.tokens.length > first) this.change(first, { from });
     this.tokens.push(...below.with(-1, { ...below.at(-1)!, to: this.at }));
   }

@@ -173,7 +173,9 @@ export class ExpressionParser {
       base = this.node(from, { kind: 'prime', operand: base });
     if (!tokens.take('^')) return base;
     const exponent =
-      tokens.isLatex || tokens.is('{') || (base.kind === 'bars' && tokens.is('_', 1) && tokens.peek()?.is === 'number')
+      tokens.isLatex ||
+      tokens.is('{') ||
+      (['bars', 'name'].includes(base.kind) && tokens.is('_', 1) && tokens.peek()?.is === 'number')
         ? this.argument()
         : expectClearOperand(tokens.nested(() => this.exponent()));
     // x^{k}_i is x_i^{k}, and |x|^2_1 is |x|_1^2.

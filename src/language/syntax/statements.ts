@@ -33,14 +33,24 @@ function statementList(parser: ExpressionParser, separators: readonly string[]):
   const { tokens } = parser;
   const statements: StatementNode[] = [];
   const takeSeparator = (): boolean => separators.some((separator) => tokens.take(separator));
+  let isContinued: boolean;
   do {
     while (takeSeparator());
     tokens.take('where');
     const next = tokens.peek() && tokens.nested(() => statement(parser));
     if (next) statements.push(next);
-  } while (takeSeparator() || (separators.includes(';') && ['∀', 'for', 'where'].some((word) => tokens.is(word))));
+    isContinued = declaresPoints(next) && tokens.take(':');
+  } while (
+    isContinued ||
+    takeSeparator() ||
+    (separators.includes(';') && ['∀', 'for', 'where'].some((word) => tokens.is(word)))
+  );
   return statements;
 }
+
+/** Tests for `∀ x, y` and `∀ x ∈ X`, after which a colon starts the next statement. */
+const declaresPoints = (line: StatementNode | undefined): boolean =>
+  !line || (line.kind === 'suppose' && line.condition.kind === 'member' && line.condition.set.kind === 'named');
 
 /** Returns undefined for a line that states nothing. */
 function statement(parser: ExpressionParser): StatementNode | undefined {
@@ -72,7 +82,7 @@ function statement(parser: ExpressionParser): StatementNode | undefined {
 function hasConditionInList(tokens: TokenStream): boolean {
   let offset = 0;
   while (tokens.is(',', offset) && tokens.peek(offset + 1)?.is === 'word') offset += 2;
-  return tokens.peek(offset) !== undefined && !tokens.is(';', offset);
+  return tokens.peek(offset) !== undefined && !tokens.is(';', offset) && !tokens.is(':', offset);
 }
 
 /** Skips the rest of `∀ x, y`. The points of a hypothesis are arbitrary anyway. */
