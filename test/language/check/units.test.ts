@@ -10,6 +10,10 @@ describe('unitsOf', () => {
     ['(1 - mu/L)^k * D', { F: 0, X: 1 }],
     ['sqrt(L*mu)', { F: 1, X: -2 }],
     ['max(D, D*k)', { F: 0, X: 1 }],
+    ['pi*square(D)', { F: 0, X: 2 }],
+    ['min(G, Infinity)', { F: 1, X: -1 }],
+    ['sign(L - mu)*D', { F: 0, X: 1 }],
+    ['0^k + 0*L', 'zero'],
   ])('computes the unit of %s', (text, expected) => {
     expect(unitsOf(text, symbols)).toEqual(expected);
   });
@@ -20,6 +24,8 @@ describe('unitsOf', () => {
     ['exp(-eta)', 'the argument of exp must be a pure number'],
     ['L^k', 'the base of a varying exponent must be a pure number'],
     ['2^D', 'an exponent must be a pure number'],
+    ['D/0', 'this divides by 0'],
+    ['?*D', 'a formula with ? has no unit'],
     ['L*toString', 'gives "toString" a value'],
   ])('refuses %s', (text, complaint) => {
     expect(() => unitsOf(text, symbols)).toThrow(complaint);

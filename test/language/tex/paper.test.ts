@@ -1,0 +1,264 @@
+/** Tests which hypotheses, methods and claims are extracted from the LaTeX source of a paper. */
+
+import { describe, expect, it } from 'vitest';
+import { readPaper } from '../../../src/api/paper.js';
+
+const tex = String.raw;
+const STEP = tex`x_{t+1} = x_t - \nabla f(x_t)/L`;
+const BOUND = tex`f(x_t) \le f(x_0)`;
+const ASSUME = '% boundlab: assume L-smooth\n';
+const METHOD = `% boundlab: method ${STEP}\n`;
+
+const environment = (name: string, body: string): string => `\\begin{${name}}${body}\n\\end{${name}}\n`;
+const theorem = (body = `$${BOUND}$`, annotations = ASSUME + METHOD): string =>
+  annotations + environment('theorem', body);
+
+function statementsOf(body: string, preamble = '', files: Record<string, string> = {}) {
+  const paper = `${preamble}\n${environment('document', `\n${body}`)}`;
+  return readPaper('paper.tex', (path) => (path === 'paper.tex' ? paper : files[path]));
+}
+
+/** Spaces mean nothing in a formula. */
+const withoutSpaces = (fields: object): object => JSON.parse(JSON.stringify(fields).replaceAll(' ', ''));
+
+/** Returns the fields of the first statement, or why it cannot be read. */
+function fieldsOf(...paper: Parameters<typeof statementsOf>) {
+  const [first] = statementsOf(...paper);
+  if (first.status === 'read') return withoutSpaces(first.spec);
+  return first.status === 'unread' && 'problem' in first.error ? first.error.problem : first.status;
+}
+
+const expectFields = (found: unknown, expected: object): void => expect(found).toMatchObject(withoutSpaces(expected));
+
+describe('a macro', () => {
+  it.each([
+    [tex`\newcommand{\obj}{f}`, tex`\obj(x_t)`],
+    [tex`\newcommand*\at[2]{#1(x_#2)}`, tex`\at{f}{t}`],
+    [tex`\newcommand{\at}[2][f]{#1(x_#2)}`, tex`\at{t}`],
+    [tex`\newcommand{\at}[2][g]{#1(x_#2)}`, tex`\at[f]{t}`],
+    [tex`\newcommand{\obj}{g}\renewcommand{\obj}{f}`, tex`\obj(x_t)`],
+    [tex`\newcommand{\obj}{f}\providecommand{\obj}{g}`, tex`\obj(x_t)`],
+    [tex`\providecommand{\obj}{f}`, tex`\obj(x_t)`],
+    [tex`\def\at#1#2{#1(x_#2)}`, tex`\at{f}{t}`],
+    [tex`\def\old{f}\let\obj=\old\def\old{g}`, tex`\obj(x_t)`],
+    [tex`\def\point{x_t}\def\value{f(\point)}`, tex`\value`],
+    [tex`\iffalse\def\obj{g}\else\def\obj{f}\fi`, tex`\obj(x_t)`],
+    [tex`\def\obj{f}\iffalse\def\obj{g}\fi`, tex`\obj(x_t)`],
+  ])('of %s makes %s the value of the iterate', (preamble, value) =>
+    expectFields(fieldsOf(theorem(tex`$${value} \le f(x_0)$`), preamble), { claim: [`$${BOUND}$`] }),
+  );
+
+  it.each([
+    [tex`\DeclareMathOperator{\lo}{log}`, tex`\lo(2)`, tex`\operatorname{log}(2)`],
+    [tex`\DeclarePairedDelimiter{\len}{\lVert}{\rVert}`, tex`\len*{x_0}`, tex`\lVert x_0 \rVert`],
+    [tex`\let\lo\log`, tex`\lo(2)`, tex`\log(2)`],
+    [tex`\def\lo{\log}`, tex`\lo{}L`, tex`\log{}L`],
+  ])('of %s expands %s', (preamble, written, expanded) =>
+    expectFields(fieldsOf(theorem(`$${BOUND} + ${written}$`), preamble), {
+      claim: [`$${BOUND} + ${expanded}$`],
+    }),
+  );
+
+  it.each([
+    [tex`\def\obj(#1){f(#1)}`, tex`the command \obj is not supported`],
+    [tex`\def\obj{\obj}`, tex`the macro \obj expands without end`],
+    [tex`\def\obj{{\obj}}`, tex`the macro \obj expands without end`],
+  ])('of %s is reported', (preamble, problem) =>
+    expect(fieldsOf(theorem(tex`$\obj(x_t) \le f(x_0)$`), preamble)).toBe(problem),
+  );
+
+  it('is expanded in an assumption', () =>
+    expectFields(
+      fieldsOf(theorem(undefined, tex`% boundlab: assume smooth(\lips)${'\n'}${METHOD}`), tex`\def\lips{L}`),
+      {
+        assumes: ['smooth(L)'],
+      },
+    ));
+});
+
+describe('a paper', () => {
+  const labelsOf = (...paper: Parameters<typeof statementsOf>): string[] =>
+    statementsOf(...paper).map(({ label, status }) => `${label}: ${status}`);
+  const annotated = (name: string, head = ''): string => ASSUME + METHOD + environment(name, `${head} $${BOUND}$`);
+
+  it.each<[string, string, string, string[]]>([
+    [
+      'numbers each kind',
+      annotated('lemma') + theorem() + annotated('lemma'),
+      '',
+      ['lemma 1: read', 'theorem 1: read', 'lemma 2: read'],
+    ],
+    ['uses a label', annotated('theorem', tex`\label{thm:a}`), '', ['thm:a: read']],
+    ['knows its own environments', annotated('thm'), tex`\newtheorem{thm}[equation]{Theorem}`, ['thm 1: read']],
+    ['knows those of thmtools', environment('t', ''), tex`\declaretheorem[name=Lemma]{t}`, ['t 1: not-annotated']],
+    ['names them after themselves', environment('lemma', ''), tex`\declaretheorem{lemma}`, ['lemma 1: not-annotated']],
+    ['reads a restatable statement', annotated('restatable', '[Rate]{lemma}{rate}'), '', ['lemma 1: read']],
+    [
+      'reads a remark only if it is annotated',
+      environment('rem', '') + annotated('rem'),
+      tex`\newtheorem{rem}{Remark}`,
+      ['rem 1: read'],
+    ],
+    ['claims no assumption', annotated('assumption'), '', []],
+    ['skips comments', environment('comment', theorem()) + tex`\iffalse ${theorem()}\fi`, '', []],
+    [
+      'forgets annotations after some text',
+      `${ASSUME}Text.\n${theorem(undefined, '')}`,
+      '',
+      ['theorem 1: not-annotated'],
+    ],
+    ['applies those of the preamble', theorem(undefined, ''), ASSUME + METHOD, ['theorem 1: read']],
+    [
+      'leaves out an ignored statement',
+      theorem(undefined, '% boundlab: ignore\n'),
+      ASSUME + METHOD,
+      ['theorem 1: not-annotated'],
+    ],
+  ])('%s', (_, body, preamble, labels) => expect(labelsOf(body, preamble)).toEqual(labels));
+
+  it('follows included files and local packages, and skips those of the installation', () => {
+    const files = { 'main.tex': theorem(tex`$\obj(x_t) \le f(x_0)$`), 'own.sty': tex`\def\obj{f}` };
+    for (const name of ['main', 'main.tex'])
+      expect(statementsOf(`\\input{${name}}`, tex`\usepackage[a]{amsmath, own}\input{glyphs}`, files)).toMatchObject([
+        { file: 'main.tex', line: 3, status: 'read' },
+      ]);
+  });
+
+  it('may lack a preamble', () =>
+    expect(readPaper('part.tex', () => theorem())).toMatchObject([{ line: 3, status: 'read' }]));
+
+  it.each([
+    [tex`\input{missing}`, 'paper.tex:3: the file missing.tex does not exist'],
+    [tex`\include{paper}`, 'paper.tex:3: paper.tex includes itself'],
+  ])('with %s is rejected', (body, message) => expect(() => statementsOf(body)).toThrow(message));
+
+  it('must exist', () => expect(() => readPaper('a.tex', () => undefined)).toThrow('the file a.tex does not exist'));
+});
+
+describe('a statement', () => {
+  const WEAKER = tex`f(x_t) \le f(x_0) + 1`;
+  const note = (text: string): string => `${ASSUME}${METHOD}% boundlab: ${text}\n`;
+
+  it.each<[string, string, object]>([
+    [
+      'takes conditions from the text',
+      theorem(tex`Let $f$ be smooth and $c, b > 0$. Then $${BOUND} + b c$.`),
+      { where: ['$c, b > 0$'] },
+    ],
+    ['skips a signature', theorem(tex`Let $f \colon \mathbb{R}^d \to \mathbb{R}$. Then $${BOUND}$.`), { where: [] }],
+    ['skips a relation in a subscript', theorem(tex`For $\{x_t\}_{t \ge 0}$ we have $${BOUND}$.`), { where: [] }],
+    [
+      'skips footnotes and proofs',
+      theorem(tex`$${BOUND}$\footnote{$L = 1$}${environment('proof', '$L = 2$')}`),
+      { where: [] },
+    ],
+    [
+      'claims the displayed bound',
+      theorem(tex`\[ ${BOUND} + R \] if $\|x_0 - x^*\| \le R$.`),
+      { claim: [`$${BOUND} + R$`], where: [tex`$\|x_0 - x^*\| \le R$`] },
+    ],
+    [
+      'separates a definition from the bound',
+      theorem(tex`\[ ${BOUND} + c, \quad c = 2 \]`),
+      { claim: [`$${BOUND} + c$`], where: ['$c = 2$'] },
+    ],
+    [
+      'claims a bound on a defined quantity',
+      theorem(tex`Let $V_t = f(x_t) - f(x_0)$. Then $V_t \le 0$.`),
+      { claim: [tex`$V_t \le 0$`] },
+    ],
+    [
+      'does not claim a definition',
+      theorem(tex`$F(x_t) \le F(x_0)$, where $F(x) = 2 f(x)$.`),
+      { claim: [tex`$F(x_t) \le F(x_0)$`] },
+    ],
+    ['claims an order', theorem(tex`Let $e_t = f(x_t) - f^*$. Then $e_t = O(1/t)$.`), { claim: ['$e_t = O(1/t)$'] }],
+    ['prefers an annotated claim', theorem(undefined, note(`claim ${WEAKER}`)), { claim: [`$${WEAKER}$`], where: [] }],
+    ['accepts a claim in ASCII', theorem('', note('claim gap <= Delta')), { claim: ['gap <= Delta'] }],
+    [
+      'splits an annotated claim',
+      theorem('', note('claim f(x_t) <= f(x_0) + c, c = 1')),
+      { claim: ['f(x_t) <= f(x_0) + c'], where: ['c = 1'] },
+    ],
+    [
+      'ignores a formula',
+      theorem(`$${BOUND}$, so $${WEAKER}$`, note(`ignore ${WEAKER}`)),
+      { claim: [`$${BOUND}$`], where: [] },
+    ],
+    [
+      'assumes a formula',
+      theorem(undefined, note(tex`assume convex, \|\nabla f(x)\| \le G`)),
+      { assumes: ['L-smooth', 'convex', tex`$\|\nabla f(x)\| \le G$`] },
+    ],
+    [
+      'uses a method of the library',
+      theorem(undefined, `${ASSUME}% boundlab: method gradientDescent with eta = 1/L\n`),
+      { method: 'gradientDescent', where: ['eta = 1/L'] },
+    ],
+  ])('%s', (_, body, fields) => expectFields(fieldsOf(body), fields));
+
+  it('is a lemma after "method none", which replaces the method of the preamble', () =>
+    expect(statementsOf(theorem(tex`$f(x) \ge f^*$`, '% boundlab: method none\n'), ASSUME + METHOD)).toMatchObject([
+      { spec: { method: undefined, assumes: ['L-smooth'] } },
+    ]));
+
+  const [HALF, FULL] = [tex`y_t = x_t - \nabla f(x_t)/L`, 'x_{t+1} = y_t'];
+  it.each([
+    [environment('equation', tex`\label{a} ${STEP}`), 'a', tex`$\label{a} ${STEP}$`],
+    [
+      environment('align', tex`${HALF} \label{a} \\ ${FULL} \label{b}`),
+      'a,b',
+      tex`$${HALF} \label{a}$${'\n'}$${FULL} \label{b}$`,
+    ],
+    [environment('align', tex`${HALF} \\ ${FULL} \label{a}`), 'a', tex`$${HALF} \\ ${FULL} \label{a}$`],
+    [environment('subequations', tex`\label{a}\[${HALF}\]\[${FULL}\]`), 'a', tex`$${HALF}\\${FULL}\\$`],
+    [
+      environment('equation', environment('aligned', tex`${STEP}\label{a}`)),
+      'a',
+      tex`$\begin{aligned}${STEP}\label{a} \end{aligned}$`,
+    ],
+  ])('takes its method from %s', (display, labels, method) =>
+    expectFields(fieldsOf(display + theorem(undefined, `${ASSUME}% boundlab: method \\eqref{${labels}}\n`)), {
+      method,
+    }),
+  );
+
+  const assuming = (annotations: string): string =>
+    annotations +
+    environment('assumption', tex`\label{a} $L \le 2$`) +
+    theorem(undefined, `${METHOD}% boundlab: assume \\ref{a}, \\ref{a}\n`);
+
+  it('takes the annotations and formulas of an assumption that it refers to, once', () =>
+    expectFields(fieldsOf(assuming(ASSUME)), { assumes: ['L-smooth'], where: [tex`$L \le 2$`] }));
+
+  it.each([
+    [assuming(''), 'the assumption a has no annotation'],
+    [theorem(undefined, note('asume convex')), '"asume" is not an annotation'],
+    [theorem(undefined, note('hypothesis convex')), '"hypothesis" is not an annotation'],
+    [theorem(undefined, note(tex`where \eqref{b}`)), 'the paper has no label b'],
+    [theorem(tex`Let $L \le 2(1 + c)$.`), 'no formula of the statement is a claim'],
+  ])('is not read: %s', (body, problem) => expect(fieldsOf(body)).toBe(problem));
+});
+
+describe('an algorithm', () => {
+  const fieldsWith = (lines: string) =>
+    fieldsOf(
+      environment('algorithm', tex`\caption{Descent with $L = 7$\label{a}}${environment('algorithmic', lines)}`) +
+        theorem(undefined, `${ASSUME}% boundlab: method \\ref{a}\n`),
+    );
+
+  it.each([
+    [tex`\REQUIRE $L \le 2$ \FOR{$t = 0, \dots, T$} \STATE $${STEP}$ \ENDFOR`, tex`$t = 0, \dots, T$${'\n'}$${STEP}$`],
+    [tex`\For{$t = 0$ \KwTo $T$}{$${STEP}$ \tcp{$L = 1$}} \Return $L \le 2$`, tex`$t = 0, \dots, T$${'\n'}$${STEP}$`],
+    [tex`\While{$t < 9$} \State $${STEP}$ \EndWhile \Ensure $L \le 2$`, `$${STEP}$`],
+  ])('gives its loop as the method, and its other formulas as hypotheses: %s', (lines, method) =>
+    expectFields(fieldsWith(lines), { method, where: [tex`$L \le 2$`] }),
+  );
+
+  it.each([
+    [tex`\For{$t \ge 0$} \If{$t > 1$} \State $${STEP}$ \EndIf \EndFor`, 'a branch'],
+    [tex`\State $${STEP}$`, 'no loop, or more than one'],
+    [tex`\For{$t \ge 0$} \For{$i \ge 0$} \EndFor \EndFor`, 'no loop, or more than one'],
+    [tex`\Fn{main}{\For{$t \ge 0$}{$${STEP}$}}`, 'its loop inside another command'],
+  ])('is rejected: %s', (lines, problem) => expect(fieldsWith(lines)).toBe(`the algorithm has ${problem}`));
+});
