@@ -20,6 +20,7 @@ const BUILT_IN: Readonly<Record<string, string>> = {
   logarithm: 'the concavity of the logarithm',
   square: 'the nonnegativity of the squared norm',
   nonnegative: 'the nonnegativity',
+  bound: 'the hypothesis',
   D: 'the definition of $D$',
   Delta: 'the definition of $\\Delta$',
   condition: 'the condition in the method',

@@ -8,8 +8,8 @@ import * as P from '../numerics/exact/polynomial.js';
 import { attempt } from './attempt.js';
 import { canonicalKey } from './checker/evaluator.js';
 import {
-  constantOf,
   coordinate,
+  coordinatesOf,
   Field,
   type Fraction,
   fraction,
@@ -22,8 +22,9 @@ import {
 } from './checker/field.js';
 import { keyOfTerms } from './checker/history.js';
 import { parseIn, STEP_SIZE } from './checker/obligation.js';
-import type { Change, Region } from './checker/region.js';
+import type { Region } from './checker/region.js';
 import type { Statement } from './checker/statement.js';
+import type { NamedChange } from './parametrization.js';
 
 /** Puts parentheses around a formula unless it is a name or a number. */
 export const grouped = (text: string): string => (/^[\p{L}\d_']+$/u.test(text) ? text : `(${text})`);
@@ -105,7 +106,11 @@ export class CoordinateNames {
     private readonly statement: Statement,
   ) {
     this.notation = statement.rule.notation;
-    region.onChange = (change) => void this.inverses.set(change.index, this.invert(change));
+  }
+
+  /** Takes note of a change that the region is about to make. */
+  follow(change: NamedChange): void {
+    this.inverses.set(change.index, this.invert(change));
   }
 
   private named(label: string): Fraction {
@@ -128,7 +133,7 @@ export class CoordinateNames {
     return this.named(`sqrt(${this.print(a)})`);
   }
 
-  private invert({ index, kind, operand }: Change): Fraction {
+  private invert({ index, kind, operand }: NamedChange): Fraction {
     const { field } = this;
     const [u, t] = [this.inverseOf(index), this.inSymbols(operand)];
     switch (kind) {
@@ -204,7 +209,7 @@ export class CoordinateNames {
   /** Rewrites a function of the coordinates in terms of the symbols. */
   inSymbols(a: Fraction): Fraction {
     const { field } = this;
-    if (constantOf(a)) return a;
+    if (coordinatesOf(a).length === 0) return a;
     const evaluate = (p: P.Polynomial): Fraction => {
       const index = P.variablesOf(p).at(-1);
       if (index === undefined) return polynomial(p);

@@ -8,9 +8,9 @@ import type { Claim, Theorem } from '../simulation/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
 import { canonicalKey } from './checker/evaluator.js';
 import { readStatement, type Statement } from './checker/statement.js';
+import { HINTS } from './hints.js';
 import { printerOf } from './notation.js';
 import { type FailureKind, type SearchOptions, searchProof } from './search/search.js';
-import { completeSquares } from './squares.js';
 
 export interface ProofOutcome {
   readonly status: 'proved' | 'proved in part' | 'not found';
@@ -68,7 +68,7 @@ function outcomeOf(theorem: Theorem, claim: Claim, decide: (statement: Statement
 
 /** Every `proved` comes from here. */
 function checkedOutcome({ isLemma }: Theorem, statement: Statement, proof: Proof): ProofOutcome {
-  const verdict = checkProof(statement, proof, completeSquares);
+  const verdict = checkProof(statement, proof, HINTS);
   if (!verdict.isValid) return { status: 'not found', why: verdict.reason, solves: 0 };
   const print = printerOf(statement);
   const gaps = verdict.uncovered.map((conditions) => conditions.map(print).join(' and '));

@@ -1,11 +1,12 @@
 /** Completes the square: writes a quadratic form as a sum of squares by symmetric Gaussian elimination. */
 
+import { greatestCommonDivisor } from '../numerics/exact/factoring.js';
 import { quotient, TooLargeError } from '../numerics/exact/polynomial.js';
-import { greatestCommonDivisor } from '../numerics/exact/polynomialGcd.js';
-import type { Completion, Square } from './checker/check.js';
-import { type Field, type Fraction, fraction, negate } from './checker/field.js';
+import type { Squares } from '../simulation/proof.js';
+import type { Square } from './checker/check.js';
+import { type Field, type Fraction, fraction, negate, reject } from './checker/field.js';
 import type { Obligation } from './checker/obligation.js';
-import { type Basis, type Form, single, type Vector } from './checker/space.js';
+import { type Basis, type Form, NOTHING, single, type Vector } from './checker/space.js';
 
 /** The number of pivots that are tried before giving up. */
 const MAX_PIVOTS = 150;
@@ -34,7 +35,7 @@ function divide(field: Field, a: Fraction, b: Fraction): Fraction | undefined {
  * Noise is orthogonal in expectation to earlier vectors, so later vectors are eliminated first. Among those, the order
  * matters because signs are only tested sufficiently, and a pivot must not vanish unless its row does.
  */
-export const completeSquares: Completion = (remainder: Form, { region, space }: Obligation): readonly Square[] => {
+function eliminated(remainder: Form, { region, space }: Obligation): Square[] {
   let budget = MAX_PIVOTS;
   const squareAt = (form: Form, u: Basis): Square | undefined => {
     const row = rowOf(form, u);
@@ -70,4 +71,52 @@ export const completeSquares: Completion = (remainder: Form, { region, space }: 
     if (error instanceof TooLargeError) return [];
     throw error;
   }
-};
+}
+
+export interface FoundSquare extends Square {
+  /** For a square from a block of the proof: its weight is the block's formula over an integer. */
+  readonly block?: { readonly weight: string; readonly divisor: bigint };
+}
+
+/** Factors the matrix of a block as L D L^T. Bareiss's elimination keeps all entries integers. */
+function blockSquares(obligation: Obligation, { weight, rows, matrix: lines }: Squares): FoundSquare[] {
+  const { region, space } = obligation;
+  const matrix = lines.map((row) =>
+    row.split(' ').map((entry) => (/^-?\d+$/.test(entry) ? BigInt(entry) : reject(`"${entry}" is not an integer`))),
+  );
+  if (matrix.length !== rows.length || matrix.some((row, i) => row.length !== i + 1))
+    reject('the matrix of a block is not a lower triangle with one row for each vector');
+  const { value } = obligation.multiplier(weight);
+  const vectors = rows.map(([factor, index]) =>
+    single(
+      space.basis[index] ?? reject('a block names a vector that does not exist'),
+      obligation.multiplier(factor).value,
+    ),
+  );
+  let previous = 1n;
+  return matrix.flatMap((_, j) => {
+    const pivot = matrix[j][j];
+    if (pivot < 0n) reject('a block is not positive semidefinite');
+    if (pivot === 0n) return [];
+    const vector = vectors.reduce<Vector>(
+      (sum, u, i) => (i < j ? sum : space.add(sum, u, fraction(matrix[i][j]))),
+      NOTHING,
+    );
+    const divisor = pivot * previous;
+    for (let i = j + 1; i < matrix.length; i++)
+      for (let l = j + 1; l <= i; l++) matrix[i][l] = (matrix[i][l] * pivot - matrix[i][j] * matrix[l][j]) / previous;
+    previous = pivot;
+    return { vector, weight: region.multiply(value, fraction(1n, divisor)), block: { weight, divisor } };
+  });
+}
+
+/** Returns the squares of the blocks, and then those that elimination finds in the rest of the form. */
+export function completeSquares(form: Form, obligation: Obligation, blocks: readonly Squares[]): FoundSquare[] {
+  const { space } = obligation;
+  const given = blocks.flatMap((block) => blockSquares(obligation, block));
+  const rest = given.reduce(
+    (sum, { weight, vector }) => space.add(sum, space.inner(vector, vector), negate(weight)),
+    form,
+  );
+  return [...given, ...eliminated(rest, obligation)];
+}

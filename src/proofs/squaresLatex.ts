@@ -11,9 +11,9 @@ import { type Fraction, isZero, negate, ONE } from './checker/field.js';
 import { COMPONENT, type Obligation, type Setting, STEP_SIZE } from './checker/obligation.js';
 import { type Basis, single, type Vector } from './checker/space.js';
 import type { Statement } from './checker/statement.js';
+import { HINTS } from './hints.js';
 import type { CoordinateNames } from './notation.js';
 import { namedObligation } from './search/forms.js';
-import { completeSquares } from './squares.js';
 
 /** Returns the lines that show the remainder of a goal of a case, or undefined if they cannot be written. */
 export type Remainders = (part: ProofCase, label: string) => string[] | undefined;
@@ -88,10 +88,10 @@ const sumOf = (terms: readonly string[]): string => terms.join(' ').replaceAll('
 function remainderLines(setting: Setting, goal: Goal): string[] | undefined {
   const named = namedObligation(setting, goal.stage);
   if (!named) return ['This case does not occur.'];
-  const { squares, constant } = discharge(named.obligation, goal, completeSquares);
+  const { squares, constant } = discharge(named.obligation, goal, HINTS);
   const printer = new SquarePrinter(named.obligation, named.names);
   const terms = [
-    ...squares.map(({ weight, vector }) => printer.term(weight, printer.square(vector))),
+    ...squares.filter(({ block }) => !block).map(({ weight, vector }) => printer.term(weight, printer.square(vector))),
     ...(isZero(constant) ? [] : [printer.term(constant, '')]),
   ];
   if (terms.length === 0) return goal.multipliers.squares?.length ? undefined : ['Nothing remains.'];

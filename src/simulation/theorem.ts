@@ -294,6 +294,13 @@ export interface ArbitrarySequence<F = Expr> {
   readonly testParameters: readonly string[];
 }
 
+/** The R of a hypothesis `|x_0 - x*| <= R`. Tests define it as a parameter times the left side, which misses x_0 = x* with R > 0. */
+export interface UpperBound {
+  readonly name: string;
+  /** That parameter. It is at least 1, or above 1 if the hypothesis is strict. It is not part of the theorem. */
+  readonly testParameter: string;
+}
+
 /** The typed IR behind the formulas of a theorem. */
 export interface CheckedFormulas {
   readonly isAboutData: boolean;
@@ -309,6 +316,7 @@ export interface CheckedFormulas {
   recurrenceOf(measure: Variable): { readonly boundary: Expr; readonly rule: Expr } | undefined;
   /** All other formulas have `tested`, the formula of the family, in place of the term of such a sequence. */
   arbitrarySequences(): readonly (ArbitrarySequence & { readonly tested: Expr })[];
+  readonly upperBounds: readonly UpperBound[];
   /** Checks a further formula in the theorem's notation, such as an invariant, and expands its definitions. */
   check(node: Node, variables?: readonly Variable[]): Expr;
 }

@@ -394,6 +394,21 @@ const FALSE_THEOREMS = {
     claim: '|∇f(x) - ∇f(x0)|^2 <= L^2*|x - x0|^2',
     proof: { conclusion: { 'smooth(x, x0)': '1' } },
   },
+  'a bound on the initial distance that is taken to be 0 at x*': {
+    assumes: [...CONVEX, 'minimizer'],
+    method: GD,
+    where: ['|x_0 - x*| <= R'],
+    claim: 'R*(1 if D <= 0 else 0) <= 0*gap',
+    proof: [{ when: 'D <= 0' }, {}],
+  },
+  'a bound on the initial gap that is taken to be 0 at x*': {
+    assumes: [...CONVEX, 'minimizer'],
+    method: GD,
+    where: ['f(x_0) - f* <= B'],
+    when: 'Delta <= 0',
+    claim: 'B <= 0*gap',
+    proof: { conclusion: { 'bound(B)': '1', Delta: '1' } },
+  },
 };
 
 it.each(Object.entries(FALSE_THEOREMS))('does not prove a false theorem with %s', (_, spec) => {

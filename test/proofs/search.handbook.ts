@@ -91,6 +91,15 @@ describe('the proof search', { timeout: 300_000 }, () => {
     expect([status, invariants]).toEqual(['proved', [expect.stringContaining('eta_j^2')]]);
   });
 
+  it.each([
+    ['gap <= L*R^2/(2*k)', '|x_0 - x*| <= R', '0 <= R'],
+    ['gap <= L*R*D/(2*k)', '|x_0 - x*| <= R', '0 <= R'],
+    ['k*min_{j<k} |∇f(x_j)|^2 <= 2*L*B', 'f(x_0) - f* < B', '0 < B'],
+  ])('proves %s for every bound with %s', (claim, hypothesis, range) => {
+    const spec = { assumes: ['convex', 'smooth(L)'], method: 'x+ = x - ∇f(x)/L', where: [hypothesis], claim };
+    expect(searchInline(spec)).toMatchObject({ status: 'proved', region: expect.arrayContaining([range, hypothesis]) });
+  });
+
   it('proves a bound that is divided by a power', () => {
     const claim = '|x_k - x*|^2 <= D^2/(1 + 2*eta*mu)^k';
     const assumes = ['strongly-convex(mu)', 'minimizer', 'proximable'];

@@ -448,6 +448,7 @@ class TheoremBuilder {
             high: check(high),
           };
         }),
+      upperBounds: this.spec.bounds ?? [],
       check: (node, variables = []) => subject.prepare(subject.scope.with(variables).check(node)),
     };
   }

@@ -18,7 +18,7 @@ import type { MethodText, Tuned } from '../../simulation/method.js';
 import type { Proof, ProofCase } from '../../simulation/proof.js';
 
 import { parseStanding } from '../../simulation/standing.js';
-import type { ArbitrarySequence, ReasonedLine, Theorem } from '../../simulation/theorem.js';
+import type { ArbitrarySequence, ReasonedLine, Theorem, UpperBound } from '../../simulation/theorem.js';
 import type { Experiment } from '../experiments/experiment.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
@@ -296,6 +296,7 @@ export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where'> {
   /** The assumptions in the author's constants, and the hypotheses that the auxiliary symbols stand for. */
   readonly stated?: readonly string[];
   readonly sequences?: readonly ArbitrarySequence<string>[];
+  readonly bounds?: readonly UpperBound[];
   /** The parameters, definitions and conditions that the completion has introduced. The reading leaves them out. */
   readonly auxiliary?: readonly string[];
   /** Whether the index of the initial point is a guess. */

@@ -1,6 +1,6 @@
 /** Polynomials in several variables with integer coefficients. */
 
-import { commonDivisor, root } from './rational.js';
+import { commonDivisor } from './integer.js';
 
 /** Maps each monomial to its nonzero coefficient. A monomial packs its exponents, so that a product is a sum. */
 export type Polynomial = ReadonlyMap<bigint, bigint>;
@@ -86,6 +86,9 @@ export function content(p: Polynomial, other = 0n): bigint {
   return divisor;
 }
 
+/** Divides a nonzero polynomial by its content. */
+export const primitive = (p: Polynomial): Polynomial => quotient(p, constant(content(p)))!;
+
 /** Returns the largest monomial in the lexicographic order. */
 export function leading(p: Polynomial): bigint {
   let largest = 0n;
@@ -94,7 +97,7 @@ export function leading(p: Polynomial): bigint {
 }
 
 /** Returns the quotient of the leading terms, if it is a term. */
-function leadingQuotient(a: Polynomial, b: Polynomial): [powers: bigint, coefficient: bigint] | undefined {
+export function leadingQuotient(a: Polynomial, b: Polynomial): [powers: bigint, coefficient: bigint] | undefined {
   const [m, n] = [leading(a), leading(b)];
   // A negative exponent borrows from its neighbor, which sets its guard bit.
   const divides = m >= n && ((m - n) & GUARD) === 0n && a.get(m)! % b.get(n)! === 0n;
@@ -111,22 +114,4 @@ export function quotient(a: Polynomial, b: Polynomial): Polynomial | undefined {
     for (const [powers, coefficient] of b) accumulate(rest, powers + next[0], -next[1] * coefficient);
   }
   return result;
-}
-
-/** Returns a polynomial whose square is p, if there is one. */
-export function squareRoot(p: Polynomial): Polynomial | undefined {
-  if (p.size === 0) return p;
-  const top = leading(p);
-  const coefficient = root({ numerator: p.get(top)!, denominator: 1n })?.numerator;
-  if (!coefficient || variablesOf(p).some((i) => exponentOf(top, i) % 2 === 1)) return undefined;
-  const twiceFirst = term(top / 2n, 2n * coefficient);
-  let result = term(top / 2n, coefficient);
-  for (let steps = 0; steps <= p.size; steps++) {
-    const rest = add(p, multiply(result, result), -1n);
-    if (rest.size === 0) return result;
-    const next = leadingQuotient(rest, twiceFirst);
-    if (!next) return undefined;
-    result = add(result, term(...next));
-  }
-  return undefined;
 }

@@ -1,19 +1,12 @@
-/** Exact rational arithmetic. Certificates rely on this file, so it is short and imports nothing. */
+/** Exact rational arithmetic. Certificates rely on this file, so it is short. */
+
+import { commonDivisor, decimalQuotient, magnitude } from './integer.js';
 
 /** A fraction in lowest terms. */
 export interface Rational {
   readonly numerator: bigint;
   /** Positive, and coprime to the numerator. */
   readonly denominator: bigint;
-}
-
-const magnitude = (a: bigint): bigint => (a < 0n ? -a : a);
-
-/** Returns the greatest common divisor, which is nonnegative. */
-export function commonDivisor(a: bigint, b: bigint): bigint {
-  let [x, y] = [magnitude(a), magnitude(b)];
-  while (y > 0n) [x, y] = [y, x % y];
-  return x;
 }
 
 /** Returns a fraction in lowest terms. Throws a RangeError if the denominator is 0. */
@@ -37,12 +30,7 @@ export function exactly(x: number): Rational {
 }
 
 /** Returns the exact value of a finite numeral such as 0.1 or 2.5e-3. */
-export function decimal(digits: string): Rational {
-  const [mantissa, exponent = '0'] = digits.toLowerCase().split('e');
-  const [integerPart, decimals = ''] = mantissa.split('.');
-  const [top, shift] = [BigInt(integerPart + decimals), BigInt(Number(exponent) - decimals.length)];
-  return shift >= 0n ? ratio(top * 10n ** shift, 1n) : ratio(top, 10n ** -shift);
-}
+export const decimal = (digits: string): Rational => ratio(...decimalQuotient(digits));
 
 export const plus = (a: Rational, b: Rational): Rational =>
   ratio(a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator);

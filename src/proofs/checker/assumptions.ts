@@ -62,8 +62,11 @@ const instantiated = ({ holds, when }: CheckedCondition, values: ReadonlyMap<str
   constants: [],
 });
 
-/** @throws {@link UnsupportedError} for an assumption that proofs do not model. */
-export function readAssumptions(texts: readonly string[]): Assumptions {
+/**
+ * @param bounds - The constants of hypotheses such as `|x_0 - x*| <= R`.
+ * @throws {@link UnsupportedError} for an assumption that proofs do not model.
+ */
+export function readAssumptions(texts: readonly string[], bounds: readonly string[]): Assumptions {
   const declared = texts.map(requirement);
   const { facts, constants, domain, definitions } = readConstants(declared);
   addImpliedFacts(facts, declared);
@@ -85,7 +88,7 @@ export function readAssumptions(texts: readonly string[]): Assumptions {
     constants: [...constants],
     definitions,
     domain,
-    nondegenerate: nondegenerate(facts, [...constants]),
+    nondegenerate: nondegenerate(facts, [...constants, ...bounds]),
     conditions,
   };
 }

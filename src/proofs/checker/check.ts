@@ -12,17 +12,16 @@ import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
 import { symbolFor } from '../../language/ir/symbols.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
-import { indefiniteRow } from '../../numerics/exact/ldl.js';
 import { TooLargeError } from '../../numerics/exact/polynomial.js';
 import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../simulation/proof.js';
 import { symbolNamed } from './assumptions.js';
 import { canonicalKey, type Relation } from './evaluator.js';
 import { Facts, type Invariants } from './facts.js';
-import { type Fraction, fraction, negate, ONE, reject, ZERO } from './field.js';
+import { type Fraction, negate, ONE, reject, ZERO } from './field.js';
 import { MAX_ITERATIONS } from './history.js';
 import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type Stage } from './obligation.js';
 import { EmptyRegion } from './region.js';
-import { CONSTANT, type Form, NOTHING, single, type Vector } from './space.js';
+import { CONSTANT, type Form, type Vector } from './space.js';
 import type { Statement } from './statement.js';
 
 export interface Square {
@@ -30,8 +29,13 @@ export interface Square {
   readonly vector: Vector;
 }
 
-/** Proposes squares that add up to a form. It is not trusted: the checker verifies the weights and the sum. */
-export type Completion = (form: Form, obligation: Obligation) => readonly Square[];
+/** The choices that a proof leaves open. The code that makes them is not trusted: the checker verifies each one. */
+export interface Hints<S extends Square = Square> {
+  /** Chooses the coordinates of an obligation. */
+  parametrize(obligation: Obligation): void;
+  /** Proposes squares that add up to a form, apart from a number. The proof may have blocks of such squares. */
+  completeSquares(form: Form, obligation: Obligation, blocks: readonly Squares[]): readonly S[];
+}
 
 /** One inequality of a proof. */
 export interface Goal {
@@ -52,15 +56,15 @@ export type Verdict =
  * Checks a proof of a statement in exact arithmetic. The claim holds for all parameter values that satisfy the
  * hypotheses and `assuming`, apart from those in `uncovered`.
  */
-export function checkProof(statement: Statement, proof: Proof, complete: Completion): Verdict {
+export function checkProof(statement: Statement, proof: Proof, hints: Hints): Verdict {
   try {
     const { cases, uncovered } = casesOf(statement, proof);
     let isVacuous = true;
     for (const { setting, part } of cases) {
-      explained('the state', () => checkState(setting));
+      explained('the state', () => checkState(setting, hints));
       for (const goal of goalsOf(setting, part))
         explained(goal.label, () => {
-          discharge(new Obligation(setting, goal.stage), goal, complete);
+          discharge(new Obligation(setting, goal.stage, hints.parametrize), goal, hints);
           if (goal.expr === statement.claim) isVacuous = false;
         });
     }
@@ -174,7 +178,7 @@ function settingOf(
 }
 
 /** Shows the invariants that need no multipliers, by induction. */
-export function checkState(setting: Setting): void {
+export function checkState(setting: Setting, { parametrize }: Hints): void {
   const { state, feasible, from, history } = setting;
   if (state.length + feasible.length === 0) return;
   const stages: Stage[] = [
@@ -183,7 +187,7 @@ export function checkState(setting: Setting): void {
   ];
   for (const stage of stages)
     explained(stage.kind === 'start' ? 'at the start' : 'after a step', () => {
-      const obligation = new Obligation(setting, stage);
+      const obligation = new Obligation(setting, stage, parametrize);
       const { region } = obligation;
       const env = obligation.environment(region.add(obligation.k, stage.kind === 'step' ? ONE : ZERO));
       obligation.withCoins(() => {
@@ -294,14 +298,12 @@ export function identityOf(obligation: Obligation, { stage, expr, invariants, mu
 }
 
 /** Checks one goal, and returns the terms of its identity. */
-export function discharge(obligation: Obligation, goal: Goal, complete: Completion) {
+export function discharge<S extends Square>(obligation: Obligation, goal: Goal, hints: Hints<S>) {
   const { region, space } = obligation;
   const identity = identityOf(obligation, goal);
   const { isEquation } = identity.goal;
   let rest = identity.remainder;
-  if (!isEquation)
-    for (const block of goal.multipliers.squares ?? []) rest = space.subtract(rest, blockForm(obligation, block));
-  const squares = isEquation ? [] : complete(rest, obligation);
+  const squares = isEquation ? [] : hints.completeSquares(rest, obligation, goal.multipliers.squares ?? []);
   for (const { weight, vector } of squares) {
     if (!region.sign(weight)) reject('the weight of a square is not seen to be nonnegative');
     rest = space.add(rest, space.inner(vector, vector), negate(weight));
@@ -313,36 +315,4 @@ export function discharge(obligation: Obligation, goal: Goal, complete: Completi
   if (isEquation ? rest.size > 0 : !region.sign(constant))
     reject('a number remains that is not seen to be nonnegative');
   return { ...identity, squares, constant };
-}
-
-/** Returns the vectors of a block, its matrix and its weight. The matrix is positive semidefinite. */
-export function readBlock(obligation: Obligation, { weight, rows, matrix }: Squares) {
-  const { value, sign } = obligation.multiplier(weight);
-  if (!sign) reject('the weight of a block is not seen to be nonnegative');
-  const entries = matrix.map((row) =>
-    row.split(' ').map((entry) => (/^-?\d+$/.test(entry) ? BigInt(entry) : reject(`"${entry}" is not an integer`))),
-  );
-  const isTriangle = entries.length === rows.length && entries.every((row, i) => row.length === i + 1);
-  if (!isTriangle || indefiniteRow(entries.map((row) => [...row])) !== undefined)
-    reject('a block is not positive semidefinite');
-  const vectors = rows.map(([factor, index]) =>
-    single(
-      obligation.space.basis[index] ?? reject('a block names a vector that does not exist'),
-      obligation.multiplier(factor).value,
-    ),
-  );
-  return { weight: value, entries, vectors };
-}
-
-function blockForm(obligation: Obligation, block: Squares): Form {
-  const { space } = obligation;
-  const { weight, entries, vectors } = readBlock(obligation, block);
-  const form = vectors.reduce<Form>((sum, u, i) => {
-    const row = entries[i].reduce<Vector>(
-      (total, entry, j) => space.add(total, vectors[j], fraction(i === j ? entry : 2n * entry)),
-      NOTHING,
-    );
-    return space.add(sum, space.inner(u, row));
-  }, NOTHING);
-  return space.scale(form, weight);
 }

@@ -5,7 +5,7 @@ import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import { TextPrinter } from '../../language/print/text.js';
-import { decimal } from '../../numerics/exact/rational.js';
+import { decimalQuotient } from '../../numerics/exact/integer.js';
 import type { ArbitrarySequence } from '../../simulation/theorem.js';
 import {
   type Fraction,
@@ -151,11 +151,10 @@ export abstract class Evaluator {
     const coin = this.coin(expr, env);
     if (coin !== undefined) return coin;
     const { value, sign } = this.comparison(expr, env);
-    const [own, opposite] = [this.region.sign(value), this.region.sign(negate(value))];
-    if (sign === 'zero' ? isZero(value) : own === 'positive' || own === sign) return true;
-    if (opposite === 'positive' || (sign === 'zero' ? own === 'positive' : opposite && sign === 'positive'))
-      return false;
-    return reject(`the condition ${this.text(expr)} is not known to be true, or to be false`);
+    return (
+      this.region.decide(value, sign) ??
+      reject(`the condition ${this.text(expr)} is not known to be true, or to be false`)
+    );
   }
 
   /** Returns the sign of a number, from its value or from the signs of its terms and factors. */
@@ -416,6 +415,5 @@ const isInteger = (expr: Expr): boolean =>
 function numeral(digits: string): Fraction {
   if (!Number.isFinite(Number(digits))) reject(`the number ${digits} is too large`);
   if (Math.abs(Number(digits.toLowerCase().split('e')[1] ?? 0)) > 400) reject(`the number ${digits} is too small`);
-  const { numerator, denominator } = decimal(digits);
-  return fraction(numerator, denominator);
+  return fraction(...decimalQuotient(digits));
 }

@@ -1,7 +1,7 @@
 /** The inequalities that a proof may use, by the names under which its multipliers refer to them. */
 
 import { quantifiedIn, START } from '../../language/check/condition.js';
-import { apply, COUNTER, NOW } from '../../language/ir/build.js';
+import { apply, COUNTER, literal, NOW } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
@@ -103,6 +103,7 @@ export class Facts {
         ? inequality(single(CONSTANT, run.number(expr, this.env)))
         : reject(`${run.text(expr)} may be negative`);
     }
+    if (name === 'bound') return this.bound(run, this.checked(args[0]));
     // As coefficients, D and Delta are symbols. These equations connect them with the initial point.
     if (name === 'D' || name === 'Delta') {
       const { number, form, square } = run.scalar(symbolNamed(name), {});
@@ -113,6 +114,17 @@ export class Facts {
       };
     }
     return reject(`the inequality "${name}" is not available here`);
+  }
+
+  /** A hypothesis such as `|x_0 - x*| <= R`, squared. One that depends on k is only known for the k of the claim. */
+  private bound(run: SymbolicRun, constant: Expr): Relation {
+    const { setting, stage } = this.obligation;
+    const hypothesis = constant.op === 'variable' && setting.statement.bounds.get(constant.variable.symbol);
+    if (!hypothesis || (IR.mentions(hypothesis, COUNTER) && (stage.kind === 'start' || stage.kind === 'step')))
+      return reject(`no hypothesis with the bound ${run.text(constant)} holds here`);
+    const isNorm = run.scalar(hypothesis.args[0], this.env).square !== undefined;
+    const sides = hypothesis.args.map((side) => (isNorm ? apply('power', [side, literal(2)]) : side));
+    return run.relation(apply('<=', sides), this.env);
   }
 
   /** Adds up the inequalities of one kind in an iteration: `name`, `name(k - 1)`, or `name(k, 2)` for only the second. */

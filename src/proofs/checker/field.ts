@@ -6,8 +6,9 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
+import { findSquareRoot } from '../../numerics/exact/factoring.js';
+import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
-import { commonDivisor, type Rational, ratio } from '../../numerics/exact/rational.js';
 
 export function reject(reason: string): never {
   throw new UnsupportedError(reason);
@@ -33,9 +34,14 @@ const NO_FACTORS: Fraction['factors'] = new Map();
 
 export const polynomial = (numerator: P.Polynomial): Fraction => ({ numerator, integer: 1n, factors: NO_FACTORS });
 
+/** @param denominator - A positive integer. */
 export function fraction(numerator: bigint | number, denominator: bigint | number = 1n): Fraction {
-  const reduced = ratio(BigInt(numerator), BigInt(denominator));
-  return { numerator: P.constant(reduced.numerator), integer: reduced.denominator, factors: NO_FACTORS };
+  const common = commonDivisor(BigInt(numerator), BigInt(denominator));
+  return {
+    numerator: P.constant(BigInt(numerator) / common),
+    integer: BigInt(denominator) / common,
+    factors: NO_FACTORS,
+  };
 }
 
 export const [ZERO, ONE, MINUS_ONE] = [0, 1, -1].map((value) => fraction(value));
@@ -46,15 +52,18 @@ export const isZero = (a: Fraction): boolean => a.numerator.size === 0;
 
 export const negate = (a: Fraction): Fraction => ({ ...a, numerator: P.add(P.constant(0n), a.numerator, -1n) });
 
-/** Returns the value of a function that is constant. */
-export const constantOf = ({ numerator, integer, factors }: Fraction): Rational | undefined =>
-  factors.size === 0 && P.leading(numerator) === 0n ? ratio(numerator.get(0n) ?? 0n, integer) : undefined;
-
-export function integerOf(a: Fraction): number | undefined {
-  const value = constantOf(a);
-  return value?.denominator === 1n && Number.isSafeInteger(Number(value.numerator))
-    ? Number(value.numerator)
+/** Returns the value of a function that is a constant integer. */
+export function integerOf({ numerator, integer, factors }: Fraction): number | undefined {
+  const value = Number(numerator.get(0n) ?? 0n);
+  return factors.size === 0 && integer === 1n && P.leading(numerator) === 0n && Number.isSafeInteger(value)
+    ? value
     : undefined;
+}
+
+/** Returns a polynomial whose square is p. The routine that finds it is not trusted. */
+export function squareRoot(p: P.Polynomial): P.Polynomial | undefined {
+  const root = findSquareRoot(p);
+  return root && P.add(P.multiply(root, root), p, -1n).size === 0 ? root : undefined;
 }
 
 export const coordinatesOf = (a: Fraction): number[] => [a.numerator, ...a.factors.keys()].flatMap(P.variablesOf);
@@ -118,7 +127,7 @@ export class Field {
   inverseOfPositive(a: Fraction): Fraction {
     const integer = P.content(a.numerator);
     if (isZero(a)) reject('a divisor is 0');
-    let rest = P.quotient(a.numerator, P.constant(integer))!;
+    let rest = P.primitive(a.numerator);
     // A nonnegative factor of a positive product is positive.
     for (const i of P.variablesOf(rest)) {
       const [u, { kind }] = [P.term(P.monomial(i)), this.intervals[i]];
@@ -149,10 +158,18 @@ export class Field {
     return best;
   }
 
+  /** Tests whether a function is positive, nonnegative or zero at all actual points, or at none of them. */
+  decide(a: Fraction, sign: Sign | 'zero'): boolean | undefined {
+    const [own, opposite] = [this.sign(a), this.sign(negate(a))];
+    if (sign === 'zero' ? isZero(a) : own === 'positive' || own === sign) return true;
+    const isFalse = sign === 'zero' ? own === 'positive' : sign === 'positive' && opposite !== undefined;
+    return isFalse || opposite === 'positive' ? false : undefined;
+  }
+
   private signOnBox(p: P.Polynomial): Sign | undefined {
     const form = this.bernstein(p);
     if (form) return this.isPositive(form) ? 'positive' : 'nonnegative';
-    if (P.squareRoot(P.quotient(p, P.constant(P.content(p)))!)) return 'nonnegative';
+    if (squareRoot(P.primitive(p))) return 'nonnegative';
     if (this.quadraticVariable(p) !== undefined) return 'nonnegative';
     // a + b*r has the sign of the term with the larger square.
     const r = P.variablesOf(p).findLast((i) => this.roots.has(i));

@@ -1,6 +1,5 @@
 /** The situation in which a proof has to show one inequality: the parameter region, the iteration, and the runs. */
 
-import { UnsupportedError } from '../../common/errors.js';
 import { apply, COUNTER, HORIZON, literal, NOW, oracle, reference, SCALAR, variable } from '../../language/ir/build.js';
 import type { Expr, Reference, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -11,7 +10,7 @@ import { type Fraction, fraction, integerOf, ONE, reject, ZERO } from './field.j
 import { MAX_ITERATIONS } from './history.js';
 import { SymbolicRun } from './oracles.js';
 import { Problem } from './problem.js';
-import { CoordinatesChanged, Region } from './region.js';
+import { Region } from './region.js';
 import { CoinNeeded } from './run.js';
 import { type Form, type Index, NOTHING, Space, STORED } from './space.js';
 import type { Statement } from './statement.js';
@@ -41,11 +40,30 @@ export const COMPONENT = variable('i', 'index', { isInteger: true, sort: 'compon
 /** In a multiplier: Polyak's step size in iteration k. */
 export const STEP_SIZE = variable('stepSize', 'argument');
 
-/** Lets the search and the export to Lean follow how the region is built. */
-export interface Observer {
-  region?(region: Region): void;
-  /** Called before a hypothesis is imposed. The value is what the hypothesis says to be positive, nonnegative or 0. */
-  hypothesis?(condition: Expr, value: Fraction, run?: SymbolicRun, env?: Environment): void;
+/** Lists the comparisons that hold wherever an obligation is needed. */
+function hypothesesOf({ statement, assuming, conditions, horizon, state }: Setting, stage: Stage) {
+  const [T, { usesHorizon, hypotheses }] = [reference(HORIZON), statement];
+  const timed = hypotheses.filter((one) => IR.mentions(one, COUNTER));
+  const implied: Expr[] = hasPositiveGap(statement) ? [isPositive('D')] : [];
+  if (horizon && stage.kind !== 'early') {
+    implied.push(apply('>=', [T, literal('k' in stage ? stage.k : stage.first + Number(stage.kind === 'step'))]));
+    // The claim is needed only at one k at a time. If that k is T, its conditions hold for T in every iteration.
+    if (!usesHorizon || timed.some((one) => IR.isSame(one, apply('=', [NOW, T]))))
+      implied.push(...timed.map((one) => IR.substitute(one, COUNTER, T)));
+  }
+  const iteration: Expr[] = 'k' in stage ? [] : [apply('>=', [NOW, literal(stage.first)])];
+  if (horizon && 'first' in stage)
+    iteration.push(apply(stage.kind === 'step' ? '<' : usesHorizon ? '<=' : '=', [NOW, T]));
+  if (stage.kind === 'conclusion' || stage.kind === 'early') iteration.push(...timed);
+  const ofNumbers = state.filter((one) => !isVectorEquation(one));
+  return {
+    constants: [...statement.assumptions.domain, ...assuming],
+    parameters: hypotheses.filter((one) => !timed.includes(one)),
+    ofCase: conditions,
+    implied,
+    iteration,
+    state: 'k' in stage ? [] : ofNumbers.map((one) => IR.substitute(one, COUNTER, IR.plus(NOW, -stage.history))),
+  };
 }
 
 export class Obligation {
@@ -53,19 +71,22 @@ export class Obligation {
   readonly space = new Space(this.region);
   /** One run for each outcome of the coin flips. */
   runs: SymbolicRun[];
-  private readonly statement: Statement;
+  readonly hypotheses: ReturnType<typeof hypothesesOf>;
   private readonly context: Context;
 
-  /** @throws {@link EmptyRegion} if no parameter values satisfy the hypotheses. */
+  /**
+   * @param parametrize - Imposes some of the hypotheses, and chooses the coordinates. It is not trusted: a hypothesis
+   *   that it leaves out only makes the obligation stronger.
+   * @throws {@link EmptyRegion} if no parameter values satisfy the hypotheses.
+   */
   constructor(
     readonly setting: Setting,
     readonly stage: Stage,
-    private readonly observer: Observer = {},
+    parametrize: (obligation: Obligation) => void,
   ) {
-    this.statement = setting.statement;
-    observer.region?.(this.region);
-    this.imposeHypotheses();
-    this.region.isFinal = true;
+    this.hypotheses = hypothesesOf(setting, stage);
+    parametrize(this);
+    this.region.chooser = undefined;
     this.context = this.newContext(this.space);
     this.runs = [this.newRun(new Map())];
   }
@@ -77,7 +98,8 @@ export class Obligation {
   /** The first iteration that is executed. If the hypotheses leave a single k, the run starts at the initial point. */
   private get origin(): Fraction {
     const fixed = integerOf(this.k);
-    if (this.statement.isConditional && (fixed ?? 0) > 1) reject('a claim about one step in expectation has a fixed k');
+    if (this.setting.statement.isConditional && (fixed ?? 0) > 1)
+      reject('a claim about one step in expectation has a fixed k');
     if ('k' in this.stage || (fixed !== undefined && fixed < MAX_ITERATIONS)) return ZERO;
     return fixed === undefined
       ? this.region.subtract(this.k, fraction(this.stage.history))
@@ -85,7 +107,7 @@ export class Obligation {
   }
 
   private newContext(space: Space): Context {
-    const { statement, region } = this;
+    const [{ statement }, { region }] = [this.setting, this];
     const { assumptions, hasSecondOperator } = statement;
     const constantOf = (fact: string): Fraction =>
       new SymbolicRun(context, ZERO, new Map(), []).number(assumptions.constantsOf(fact)![0], {});
@@ -115,77 +137,18 @@ export class Obligation {
     return atIteration(k, { indices: bind(undefined, COMPONENT, STORED) });
   }
 
-  /** Evaluates numbers while the coordinates may still change. Nothing else that it computes is kept. */
-  private attempt(isInTime: boolean, action: (run: SymbolicRun, env: Environment) => void): boolean {
-    for (let attempts = 0; attempts < 20; attempts++)
-      try {
-        const origin = isInTime ? this.origin : ZERO;
-        action(
-          new SymbolicRun(this.newContext(new Space(this.region)), origin, new Map(), []),
-          isInTime ? atIteration(this.k) : {},
-        );
-        return true;
-      } catch (error) {
-        if (error instanceof UnsupportedError || error instanceof CoinNeeded) break;
-        if (!(error instanceof CoordinatesChanged)) throw error;
-      }
-    return false;
+  /** Returns a run in which to evaluate a number while the coordinates may still change. Its vectors are not kept. */
+  scratchRun(expr: Expr): [SymbolicRun, Environment] {
+    const [origin, env] = IR.mentions(expr, COUNTER) ? [this.origin, atIteration(this.k)] : [ZERO, {}];
+    return [new SymbolicRun(this.newContext(new Space(this.region)), origin, new Map(), []), env];
   }
 
-  /** Imposes comparisons of numbers. Any other hypothesis is forgotten, which only makes the obligation stronger. */
-  private impose(conditions: readonly Expr[], isInTime = false): void {
-    const isImposed = (condition: Expr): boolean =>
-      this.attempt(isInTime, (run, env) => {
-        const { value, sign } = run.comparison(condition, env);
-        this.observer.hypothesis?.(condition, value, run, env);
-        this.region.assume(value, sign);
-      });
-    // A hypothesis may only make sense after a later one, which shows that its divisor is not 0.
-    conditions.filter((condition) => !isImposed(condition)).forEach(isImposed);
-  }
-
-  /** Changes the coordinates so that square roots become rational functions, where that is possible. */
-  private removeRoots(expressions: readonly Expr[], isInTime: boolean): void {
-    for (const part of expressions.flatMap((expr) => IR.subexpressions(expr)))
-      if (IR.isApply(part, 'sqrt') && IR.mentions(part, COUNTER) === isInTime && !IR.contains(part, isOfMethod))
-        this.attempt(isInTime, (run, env) => void run.scalar(part, env));
-  }
-
-  private imposeHypotheses(): void {
-    const { setting, stage, statement, region } = this;
-    const { assuming, conditions, horizon, state } = setting;
-    const [T, { usesHorizon, hypotheses }] = [reference(HORIZON), statement];
-    const timed = hypotheses.filter((one) => IR.mentions(one, COUNTER));
-    // These come first, so that the coordinates of all parameters are the same in every obligation.
-    for (const name of ['D', 'Delta']) this.attempt(false, (run) => void run.scalar(symbolNamed(name), {}));
-    this.impose([...statement.assumptions.domain, ...assuming]);
-    const isRange = (one: Expr): boolean =>
-      !IR.references(one).some(({ variable }) => statement.definitions.has(variable.symbol));
-    const constant = hypotheses.filter((one) => !timed.includes(one));
-    // The conditions of the case come early, because they decide the minima and maxima in the definitions.
-    this.impose([...constant.filter(isRange), ...conditions, ...constant.filter((one) => !isRange(one))]);
-    if (hasPositiveGap(statement)) this.impose([isPositive('D')]);
-    if (horizon && stage.kind !== 'early') {
-      // The claim is needed only at one k at a time. If that k is T, its conditions hold for T in every iteration.
-      const isAtHorizon = !usesHorizon || timed.some((one) => IR.isSame(one, apply('=', [NOW, T])));
-      const least = 'k' in stage ? stage.k : stage.first + Number(stage.kind === 'step');
-      this.impose([
-        apply('>=', [T, literal(least)]),
-        ...(isAtHorizon ? timed.map((one) => IR.substitute(one, COUNTER, T)) : []),
-      ]);
-    }
-    this.removeRoots(statement.expressions, false);
-    if ('first' in stage) {
-      const k = region.symbol('the iteration');
-      this.observer.hypothesis?.(apply('>=', [NOW, literal(stage.first)]), region.subtract(k, fraction(stage.first)));
-      region.assume(region.subtract(k, fraction(stage.first)), 'nonnegative');
-      if (horizon) this.impose([apply(stage.kind === 'step' ? '<' : usesHorizon ? '<=' : '=', [NOW, T])], true);
-    }
-    if (stage.kind === 'conclusion' || stage.kind === 'early') this.impose(timed, true);
-    if ('k' in stage) return;
-    this.removeRoots(stage.kind === 'conclusion' ? [statement.claim] : statement.expressions.slice(1), true);
-    const atOrigin = (one: Expr): Expr => IR.substitute(one, COUNTER, IR.plus(NOW, -stage.history));
-    this.impose(state.filter((one) => !isVectorEquation(one)).map(atOrigin), true);
+  /** Restricts the region by one of the hypotheses, which must compare numbers. */
+  impose(hypothesis: Expr): void {
+    if (!Object.values(this.hypotheses).flat().includes(hypothesis)) reject('a comparison is not a hypothesis');
+    const [run, env] = this.scratchRun(hypothesis);
+    const { value, sign } = run.comparison(hypothesis, env);
+    this.region.assume(value, sign);
   }
 
   /** Runs a computation, and starts it again with more runs whenever it needs the outcome of a coin flip. */
@@ -220,7 +183,7 @@ export class Obligation {
 
   /** Checks a formula of the proof. */
   parse(text: string, variables: readonly Variable[] = []): Expr {
-    return parseIn(this.statement, text, variables);
+    return parseIn(this.setting.statement, text, variables);
   }
 
   /** Evaluates a multiplier, and returns its sign. It cannot depend on the outcome of a coin flip. */
@@ -249,8 +212,6 @@ export const hasPositiveGap = ({ assumptions, symbols, hypotheses }: Statement):
   !symbols.has('D') &&
   !symbols.has('Delta') &&
   hypotheses.some((one) => canonicalKey(one) === canonicalKey(isPositive('Delta')));
-
-const isOfMethod = (expr: Expr): boolean => expr.op === 'oracle' || (expr.op === 'variable' && expr.args.length > 0);
 
 /** Returns f(x) - f*, or f(x) + h(x) - f* in a composite problem other than one with a feasible set. */
 export const gapAt = (statement: Statement, point: Expr): Expr => {

@@ -15,7 +15,7 @@ import {
 import { numeralValue, previousKeys, unfold } from '../../language/ir/formula.js';
 import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import { explicitStep, inexactGradientOf } from '../../language/ir/rewrites.js';
-import { parameterKey } from '../../language/ir/symbols.js';
+import { parameterKey, symbolFor } from '../../language/ir/symbols.js';
 import { availableAfter, isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
@@ -23,6 +23,7 @@ import { parseExpression } from '../../language/syntax/parser.js';
 import type { Tuned } from '../../simulation/method.js';
 import type { ArbitrarySequence, CheckedFormulas, Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { type Assumptions, readAssumptions, symbolNamed } from './assumptions.js';
+import { canonicalKey } from './evaluator.js';
 import { reject } from './field.js';
 
 export interface Statement {
@@ -48,6 +49,8 @@ export interface Statement {
   readonly integers: ReadonlySet<string>;
   /** The ranges of the parameters, and the conditions of the theorem and of the claim. */
   readonly hypotheses: readonly Expr[];
+  /** The hypotheses such as `|x_0 - x*| <= R`, by their right sides. */
+  readonly bounds: ReadonlyMap<string, Expr>;
   readonly usesHorizon: boolean;
   /** Whether x* is a zero of A + B, and not of A alone. */
   readonly hasSecondOperator: boolean;
@@ -66,7 +69,7 @@ export const isSymbol = (expr: Expr, symbol: string): boolean =>
 
 /** @throws {@link UnsupportedError} if the theorem is of a kind that proofs do not model. */
 export function readStatement(theorem: Theorem, claim: Claim): Statement {
-  const { checked, parameters } = theorem;
+  const { checked } = theorem;
   const coupled = theorem.observe?.twoRunsOf;
   const method = coupled?.method ?? theorem.method ?? reject('the theorem is not about the runs of a method');
   if (!checked || !method.checked)
@@ -78,14 +81,23 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
     return reject(`the claim is of the kind "${quantifier.kind}"`);
   if (is === '<=>') return reject('the claim is an equivalence');
 
-  const assumptions = readAssumptions([...theorem.assumptions, ...claim.assumes]);
+  const tested = checked.arbitrarySequences();
+  const { parameters, bounds, expand: expandOne } = withFreeBounds(theorem, checked, expansion(checked, tested));
+  const assumptions = readAssumptions([...theorem.assumptions, ...claim.assumes], [...bounds.keys()]);
   expectOneInexactOracle(method.checked, assumptions);
-  const sequences = checked.arbitrarySequences();
-  const { rule, expand } = coupled ? twoRuns(coupled, checked) : oneRun(method.checked, checked, sequences);
+  const { rule, expand } = coupled
+    ? twoRuns(coupled, checked)
+    : { rule: expanded(method.checked, expandOne), expand: expandOne };
+  const sequences = tested.map(({ low, high, ...others }) => ({
+    ...others,
+    low: low && expand(low),
+    high: high && expand(high),
+  }));
   const read = (formula: Expr): Expr => expand(checked.expressionOf(formula) ?? unfold(formula));
   const [left, right] = [claim.left, claim.right].map(read);
   const { symbols, definitions, choices, hypotheses } = readParameters(parameters, assumptions, sequences, read);
   const integers = integerSymbols(parameters);
+  hypotheses.push(...bounds.values());
   hypotheses.push(...[...theorem.where, ...(claim.when ? [claim.when] : [])].map(read).flatMap(IR.conjuncts));
   // A claim about the previous iteration says nothing at the start.
   if ([claim.left, claim.right].flatMap(previousKeys).length > 0) hypotheses.push(apply('>=', [NOW, literal(1)]));
@@ -100,7 +112,7 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   };
   const expressions = [relation, ...lines, ...definitions.values(), ...hypotheses];
   const recurrences = recurrencesIn(expressions, recurrenceOf);
-  const all = [...expressions, ...recurrences, ...sequences.map(({ tested }) => tested)];
+  const all = [...expressions, ...recurrences, ...sequences.map((one) => one.tested)];
   if (all.some((one) => IR.contains(one, isLongNumeral))) reject('a numeral has more than 15 digits');
   const horizons = theorem.horizonHypothesis ?? [1, Infinity];
   const usesHorizon = horizons[1] < Infinity || all.some((one) => IR.mentions(one, HORIZON));
@@ -129,6 +141,7 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
     sequences,
     choices,
     hypotheses,
+    bounds,
     usesHorizon,
     hasSecondOperator: mentionsSecondOperator(expressions, assumptions),
     expressions,
@@ -139,6 +152,27 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
       return withComparator(expand(checked.check(node, own)));
     },
   };
+}
+
+/**
+ * Makes the R of a hypothesis `|x_0 - x*| <= R` a free parameter. All formulas have a multiple of the left side in its
+ * place, which is how tests draw it.
+ */
+function withFreeBounds({ parameters: drawn, parse }: Theorem, checked: CheckedFormulas, expandTested: Expand) {
+  const [bounds, symbols] = [new Map<string, Expr>(), new Map<string, Expr>()];
+  const expand: Expand = (expr) =>
+    IR.rewrite(expandTested(expr), (part) => (symbols.size > 0 ? symbols.get(canonicalKey(part)) : undefined));
+  const parameters = Object.entries(drawn).map(([key, rule]): [string, ParameterRule] => {
+    const name = checked.upperBounds.find(({ testParameter }) => testParameter === key)?.name;
+    if (!name) return [key, rule];
+    const [symbol, range] = [symbolFor(name), rule.hypothesis as Extract<ParameterRule, { kind: 'range' }>];
+    const product = expand(checked.check(parseExpression({ text: name, where: 'where' })));
+    // Ranges and conditions have D in place of |x_0 - x*|, and Delta in place of the initial gap.
+    for (const one of [product, expand(unfold(parse(name)))]) symbols.set(canonicalKey(one), symbolNamed(symbol));
+    bounds.set(symbol, apply(range.open.low ? '<' : '<=', [product.args[1], symbolNamed(symbol)]));
+    return [symbol, { ...range, low: literal(0) }];
+  });
+  return { parameters: Object.fromEntries(parameters), bounds, expand };
 }
 
 /** A line `any v: |v - ∇f(x)| <= a` becomes a call of d(x), so nothing else may call that oracle or constrain it. */
@@ -312,7 +346,7 @@ function withComparator(expr: Expr): Expr {
   });
 }
 
-type Runs = Pick<Statement, 'rule' | 'expand'>;
+type Expand = Statement['expand'];
 
 type TestedSequences = ReturnType<CheckedFormulas['arbitrarySequences']>;
 
@@ -330,11 +364,11 @@ function termOfSequence(expr: Expr, sequences: TestedSequences): Expr | undefine
   return undefined;
 }
 
-function oneRun(
-  rule: UpdateRule,
+/** Returns the function that replaces measures and the parameters of the method by their definitions. */
+function expansion(
   formulas: Pick<CheckedFormulas, 'meaningOf' | 'methodParameter'>,
   sequences: TestedSequences = [],
-): Runs {
+): Expand {
   const expand = (expr: Expr): Expr =>
     IR.rewrite(expr, (part) => {
       if (part.op !== 'variable') return termOfSequence(part, sequences);
@@ -347,6 +381,10 @@ function oneRun(
             : undefined;
       return meaning && IR.substitute(expand(meaning), COUNTER, IR.timeOf(part) ?? NOW);
     });
+  return expand;
+}
+
+function expanded(rule: UpdateRule, expand: Expand): UpdateRule {
   const expandLine = (line: Line): Line => {
     const inexact = inexactGradientOf(line);
     if (inexact?.assumption) {
@@ -358,17 +396,17 @@ function oneRun(
     if (line.kind === 'assign') return { ...line, value: expand(explicitStep(line.target, line.value)) };
     return IR.mapExpressions(line, expand);
   };
-  return { rule: { ...rule, statements: rule.statements.map(expandLine) }, expand };
+  return { ...rule, statements: rule.statements.map(expandLine) };
 }
 
 /** Two runs of a method from arbitrary points are one run of a rule with a copy of every variable. */
-function twoRuns({ method, with: overrides }: Tuned, checked: CheckedFormulas): Runs {
+function twoRuns({ method, with: overrides }: Tuned, checked: CheckedFormulas): Pick<Statement, 'rule' | 'expand'> {
   const methodParameter = (name: string): Expr => {
     const text = overrides[name] ?? method.parameters[name][1];
     return withCounter(checked.check(parseExpression({ text, where: `the parameter ${name}` })));
   };
   const withCounter = (expr: Expr): Expr => IR.rewrite(expr, (part) => (isSymbol(part, 'k') ? NOW : undefined));
-  const { rule } = oneRun(method.checked!, { methodParameter, meaningOf: () => undefined });
+  const rule = expanded(method.checked!, expansion({ methodParameter, meaningOf: () => undefined }));
   const [line, ...others] = rule.statements;
   if (others.length > 0 || line.kind !== 'assign' || IR.contains(line.value, isRandom))
     return reject('two runs can only be compared if the method is one deterministic line');

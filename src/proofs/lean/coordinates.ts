@@ -1,8 +1,18 @@
 /** Repeats in Lean how the checker maps a box onto the parameter region, and proves the signs that it finds there. */
 
 import * as P from '../../numerics/exact/polynomial.js';
-import { COMPLEMENT, coordinatesOf, type Fraction, fraction, negate, ONE, polynomial } from '../checker/field.js';
-import type { Change, Region } from '../checker/region.js';
+import {
+  COMPLEMENT,
+  coordinatesOf,
+  type Fraction,
+  fraction,
+  negate,
+  ONE,
+  polynomial,
+  squareRoot,
+} from '../checker/field.js';
+import type { Region } from '../checker/region.js';
+import type { NamedChange } from '../parametrization.js';
 import { decline, type Script } from './script.js';
 
 export type Sign = 'zero' | 'weak' | 'strict';
@@ -151,7 +161,7 @@ export class Coordinates {
   }
 
   /** Replaces a coordinate as the region is about to do. */
-  change({ index, kind, operand, interval }: Change): void {
+  change({ index, kind, operand, interval }: NamedChange): void {
     const { region, script } = this;
     const { name: u, low, high } = this.coordinate(index);
     const b = this.text(operand);
@@ -173,7 +183,7 @@ export class Coordinates {
         `${u} = ${b}`,
         `Equal.of_sub (Equal.of_eq (mul_zero ${this.text(negate(ratio))} ${proof}) (by algebra))`,
       );
-      if (low) this.current = { sign: signOf(!interval.has0), text: u, proof: low, value: operand };
+      if (low) this.current = { sign: signOf(!region.intervals[index].has0), text: u, proof: low, value: operand };
       return;
     }
     const isUpper = kind === 'below' || kind === 'scaled';
@@ -234,7 +244,7 @@ export class Coordinates {
       if (best?.isStrict) break;
       const value = this.region.symbol(key);
       const content = value.numerator.size > 0 ? P.content(value.numerator) : 0n;
-      const cofactor = content > 0n && P.quotient(p, P.quotient(value.numerator, P.constant(content))!);
+      const cofactor = content > 0n && P.quotient(p, P.primitive(value.numerator));
       const other = cofactor && !this.pending.has(key) ? this.onBox(cofactor) : undefined;
       if (!other || (best && !(other.isStrict && sign === 'strict'))) continue;
       this.pending.add(key);
@@ -251,7 +261,7 @@ export class Coordinates {
     const form = region.bernstein(p);
     if (form) return this.bernstein(form);
     const content = P.content(p);
-    const root = P.squareRoot(P.quotient(p, P.constant(content))!);
+    const root = squareRoot(P.primitive(p));
     if (root) return { text: `${content} * (${this.expanded(root)}) ^ 2`, isStrict: false };
     const derived = (sign: Sign, proof: string): Evident => {
       script.have(has(sign, this.text(polynomial(p))), `Has.of_eq (${proof}) (by algebra)`);

@@ -68,6 +68,10 @@ export class Facts {
     const expr = this.checked(args[0]);
     const scope = this.scope(expr);
     if (name === 'minimum') return [this.minimum(expr as ExprOf<'reduce'>, args[1] && this.checked(args[1]))];
+    if (name === 'bound') {
+      const { args: sides } = statement.bounds.get((expr as Reference).variable.symbol)!;
+      return [this.comparison(apply('<=', sides), scope, () => 'by first | assumption | exact le_of_lt ‹_›')];
+    }
     if (name === 'square') {
       const { text, vector } = run.value(expr, scope);
       return [{ sign: 'weak', form: terms.square(vector), proof: `(${applied('Has.square', text)})` }];

@@ -5,13 +5,14 @@
 
 import { NOW } from '../../language/ir/build.js';
 import * as IR from '../../language/ir/traverse.js';
-import { discharge, type Goal, readBlock, type Square } from '../checker/check.js';
-import { type Fraction, fraction, isZero, MINUS_ONE, negate, ONE } from '../checker/field.js';
+import { discharge, type Goal } from '../checker/check.js';
+import { type Fraction, isZero, MINUS_ONE, negate, ONE } from '../checker/field.js';
 import { type Obligation, STEP_SIZE } from '../checker/obligation.js';
 import { NUMBER } from '../checker/problem.js';
 import { nodesOf } from '../checker/run.js';
 import { type Basis as CheckerBasis, type Vector as CheckerVector, NOTHING, single } from '../checker/space.js';
-import { completeSquares } from '../squares.js';
+import { HINTS } from '../hints.js';
+import type { FoundSquare } from '../squares.js';
 import { has } from './coordinates.js';
 import { type Coin, CoinNeeded, coinText, type KnownState } from './evaluator.js';
 import { type Fact, Facts } from './facts.js';
@@ -149,32 +150,6 @@ function gradientVector(of: string, point: Vector, run: Oracles): Vector {
   return of === 'T' ? space.subtract(point, value) : value;
 }
 
-/** Returns the squares of the blocks of a proof, by an LDL^T factorization of their matrices. */
-function blockSquares(numbers: Numbers, { multipliers }: Goal): (Square & { text: string })[] {
-  const obligation = numbers.obligation!;
-  const { region, space } = obligation;
-  return (multipliers.squares ?? []).flatMap((block) => {
-    const { weight, entries, vectors } = readBlock(obligation, block);
-    const text = numbers.multiplier(obligation.parse(block.weight), at(numbers.k));
-    const matrix = entries.map((row) => [...row]);
-    let previous = 1n;
-    // Bareiss's elimination keeps all entries integers.
-    return matrix.flatMap((_, j) => {
-      const pivot = matrix[j][j];
-      if (pivot === 0n) return [];
-      const vector = vectors.reduce<CheckerVector>(
-        (sum, u, i) => (i < j ? sum : space.add(sum, u, fraction(matrix[i][j]))),
-        NOTHING,
-      );
-      const divisor = pivot * previous;
-      for (let i = j + 1; i < matrix.length; i++)
-        for (let l = j + 1; l <= i; l++) matrix[i][l] = (matrix[i][l] * pivot - matrix[i][j] * matrix[l][j]) / previous;
-      previous = pivot;
-      return { vector, weight: region.multiply(weight, fraction(1n, divisor)), text: `(${text}) / ${divisor}` };
-    });
-  });
-}
-
 /** Returns facts with the mean 0 whose sum has an atom, and otherwise only atoms that are simpler. */
 function vanishing(terms: Terms, atom: Atom, rest: Form): readonly Weighted[] {
   if (atom.vanishes) return [[ONE, atom.vanishes]];
@@ -267,7 +242,7 @@ export function proveGoal(
   const obligation = numbers.obligation!;
   const { region, space } = obligation;
   const { statement } = printer.model;
-  const identity = discharge(obligation, goal, completeSquares);
+  const identity = discharge(obligation, goal, HINTS);
   const scope = at(shifted(numbers.k, Number(goal.stage.kind === 'step')));
   const multiplier = (text: string, least?: 'strict'): string => {
     const expr = obligation.parse(text, [STEP_SIZE]);
@@ -321,14 +296,15 @@ export function proveGoal(
   };
   /** Subtracts the squares and the nonnegative constant of the certificate. */
   const subtractSquares = (): void => {
-    const squares = identity.squares.map((one) => ({
-      ...one,
-      text: coordinates.signed(one.weight)?.text ?? decline('the weight of a square has no sign'),
-    }));
-    for (const { weight, vector, text } of [
-      ...(identity.goal.isEquation ? [] : blockSquares(numbers, goal)),
-      ...squares,
-    ]) {
+    const textOf = ({ weight, block }: FoundSquare): string =>
+      block
+        ? `(${multiplier(block.weight)}) / ${block.divisor}`
+        : (coordinates.signed(weight)?.text ?? decline('the weight of a square has no sign'));
+    const texts = new Map(
+      identity.squares.toSorted((a, b) => Number(!!a.block) - Number(!!b.block)).map((one) => [one, textOf(one)]),
+    );
+    for (const square of identity.squares) {
+      const [{ weight, vector }, text] = [square, texts.get(square)!];
       const stored = runs[0].withoutProof(() => translate(vector, runs, obligation));
       const size = [...stored.keys()].find(({ index }) => index === HOLE)?.table?.size;
       const own = size ? terms.reindex(stored, HOLE, terms.slot(size)) : stored;

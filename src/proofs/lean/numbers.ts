@@ -9,6 +9,7 @@ import { type Fraction, fraction, integerOf, negate, ZERO } from '../checker/fie
 import { Obligation, type Setting, type Stage } from '../checker/obligation.js';
 import type { SymbolicRun } from '../checker/oracles.js';
 import { EmptyRegion } from '../checker/region.js';
+import { type Observer, parametrize } from '../parametrization.js';
 import { Coordinates, has, type Sign, type Signed } from './coordinates.js';
 import type { Printer } from './printer.js';
 import { at, type Count, cast, count, countText, type Scope, shifted } from './scope.js';
@@ -40,18 +41,19 @@ export class Numbers {
   ) {
     this.history = 'history' in stage ? stage.history : 0;
     this.k = 'k' in stage ? count('', stage.k) : count(ORIGIN, stage.history);
+    const observer: Observer = {
+      region: (region) => {
+        const describe = {
+          symbol: (name: string) => this.symbol(name),
+          count: (value: Fraction) => this.countOf(value),
+        };
+        this.coordinates = new Coordinates(region, script, describe);
+      },
+      change: (change) => this.coordinates.change(change),
+      hypothesis: (condition, value, run) => this.assume(condition, value, run),
+    };
     try {
-      this.obligation = new Obligation(setting, stage, {
-        region: (region) => {
-          const describe = {
-            symbol: (name: string) => this.symbol(name),
-            count: (value: Fraction) => this.countOf(value),
-          };
-          this.coordinates = new Coordinates(region, script, describe);
-          region.onChange = (change) => this.coordinates.change(change);
-        },
-        hypothesis: (condition, value, run) => this.assume(condition, value, run),
-      });
+      this.obligation = new Obligation(setting, stage, (obligation) => parametrize(obligation, observer));
     } catch (error) {
       if (!(error instanceof EmptyRegion)) throw error;
       script.lines.push(`exact (${this.coordinates.contradiction()}).elim`);
@@ -107,13 +109,13 @@ export class Numbers {
     return this.run.number(expr, this.environment(scope));
   }
 
-  private assume(condition: Expr, value: Fraction, run?: SymbolicRun): void {
+  private assume(condition: Expr, value: Fraction, run: SymbolicRun): void {
     const { printer, script } = this;
-    if (run) this.run = run;
+    this.run = run;
     const scope = IR.mentions(condition, COUNTER) ? at(this.k) : {};
     const { primitive } = condition as ExprOf<'apply'>;
     const [lesser, greater] = primitive.startsWith('<') ? condition.args : condition.args.toReversed();
-    const checked = run?.comparison(condition, this.environment(scope)).sign ?? 'nonnegative';
+    const checked = run.comparison(condition, this.environment(scope)).sign;
     const sign = ({ zero: 'zero', nonnegative: 'weak', positive: 'strict' } as const)[checked];
     let [text, proof] = ['', ''];
     if (printer.isNaturalComparison(condition)) {

@@ -173,6 +173,7 @@ export class Candidates {
         ...(isStep ? [`minimum(${text})`, `minimum(${text}, ${print(IR.plus(last, -1))})`] : []),
       );
     }
+    for (const { args } of setting.statement.bounds.values()) keys.push(`bound(${print(args[1])})`);
     if (stage.kind === 'conclusion') keys.push(...averagesIn(claim).map((mean) => `jensen(${print(mean)})`));
     if (
       !('k' in stage) &&

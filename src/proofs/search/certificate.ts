@@ -1,8 +1,9 @@
 /** Writes the solution of a program as a proof, in the symbols of the theorem. */
 
 import { isApply } from '../../language/ir/traverse.js';
+import { greatestCommonDivisor } from '../../numerics/exact/factoring.js';
+import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
-import { greatestCommonDivisor } from '../../numerics/exact/polynomialGcd.js';
 import * as Q from '../../numerics/exact/rational.js';
 import type { Block, ConeProblem } from '../../numerics/sdp/blocks/feasibility.js';
 import type { Multipliers, ProofCase, Squares } from '../../simulation/proof.js';
@@ -11,8 +12,8 @@ import { discharge, type Goal, goalsOf, identityOf } from '../checker/check.js';
 import { coordinatesOf, type Fraction, fraction, isZero, negate, ONE, polynomial, ZERO } from '../checker/field.js';
 import { Obligation } from '../checker/obligation.js';
 import type { Basis, Space } from '../checker/space.js';
+import { HINTS } from '../hints.js';
 import { grouped } from '../notation.js';
-import { completeSquares } from '../squares.js';
 import type { Factor, Part } from './forms.js';
 import type { Coefficient, Layout, Program } from './program.js';
 
@@ -62,7 +63,7 @@ export class CertificateWriter {
       .map((one) => step.part.names.inSymbols(one))
       .flatMap(({ numerator, integer }) => (numerator.size > 0 ? [Q.ratio(P.content(numerator), integer)] : []));
     const common = Q.commonDenominator(values);
-    this.unit = Q.ratio(common, values.reduce((all, one) => Q.commonDivisor(all, Q.wholeTimes(one, common)), 0n) || 1n);
+    this.unit = Q.ratio(common, values.reduce((all, one) => commonDivisor(all, Q.wholeTimes(one, common)), 0n) || 1n);
   }
 
   private valueOf({ unknown, weight }: Coefficient): Q.Rational {
@@ -120,7 +121,7 @@ export class CertificateWriter {
     const values = this.program.lyapunov.map((_, i) => this.lyapunovCoefficient(step, i)).filter((one) => !isZero(one));
     if (values.length === 0) return [];
     const divisor = values.map(({ numerator }) => numerator).reduce(greatestCommonDivisor);
-    const primitive = polynomial(P.quotient(divisor, P.constant(P.content(divisor)))!);
+    const primitive = polynomial(P.primitive(divisor));
     const positive = [primitive, negate(primitive)].find(
       (one) => region.sign(one) === 'positive' && !coordinatesOf(one).some((i) => coordinatesOf(k).includes(i)),
     );
@@ -196,7 +197,7 @@ export class CertificateWriter {
         const entries = used.map((i, p) => used.slice(0, p + 1).map((j) => block.valueAt(i, j)));
         const common = Q.commonDenominator(entries.flat());
         const integers = entries.map((row) => row.map((entry) => Q.wholeTimes(entry, common)));
-        const divisor = integers.flat().reduce(Q.commonDivisor, 0n);
+        const divisor = integers.flat().reduce(commonDivisor, 0n);
         const { number, powers } = this.basisFactor(
           layout,
           exponents,
@@ -251,11 +252,11 @@ export class CertificateWriter {
       const goal = goals.find(
         ({ stage }) => JSON.stringify(stage) === JSON.stringify(layout.part.obligation.stage),
       ) as Goal;
-      const obligation = new Obligation(forms.setting, goal.stage);
+      const obligation = new Obligation(forms.setting, goal.stage, HINTS.parametrize);
       const { remainder } = identityOf(obligation, goal);
       const squares = this.squares(layout, obligation.space);
       const isSmall = [...remainder.values()].reduce((sum, { numerator }) => sum + numerator.size, 0) < 120;
-      if (!isSmall || !attempt(() => discharge(obligation, goal, completeSquares)))
+      if (!isSmall || !attempt(() => discharge(obligation, goal, HINTS)))
         all.set(layout, { ...all.get(layout), squares });
     }
     return assemble();

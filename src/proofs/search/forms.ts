@@ -1,8 +1,8 @@
 /** Evaluates a template with the checker, and turns its obligations into linear forms with polynomial coefficients. */
 
 import { isApply } from '../../language/ir/traverse.js';
+import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
-import { commonDivisor } from '../../numerics/exact/rational.js';
 import { attempt } from '../attempt.js';
 import { casesOf } from '../checker/check.js';
 import { Facts } from '../checker/facts.js';
@@ -21,6 +21,7 @@ import { EmptyRegion } from '../checker/region.js';
 import { type Atom, type Basis, CONSTANT, type Form, single } from '../checker/space.js';
 import type { Statement } from '../checker/statement.js';
 import { CoordinateNames, grouped } from '../notation.js';
+import { type Observer, parametrize } from '../parametrization.js';
 import { Candidates } from './candidates.js';
 import type { Template } from './templates.js';
 
@@ -53,9 +54,11 @@ export interface Inequality {
 export function namedObligation(setting: Setting, stage: Stage) {
   let names!: CoordinateNames;
   try {
-    const obligation = new Obligation(setting, stage, {
+    const observer: Observer = {
       region: (region) => void (names = new CoordinateNames(region, setting.statement)),
-    });
+      change: (change) => names.follow(change),
+    };
+    const obligation = new Obligation(setting, stage, (one) => parametrize(one, observer));
     return { obligation, names };
   } catch (error) {
     if (error instanceof EmptyRegion) return undefined;

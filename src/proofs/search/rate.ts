@@ -18,7 +18,7 @@ import { ratio, toNumber } from '../../numerics/exact/rational.js';
 import type { ConeProblem } from '../../numerics/sdp/blocks/feasibility.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { attempt } from '../attempt.js';
-import { constantOf } from '../checker/field.js';
+import { coordinatesOf } from '../checker/field.js';
 import { gapAt, parseIn } from '../checker/obligation.js';
 import { readStatement, type Statement } from '../checker/statement.js';
 import { printerOf } from '../notation.js';
@@ -203,8 +203,10 @@ function lyapunovText({ program, problem }: Solution): string {
   const { terms, parts } = program.forms;
   const coefficients = terms.map(({ factor }, i) => {
     const [[{ unknown, weight }]] = program.lyapunov[i];
-    const scale = constantOf(parts[0].valueOf(factor));
-    return toNumber(problem.values[unknown as number]) * toNumber(weight) * (scale ? toNumber(scale) : Number.NaN);
+    const value = parts[0].valueOf(factor);
+    const scale =
+      coordinatesOf(value).length > 0 ? Number.NaN : toNumber(ratio(value.numerator.get(0n)!, value.integer));
+    return toNumber(problem.values[unknown as number]) * toNumber(weight) * scale;
   });
   const largest = Math.max(...coefficients.map(Math.abs));
   const visibleTerms = terms.flatMap(({ text }, i) =>

@@ -9,8 +9,8 @@ import { casesOf, checkProof, negated, reasonOf } from '../checker/check.js';
 import { coordinate, coordinatesOf, fraction } from '../checker/field.js';
 import type { Obligation } from '../checker/obligation.js';
 import { isSymbol, type Statement } from '../checker/statement.js';
+import { HINTS } from '../hints.js';
 import { printerOf } from '../notation.js';
-import { completeSquares } from '../squares.js';
 import { CertificateWriter } from './certificate.js';
 import { evaluateTemplate, namedObligation, type TemplateForms } from './forms.js';
 import { type Degrees, Program, parametersOf } from './program.js';
@@ -267,7 +267,7 @@ class Search {
     const failure = problem.solve(isFinal);
     if (failure || !isFinal) return failure ?? 'feasible';
     const part = new CertificateWriter(program, problem).write();
-    const verdict = checkProof(this.statement, [forms.template.within(part)], completeSquares);
+    const verdict = checkProof(this.statement, [forms.template.within(part)], HINTS);
     if (!verdict.isValid) this.options.report?.(`the checker rejected a solution: ${verdict.reason}`);
     return verdict.isValid ? part : 'rejected';
   }
@@ -364,11 +364,18 @@ function degenerateCases(statement: Statement): string[] {
   const mayBeZero = (symbol: string): boolean =>
     symbol === 'D' ||
     symbol === 'Delta' ||
+    statement.bounds.has(symbol) ||
     assumptions.domain.some((one) => isApply(one, '>=') && isSymbol(one.args[0], symbol) && isLiteral(one.args[1], 0));
   const isFactor = (symbol: string, of: Expr): boolean =>
     (isSymbol(of, symbol) && mayBeZero(symbol)) ||
     (isApply(of, 'power') && isFactor(symbol, of.args[0])) ||
     (isApply(of, 'multiply', 'divide', 'sqrt') && of.args.some((arg) => isFactor(symbol, arg)));
+  const upperLimits = [
+    ...statement.hypotheses.flatMap((one) =>
+      isApply(one, '<', '<=') && one.args[0].op === 'variable' ? one.args[1] : [],
+    ),
+    ...statement.sequences.flatMap(({ high }) => high ?? []),
+  ];
   const chosen = assumptions.nondegenerate.filter((one) => {
     if (!isApply(one, '>')) return !isApply(one, '<=');
     const { symbol } = (one.args[0] as Reference).variable;
@@ -377,8 +384,9 @@ function degenerateCases(statement: Statement): string[] {
     );
     return (
       isError ||
+      (statement.bounds.has(symbol) && upperLimits.some((limit) => isFactor(symbol, limit))) ||
       divisors.some((divisor) => isFactor(symbol, divisor)) ||
-      ((symbol === 'D' || symbol === 'Delta') && isInStep(symbol))
+      ((symbol === 'D' || symbol === 'Delta' || statement.bounds.has(symbol)) && isInStep(symbol))
     );
   });
   return [...new Set(chosen.map(print))];

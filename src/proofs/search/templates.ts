@@ -9,6 +9,7 @@ import { attempt } from '../attempt.js';
 import { casesOf, checkState } from '../checker/check.js';
 import { COMPONENT, gapAt } from '../checker/obligation.js';
 import { isSymbol, type Statement } from '../checker/statement.js';
+import { HINTS } from '../hints.js';
 import { printerOf } from '../notation.js';
 
 export interface Template {
@@ -62,12 +63,11 @@ export function usesSolution({ assumptions, claim }: Statement): boolean {
   );
 }
 
-const isAboutStart = (expr: Expr): boolean =>
+const isAboutStart = ({ bounds }: Statement, expr: Expr): boolean =>
   IR.contains(
     expr,
     (part) =>
-      isSymbol(part, 'D') ||
-      isSymbol(part, 'Delta') ||
+      ['D', 'Delta', ...bounds.keys()].some((symbol) => isSymbol(part, symbol)) ||
       (!IR.isScalar(part) && !IR.mentions(part, COUNTER) && IR.references(part).some(isOfRun)),
   );
 
@@ -116,10 +116,11 @@ function claimTerms(statement: Statement, expr: Expr): Expr[][] {
 /** Expands a part of the claim that does not depend on k. */
 function constantTerms(statement: Statement, expr: Expr): Expr[][] {
   const [a, b] = expr.args;
-  if (IR.isApply(expr, 'add') && isAboutStart(expr) && !IR.isQuery(b, 'value'))
+  if (IR.isApply(expr, 'add') && isAboutStart(statement, expr) && !IR.isQuery(b, 'value'))
     return expr.args.flatMap((arg) => claimTerms(statement, arg));
   // Factors in the parameters are left to the unknown coefficient.
-  const isNumber = (factor: Expr): boolean => factor.op === 'literal' || (isAboutStart(expr) && !isAboutStart(factor));
+  const isNumber = (factor: Expr): boolean =>
+    factor.op === 'literal' || (isAboutStart(statement, expr) && !isAboutStart(statement, factor));
   if (IR.isApply(expr, 'divide') || (IR.isApply(expr, 'multiply') && isNumber(b))) return claimTerms(statement, a);
   return IR.isApply(expr, 'multiply') && isNumber(a) ? claimTerms(statement, b) : [[expr]];
 }
@@ -159,7 +160,7 @@ function stateOf(statement: Statement, within: Template['within']): Pick<ProofCa
   const print = printerOf(statement);
   const { variables, iterate } = statement.rule;
   const holds = (part: ProofCase): boolean =>
-    !!attempt(() => casesOf(statement, [within(part)]).cases.every(({ setting }) => !checkState(setting)!));
+    !!attempt(() => casesOf(statement, [within(part)]).cases.every(({ setting }) => !checkState(setting, HINTS)!));
   const states = variables.filter(({ role, type }) => role === 'state' && type.kind === 'vector');
   const state = states.flatMap((one) => {
     if (one.axes.length === 1) return [];
@@ -296,7 +297,7 @@ export function templatesOf(
   const { earliest } = availableAfter(statement.claim);
   const lookback = Math.max(0, -earliest);
   const seen = distinct([points[0], ...Array.from({ length: lookback }, (_, i) => shifted(points[0], -1 - i))]);
-  if (lookback > 0 || !isAboutStart(statement.claim) || statement.hypotheses.some(fixesIteration))
+  if (lookback > 0 || !isAboutStart(statement, statement.claim) || statement.hypotheses.some(fixesIteration))
     for (const history of new Set([lookback, Math.max(lookback, Math.min(first, 2))]))
       templates.push({
         part: { ...common, ...(history > 0 && { from: history, history }) },

@@ -166,6 +166,7 @@ class Completion {
       inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared, ...ranges.notes],
       stated: [...new Set(described), ...ranges.stated],
       sequences: ranges.sequences,
+      bounds: ranges.bounds,
       auxiliary: [...Object.keys(constants.definitions), ...constants.conditions, ...ranges.auxiliary],
       isFirstGuessed: parsed.isFirstGuessed,
       tunedToHorizon: hypotheses.tuned,

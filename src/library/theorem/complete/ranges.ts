@@ -1,7 +1,7 @@
 /** Turns the limits of the free parameters into ranges, in an order in which they can be drawn. */
 
 import type { Notation } from '../../../language/ir/nodes.js';
-import type { ArbitrarySequence } from '../../../simulation/theorem.js';
+import type { ArbitrarySequence, UpperBound } from '../../../simulation/theorem.js';
 import type { Hypotheses, Limit, Limits } from './hypotheses.js';
 
 export interface Ranges {
@@ -15,6 +15,7 @@ export interface Ranges {
   readonly auxiliary: string[];
   readonly stated: string[];
   readonly sequences: ArbitrarySequence<string>[];
+  readonly bounds: UpperBound[];
 }
 
 export interface RangeSetting {
@@ -41,6 +42,7 @@ export function rangesOf({ limits, uses }: Hypotheses, setting: RangeSetting): R
     auxiliary: [],
     stated: [],
     sequences: [],
+    bounds: [],
   };
   const [started, finished] = [new Set<string>(), new Set<string>()];
   /** Adds a symbol after those that it depends on. Returns false if it depends on itself. */
@@ -102,11 +104,12 @@ function addParameter(name: string, limits: Limits, setting: RangeSetting, range
   }
 }
 
-/** Defines the R of `R >= |x_0 - x*|` as an arbitrary multiple of that distance, so that R keeps its unit. */
+/** Tests draw the R of `R >= |x_0 - x*|` as a multiple of that distance, so that R keeps its unit. */
 function addMultipleOf(name: string, { text, isStrict }: Limit, ranges: Ranges): void {
   ranges.parameters[`${name}Slack`] = isStrict ? '(1, inf)' : '[1, inf)';
   ranges.auxiliary.push(name, `${name}Slack`);
-  ranges.stated.push(`${name} any multiple ${isStrict ? '>' : '>='} 1 of ${text.replaceAll('$', '')}`);
+  ranges.bounds.push({ name, testParameter: `${name}Slack` });
+  ranges.stated.push(`${text.replaceAll('$', '')} ${isStrict ? '<' : '<='} ${name}`);
   ranges.testRanges[`${name}Slack`] = isStrict ? '(1, 4]' : '[1, 4]';
   ranges.definitions[name] =
     text.startsWith('$') || text.includes('\\')

@@ -1,24 +1,23 @@
-/** Greatest common divisors of polynomials in several variables, by evaluation at large integers. */
+/** Finds common divisors and square roots of polynomials. The proof checker verifies a result by multiplication. */
 
+import { commonDivisor, magnitude } from './integer.js';
 import * as P from './polynomial.js';
-import { commonDivisor } from './rational.js';
+import { root } from './rational.js';
 
-const magnitude = (a: bigint): bigint => (a < 0n ? -a : a);
 const height = (p: P.Polynomial): bigint =>
   [...p.values()].reduce((most, c) => (magnitude(c) > most ? magnitude(c) : most), 0n);
-const primitive = (p: P.Polynomial): P.Polynomial => P.quotient(p, P.constant(P.content(p)))!;
 
 /** Numbers with more bits than this end the attempt. */
 const MAX_BITS = 40000;
 
 /**
- * Returns a common divisor of two nonzero polynomials. It is the greatest one unless the heuristic fails.
+ * Returns a common divisor of two nonzero polynomials, by evaluation at large integers. It is the greatest one unless the heuristic fails.
  *
  * @see Char, Geddes and Gonnet (1989), GCDHEU.
  */
 export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polynomial {
   const integer = P.constant(commonDivisor(P.content(a), P.content(b)));
-  const [p, q] = [primitive(a), primitive(b)];
+  const [p, q] = [P.primitive(a), P.primitive(b)];
   if (P.leading(p) === 0n || P.leading(q) === 0n) return integer;
   const [variable] = P.variablesOf(p);
   const [smaller] = [p, q].map(height).sort((u, v) => Number(u - v));
@@ -27,7 +26,7 @@ export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polyn
     if (point.toString(2).length * Math.max(P.degree(p, variable), P.degree(q, variable)) > MAX_BITS) break;
     const [u, v] = [p, q].map((one) => P.coefficientsIn(one, variable).reduceRight((sum, c) => P.add(c, sum, point)));
     if (u.size === 0 || v.size === 0) continue;
-    const candidate = primitive(digitsOf(greatestCommonDivisor(u, v), variable, point));
+    const candidate = P.primitive(digitsOf(greatestCommonDivisor(u, v), variable, point));
     if (P.quotient(p, candidate) && P.quotient(q, candidate)) return P.multiply(integer, candidate);
   }
   return integer;
@@ -44,4 +43,22 @@ function digitsOf(p: P.Polynomial, variable: number, base: bigint): P.Polynomial
       rest = (rest - digit) / base;
     }
   return result;
+}
+
+/** Returns a polynomial whose square is p, if there is one. Its terms are found from the highest down. */
+export function findSquareRoot(p: P.Polynomial): P.Polynomial | undefined {
+  if (p.size === 0) return p;
+  const top = P.leading(p);
+  const coefficient = root({ numerator: p.get(top)!, denominator: 1n })?.numerator;
+  if (!coefficient || P.variablesOf(p).some((i) => P.exponentOf(top, i) % 2 === 1)) return undefined;
+  const twiceFirst = P.term(top / 2n, 2n * coefficient);
+  let result = P.term(top / 2n, coefficient);
+  for (let steps = 0; steps <= p.size; steps++) {
+    const rest = P.add(p, P.multiply(result, result), -1n);
+    if (rest.size === 0) return result;
+    const next = P.leadingQuotient(rest, twiceFirst);
+    if (!next) return undefined;
+    result = P.add(result, P.term(...next));
+  }
+  return undefined;
 }
