@@ -1,4 +1,4 @@
-/** Checks theorems on worker threads, and resumes from the verdicts of an earlier run. */
+/** Checks theorems, and resumes from the verdicts of an earlier run. */
 
 import type { CheckOptions } from '../api/check.js';
 import type { Library } from '../simulation/registry.js';
@@ -50,10 +50,10 @@ export async function checkAll(
     workers,
     quiet,
     // The check of a user's theorem takes several seconds, so each stage is reported when it ends.
-    run: (pool, id, note) =>
-      pool.check(
+    run: (executor, id, control) =>
+      executor.check(
         { id, files: workspace.files, options },
-        ids.length === 1 && workspace.displayNames.has(id) ? note : undefined,
+        ids.length === 1 && workspace.displayNames.has(id) ? control : undefined,
       ),
     onOutcome(id, outcome) {
       const report: Report = 'value' in outcome ? { id, verdict: outcome.value } : { id, error: outcome.error };

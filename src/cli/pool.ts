@@ -1,22 +1,11 @@
 /** Manages the worker threads that check and prove theorems. */
 
 import { Piscina } from 'piscina';
-import type { ProveResult } from '../api/prove.js';
-import type { CheckOptions } from '../testing/check.js';
-import type { Exploration, ExploreOptions } from '../testing/explore.js';
-import type { Verdict } from '../testing/verdict.js';
 import { type SerializedError, serializeError } from './serializeError.js';
-import type { ProveOptions, TaskOutcome, WorkerTask } from './worker.js';
+import type { Executor, TaskOutcome, WorkerTask } from './worker.js';
 
-/**
- * A pool of worker threads. It is used even for one worker, so that the main thread can handle signals and show
- * progress.
- */
-export interface Pool {
-  /** @param onStageEnd - Receives the result of each stage. Only one running task may have it. */
-  check(task: WorkerTask<CheckOptions>, onStageEnd?: (result: string) => void): Promise<TaskOutcome<Verdict>>;
-  search(task: WorkerTask<ExploreOptions>): Promise<TaskOutcome<Exploration>>;
-  prove(task: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProveResult>>;
+/** A pool of worker threads. */
+export interface Pool extends Executor {
   /** Terminates the threads. Each unfinished task returns an error. */
   close(): Promise<void>;
 }
@@ -60,11 +49,7 @@ export function startPool(threads: number): Pool {
     }
   };
   return {
-    async check(task, onStageEnd) {
-      if (!onStageEnd) return run('check', task);
-      pool.on('message', onStageEnd);
-      return run<Verdict>('check', { ...task, reportsStages: true }).finally(() => pool.off('message', onStageEnd));
-    },
+    check: (task) => run('check', task),
     search: (task) => run('search', task),
     prove: (task) => run('prove', task),
     async close() {

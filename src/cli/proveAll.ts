@@ -63,8 +63,8 @@ export async function proveAll(args: string[], options: Options): Promise<number
     total: waiting.length,
     workers,
     quiet,
-    run: (pool, { id, claim = 0 }) =>
-      pool.prove({ id, files: workspace.files, options: { claim, timeLimit: options.timeLimit } }),
+    run: (executor, { id, claim = 0 }) =>
+      executor.prove({ id, files: workspace.files, options: { claim, timeLimit: options.timeLimit } }),
     onOutcome(task, outcome) {
       const name = nameOf(task);
       if ('value' in outcome) found.set(name, outcome.value);

@@ -42,7 +42,8 @@ export async function checkSeeds(
     total: waiting.length,
     workers,
     quiet,
-    run: (pool, { id, seed }) => pool.check({ id, files, options: { ...options, seed, before: first.get(id) } }),
+    run: (executor, { id, seed }) =>
+      executor.check({ id, files, options: { ...options, seed, before: first.get(id) } }),
     onOutcome: (task, outcome) => `${task.id}, seed ${task.seed}: ${onOutcome(task, outcome)}`,
     save: (task, verdict) => results?.save(task, verdict),
   });

@@ -1,10 +1,10 @@
-/** Runs a queue of tasks on worker threads, with progress and support for interruption. */
+/** Runs a queue of tasks, with progress and support for interruption. */
 
-import { type Pool, startPool } from './pool.js';
+import type { Control } from '../api/control.js';
 import { showProgress } from './progress.js';
 import { type StopSignal, untilSignal } from './signals.js';
 import type { FileError } from './usage.js';
-import type { TaskOutcome } from './worker.js';
+import { check, type Executor, prove, search, type TaskOutcome } from './worker.js';
 
 interface TaskQueue<P, T> {
   /** Each thread takes the next task when it becomes free. */
@@ -13,8 +13,7 @@ interface TaskQueue<P, T> {
   readonly total: number;
   readonly workers: number;
   readonly quiet: boolean;
-  /** @param note - Prints an intermediate result as progress. */
-  run(pool: Pool, task: P, note: (line: string) => void): Promise<TaskOutcome<T>>;
+  run(executor: Executor, task: P, control: Control): Promise<TaskOutcome<T>>;
   /** Receives the outcome of a task and returns a progress message. Tasks may finish in any order. */
   onOutcome(task: P, outcome: TaskOutcome<T>): string;
   /** Saves a result as soon as it is ready. */
@@ -31,15 +30,16 @@ export interface Interruption {
 /** Runs tasks until all are done, a signal arrives, or a result cannot be saved. */
 export async function runTasks<P, T>(work: TaskQueue<P, T>): Promise<Interruption> {
   const { tasks, total, workers, quiet } = work;
-  const threads = total > 0 ? Math.min(workers, total) : workers;
   const progress = showProgress(total, quiet);
-  const pool = startPool(threads);
+  const control: Control = {
+    onProgress: ({ message, isResult }) => (isResult ? progress.note(message) : progress.during(message, 0)),
+  };
   const stop = new AbortController();
   const queue = tasks[Symbol.iterator]();
   let failure: FileError | undefined;
-  const thread = async (): Promise<void> => {
+  const drain = async (executor: Executor): Promise<void> => {
     for (let next = queue.next(); !next.done; next = queue.next()) {
-      const outcome = await work.run(pool, next.value, progress.note);
+      const outcome = await work.run(executor, next.value, control);
       if (stop.signal.aborted) return;
       progress.done(work.onOutcome(next.value, outcome));
       try {
@@ -50,7 +50,16 @@ export async function runTasks<P, T>(work: TaskQueue<P, T>): Promise<Interruptio
       }
     }
   };
-  const signal = await untilSignal(Promise.all(Array.from({ length: threads }, thread)), stop);
+  if (total === 1) {
+    // A worker would have to load the program again, which takes as long as a short check. A signal simply ends the
+    // process, since there is no finished result to report.
+    await drain({ check, search, prove });
+    progress.stop();
+    return { failure };
+  }
+  const threads = total > 0 ? Math.min(workers, total) : workers;
+  const pool = (await import('./pool.js')).startPool(threads);
+  const signal = await untilSignal(Promise.all(Array.from({ length: threads }, () => drain(pool))), stop);
   progress.stop();
   await pool.close();
   return { signal, failure };

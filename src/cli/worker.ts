@@ -1,9 +1,8 @@
-/** The entry point of the worker threads. Each exported function runs one kind of task. */
+/** Runs each kind of task. This module is also the entry point of the worker threads. */
 
-import { parentPort } from 'node:worker_threads';
 import { type CheckOptions, check as checkTheorem } from '../api/check.js';
 import type { Control } from '../api/control.js';
-import type { ProveResult } from '../api/prove.js';
+import { type ProveResult, prove as proveTheorem } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { Verdict } from '../testing/verdict.js';
 import { buildWorkspace, loadedTheorem, type Workspace } from './loadTheoremFiles.js';
@@ -17,8 +16,13 @@ export interface WorkerTask<Options> {
   readonly id: string;
   readonly files: readonly UserFile[];
   readonly options: Options;
-  /** Whether the result of each stage of a check is sent to the main thread. */
-  readonly reportsStages?: boolean;
+}
+
+/** Runs tasks, in this thread or in others. Only a task in this thread reports its progress. */
+export interface Executor {
+  readonly check: typeof check;
+  readonly search: typeof search;
+  readonly prove: typeof prove;
 }
 
 let latest: { readonly files: string; readonly workspace: Promise<Workspace> } | undefined;
@@ -30,11 +34,11 @@ function cachedWorkspace(files: readonly UserFile[]): Promise<Workspace> {
   return latest.workspace;
 }
 
-export function check({ id, files, options, reportsStages }: WorkerTask<CheckOptions>): Promise<TaskOutcome<Verdict>> {
+export function check(
+  { id, files, options }: WorkerTask<CheckOptions>,
+  control?: Control,
+): Promise<TaskOutcome<Verdict>> {
   const { seed, level, quick, runs, alpha, before, maxConstant } = options;
-  const control: Control = {
-    onProgress: ({ message, isResult }) => reportsStages && isResult && parentPort?.postMessage(message),
-  };
   const now = (): number => performance.now();
   return catchErrors(id, files, async () =>
     checkTheorem(
@@ -55,11 +59,10 @@ export interface ProveOptions {
 }
 
 export function prove({ id, files, options }: WorkerTask<ProveOptions>): Promise<TaskOutcome<ProveResult>> {
-  return catchErrors(id, files, async () => {
-    const [workspace, api] = await Promise.all([cachedWorkspace(files), import('../api/prove.js')]);
-    const loaded = loadedTheorem(workspace, id);
-    return api.prove(loaded, { claimIndex: options.claim, timeLimit: options.timeLimit });
-  });
+  const { claim: claimIndex, timeLimit } = options;
+  return catchErrors(id, files, async () =>
+    proveTheorem(loadedTheorem(await cachedWorkspace(files), id), { claimIndex, timeLimit }),
+  );
 }
 
 async function catchErrors<T>(id: string, files: readonly UserFile[], work: () => Promise<T>): Promise<TaskOutcome<T>> {

@@ -73,9 +73,9 @@ export async function search(args: string[], options: Options): Promise<number> 
     total: waiting.length,
     workers,
     quiet,
-    run(pool, { round = 0 }) {
+    run(executor, { round = 0 }) {
       const evaluations = Math.min(ROUND_EVALUATIONS, runs - round * ROUND_EVALUATIONS);
-      return pool.search({ id, files: workspace.files, options: { seed, round, evaluations } });
+      return executor.search({ id, files: workspace.files, options: { seed, round, evaluations } });
     },
     onOutcome(_, outcome) {
       if ('error' in outcome) error = outcome.error;
@@ -119,7 +119,7 @@ export async function searchFurther(
       total: 0,
       workers,
       quiet,
-      run: (pool, round) => pool.search({ id, files, options: { seed, round } }),
+      run: (executor, round) => executor.search({ id, files, options: { seed, round } }),
       onOutcome(_, outcome) {
         if ('error' in outcome) error = outcome.error;
         else rounds.push(outcome.value);
