@@ -159,7 +159,7 @@ export class ReferenceEvaluator {
     const [a, b] = args as BigNumber[][];
     switch (expr.primitive) {
       case 'inner':
-        return math.sum(flat(this.entrywise(this.scalarFunctions.multiply!, args))) as BigNumber;
+        return this.sum(flat(this.entrywise(this.scalarFunctions.multiply!, args)));
       case 'outer':
         return a.map((entry) => math.multiply(entry, b) as Value);
       case 'matmul':
@@ -173,7 +173,7 @@ export class ReferenceEvaluator {
       case 'transpose':
         return math.transpose(a);
       case 'tr':
-        return math.sum(math.diag(a) as unknown as BigNumber[]) as BigNumber;
+        return this.sum(math.diag(a) as unknown as BigNumber[]);
       case 'det':
         return math.det(a) as unknown as BigNumber;
       case 'diag':
@@ -185,13 +185,17 @@ export class ReferenceEvaluator {
     }
   }
 
+  private sum(terms: readonly BigNumber[]): BigNumber {
+    return terms.reduce((a, b) => a.plus(b), this.math.bignumber(0));
+  }
+
   private norm(expr: ExprOf<'norm'>, [of, p]: readonly Value[]): Value {
     const order = { euclidean: 2, frobenius: 2, one: 1, max: Number.POSITIVE_INFINITY, p }[expr.norm as string];
     if (order === undefined) return outOfReach(expr);
     const { math } = this;
     const magnitudes = flat(this.entrywise((entry) => entry.abs(), [of]));
     if (order === Number.POSITIVE_INFINITY) return math.max(magnitudes) as BigNumber;
-    const total = math.sum(magnitudes.map((entry) => entry.pow(order as BigNumber))) as BigNumber;
+    const total = this.sum(magnitudes.map((entry) => entry.pow(order as BigNumber)));
     return order === 2 ? math.sqrt(total) : total.pow(math.bignumber(1).div(order as BigNumber));
   }
 
@@ -220,16 +224,16 @@ export class ReferenceEvaluator {
 }
 
 function scalarFunctions(math: MathJsInstance): Partial<Record<Primitive, (...args: BigNumber[]) => BigNumber>> {
-  const named = (name: keyof MathJsInstance) => math[name] as (...args: BigNumber[]) => BigNumber;
+  // mathjs assembles a function on first access, with its variants for matrices. That takes longer than most runs.
+  const named =
+    (name: keyof MathJsInstance) =>
+    (...args: BigNumber[]) =>
+      (math[name] as (...args: BigNumber[]) => BigNumber)(...args);
   const test =
     (name: keyof MathJsInstance) =>
     (...args: BigNumber[]) =>
       math.bignumber(Number(named(name)(...args)));
   const unchanged = [
-    'add',
-    'subtract',
-    'multiply',
-    'divide',
     'sqrt',
     'square',
     'abs',
@@ -251,9 +255,13 @@ function scalarFunctions(math: MathJsInstance): Partial<Record<Primitive, (...ar
   const entropyTerm = (p: BigNumber, q: BigNumber): BigNumber => (p.isZero() ? p : p.times(math.log(p.div(q))));
   return {
     ...Object.fromEntries(unchanged.map((name) => [name, named(name)])),
+    add: (a, b) => a.plus(b),
+    subtract: (a, b) => a.minus(b),
+    multiply: (a, b) => a.times(b),
+    divide: (a, b) => a.div(b),
     negate: named('unaryMinus'),
     divideOrZero: (a, b) => (a.isZero() && b.isZero() ? a : a.div(b)),
-    power: named('pow'),
+    power: (a, b) => a.pow(b),
     mod: (a, b) => a.minus(b.times(math.floor(a.div(b)))),
     kl: (p, q) => entropyTerm(p, q).plus(entropyTerm(p.neg().plus(1), q.neg().plus(1))),
     ...{
