@@ -7,7 +7,7 @@
  * vitest).
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
@@ -49,7 +49,56 @@ async function bundle(options) {
   return result;
 }
 
+/** The entry points and targets of `import()` that must load quickly, and do not use the engine. */
+const WITHOUT_ENGINE = [
+  'plots',
+  'api/node/jitFlags',
+  'diagnostics/optimizers/thread',
+  ...['main', 'program', 'pool', 'names', 'locateError', 'commands/list', 'commands/new'].map((name) => `cli/${name}`),
+].map((name) => join(root, 'src', `${name}.ts`));
+
+/**
+ * Makes all other entry points depend on the entire engine, so that it is not split further. esbuild writes a chunk for
+ * each set of entry points that share code, and Node needs a quarter of a second to resolve and link 200 chunks.
+ */
+const keepEngineTogether = {
+  name: 'engine',
+  setup(plugin) {
+    plugin.onResolve({ filter: /^\./, namespace: 'file' }, ({ kind, path, resolveDir }) => {
+      if (kind !== 'entry-point' && kind !== 'dynamic-import') return undefined;
+      const file = join(resolveDir, path.replace(/\.js$/, '.ts'));
+      return WITHOUT_ENGINE.includes(file) ? undefined : { path: relative(root, file), namespace: 'engine' };
+    });
+    plugin.onLoad({ filter: /./, namespace: 'engine' }, ({ path }) => ({
+      contents: `export {} from 'src/index.ts'; export * from ${JSON.stringify(path)};`,
+    }));
+    // An entry point must run even if it exports nothing.
+    plugin.onResolve({ filter: /./, namespace: 'engine' }, ({ path }) => ({
+      path: join(root, path),
+      sideEffects: true,
+    }));
+  },
+};
+
+/**
+ * Runs the file of a handbook theorem only when the theorem is used, which saves a third of the loading time. esbuild
+ * wraps a module in a function if it is imported with `require`.
+ */
+const deferTheoremFiles = {
+  name: 'defer-theorem-files',
+  setup(plugin) {
+    plugin.onLoad({ filter: /theorems.index\.generated\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace(
+        /^import (\w+) from (.*);/gm,
+        'const $1 = () => require($2).default();',
+      ),
+      loader: 'ts',
+    }));
+  },
+};
+
 const program = {
+  plugins: [keepEngineTogether, deferTheoremFiles],
   entryPoints: entries,
   outdir: 'dist',
   splitting: true,

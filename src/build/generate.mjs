@@ -71,16 +71,19 @@ function writeExports(folder) {
 
 const js = (file) => `./${file.replace(/\.ts$/, '.js')}`;
 
-const theoremFiles = files('theorems').filter((file) => dirname(file) !== '.');
+/** The files without a default export hold code that theorems share. */
+const theoremFiles = files('theorems').filter(
+  (file) => dirname(file) !== '.' && /^export default /m.test(readFileSync(join(root, 'theorems', file), 'utf8')),
+);
 writeIfChanged(
   join(root, 'theorems', 'index.generated.ts'),
-  `import { loadTheorems } from '../src/library/loadTheorem.js';
-${theoremFiles.map((file, i) => `import * as module${i} from '${js(file)}';`).join('\n')}
+  `import { type DeferredTheorem, loadTheorems } from '../src/library/loadTheorem.js';
+${theoremFiles.map((file, i) => `import theorem${i} from '${js(file)}';`).join('\n')}
 
 /** The theorems of the handbook by id. Each is parsed when it is first used. */
 export const theorems = loadTheorems({
-${theoremFiles.map((file, i) => `  '${file.slice(0, -'.ts'.length)}': module${i},`).join('\n')}
-});
+${theoremFiles.map((file, i) => `  '${file.slice(0, -'.ts'.length)}': theorem${i},`).join('\n')}
+} as unknown as Record<string, DeferredTheorem>);
 `,
 );
 const scenarios = files('scenarios').flatMap((file) =>

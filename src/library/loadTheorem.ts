@@ -15,13 +15,11 @@ const ids = new WeakMap<Theorem, string>();
 export const idOf = (theorem: Theorem): string | undefined => ids.get(theorem);
 
 /**
- * @param modules - The modules of theorems/ by id. Those without a default export hold code that theorems share.
+ * @param deferred - The default exports of the files in theorems/, by id.
  * @returns A table whose entries throw a {@link DefinitionError} with the file's name if the theorem is invalid.
  */
-export function loadTheorems(modules: Readonly<Record<string, object>>): Readonly<Record<string, Theorem>> {
-  const entries = Object.entries(modules).flatMap(([id, module]) =>
-    'default' in module ? [[id, () => load(id, module.default as DeferredTheorem)] as const] : [],
-  );
+export function loadTheorems(deferred: Readonly<Record<string, DeferredTheorem>>): Readonly<Record<string, Theorem>> {
+  const entries = Object.entries(deferred).map(([id, theorem]) => [id, () => load(id, theorem)] as const);
   return lazyRecord(Object.fromEntries(entries));
 }
 

@@ -4,12 +4,11 @@ import { theorem } from '../../src/api/deferredDefiners.js';
 import { idOf, loadTheorems } from '../../src/library/loadTheorem.js';
 
 const theorems = loadTheorems({
-  'numbers/valid': { default: theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' }) },
-  'numbers/invalid': { default: theorem({ title: 'no claim' }) },
-  'numbers/shared': { helper: 1 },
+  'numbers/valid': theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' }),
+  'numbers/invalid': theorem({ title: 'no claim' }),
 });
 
-it('lists the modules that have a default export, without parsing them', () => {
+it('lists the theorems without parsing them', () => {
   expect(Object.keys(theorems)).toEqual(['numbers/valid', 'numbers/invalid']);
 });
 
