@@ -49,11 +49,14 @@ export async function checkAll(
     total: waiting.length,
     workers,
     quiet,
-    // The check of a user's theorem takes several seconds, so each stage is reported when it ends.
-    run: (executor, id, control) =>
+    run: (executor, id, { note, during }) =>
       executor.check(
         { id, files: workspace.files, options },
-        ids.length === 1 && workspace.displayNames.has(id) ? control : undefined,
+        {
+          // The check of a user's theorem takes several seconds, so the result of each stage is printed when it ends.
+          onProgress: ({ message, isResult }) =>
+            isResult && workspace.displayNames.has(id) ? note(message) : during(message, 0),
+        },
       ),
     onOutcome(id, outcome) {
       const report: Report = 'value' in outcome ? { id, verdict: outcome.value } : { id, error: outcome.error };

@@ -1,7 +1,6 @@
 /** Runs a queue of tasks, with progress and support for interruption. */
 
-import type { Control } from '../api/control.js';
-import { showProgress } from './progress.js';
+import { type Progress, showProgress } from './progress.js';
 import { type StopSignal, untilSignal } from './signals.js';
 import type { FileError } from './usage.js';
 import { check, type Executor, prove, search, type TaskOutcome } from './worker.js';
@@ -13,7 +12,7 @@ interface TaskQueue<P, T> {
   readonly total: number;
   readonly workers: number;
   readonly quiet: boolean;
-  run(executor: Executor, task: P, control: Control): Promise<TaskOutcome<T>>;
+  run(executor: Executor, task: P, progress: Progress): Promise<TaskOutcome<T>>;
   /** Receives the outcome of a task and returns a progress message. Tasks may finish in any order. */
   onOutcome(task: P, outcome: TaskOutcome<T>): string;
   /** Saves a result as soon as it is ready. */
@@ -31,15 +30,12 @@ export interface Interruption {
 export async function runTasks<P, T>(work: TaskQueue<P, T>): Promise<Interruption> {
   const { tasks, total, workers, quiet } = work;
   const progress = showProgress(total, quiet);
-  const control: Control = {
-    onProgress: ({ message, isResult }) => (isResult ? progress.note(message) : progress.during(message, 0)),
-  };
   const stop = new AbortController();
   const queue = tasks[Symbol.iterator]();
   let failure: FileError | undefined;
   const drain = async (executor: Executor): Promise<void> => {
     for (let next = queue.next(); !next.done; next = queue.next()) {
-      const outcome = await work.run(executor, next.value, control);
+      const outcome = await work.run(executor, next.value, progress);
       if (stop.signal.aborted) return;
       progress.done(work.onOutcome(next.value, outcome));
       try {

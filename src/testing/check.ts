@@ -19,7 +19,7 @@ import { refutedByClimbing } from './hillClimbing.js';
 import { findInsensitiveConstants } from './insensitiveConstants.js';
 import { mutationStage, testAblation, testMutant } from './mutationTesting.js';
 import { testUnits } from './rescale.js';
-import { type SearchStage, searchStage } from './searchStage.js';
+import { type EarlierResults, type SearchStage, searchStage } from './searchStage.js';
 import { shrink } from './shrink.js';
 import { overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
 import { retryUntilApplicable, testClaim } from './testClaim.js';
@@ -36,7 +36,7 @@ export interface CheckOptions extends EffortOptions, DeterministicEngines {
   readonly before?: Verdict;
   /** Clock in milliseconds; only the reported seconds depend on it. */
   readonly now?: () => number;
-  /** Called with the name of each step before it starts. */
+  /** Called with the name of each step before it starts, and now and then during a long one. */
   readonly onStage?: (stage: string) => void;
   /** Called with the result of each stage that applies, when it ends. */
   readonly onStageEnd?: (stage: Stage, outcome: StageOutcome) => void;
@@ -185,12 +185,13 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
   finish('proof', proved);
 
   onStage?.('adversarial search');
-  const searched = searchStage(runner, pool, {
+  const earlier: EarlierResults = {
     isRefuted,
     isProved: (index) => proved.records.some(({ claim, region }) => claim === index && region !== undefined),
     hasWorstCase: exact.outcome !== 'not-applicable',
     suspicions: exact.suspicions,
-  });
+  };
+  const searched = searchStage(runner, pool, earlier, (count) => onStage?.(`adversarial search: ${count} test cases`));
   const circumstances = { seed, level, runs, displayName };
   const asymptotic = checkAsymptoticClaims(runner, circumstances, { maxConstant, onProgress: onStage });
   const searchOutcomes = [searched.outcome, ...asymptotic.claims.map(({ verdict }) => verdict)].filter(

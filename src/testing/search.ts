@@ -41,6 +41,8 @@ export interface SearchOptions {
   readonly seen?: readonly Entry[];
   /** Rounds are independent of each other. */
   readonly round?: number;
+  /** Receives the number of test cases so far, at regular intervals. */
+  readonly onProgress?: (testCases: number) => void;
 }
 
 /** With at least this budget, the search explores all combinations of scenarios. */
@@ -80,6 +82,8 @@ const DOUBLE_HORIZON = 0.1;
 const TIE = 1e-9;
 /** The cost of a move that gives no admissible test case. */
 const REJECTED_COST = 0.2;
+/** The number of test cases between two progress reports. */
+const PROGRESS_INTERVAL = 1000;
 
 /** The work of the gradient ascent relative to that of the random search, and the number of its starting points. */
 const [REFINING, REFINED] = [0.2, 3];
@@ -274,7 +278,7 @@ class Search {
   private count({ instance, parameters }: Trial): void {
     const { subject } = this.runner;
     const { sizes } = this;
-    this.trials++;
+    if (++this.trials % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.trials);
     sizes.maxIterations = Math.max(sizes.maxIterations, parameters.T ?? 0);
     const setup = attempt(() => buildSetup(subject, instance));
     const { counts } = subject.theorem;

@@ -4,7 +4,7 @@ import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Refuting } from './claimResult.js';
 import { farSearch } from './scaling/farSearch.js';
 import { searchLargeData } from './scaling/largeData.js';
-import { search, targets, whyNoSearch } from './search.js';
+import { type SearchOptions, search, targets, whyNoSearch } from './search.js';
 import { finite } from './summary.js';
 import type { SearchRecord, StageOutcome, TestedSizes } from './verdict.js';
 import type { Suspicion } from './worstCaseStage.js';
@@ -33,7 +33,12 @@ export interface EarlierResults {
 const COMPETENT = 0.98;
 
 /** Searches for violations of the claims that are not refuted yet, starting from the random test cases. */
-export function searchStage(runner: TestRunner, pool: readonly Entry[], earlier: EarlierResults): SearchStage {
+export function searchStage(
+  runner: TestRunner,
+  pool: readonly Entry[],
+  earlier: EarlierResults,
+  onProgress?: SearchOptions['onProgress'],
+): SearchStage {
   const { subject, effort } = runner;
   const { theorem } = subject;
   const fullWork = effort.search * (earlier.hasWorstCase ? 1 : effort.alone);
@@ -49,7 +54,7 @@ export function searchStage(runner: TestRunner, pool: readonly Entry[], earlier:
   const found = search(
     runner,
     left.filter(({ index }) => !refuted.has(index)),
-    { work, seen: pool },
+    { work, seen: pool, onProgress },
   );
   for (const [index, refuting] of found.refuted) refuted.set(index, refuting);
   for (const [index, whyUndecided] of found.open) open.set(index, whyUndecided);

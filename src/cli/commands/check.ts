@@ -21,7 +21,6 @@ import { checkSeeds } from '../seeds.js';
 import { selectTheorem } from '../singleTheorem.js';
 import { stderr, stdout } from '../streams.js';
 import { EXIT, UsageError } from '../usage.js';
-import { printAnswers } from './ask.js';
 import { search, searchFurther } from './search.js';
 
 export interface CheckPlanOptions {
@@ -114,7 +113,7 @@ export async function check(args: string[], options: Options): Promise<number> {
   }
   // A theorem with a `?` makes no claim yet, so it is answered instead of checked.
   for (const id of queries)
-    printAnswers(selectTheorem(workspace, id), {
+    (await import('./ask.js')).printAnswers(selectTheorem(workspace, id), {
       json: options.json,
       quiet: options.quiet,
       proof: false,
