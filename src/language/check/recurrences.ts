@@ -40,7 +40,10 @@ export function withRecurrencesAligned(
   return statements;
 }
 
-const numeral = (value: number, { span }: Node): Node => ({ kind: 'number', digits: `${value}`, subscripts: [], span });
+const numeral = (value: number, at: Node): Node =>
+  value < 0
+    ? { kind: 'negate', operand: numeral(-value, at), span: at.span }
+    : { kind: 'number', digits: `${value}`, subscripts: [], span: at.span };
 
 /** Returns `d_k = (a if k = 0 else b)` for the lines `d_0 = a` and `d_k = b`. */
 function byCases(rule: Assignment, initial: Assignment, counter: string, first: number): Assignment {

@@ -326,7 +326,7 @@ export class ExpressionParser {
     if (token.is === 'word') return tokens.startsOperand();
     if (token.text === '[' || token.text === '{') return tokens.isLatex && !tokens.isClosing;
     return token.text === '|' || token.text === '‖'
-      ? !tokens.closesBars() && !tokens.isGiven
+      ? !tokens.closesBars() && !tokens.isGiven()
       : JUXTAPOSED.has(token.text);
   }
 
@@ -393,7 +393,7 @@ export class ExpressionParser {
     const [args, isGiven, given] = tokens.enclosed(close, () => {
       const items = [this.formula()];
       while (tokens.take(',')) items.push(this.formula());
-      const hasBar = tokens.isGiven;
+      const hasBar = tokens.isGiven();
       const condition = hasBar ? tokens.lookAhead(() => this.soleCondition()) : undefined;
       if (hasBar) tokens.skipToClosing();
       return [items, hasBar, condition] as const;
@@ -798,7 +798,7 @@ export class ExpressionParser {
   /** Tests whether the sign directly after a name joins it to an operand. Otherwise the sign is a mark. */
   private isOperator(sign: Mark): boolean {
     const { tokens } = this;
-    if (!tokens.startsOperand(1) || this.isCoordinate(1)) return false;
+    if (!tokens.startsOperand(1) || this.isCoordinate(1) || tokens.isGiven(1)) return false;
     const isSigned = (offset: number): boolean => tokens.is('+', offset) || tokens.is('-', offset);
     // |x - x*| ends with a mark, but |c*|x| - y| has a product.
     if (tokens.closesBars(1))

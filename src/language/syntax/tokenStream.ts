@@ -207,10 +207,10 @@ export class TokenStream {
     return this.is(this.open.at(-1) ?? '');
   }
 
-  /** Tests whether the next token is the bar of `E[z | x]`: no other bar follows before the bracket closes. */
-  get isGiven(): boolean {
-    if (!this.is('|') || ![']', ')'].includes(this.open.at(-1) ?? '')) return false;
-    for (let offset = 1, depth = 0; this.peek(offset) && depth >= 0; offset++) {
+  /** Tests whether a token is the bar of `E[z | x]`: no other bar follows before the bracket closes. */
+  isGiven(position = 0): boolean {
+    if (!this.is('|', position) || ![']', ')'].includes(this.open.at(-1) ?? '')) return false;
+    for (let offset = position + 1, depth = 0; this.peek(offset) && depth >= 0; offset++) {
       if (this.is('|', offset)) return false;
       depth +=
         Number(this.is('(', offset) || this.is('[', offset)) - Number(this.is(')', offset) || this.is(']', offset));
