@@ -15,6 +15,11 @@ describe('after the iterates with the norms 8, 4, 2 and 1, the formula', () => {
     ["(x' - x0')*x", -7],
     ["x'*∇²f(x)^2*x", 1],
     ['square(|x_{k-1}|)', 4],
+    ["(2*x')*x + (abs(x') + x')*x", 4],
+    ['|sum_i ∇_i f(x)|', 1],
+    ['f(x_{argmin_{k-1<=j<=k} f(x_j)})', 0.5],
+    ['sum_{j<=k} w_j', 7 + 4 + 4 + 3, { where: { w_0: '7', w_k: 'k*|x_k|' } }],
+    ['|x_0| + |y_{2,1}|', 16, { method: 'i = 1..2; y_i0 = i*x0; y_i+ = y_i/2; x+ = mean_i y_i+' }],
     ['|x| + w_2', 3, { where: { w_i: 'i' } }],
   ])('%s is %d', (formula, value, fields) => expect(valueOnRun(formula, fields)).toBeCloseTo(value, 10));
 });
@@ -42,6 +47,8 @@ describe('a claim', () => {
       'min[c] sup[gap_k] <= Delta',
       { method: 'x+ = x - c*∇f(x)/L', parameters: { c: '(0, 1]' } },
     ],
+    ['|x| <= ?_k', '|x_k| <= ?_k'],
+    ['E[f(x_tau)] <= f(x0)', 'E[mean_{j=0}^{T - 1} f(x_{j + 1})] <= f(x_0)', { where: { tau: '~ 1..T' } }],
     ['Delta >= E[gap]', 'E[gap_k] <= Delta'],
     ['sum_{j<k} E[gap_j] - f(x_0) <= 0', 'E[sum_{j=0}^{k - 1} gap_j - f(x_0)] <= 0'],
     ['min_{j<=k} E[f(x_j)] - f* <= Delta', 'min_{j=0}^{k} E[f(x_j)] - f* <= Delta'],
@@ -83,6 +90,8 @@ describe('a claim', () => {
     ['V <= 1', 'V is defined in terms of itself', { where: { V: 'V/2 + gap' } }],
     ['gap <= S', 'this is not a sequence', { where: { S: 'S0 = 1, S >= 2' } }],
     ['gap <= S', 'this is not a sequence', { where: { S: 'S0 = 1, L = 2' } }],
+    ['gap <= S', 'a sequence can only use the previous values', { where: { S: 'S0 = 1, S+ = 2*S+' } }],
+    ['|(2*(I + ∇²f(x)))*x| <= 1', 'The Hessian can be applied to a vector'],
     ['gap <= S', 'a sequence can only use the next values', { where: { S: 'S_T = 1, S = 2*S' } }],
   ])('%s is rejected: %s', (claim, message, fields) =>
     expectRejection(() => aboutRun({ claim, ...fields }).reading(), message),

@@ -33,6 +33,10 @@ describe('on f(x) = |x|^2/2 from a point of norm 8, three steps of', () => {
     ['x_{k+1} = x_k - mean_{j<=k} ∇f(x_j)/2', 7 / 6],
     // The points y are 8, 2 and -1/2, and the iterates 8, 4, 1 and -1/4.
     ['y_k = x_k + (x_k - x-)/2; x_{k+1} = y_k - ∇f(y_k)/2', 0.25],
+    // The momenta m are 8, 8 and 4.
+    ['m_k = m-/2 + ∇f(x_k); x_{k+1} = x_k - m_k/2', 2],
+    // The sums a are 2, 4, 6 and 8, and the iterates 8, 6, 5 and 35/8.
+    ['a_{-1} = 0; a_k = a_{k-1} + 2 + 0*|x_{k-1}|; x_{k+1} = x_k - ∇f(x_k)/a_{k+1}', 35 / 8],
     // The averages m are 4, 4 and 2.
     ['m_0 = y_0 = 0; m_{k+1} = (m_k + ∇f(x_k))/2; y_{k+1} = y_k + m_{k+1}; x_{k+1} = x_0 - y_{k+1}', 2],
   ])('%s end at the norm %d', (method, norm) => expect(valueOnRun('|x|', { method })).toBeCloseTo(norm, 10));
@@ -47,6 +51,12 @@ describe('an update rule', () => {
     ['x+ = argmin_{u in X} (<∇f(x), u> + 2*<∇f(x0), u>)', 'x_{k + 1} = lmo(∇f(x_k) + 2*∇f(x_0))', CONSTRAINED],
     ['x_{k+1} = Π_X(x_k - g_k/L)', 'g_k = ∇f(x_k); x_{k + 1} = proj(x_k - g_k/L)', CONSTRAINED],
     ['x_{k+1} = x_k - ∇f_k(x_k)/L', 'x_{k + 1} = x_k - g(x_k)/L', NOISY],
+    [
+      'x_{k+1} = proj(x_k - g(x_k))',
+      'proj(x_k - ∇l_k(x_k))',
+      { assumes: ['online-losses', 'bounded-set(diam)'], claim: '|x| <= diam' },
+    ],
+    ['i ~ 1..2; x_{k+1} = x_k - i*g_k + (x_k - x_{k-1})/2', 'g_k = ∇f(x_k);'],
     ['any p, q; |p - ∇f(x)| <= |q|; x+ = x - p/L', 'any p_k, q_k; |p_k - ∇f(x_k)| <= |q_k|'],
     ['i = 1..n; y_i+ = sum_j W_ij*y_j - ∇f_i(y_i)/L; x+ = mean_i y_i+', 'y_{i, 0} = x_0', NOISY],
   ])('%s is read with %s', (method, text, fields) => expect(readingOf({ method, ...fields })[0]).toContain(text));

@@ -2,8 +2,10 @@ import fc from 'fast-check';
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
 import { toLatex } from '../../../src/api/formulas.js';
+import { displayedClaim } from '../../../src/api/report/displayedClaim.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { latexOf } from '../../../src/language/print/latex.js';
+import { aboutData, aboutRun } from '../evaluate.js';
 
 describe('latexOf', () => {
   it.each([
@@ -68,5 +70,19 @@ describe('latexOf', () => {
         expect(() => katex.renderToString(toLatex(text), { throwOnError: true })).not.toThrow();
       }),
     );
+  });
+});
+
+describe('a displayed claim', () => {
+  const tex = String.raw;
+  const onRun = (claim: string) => aboutRun({ claim });
+
+  it.each([
+    ['|x| + (-gap) <= D', tex`\|x_k\| - (f(x_k) - f^\star) \le D`, onRun],
+    ['x*[1] <= |x|', tex`x^\star_1 \le \|x_k\|`, onRun],
+    ["lambda_2(A + A') <= c", tex`\lambda_2(A + A^{\top}) \le c`, aboutData],
+  ])('shows %s as %s', (claim, latex, define) => {
+    const theorem = define(claim);
+    expect(displayedClaim(theorem, theorem.claims[0]).latex).toBe(latex);
   });
 });

@@ -104,6 +104,8 @@ describe('a claim', () => {
     [tex`\mathbb{E}(f(x_k)) \le f(x_0)`, 'E[f(x_k)] <= f(x_0)'],
     [tex`\mathbb{E}_k f(x_{k+1}) \le f(x_k)`, 'E[f(x_{k + 1})] <= E[f(x_k)]'],
     ['E[f(x+) | x_k, x_{k-1}] <= f(x)', 'E[f(x_{k + 1})] <= E[f(x_k)]'],
+    ['E[f(x+) - f* | x_k] <= gap', 'E[f(x_{k + 1}) - f*] <= E[gap_k]'],
+    ['E[gap+ | x_k] <= gap', 'E[gap_{k + 1}] <= E[gap_k]'],
     ['E[f(x+) | (x_k)] <= f(x)', 'E[f(x_{k + 1})] <= E[f(x_k)]'],
     ['E[L |x - x*|] <= L*D', 'E[L*|x_k - x*|] <= L*D'],
   ])('%s is read with %s', (claim, text) => expect(readingOf({ claim }).at(-1)).toContain(text));
