@@ -56,11 +56,11 @@ export interface Series {
   readonly at: readonly number[];
   /** The right side. For a rate, the claimed power law through the first row. */
   readonly bound: readonly number[];
-  /**
-   * The mean, the exact expectation, the worst run or the only run, as stated in `how`. For a claim that may fail with
-   * probability delta, the 1 - delta quantile of the runs.
-   */
+  /** The left side, summarized over the runs. */
   readonly measured: {
+    /** For a claim that may fail with probability delta, this is the 1 - delta quantile of the runs. */
+    readonly statistic: 'single-run' | 'worst-run' | 'mean' | 'expectation' | 'quantile';
+    /** The same in words, such as 'mean of 200 runs'. */
     readonly estimator: string;
     readonly values: readonly number[];
     /** A confidence band of a sampled mean, pointwise at level 0.95 (for display only). */
@@ -101,7 +101,7 @@ export function seriesIn(simulation: Simulation, claimIndex: number, maxRuns?: n
 }
 
 function seriesFrom(
-  { simulation, estimator, rows }: Simulated,
+  { simulation, statistic, estimator, rows }: Simulated,
   claimIndex: number,
   maxRuns: number = DEFAULT_MAX_RUNS,
 ): Series {
@@ -130,6 +130,7 @@ function seriesFrom(
     at: index === 'row' ? positions : summaries.map(({ at }) => at[index]),
     bound: claim.quantifier.kind === 'rate' ? powerLaw(summaries) : summaries.map(({ right }) => right),
     measured: {
+      statistic,
       estimator,
       values: summaries.map(({ left }) => left),
       ...(summaries[0]?.band && {
@@ -218,6 +219,7 @@ function firstApplicable(about: Subject, claim: Claim, trials: Iterable<Trial>, 
 
 interface Simulated {
   readonly simulation: Simulation;
+  readonly statistic: Series['measured']['statistic'];
   readonly estimator: string;
   readonly rows: ByRow<RowSummary>;
 }
@@ -230,28 +232,36 @@ interface RowSummary extends RunSides {
   readonly failures?: { readonly fraction: number; readonly allowed: number };
 }
 
-function summarizeRows(simulation: Simulation, claim: Claim): { estimator: string; rows: ByRow<RowSummary> } {
+function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 'simulation'> {
   const { runs } = simulation;
   const { kind } = claim.quantifier;
   if (kind === 'in-expectation') {
     const exact = simulation.expectation(claim);
-    if (exact) return { estimator: exact.how, rows: exact.rows.map((compared) => compared && toRowSummary(compared)) };
+    if (exact)
+      return {
+        statistic: 'expectation',
+        estimator: exact.how,
+        rows: exact.rows.map((compared) => compared && toRowSummary(compared)),
+      };
     const rows = simulation.ranked(claim).map((compared) => compared && meanOf(claim, compared));
-    return { estimator: `mean of ${runs} runs`, rows };
+    return { statistic: 'mean', estimator: `mean of ${runs} runs`, rows };
   }
   if (kind === 'with-probability' || kind === 'almost-surely') {
     const allowed = simulation.failureProbability(claim);
     const rows = simulation
       .ranked(claim)
       .map((compared, index) => compared && quantileOf(compared, allowed(index), runs));
-    return { estimator: `1 − δ quantile of ${runs} runs`, rows };
+    return { statistic: 'quantile', estimator: `1 − δ quantile of ${runs} runs`, rows };
   }
   const { how: estimator, rows } = simulation.worst(claim);
-  if (kind !== 'rate') return { estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };
+  const statistic = runs > 1 ? 'worst-run' : 'single-run';
+  if (kind !== 'rate')
+    return { statistic, estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };
   // A rate is fitted to all rows, so a violation is reported in the last row.
   const fails = simulation.slope(claim).some((fitted) => fitted?.comparison.outcome === 'violated');
   const last = rows.findLastIndex((compared) => compared !== undefined);
   return {
+    statistic,
     estimator,
     rows: rows.map((compared, index) => compared && { ...toRowSummary(compared), violated: fails && index === last }),
   };

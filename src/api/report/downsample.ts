@@ -19,6 +19,7 @@ export function downsample(series: Series, count: number): Series {
     at: rows.map((i) => series.at[i]),
     bound: pick(series.bound),
     measured: {
+      statistic: measured.statistic,
       estimator: measured.estimator,
       values: pick(measured.values),
       ...(measured.lower && { lower: pick(measured.lower) }),

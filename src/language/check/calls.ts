@@ -67,6 +67,14 @@ export function isProjection({ name, subscripts }: NameNode, scope: Scope): bool
   return scope.context.point !== undefined && PROJECTIONS.includes(name) && (isSet || isPlain);
 }
 
+/** Tests for a function that the theorem defines, and for a built-in function whose name is not also a number. */
+export function isFunctionName(node: NameNode, scope: Scope): boolean {
+  const declared = scope.function(node.name);
+  if (declared && 'instantiate' in declared) return true;
+  if (node.mark || resolveName(node, scope) || scope.context.isDeclared?.(node.name)) return false;
+  return Boolean(declared || isScalarFunction(node.name) || (!scope.context.implicitValue && matrixFunctionOf(node)));
+}
+
 const INSTEAD: Readonly<Record<string, string>> = {
   norm: 'Write a norm as |x|.',
   dot: 'Write an inner product as <u, v>.',

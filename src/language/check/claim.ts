@@ -2,7 +2,8 @@
 
 import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
-import { availableAfter } from '../ir/time.js';
+import { firstAllowedBy, fromIteration } from '../ir/schedule.js';
+import { availableAfter, lagOfDefinitions } from '../ir/time.js';
 import { contains, isApply, isLiteral, isSame, isScalar, mentions, rewrite } from '../ir/traverse.js';
 import { allNodes, bareName, type NameNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { parseClaim } from '../syntax/parser.js';
@@ -66,14 +67,15 @@ export function checkClaim(source: Source, scope: Scope, prepare: Prepare): Chec
   if (!statement || !isCompleteClaim(statement))
     return fail(statement?.span ?? wholeSpan(source), 'this is not a claim', FORMS);
   const parts = checkAsymptotic(statement, after, scope, prepare);
+  const checker = new ClaimChecker(scope, prepare);
   const claim: CheckedClaim = parts
     ? { ...comparison(parts.left, '<=', parts.right), asymptotic: parts.asymptotic }
-    : new ClaimChecker(scope, prepare).statement(statement);
+    : checker.statement(statement);
   const condition = when && expectScalar(prepare(scope.check(when)));
   const atEnd = isAboutEnd([statement, when ?? []].flat(), claim, scope)
     ? apply('=', [NOW, reference(HORIZON)])
     : undefined;
-  return { ...claim, when: conjunction([condition, atEnd]) };
+  return { ...claim, when: conjunction([condition, checker.start(claim, condition), atEnd]) };
 }
 
 /** Tests for a claim such as `gap <= c/T`, which has the horizon, no counter, and only values of one iteration. */
@@ -153,6 +155,9 @@ function expectKnownBefore(expr: Expr, last: number): void {
 const REVERSED = { '<=': '>=', '>=': '<=', '=': '=' } as const;
 
 class ClaimChecker {
+  /** The largest c such that the claim has a definition or a step size of iteration k - c. */
+  private lag = 0;
+
   constructor(
     private readonly scope: Scope,
     private readonly prepare: Prepare,
@@ -160,8 +165,7 @@ class ClaimChecker {
 
   statement(node: Statement): CheckedClaim {
     const { operator, left, right } = node;
-    if (operator === '->')
-      return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
+    if (operator === '->') return this.limit(node);
     if (operator === '<=>')
       return { sense: { kind: 'always' }, left: this.scalar(left), relation: operator, right: this.scalar(right) };
     if (left.kind === 'bracket' && left.callee.name === 'P')
@@ -174,7 +178,7 @@ class ClaimChecker {
         relation: operator,
         right: this.scalar(right),
       };
-    const [a, b] = [left, right].map((side) => this.prepare(this.scope.check(side)));
+    const [a, b] = [left, right].map((side) => this.side(side));
     if ([a, b].flatMap(expectationsIn).some(isConditional))
       return {
         // The claim implies the same for the means of both sides, and that is what is tested.
@@ -185,6 +189,20 @@ class ClaimChecker {
       };
     if (operator === '=' && !(isScalar(a) && isScalar(b)) && ![a, b].some(hasExpectation)) return vectorEquality(a, b);
     return comparison(expectScalar(a), operator, expectScalar(b));
+  }
+
+  private limit({ left, right, over, span }: NodeOf<'binary'>): CheckedClaim {
+    const { time } = this.scope.context;
+    if (time && over && over !== time.counter && over !== time.horizon) {
+      const usesCounter = allNodes(left).some((node) => bareName(node) === time.counter);
+      if (usesCounter || this.scope.value(over))
+        fail(
+          span,
+          `only the limit of many iterations is supported, and ${over} does not count them`,
+          `Write lim_{${time.counter} -> ∞}.`,
+        );
+    }
+    return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
   }
 
   /**
@@ -232,7 +250,21 @@ class ClaimChecker {
   }
 
   private scalar(node: Node): Expr {
-    return expectScalar(this.prepare(this.scope.check(node)));
+    return expectScalar(this.side(node));
+  }
+
+  private side(node: Node): Expr {
+    const checked = this.scope.check(node);
+    this.lag = Math.max(this.lag, lagOfDefinitions(checked));
+    return this.prepare(checked);
+  }
+
+  /** Returns the condition `k >= 1` for a claim with V_{k-1}, unless its iterates or its own condition imply it. */
+  start({ left, right }: CheckedClaim, condition: Expr | undefined): Expr | undefined {
+    const { earliest } = availableAfter(apply('subtract', [left, right]));
+    return this.lag > Math.max(0, -earliest, condition ? firstAllowedBy(condition) : 0)
+      ? fromIteration(this.lag)
+      : undefined;
   }
 
   /** `P[gap > c] <= delta` is `P[gap <= c] >= 1 - delta`. */

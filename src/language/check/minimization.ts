@@ -3,7 +3,8 @@
 import { apply, literal, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { bestLossOf, lineSearchOf, objectiveTerms, withoutRows } from '../ir/rewrites.js';
-import { contains, isApply, isLiteral, isQuery, isSame, isVariable, squaredNormOf } from '../ir/traverse.js';
+import { isNonNegative } from '../ir/signs.js';
+import { isLiteral, isQuery, isSame, isVariable, squaredNormOf } from '../ir/traverse.js';
 import { allNodes, bareName, childNodes, type Node, type NodeOf, replaceNodes } from '../syntax/ast.js';
 import { fail } from '../syntax/source.js';
 import { expectScalar } from './operators.js';
@@ -81,9 +82,7 @@ function overFeasibleSet(minimum: ExprOf<'minimize'>): Expr {
     (gives === 'point' && (objective.op !== 'norm' || squaredNormOf(squared)) && objectiveTerms(squared, unknown)) ||
     [];
   const [slopes, squares] = (['slope', 'square'] as const).map((kind) => terms.filter((term) => term.kind === kind));
-  const mayBeConcave = squares.some(({ factor }) =>
-    contains(factor, (part) => isApply(part, 'negate', 'subtract', 'log')),
-  );
+  const mayBeConcave = squares.some(({ factor }) => !isNonNegative(factor));
   if (mayBeConcave || terms.length === 0 || slopes.length + squares.length < terms.length || squares.length > 1)
     fail(
       span,

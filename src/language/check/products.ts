@@ -8,7 +8,7 @@ import { isFreeIn } from '../syntax/extent.js';
 import { isLatex } from '../syntax/lexer.js';
 import { fail, type Span, spanning, spanText } from '../syntax/source.js';
 import { tokenize } from '../syntax/tokenStream.js';
-import { checkCall, isProjection } from './calls.js';
+import { checkCall, isFunctionName, isProjection } from './calls.js';
 import { isIntegerValued } from './integers.js';
 import {
   divide,
@@ -31,7 +31,8 @@ interface Operand {
 }
 
 /** Checks the factors of a product, and multiplies them from left to right. */
-export function checkProduct(factors: readonly Factor[], scope: Scope): Expr {
+export function checkProduct(written: readonly Factor[], scope: Scope): Expr {
+  const factors = withPowersOfCalls(written, scope);
   const operands: Operand[] = [];
   for (let i = 0; i < factors.length; i++) {
     const { operator, operand, isCross } = factors[i];
@@ -63,6 +64,26 @@ export function checkProduct(factors: readonly Factor[], scope: Scope): Expr {
       scope,
     );
   }, operands[0].value);
+}
+
+/** Reads `f^2(x)` and `λ_min^2(A)` as the power of a function's value. */
+function withPowersOfCalls(factors: readonly Factor[], scope: Scope): readonly Factor[] {
+  for (const [i, { operator, operand }] of factors.entries()) {
+    const next = factors[i + 1];
+    if (operand.kind !== 'power' || next?.operator !== '' || next.operand.kind !== 'group') continue;
+    const { base: callee, exponent } = operand;
+    if (callee.kind !== 'name' || !isFunctionName(callee, scope)) continue;
+    const span = spanning(operand.span, next.operand.span);
+    const base: Node = { kind: 'call', callee, args: [next.operand.operand], isTight: true, span };
+    if (exponent.kind !== 'number' || !isScalar(scope.check(base)))
+      fail(
+        span,
+        `it is not clear whether this is a power of the value of ${callee.name}, or an inverse or a composition`,
+        `Write ${callee.name}(...)^2 or ${callee.name}(${callee.name}(...)).`,
+      );
+    return withPowersOfCalls(factors.toSpliced(i, 2, { operator, operand: { ...operand, base, span } }), scope);
+  }
+  return factors;
 }
 
 /** Tests for `\frac{eta}{sqrt(v)} g`, where the vector v gives each coordinate its own step size. */
@@ -123,7 +144,9 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
     case '⊙':
       return entrywise('multiply', [left, value], span);
     case '·':
-      return areVectors ? inner(left, value, span) : multiply(left, value);
+      if (areVectors) return inner(left, value, span);
+      // u·Av is u'Av.
+      return multiply(isVector(left) && value.type.kind === 'matrix' ? transpose(left, left.span) : left, value);
     case '':
       if (areVectors)
         fail(
@@ -210,7 +233,7 @@ const isExpectation = (node: Node, scope: Scope): boolean =>
 
 function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): Expr[] {
   const { base, exponent } = node;
-  if (isExpectation(base, scope))
+  if (isExpectation(base, scope) || (bareName(base) === 'E' && !scope.value('E') && !scope.context.isDeclared?.('E')))
     fail(node.span, 'it is not clear whether the power is inside the expectation', 'Write E[z^2] or E[z]^2.');
   if (bareName(base) === 'e' && !scope.value('e') && !scope.context.isDeclared?.('e'))
     return [exponential(node, scope)];

@@ -4,7 +4,16 @@ import { GREEK } from '../../common/greek.js';
 import { ownValue, suggestName } from '../../common/suggestions.js';
 import { literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
-import { constantIndex, freeVariables, hasTime, isLiteral, plus, sizesOf, splitOffset } from '../ir/traverse.js';
+import {
+  constantIndex,
+  freeVariables,
+  hasTime,
+  isLiteral,
+  plus,
+  shiftOf,
+  sizesOf,
+  splitOffset,
+} from '../ir/traverse.js';
 import { allNodes, bareName, type Mark, type NameNode, type Node, type NodeOf, nameNode } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
 import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.js';
@@ -151,6 +160,7 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
 
 function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript?: Expr): Expr {
   const { binding, subscripts, mark, suffix } = resolved;
+  rejectOrderStatistic(resolved, span);
   if ('value' in binding) return checkFixedValue(binding.value, resolved, scope, span);
   const [first] = binding.variables;
   if (first.role === 'definition') binding.prepare?.(first, span);
@@ -172,6 +182,18 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
     fail(span, `${first.name} does not change between iterations`, `Put a space before the ${mark}.`);
   const own = isConstantSequence && indices.length === 1 && isIteration(indices[0]) ? [] : indices;
   return familyReference(first, suffix === undefined ? own : [literal(suffix, span), ...own], span);
+}
+
+/** In statistics, `u_{(1)}` is the smallest entry of u. */
+function rejectOrderStatistic({ binding, subscripts: [index] }: Resolved, span: Span): void {
+  if (index?.kind !== 'group' || (index.operand.kind !== 'number' && !bareName(index.operand))) return;
+  const of = 'value' in binding ? binding.value : binding.variables[0];
+  if (of.type.kind === 'vector' && !('axes' in of && of.axes.length > 0))
+    fail(
+      span,
+      'it is not clear whether the entries are sorted here',
+      'Write u_i for an entry, or define s = sort(u) and write s_i.',
+    );
 }
 
 /** Checks a name that stands for a fixed expression, with its subscripts. */
@@ -291,8 +313,8 @@ function timedReference(
         : `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
     );
   const time = explicitTime
-    ? plus(explicitTime, (binding.shift?.(of) ?? 0) - first)
-    : (binding.defaultTime?.(of) ?? plus(now, (binding.shift?.(of) ?? 0) - first));
+    ? plus(explicitTime, shiftOf(of) - first)
+    : (binding.defaultTime?.(of) ?? plus(now, shiftOf(of) - first));
   if ((constantIndex(time) ?? 0) < -1 || (first > 0 && constantIndex(time) === -1))
     fail(span, `"${spanText(span)}" is before the start`, `The initial value has the index ${first}.`);
   const member: Expr = reference(of, [...indices.slice(0, of.axes.length - 1), time], span);

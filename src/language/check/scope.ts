@@ -16,8 +16,6 @@ export type Binding =
       readonly isSequence?: boolean;
       /** The iteration that the name refers to if none is written. The default is the current one. */
       readonly defaultTime?: (of: Variable) => Expr | undefined;
-      /** Added to a written iteration. In `m_k = beta*m_{k-1} + g`, m_k is the state after iteration k. */
-      readonly shift?: (of: Variable) => number;
     };
 
 /** A function from `where`. Its body is checked once for each list of argument types. */

@@ -28,6 +28,8 @@ export interface ShorthandSetting {
   readonly hasNoise?: boolean;
   /** Whether f_t is the loss of round t. Otherwise it is a random function, if the theorem is about noise. */
   readonly isOnline?: boolean;
+  /** The names of the functions other than the objective. */
+  readonly otherFunctions?: readonly string[];
 }
 
 export interface ExplicitRule {
@@ -174,6 +176,8 @@ class Samples {
   noiseTerm?: string;
   /** The first sample. All others must be the same, apart from the subscript of a worker. */
   private first?: { readonly key: string; readonly name: string };
+  /** The name of the function whose gradient is sampled. */
+  private sampled?: string;
   private readonly all: readonly StatementNode[];
   private readonly operands: readonly Node[];
 
@@ -212,9 +216,17 @@ class Samples {
     }
     const sample = this.sampleOf(node);
     if (!sample || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
+    if (node.kind === 'derivative') this.expectObjective(node.callee);
     this.sampling = node.args.length === 2 ? 'argument' : 'component';
     return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample));
   };
+
+  /** The sampled function may have a name of its own, as in `F(x) = E[f(x, ξ)]`, but there is only one. */
+  private expectObjective({ name, span }: NameNode): void {
+    this.sampled ??= name;
+    if (name !== this.sampled || this.setting.otherFunctions?.includes(name))
+      fail(span, `only the objective has stochastic gradients, and ${name} is another function`);
+  }
 
   /** Returns the ξ of `∇f(x, ξ)` and `g(x, ξ)`, or the i_t of `∇f_{i_t}(x)` if it selects nothing else. */
   private sampleOf(node: Node): Node | undefined {

@@ -13,6 +13,7 @@ import {
   mapExpressions,
   plus,
   rewrite,
+  shiftOf,
   substitute,
 } from '../ir/traverse.js';
 import { allNodes, bareName, type Node, type StatementNode } from '../syntax/ast.js';
@@ -82,6 +83,9 @@ export function checkUpdateRule(sources: readonly Source[], setting: RuleSetting
     numbers: setting.numbers ?? [],
     hasNoise: setting.hasNoise,
     isOnline: setting.isOnline,
+    otherFunctions: [setting.notation?.regularizer ?? 'h', ...(setting.functions ?? [])].filter(
+      (name) => name !== setting.notation?.objective,
+    ),
   });
   // Whoever writes a sample means a stochastic gradient.
   return new RuleChecker(explicit, explicit.sampling ? { ...setting, hasNoise: true } : setting, span).check();
@@ -98,8 +102,7 @@ class RuleChecker {
   private readonly variables = new Map<Target, Variable>();
   private readonly byName = new Map<string, Variable[]>();
   private readonly parameters = new Map<string, Variable>();
-  /** States that are written `m_k = beta*m_{k-1} + ...`, and states that are written `m = beta*m + ...`. */
-  private readonly shifted = new Set<Variable>();
+  /** States that are written `m = beta*m + ...`. */
   private readonly updatedInPlace = new Set<Variable>();
   /** The vectors of `any u0` that no other line mentions. They are points for the claims to compare with. */
   private readonly constants = new Set<Variable>();
@@ -191,9 +194,8 @@ class RuleChecker {
     const rule = { notation, iterate, variables, parameters: [...this.parameters.values()], statements };
     rejectRedeclared(rule, this.setting.numbers ?? []);
     validateRule(rule);
-    const shift = (of: Variable): number => Number(this.shifted.has(of));
     const defaultTime = (of: Variable): Expr | undefined => (this.constants.has(of) ? literal(0) : undefined);
-    const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, shift, defaultTime }]));
+    const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, defaultTime }]));
     return { ...rule, hasSuperscripts, bindings, declaredRange: (name) => this.ranges.get(name) };
   }
 
@@ -263,11 +265,11 @@ class RuleChecker {
       const declared = variable(name, kind === 'local' ? 'local' : 'state', {
         axes: index ? [{ first: 1, size: reference(COUNT) }, TIME] : [TIME],
         sort: 'component',
+        ...(kind === 'shifted' && { isShifted: true }),
       });
       const isUsed = this.all.some((one) => one !== group[0].statement && symbolsOfStatement(one).includes(name));
       if (updates.length === 0 && group[0].statement.kind === 'choose' && !index && !isUsed)
         this.constants.add(declared);
-      if (kind === 'shifted') this.shifted.add(declared);
       if (kind === 'in place') this.updatedInPlace.add(declared);
       for (const { target } of group) this.variables.set(target, declared);
       this.byName.set(name, [...(this.byName.get(name) ?? []), declared]);
@@ -361,7 +363,6 @@ class RuleChecker {
         scope.declare(name, {
           variables: visible,
           prepare: this.inference.use,
-          shift: (of) => Number(this.shifted.has(of)),
           defaultTime: (of) => (isInitial ? literal(0) : this.defaultTime(of)),
         });
     }
@@ -371,7 +372,7 @@ class RuleChecker {
   private defaultTime(of: Variable): Expr | undefined {
     if (this.updatedInPlace.has(of))
       return plus(NOW, Number(this.assigned.get(of)?.some((value) => !this.initialValues.has(value)) ?? false));
-    return of.role === 'local' || this.shifted.has(of) ? plus(NOW, Number(this.shifted.has(of))) : undefined;
+    return of.role === 'local' || of.isShifted ? plus(NOW, shiftOf(of)) : undefined;
   }
 
   private readonly initialValues = new WeakSet<Expr>();
@@ -495,8 +496,8 @@ class RuleChecker {
 
   private timeOf({ node, start }: Target, assigned: Variable): Expr {
     if (start === undefined) return plus(NOW, Number(assigned.role === 'state'));
-    const expected = this.first - Number(this.shifted.has(assigned));
-    if (start !== expected && (Number.isFinite(start) || this.shifted.has(assigned)))
+    const expected = this.first - shiftOf(assigned);
+    if (start !== expected && (Number.isFinite(start) || assigned.isShifted))
       fail(
         node.span,
         `the initial value of ${assigned.name} has the index ${expected}`,

@@ -16,6 +16,7 @@ import {
   isVariable,
   offsetFrom,
   references,
+  shiftOf,
   subexpressions,
   targetsOf,
   timeOf,
@@ -33,6 +34,7 @@ export function validateRule(rule: UpdateRule): void {
   for (const statement of all) for (const expr of expressionsOf(statement)) rejectUnavailable(expr);
   for (const part of all.flatMap(expressionsOf).flatMap((expr) => subexpressions(expr))) rejectConcave(part);
   rejectZeroState(steps, initial);
+  rejectMissingGradient(steps, initial, rule);
   rejectZeroDivisor(steps, rule);
   const condition = all.find((one) => one.kind === 'suppose');
   const isAboutFunction = (expr: Expr): boolean =>
@@ -177,6 +179,30 @@ function rejectZeroState(steps: readonly Statement[], initial: readonly Statemen
         `${variable.name} would start at 0 and stay there`,
         `Add a line such as ${initialValue} = 1 or ${initialValue} = x0.`,
       );
+  }
+}
+
+/** A state that keeps the gradient at the iterate could start at 0 as well as at the first gradient. */
+function rejectMissingGradient(
+  steps: readonly Statement[],
+  initial: readonly Statement[],
+  { iterate, notation: { first, objective } }: UpdateRule,
+): void {
+  const uses = steps.flatMap(expressionsOf).flatMap(references);
+  for (const { target, value } of steps.filter((one) => one.kind === 'assign')) {
+    const { variable } = target;
+    if (!isQuery(value, 'gradient', 'sample') || variable.role !== 'state' || variable.axes.length > 1) continue;
+    const [point] = value.args;
+    const isAtNext = point.op === 'variable' && point.variable === iterate && offsetFrom(timeOf(point)!, COUNTER) === 1;
+    const old = uses.find((use) => use.variable === variable && offsetFrom(timeOf(use)!, COUNTER) === 0);
+    const hasStart = initial.flatMap(targetsOf).some((one) => one.variable === variable);
+    if (!old || hasStart || !(isAtNext || variable.isShifted)) continue;
+    const start = `${variable.name}_{${first - shiftOf(variable)}}`;
+    fail(
+      old.span,
+      `"${spanText(old.span)}" has no value in the first iteration`,
+      `Add the line ${start} = ∇${objective}(${iterate.name}_${first}) or ${start} = 0.`,
+    );
   }
 }
 

@@ -1,10 +1,12 @@
 /** Finds out after how many iterations all the values that an expression refers to exist. */
 
 import { COUNTER, HORIZON } from './build.js';
+import { valueAt } from './expand.js';
 import type { Expr, ExprOf, Reference } from './nodes.js';
 import {
   constantIndex,
   contains,
+  hasTime,
   isApply,
   isVariable,
   mentions,
@@ -71,6 +73,19 @@ export const earliestUses = (sum: ExprOf<'reduce'>): { use: Reference; time: Exp
       use,
       time: substitute(timeOf(use)!, sum.index, sum.args[decreasesWith(timeOf(use)!, sum) ? 1 : 0]),
     }));
+
+/**
+ * Returns the largest c such that an expression has a definition or a step size of iteration k - c. Its formula could be
+ * evaluated before the start, but the sequence has no such term. A conditional may treat the first iterations separately.
+ */
+export function lagOfDefinitions(expr: Expr): number {
+  if (expr.op === 'if') return 0;
+  if (expr.op !== 'variable' || isOfRun(expr) || !hasTime(expr.variable))
+    return Math.max(0, ...expr.args.map(lagOfDefinitions));
+  const { equations } = expr.variable;
+  const own = -(offsetFrom(timeOf(expr)!, COUNTER) ?? 0);
+  return Math.max(own, equations ? lagOfDefinitions(valueAt(equations, expr.args)) : 0);
+}
 
 /** Replaces the index of a sum in an iteration by the limit at which that iteration is latest. */
 function atLatest(time: Expr, sum: Expr): Expr {

@@ -236,3 +236,6 @@ export function mapExpressions(statement: Statement, transform: (expr: Expr) => 
 /** Tests whether a statement gives an initial value. */
 export const isInitial = (statement: Statement): boolean =>
   targetsOf(statement).some((target) => constantIndex(timeOf(target)!) === 0);
+
+/** Returns by how much the iteration of a variable in the IR exceeds the one in the text. */
+export const shiftOf = ({ isShifted }: Variable): number => Number(isShifted === true);

@@ -13,6 +13,7 @@ import {
   isSame,
   isScalar,
   plus,
+  shiftOf,
   sizesOf,
   splitOffset,
   substitute,
@@ -174,7 +175,7 @@ export class LatexPrinter {
     if (variable === COUNTER) return atom(nameLatex(this.notation.counter));
     if (variable === HORIZON) return atom(spelling(variable) ?? nameLatex(this.notation.horizon));
     const time = timeOf(use);
-    const iteration = time && this.iteration(time);
+    const iteration = time && this.iteration(plus(time, -shiftOf(variable)));
     // A parameter of a method gets its iteration only where two of its values could be confused.
     const isPlain =
       variable.role === 'schedule' &&

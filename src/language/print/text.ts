@@ -11,6 +11,7 @@ import {
   isInitial,
   isLiteral,
   plus,
+  shiftOf,
   sizesOf,
   substitute,
   targetsOf,
@@ -88,8 +89,9 @@ export class TextPrinter {
     );
     const inferred = variables
       .filter((one) => one.role === 'state' && one !== iterate && !initialized.has(one))
-      .map(({ name, axes, isPosition }) => {
-        const indices = [...(axes.length > 1 ? ['i'] : []), String(this.notation.first)];
+      .map((one) => {
+        const { name, axes, isPosition } = one;
+        const indices = [...(axes.length > 1 ? ['i'] : []), String(this.notation.first - shiftOf(one))];
         return `${name}${subscript(indices)} = ${isPosition ? this.expression(reference(iterate, [literal(0)])) : '0'}`;
       });
     return [...inferred, ...statements.map((statement) => this.statement(statement))];
@@ -232,7 +234,10 @@ export class TextPrinter {
     if (variable === HORIZON) return this.notation.horizon;
     const time =
       this.isLemma || (variable.role === 'schedule' && !this.isSchedule(variable.name)) ? undefined : timeOf(use);
-    return variable.name + subscript([...indicesOf(use).map(this.text), ...(time ? [this.iteration(time)] : [])]);
+    return (
+      variable.name +
+      subscript([...indicesOf(use).map(this.text), ...(time ? [this.iteration(plus(time, -shiftOf(variable)))] : [])])
+    );
   }
 
   private applied({ primitive, args, type }: ExprOf<'apply'>): Printed {

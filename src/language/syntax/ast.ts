@@ -33,7 +33,14 @@ export type Syntax =
       readonly callee: NameNode;
       readonly args: readonly Node[];
     }
-  | { readonly kind: 'binary'; readonly operator: BinaryOperator; readonly left: Node; readonly right: Node }
+  | {
+      readonly kind: 'binary';
+      readonly operator: BinaryOperator;
+      readonly left: Node;
+      readonly right: Node;
+      /** The n of `lim_{n -> ∞} a = b`, which is stored as `a -> b`. */
+      readonly over?: string;
+    }
   /** Factors stay in a flat list, because their types decide how they associate. */
   | { readonly kind: 'product'; readonly factors: readonly Factor[] }
   | { readonly kind: 'power'; readonly base: Node; readonly exponent: Node }

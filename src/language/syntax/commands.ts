@@ -128,7 +128,7 @@ export const ACCENTS: Readonly<Record<string, string>> = {
 };
 
 /** Letters that have one meaning in a font. */
-const FIXED = { script: { O: 'O' }, blackboard: { E: 'E', P: 'P', R: 'Reals', N: 'Naturals' } };
+const FIXED = { script: { O: 'O' }, blackboard: { E: 'E', P: 'P', R: 'Reals', N: 'Naturals', Z: 'Integers' } };
 
 /** `\mathcal{L}` is another symbol than L. */
 export const letterInFont = (letter: string, font: 'script' | 'blackboard'): string =>

@@ -34,7 +34,18 @@ const LETTERS: Readonly<Record<string, string>> = {
       .map(([name, letter]) => [letter, name]),
   ),
   ...{ ϵ: 'eps', ε: 'eps', ϕ: 'phi', ℓ: 'l', '∞': 'Infinity', '∑': 'sum', '∏': 'prod', 𝔼: 'E', ℙ: 'P' },
-  ...{ Õ: 'Otilde', 𝒪: 'O', Π: 'Pi', ℝ: 'Reals', ℕ: 'Naturals', ℒ: 'Lcal', ŵ: 'what', ĝ: 'ghat', ȳ: 'ybar' },
+  ...{
+    Õ: 'Otilde',
+    𝒪: 'O',
+    Π: 'Pi',
+    ℝ: 'Reals',
+    ℕ: 'Naturals',
+    ℤ: 'Integers',
+    ℒ: 'Lcal',
+    ŵ: 'what',
+    ĝ: 'ghat',
+    ȳ: 'ybar',
+  },
 };
 
 const PLAIN_SIGNS = "<=> <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ∂ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ⊙ ≲ ? ! '";

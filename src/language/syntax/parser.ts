@@ -123,11 +123,13 @@ export class ExpressionParser {
   private limit(from: number): Node {
     const { tokens } = this;
     const [index] = this.subscripts();
-    const end = index.kind === 'binary' && index.operator === '->' ? bareName(index.right) : undefined;
-    if (end !== 'Infinity') fail(index.span, 'only the limit of many iterations is supported', 'Write lim_{k -> ∞}.');
+    const [over, end] =
+      index.kind === 'binary' && index.operator === '->' ? [index.left, index.right].map(bareName) : [];
+    if (!over || end !== 'Infinity')
+      fail(index.span, 'only the limit of many iterations is supported', 'Write lim_{k -> ∞}.');
     const left = this.sum();
     tokens.expect('=', 'and the value of the limit', 'Only an equality is supported for a limit.');
-    return this.node(from, { kind: 'binary', operator: '->', left, right: this.sum() });
+    return this.node(from, { kind: 'binary', operator: '->', left, right: this.sum(), over });
   }
 
   /** Parses `O(1/eps) steps`. */
@@ -171,6 +173,10 @@ export class ExpressionParser {
       base = this.builtinCall(from, 'max', base, this.numeral(from, '0'));
     while (tokens.take("'") || tokens.take('^', '⊤') || tokens.take('^', '{', '⊤', '}'))
       base = this.node(from, { kind: 'prime', operand: base });
+    if (tokens.take('^', '{', '-', '⊤', '}')) {
+      const exponent = this.node(from, { kind: 'negate', operand: this.numeral(from, '1') });
+      return this.node(from, { kind: 'prime', operand: this.node(from, { kind: 'power', base, exponent }) });
+    }
     if (!tokens.take('^')) return base;
     const exponent =
       tokens.isLatex ||
@@ -178,11 +184,24 @@ export class ExpressionParser {
       (['bars', 'name'].includes(base.kind) && tokens.is('_', 1) && tokens.peek()?.is === 'number')
         ? this.argument()
         : expectClearOperand(tokens.nested(() => this.exponent()));
+    this.expectClearExponent(exponent);
     // x^{k}_i is x_i^{k}, and |x|^2_1 is |x|_1^2.
     if (base.kind === 'bars' && !base.subscript) base = { ...base, subscript: this.normSubscript() };
     if (base.kind === 'name' && tokens.is('_'))
       base = { ...base, subscripts: [...base.subscripts, ...this.subscripts()] };
     return this.node(from, { kind: 'power', base, exponent });
+  }
+
+  /** Rejects `a^2k` in plain text, which some write for a^(2k). `a²k` and `L^2D^2` are products. */
+  private expectClearExponent({ kind, span }: Node): void {
+    const { tokens } = this;
+    const isPlain = !tokens.isLatex && kind === 'number' && span.source.text[span.from - 1] === '^';
+    if (isPlain && tokens.peek()?.is === 'word' && tokens.isGlued() && this.isJuxtaposed() && !tokens.is('^', 1))
+      fail(
+        tokens.spanOf(tokens.peek()!),
+        'it is not clear whether this factor is part of the exponent',
+        'Write a^(2*k) or a^2*k.',
+      );
   }
 
   atom(): Node {

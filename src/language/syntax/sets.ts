@@ -1,7 +1,8 @@
 /** Parses the sets of `eta ∈ (0, 1/L]`, `t ∈ [T]`, `i ∈ {1, ..., n}` and `x ∈ ℝ^d`. */
 
-import type { Node, SetNode } from './ast.js';
-import { fail } from './source.js';
+import { ownValue } from '../../common/suggestions.js';
+import { type Node, nameNode, type SetNode } from './ast.js';
+import { fail, type Span } from './source.js';
 import type { TokenStream } from './tokenStream.js';
 
 /** The part of the expression parser that sets need. */
@@ -23,11 +24,51 @@ export function parseSet(parser: ExpressionParser): SetNode | undefined {
   }
   const isName = tokens.peek()?.is === 'word' && tokens.peek()!.upright !== 'function' && !tokens.is('(', 1);
   if (!isName || ['argmin', 'argmax'].includes(tokens.peek()!.text)) return undefined;
-  const { text: name } = tokens.next();
-  if (name === 'Reals' && (tokens.take('_', '+') || tokens.take('_', '{', '+', '}') || tokens.take('^', '+')))
-    return { kind: 'named', name: 'NonNegativeReals', sizes: parseSizes(parser) };
+  const token = tokens.next();
+  const name = token.text;
+  if (['Reals', 'Naturals', 'Integers'].includes(name)) return numberSet(parser, name, tokens.spanOf(token));
   if (tokens.is('_') || (tokens.is('^') && tokens.is('{', 1) && tokens.is(',', 3))) return functionClass(parser, name);
   return { kind: 'named', name, sizes: parseSizes(parser) };
+}
+
+/** The meaning of the scripts that restrict a set of numbers. Authors differ on whether ℝ_+ and ℤ_+ have 0. */
+const SIGN_SCRIPTS = {
+  '>=0': 'from 0',
+  '0': 'from 0',
+  '>0': 'positive',
+  '++': 'positive',
+  '*': 'positive',
+  '+': 'plus',
+} as const;
+
+function takeSignScript(tokens: TokenStream): (typeof SIGN_SCRIPTS)[keyof typeof SIGN_SCRIPTS] | undefined {
+  if (!tokens.is('_') && !tokens.is('^')) return undefined;
+  const length = tokens.is('{', 1) ? 5 - Number(tokens.is('}', 3)) : 2;
+  const texts = Array.from({ length }, (_, offset) => tokens.peek(offset)?.text);
+  const sign = ownValue(SIGN_SCRIPTS, (length > 2 ? texts.slice(2, -1) : texts.slice(1)).join(''));
+  if (sign) for (const _ of texts) tokens.next();
+  return sign;
+}
+
+/** Parses what follows the letter of `ℝ^d`, `ℝ_+`, `ℝ_{>0}`, `ℕ_0` or `ℤ_+`. */
+function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode {
+  const { tokens } = parser;
+  const before = takeSignScript(tokens);
+  const sizes = parseSizes(parser);
+  const sign = before ?? takeSignScript(tokens);
+  const zero: Node = { kind: 'number', digits: '0', subscripts: [], span };
+  if (name !== 'Reals') {
+    if (sizes.length > 0) fail(span, 'a vector of integers is not supported', 'Write ℝ^d or an interval.');
+    if (name === 'Integers' && !sign)
+      fail(span, 'negative integers are not supported', 'Write ℕ, or ℕ_0 to include 0.');
+    return sign === 'from 0' ? { kind: 'integers', first: zero } : { kind: 'named', name: 'Naturals', sizes };
+  }
+  if (sign !== 'positive' || sizes.length > 0) return { kind: 'named', name: sign ? 'NonNegativeReals' : name, sizes };
+  return {
+    kind: 'interval',
+    lower: { value: zero, isStrict: true },
+    upper: { value: nameNode('Infinity', span), isStrict: true },
+  };
 }
 
 /** Parses the scripts and the domain of `F_{mu,L}^{1,1}(ℝ^n)`, or of another set such as the mini-batch `B_t`. */

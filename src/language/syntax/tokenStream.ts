@@ -278,7 +278,8 @@ export class TokenStream {
   /** Explains the error in `x- y`, where the minus was read as the suffix for the previous iterate. */
   private markHint(): string | undefined {
     const [name, sign] = [this.peek(-2), this.peek(-1)];
-    if (!name || !sign?.isGlued || !(sign.text === '+' || sign.text === '-') || !this.startsOperand()) return undefined;
+    if (name?.is !== 'word' || !sign?.isGlued || !(sign.text === '+' || sign.text === '-') || !this.startsOperand())
+      return undefined;
     const [iteration, operation] = sign.text === '+' ? ['next', 'add'] : ['previous', 'subtract'];
     return `"${name.text}${sign.text}" is ${name.text} in the ${iteration} iteration. Put a space before the ${sign.text} to ${operation}.`;
   }

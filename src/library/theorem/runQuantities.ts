@@ -7,6 +7,7 @@ import { showDimension } from '../../language/ir/dimension.js';
 import { leavesOf, mapLeaves, soleSymbol, storedTime } from '../../language/ir/formula.js';
 import type { Expr, Notation, Reference, Variable } from '../../language/ir/nodes.js';
 import { isScalarOperation } from '../../language/ir/scalarOperations.js';
+import { isNonNegative, type KnownSigns } from '../../language/ir/signs.js';
 import { isReserved } from '../../language/ir/symbols.js';
 import { isOfRun } from '../../language/ir/time.js';
 import {
@@ -32,7 +33,6 @@ import { roundingError } from '../../simulation/compile/rounding.js';
 import type { Measure } from '../../simulation/measure.js';
 import type { OwnFunction } from './customFunction.js';
 import { libraryFormulaOf, usesValueOf } from './libraryQuantities.js';
-import { isNonNegative, type KnownSigns } from './signs.js';
 import { onlyScalars, Quantities, scalarFormula } from './subject.js';
 
 export interface QuantitySetting {

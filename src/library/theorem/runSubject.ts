@@ -18,6 +18,7 @@ import {
   HORIZON,
   literal,
   NOW,
+  oracle,
   POINT,
   reference,
   SCALAR,
@@ -37,6 +38,7 @@ import {
 } from '../../language/ir/rewrites.js';
 import { firstAllowedBy, fromIteration, scheduleOf } from '../../language/ir/schedule.js';
 import { hasSameShape } from '../../language/ir/shape.js';
+import type { KnownSigns } from '../../language/ir/signs.js';
 import { parameterKey, symbolFor, userName } from '../../language/ir/symbols.js';
 import type { SymbolInfo } from '../../language/ir/symbolTable.js';
 import {
@@ -76,7 +78,6 @@ import type { OwnFunction } from './customFunction.js';
 import { inStandardForm, LIBRARY_MEASURES, libraryFormulaOf, MEASURE_HINTS, RECURRENCES } from './libraryQuantities.js';
 import { RunQuantities } from './runQuantities.js';
 import { type Recursion, recursions } from './sequences.js';
-import type { KnownSigns } from './signs.js';
 import {
   type ClaimFormulas,
   checkScalar,
@@ -474,8 +475,20 @@ export class RunSubject implements TheoremSubject {
   prepareForReading = (expr: Expr): Expr => {
     const isKept = ({ equations = [] }: Variable): boolean =>
       !equations.some(({ value }) => contains(expand(value), ({ op }) => op === 'statistic' || op === 'draw'));
-    return inStandardForm(withRandomIterates(withoutRows(expand(expr, isKept))), this.spec.isComposite);
+    const standard = inStandardForm(withRandomIterates(withoutRows(expand(expr, isKept))), this.spec.isComposite);
+    return this.spec.isComposite ? rewrite(standard, (part) => this.compositeMinimum(part)) : standard;
   };
+
+  /** Writes out the minimum of f + h, because f* would look like the minimum of f alone. */
+  private compositeMinimum(expr: Expr): Expr | undefined {
+    if (!isQuery(expr, 'minimum') || expr.of?.role !== 'objective' || expr.indexCount > 0) return undefined;
+    const regularizer = { name: this.notation.regularizer ?? 'h', symbol: 'h', role: 'regularizer' } as const;
+    const minimizer = oracle('minimizer', [], { type: POINT, span: expr.span });
+    return apply(
+      'add',
+      [expr.of, regularizer].map((of) => oracle('value', [minimizer], { of, type: SCALAR, span: expr.span })),
+    );
+  }
 
   /** Returns the equations of the definitions that some formulas use, directly or through others. */
   describeDefinitions(formulas: readonly Expr[], auxiliary: readonly string[], printer: TextPrinter): string[] {

@@ -73,6 +73,16 @@ it.each<[Spec, string]>([
   [{ claim: tex`\forall k \ge 3: f(x_k) \le f(x_0)` }, 'when k >= 3'],
   [{ claim: tex`\lim_{k\to\infty} \norm{\nabla f(x_k)} = 0` }, '|∇f(x_k)| -> 0'],
   [{ claim: tex`\boxed{f(x_k) \le \underbrace{{f(x_0) \over 2}}_{\text{half}}}` }, 'f(x_k) <= f(x_0)/2'],
+  [{ where: { V: 'k*gap+' }, claim: 'V+ <= V-' }, 'V_{k + 1} <= V_{k - 1} when k >= 1'],
+  [{ method: STEPS, where: ['eta_k = 1/(k + 2)'], claim: 'gap <= D^2/eta_{k-1}' }, 'when k >= 1'],
+  [{ method: 'm_k = m_{k-1}/2 + ∇f(x_k); x_{k+1} = x_k - m_k/L' }, 'm_{-1} = 0; m_k = m_{k - 1}/2 + ∇f(x_k)'],
+  [{ where: ['S(x) = |x - x*|'], claim: 'S^2(x_k) <= log^2(k + 2)' }, '|x_k - x*|^2 <= log(k + 2)^2'],
+  [{ claim: 'gap <= L^2D^2 + L²k' }, 'L^2*D^2 + L^2*k'],
+  [{ method: SCALED, where: [tex`h \in \mathbb{N}_0`] }, 'h in 0..inf\n'],
+  [{ method: SCALED, where: [tex`h \in \mathbb{Z}_+`] }, 'h in 1..inf\n'],
+  [{ method: SCALED, where: [tex`h \in \mathbb{R}_{++}`] }, 'h in (0, inf)\n'],
+  [{ method: SCALED, where: ['h <= pi'] }, 'h in (0, pi]\n'],
+  [{ method: 'x+ = prox(h/L, x - ∇f(x)/L)', where: ['F = f + h'], claim: 'F(x) >= F*' }, '>= f(x*) + h(x*)'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -103,6 +113,19 @@ it.each<[Spec, string]>([
   [{ method: 'i_k ~ 1..2; x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', claim: 'E[gap] <= Delta' }, 'from all components'],
   [{ method: tex`x_{k+1} = x_k - \sum_{i \in B_k} \nabla f_i(x_k)/L` }, 'such as a mini-batch'],
   [{ claim: tex`\sum_{k=0}^\infty f(x_k) \le 1` }, 'an infinite range'],
+  [{ claim: 'gap <= 0.5^2k' }, 'part of the exponent'],
+  [{ claim: tex`\lim_{L\to\infty} f(x_k) = f^*` }, 'L does not count them'],
+  [{ claim: tex`\lim_{n\to\infty} f(x_k) = f^*` }, 'n does not count them'],
+  [{ claim: 'f^{-1}(x_k) <= 1' }, 'an inverse or a composition'],
+  [{ method: tex`x_{k+1} = \mathrm{prox}_{h/L}(x_k - \tilde\nabla h(x_k))` }, 'h is another function'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k, xi) - ∇p(x_k, xi)' }, 'p is another function'],
+  [{ method: 'g_k = ∇f(x_k); x_{k+1} = x_k - 2*g_k + g_{k-1}' }, 'Add the line g_{-1} = ∇f(x_0) or'],
+  [{ method: 'x_{k+1} = x_k - g_k/L; g_{k+1} = ∇f(x_{k+1})' }, 'Add the line g_{0} = ∇f(x_0) or'],
+  [{ where: [tex`x_k \in X_k`] }, 'in the space or in the feasible set'],
+  [{ where: [tex`x_0 \in X^*`] }, 'in the space or in the feasible set'],
+  [{ where: [tex`x_0 \in \mathbb{R}^d_+`] }, 'in the space or in the feasible set'],
+  [{ where: [tex`x_0 \in \mathbb{Z}^d`] }, 'a vector of integers'],
+  [{ method: SCALED, where: [tex`h \in \mathbb{Z}`] }, 'negative integers'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

@@ -4,13 +4,14 @@ import { GREEK } from '../../../common/greek.js';
 import { ownValue } from '../../../common/suggestions.js';
 import { reference, variable } from '../../../language/ir/build.js';
 import type { Expr } from '../../../language/ir/nodes.js';
+import { isNonNegative } from '../../../language/ir/signs.js';
 import { references } from '../../../language/ir/traverse.js';
 import { parseExpression } from '../../../language/syntax/parser.js';
 import { fail, type Source, wholeSpan } from '../../../language/syntax/source.js';
 import { closureOfNames } from '../../../problems/facts.js';
 import { splitList } from '../../../simulation/parameterRules.js';
 import { assumptions as library } from '../../assumptions/index.generated.js';
-import { checkNumbers, mayBeNegative, printed, solveFor } from './scalars.js';
+import { checkNumbers, printed, solveFor } from './scalars.js';
 
 /** A property with a formula for each of its constants. */
 export interface Property {
@@ -132,7 +133,7 @@ export class Constants {
     const symbols = new Set(references(formula).map((use) => use.variable.name));
     if (this.setting.time.some((one) => symbols.has(one)))
       fail(formula.span, 'the constant of an assumption cannot depend on the iteration or on the horizon');
-    if (is === 'lower' && (mayBeNegative(formula) || [...symbols].some(this.setting.isSigned)))
+    if (is === 'lower' && (!isNonNegative(formula) || [...symbols].some(this.setting.isSigned)))
       fail(
         formula.span,
         `the constant of ${property} must be positive, but this formula may not be`,

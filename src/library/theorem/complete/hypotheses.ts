@@ -330,7 +330,7 @@ export class Hypotheses {
       if (!allNodes(other).every((node) => bareName(node) === 'Infinity' || node.kind === 'negate'))
         addLimit(limits[side], this.limit(other, isStrict));
       else limits.isSigned ||= side === 'lower';
-      if (lesser && greater) this.limitsOf(greater.name);
+      if (lesser && greater && symbolsIn(right).length > 0) this.limitsOf(greater.name);
     } else if (!this.addSolved(inequality)) this.addCondition(inequality, isStrict ? '<' : '<=');
   }
 

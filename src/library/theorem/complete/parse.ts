@@ -26,6 +26,7 @@ import { initialPointOf } from './initialPoint.js';
 import { pointsOf, stationaryMethod } from './lemma.js';
 import {
   type Equation,
+  expectWholeSet,
   headOf,
   isEquation,
   isExpectation,
@@ -163,6 +164,8 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
   const hasOwnFunction =
     spec.parameters?.x0 !== undefined || (record['f(x)'] !== undefined && functions.length === 0) || definesObjective;
   const subject = subjectOf(Boolean(spec.method) || points.length > 0, isFlow, hasOwnFunction);
+  if (subject === 'method')
+    [...lines.nodes, ...formulas].filter((node) => node.kind === 'member').forEach(expectWholeSet);
   const ofLibrary = variablesOf(libraryMethod);
   const given = { ...impliedRoles(composite, points), ...spec.notation };
   const definedFunctions = [

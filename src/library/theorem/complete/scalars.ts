@@ -6,6 +6,7 @@ import { labelledName } from '../../../language/check/references.js';
 import { apply, literal, variable } from '../../../language/ir/build.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
 import type { Expr } from '../../../language/ir/nodes.js';
+import { isNonNegative } from '../../../language/ir/signs.js';
 import { contains, isApply, isLiteral } from '../../../language/ir/traverse.js';
 import { TextPrinter } from '../../../language/print/text.js';
 import { allNodes, bareName, type Node, nameNode, replaceNodes } from '../../../language/syntax/ast.js';
@@ -74,10 +75,6 @@ export function checkNumbers(node: Node, isFunction: (name: string) => boolean =
 export const hasSymbol = (expr: Expr, name: string): boolean =>
   contains(expr, (part) => part.op === 'variable' && part.variable.name === name);
 
-/** Tests whether a formula of positive symbols may be negative. */
-export const mayBeNegative = (expr: Expr): boolean =>
-  contains(expr, (part) => isApply(part, 'subtract', 'negate', 'log', 'log2', 'sin', 'cos'));
-
 /**
  * Solves `expr = value` for a symbol that occurs once, where all symbols are positive.
  *
@@ -93,8 +90,8 @@ export function solveFor(name: string, expr: Expr, value: Expr): { value: Expr; 
     return solution && { ...solution, isIncreasing: solution.isIncreasing === isIncreasing };
   };
   // A negative factor would reverse an inequality. Squares and reciprocals are monotone only on the positive numbers.
-  const isPositive = !other || !mayBeNegative(other);
-  const isMonotone = !mayBeNegative(inner) && !mayBeNegative(value);
+  const isPositive = !other || isNonNegative(other);
+  const isMonotone = isNonNegative(inner) && isNonNegative(value);
   switch (expr.primitive) {
     case 'add':
       return next(apply('subtract', [value, other]));
@@ -106,7 +103,7 @@ export function solveFor(name: string, expr: Expr, value: Expr): { value: Expr; 
       if (!isPositive || (inner === b && !isMonotone)) return undefined;
       return inner === a ? next(apply('multiply', [value, b])) : next(apply('divide', [a, value]), false);
     case 'sqrt':
-      return mayBeNegative(value) ? undefined : next(apply('power', [value, literal(2)]));
+      return isNonNegative(value) ? next(apply('power', [value, literal(2)])) : undefined;
     case 'power':
       return inner === a && isLiteral(b, 2) && isMonotone ? next(squareRoot(value)) : undefined;
     default:

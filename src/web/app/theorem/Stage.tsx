@@ -193,10 +193,10 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
 }
 
 function runText({ series }: LiveAnswer): string {
-  const { estimator } = series.measured;
-  return estimator === 'one run'
-    ? 'this run'
-    : estimator.replace(/^exact expectation.*/, 'mean of all runs').replace(/^1 − δ.*/, 'the 1 − δ quantile');
+  const { statistic, estimator } = series.measured;
+  if (statistic === 'single-run') return 'this run';
+  if (statistic === 'quantile') return 'the 1 − δ quantile';
+  return statistic === 'expectation' ? 'mean of all runs' : estimator;
 }
 
 /** Returns the newest sweep along the main slider, as long as no other setting has changed. */

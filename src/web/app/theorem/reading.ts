@@ -42,7 +42,7 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
           ? ''
           : `at ${index} = ${numberText(row)}`;
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
-  const who = subjectOf(measured.estimator);
+  const who = SUBJECTS[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
   if (quantifier === 'rate')
     return isBroken
@@ -70,11 +70,13 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
 }
 
 /** Names the statistic of the runs that is compared with the bound. */
-function subjectOf(estimator: string): string {
-  if (estimator.startsWith('one')) return 'It';
-  if (estimator.startsWith('1 −')) return 'The 1 − δ quantile of the runs';
-  return estimator.startsWith('the worst') ? 'The worst run' : 'The mean';
-}
+const SUBJECTS = {
+  'single-run': 'It',
+  'worst-run': 'The worst run',
+  mean: 'The mean',
+  expectation: 'The mean',
+  quantile: 'The 1 − δ quantile of the runs',
+};
 
 /** Says how closely the two sides of an equality agree. */
 function agreementText(isSampled: boolean, ratio: number): string {

@@ -1,8 +1,8 @@
-/** Finds the quantities that are never negative. A sampled expectation of such a quantity can be bounded more tightly. */
+/** Finds the expressions that are never negative. */
 
-import { apply } from '../../language/ir/build.js';
-import type { Expr, Statement, Variable } from '../../language/ir/nodes.js';
-import { allStatements, isApply, isLiteral, isQuery, isSame } from '../../language/ir/traverse.js';
+import { apply } from './build.js';
+import type { Expr, Statement, Variable } from './nodes.js';
+import { allStatements, isApply, isLiteral, isQuery, isSame } from './traverse.js';
 
 export interface KnownSigns {
   /** The functions that are assumed to be convex. */
@@ -12,13 +12,19 @@ export interface KnownSigns {
   readonly statements: readonly Statement[];
 }
 
-/** @param assumed - States that are nonnegative by induction. */
-export function isNonNegative(expr: Expr, signs: KnownSigns, assumed: ReadonlySet<Variable> = new Set()): boolean {
+/**
+ * Returns true only if the form of an expression shows that it is never negative.
+ *
+ * @param signs - What is known about the symbols. Without it, every symbol is taken to be positive.
+ * @param assumed - States that are nonnegative by induction.
+ */
+export function isNonNegative(expr: Expr, signs?: KnownSigns, assumed: ReadonlySet<Variable> = new Set()): boolean {
   const areAll = (all: readonly Expr[], known = assumed): boolean =>
     all.every((one) => isNonNegative(one, signs, known));
   if (expr.op === 'norm' || expr.op === 'literal' || expr.op === 'constant' || isApply(expr, 'abs', 'square', 'exp'))
     return true;
   if (expr.op === 'variable') {
+    if (!signs) return true;
     const { variable } = expr;
     if (variable.role !== 'state' && variable.role !== 'local') return signs.positive.has(variable.name);
     const values = allStatements(signs.statements).flatMap((one) =>
@@ -28,8 +34,11 @@ export function isNonNegative(expr: Expr, signs: KnownSigns, assumed: ReadonlySe
   }
   if (expr.op === 'reduce') return areAll([expr.args[2]]);
   if (isApply(expr, 'power')) return isLiteral(expr.args[1], 2) || areAll(expr.args.slice(0, 1));
-  if (isApply(expr, 'subtract')) return signs.convex.has(divergenceIn(expr) ?? '');
-  return isApply(expr, 'add', 'multiply', 'divide', 'divideOrZero', 'sqrt', 'min', 'max') && areAll(expr.args);
+  if (isApply(expr, 'subtract')) return signs?.convex.has(divergenceIn(expr) ?? '') ?? false;
+  return (
+    isApply(expr, 'add', 'multiply', 'divide', 'divideOrZero', 'sqrt', 'min', 'max', 'floor', 'ceil') &&
+    areAll(expr.args)
+  );
 }
 
 /** Returns the p of a Bregman divergence p(a) - p(b) - <∇p(b), a - b>, which is nonnegative if p is convex. */
