@@ -3,7 +3,7 @@
 import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { firstAllowedBy, fromIteration } from '../ir/schedule.js';
-import { availableAfter, lagOfDefinitions } from '../ir/time.js';
+import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
 import { contains, isApply, isLiteral, isSame, isScalar, mentions, rewrite } from '../ir/traverse.js';
 import { allNodes, bareName, type NameNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { parseClaim } from '../syntax/parser.js';
@@ -61,7 +61,8 @@ const FORMS =
  * checkClaim({ text: 'E[f(x) - f*] <= L*D^2/k when k >= 1', where: 'claim' }, scope).sense.kind; // 'expectation'
  */
 export function checkClaim(source: Source, scope: Scope, prepare: Prepare): CheckedClaim {
-  const { statement, after, when } = parseClaim(source);
+  const { statement, after, when, appended = [] } = parseClaim(source);
+  for (const node of appended) expectNoClaim(node, scope, prepare);
   if (statement?.kind === 'binary' && (statement.operator === '<' || statement.operator === '>'))
     fail(statement.span, 'a strict inequality cannot be tested numerically', `Write ${statement.operator}= instead.`);
   if (!statement || !isCompleteClaim(statement))
@@ -76,6 +77,18 @@ export function checkClaim(source: Source, scope: Scope, prepare: Prepare): Chec
     ? apply('=', [NOW, reference(HORIZON)])
     : undefined;
   return { ...claim, when: conjunction([condition, checker.start(claim, condition), atEnd]) };
+}
+
+/** In `a <= b, c <= d` the second part is a condition only if it is about numbers that are known before the run. */
+function expectNoClaim(node: Node, scope: Scope, prepare: Prepare): void {
+  const isOfProblem = (part: Expr): boolean =>
+    !isScalar(part) || part.op === 'oracle' || part.op === 'statistic' || (part.op === 'variable' && isOfRun(part));
+  if (contains(prepare(scope.check(node)), isOfProblem))
+    fail(
+      node.span,
+      'it is not clear whether this is a second claim or a condition',
+      'Check each claim on its own, or write "when" before a condition.',
+    );
 }
 
 /** Tests for a claim such as `gap <= c/T`, which has the horizon, no counter, and only values of one iteration. */

@@ -152,6 +152,8 @@ function checkMembership({ element, set, span }: NodeOf<'member'>, scope: Scope)
 }
 
 function checkBars({ operand, subscript, span }: NodeOf<'bars'>, scope: Scope): Expr {
+  if (operand.kind === 'number' && operand.digits === '1' && operand.subscripts.length === 0)
+    fail(span, 'it is not clear whether this is the number 1 or a vector of ones', 'Write 1 or |1_d|.');
   const label = !subscript
     ? ''
     : subscript.kind === 'number'

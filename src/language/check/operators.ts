@@ -1,6 +1,8 @@
 /** The type rules of arithmetic, norms and subscripts. They turn an overloaded operator into one primitive. */
 
+import { ownValue } from '../../common/suggestions.js';
 import { apply, conditional, literal, SCALAR } from '../ir/build.js';
+import { standardDimensions } from '../ir/dimension.js';
 import type { Expr, Norm, Primitive, Reference, Type } from '../ir/nodes.js';
 import {
   constantIndex,
@@ -187,13 +189,18 @@ export function norm(of: Expr, label: string | undefined, exponent: () => Expr, 
   const p = kind ? [] : [exponent()];
   if (p[0] && isSquare(p[0].type) && isColumn(of))
     return apply('sqrt', [inner(of, multiply(p[0], of), span)], SCALAR, span);
-  if (p[0] && (!isScalar(p[0]) || (p[0].op === 'literal' && Number(p[0].digits) < 1)))
+  if (p[0] && (!isScalar(p[0]) || isLabel(p[0]) || (p[0].op === 'literal' && Number(p[0].digits) < 1)))
     fail(span, 'this is not a norm', 'Write |x|, |x|_inf, |x|_p with p >= 1, or |x|_A with a square matrix A.');
   if (isScalar(of)) return apply('abs', [of], SCALAR, span);
   if (!isColumn(of))
     fail(span, 'this is the norm of a row vector', 'Leave out the transpose. The last iterate is x_T.');
   return build(kind ?? 'p', ...p);
 }
+
+/** The subscripts of `|x|_k` and `|x|_L` name a local or a weighted norm. An exponent is constant and has no unit. */
+const isLabel = (expr: Expr): boolean =>
+  expr.op === 'variable' &&
+  (expr.variable.sort === 'iteration' || (ownValue(standardDimensions, expr.variable.symbol) ?? '1') !== '1');
 
 /** Selects an entry of a vector or a row of a matrix. */
 export function entry(of: Expr, index: Expr, span = of.span): Expr {

@@ -19,10 +19,11 @@ export function problemScope(
   functions: readonly string[] = [],
 ): Scope {
   const scope = rootScope({ objective: notation.objective, ...context });
-  for (const one of [...functions.map(otherFunction), ...BUILT_IN_FUNCTIONS]) scope.declareFunction(one.name, one);
+  const { regularizer } = notation;
+  const builtIn = BUILT_IN_FUNCTIONS.filter(({ role }) => role !== 'regularizer' || !regularizer);
+  for (const one of [...functions.map(otherFunction), ...builtIn]) scope.declareFunction(one.name, one);
   // Assumptions and the library call the objective f, whatever the method calls it.
   for (const name of ['f', notation.objective]) scope.declareFunction(name, objectiveNamed(name));
-  const { regularizer } = notation;
   if (regularizer) scope.declareFunction(regularizer, { name: regularizer, symbol: 'h', role: 'regularizer' });
   scope.declare('n', { variables: [COUNT] });
   scope.declare('d', { variables: [DIMENSION] });

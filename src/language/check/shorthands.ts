@@ -16,7 +16,15 @@ import {
   ungrouped,
 } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
-import { flattened, offsetOf, offsetsUsed, operandNodes, scriptsOf, targetNodes } from './targets.js';
+import {
+  flattened,
+  offsetOf,
+  offsetsUsed,
+  operandNodes,
+  scriptsOf,
+  symbolsOfStatement,
+  targetNodes,
+} from './targets.js';
 
 export interface ShorthandSetting {
   readonly counter: string;
@@ -51,6 +59,12 @@ export const GRADIENT_NAMES: readonly string[] = ['g', 'ghat', 'gtilde'];
 export function explicitRule(original: readonly StatementNode[], setting: ShorthandSetting): ExplicitRule {
   const [loop, second] = original.flatMap((one) => loopOf(one, setting.counter) ?? []);
   if (second && second.first !== loop.first) fail(second.span, 'the lines of the method start at different iterations');
+  if (loop?.last?.kind === 'number')
+    fail(
+      loop.span,
+      'the number of iterations cannot be fixed here',
+      `Write ${setting.counter} >= ${loop.first}, and end the claim with when ${setting.counter} <= ${loop.last.digits}.`,
+    );
   const body = original.filter((one) => !loopOf(one, setting.counter) && !isPreviousStart(one) && !isInSet(one));
   const samples = new Samples(withoutUnitVectors(withCallsDefined(withStartsChained(body, setting.iterate))), setting);
   const statements = withGradientDefined(samples.statements, setting);
@@ -65,8 +79,10 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
     return { first: Number(statement.first.digits), last: statement.last, span };
   if (statement.kind !== 'suppose') return undefined;
   const { condition } = statement;
-  const isBound = condition.kind === 'binary' && condition.operator === '>=' && bareName(condition.left) === counter;
-  return isBound && condition.right.kind === 'number' ? { first: Number(condition.right.digits), span } : undefined;
+  const isBound =
+    condition.kind === 'binary' && condition.operator.startsWith('>') && bareName(condition.left) === counter;
+  if (!isBound || condition.right.kind !== 'number') return undefined;
+  return { first: Number(condition.right.digits) + Number(condition.operator === '>'), span };
 }
 
 /** `x_{-1} = x_0` is the convention for every variable. */
@@ -287,6 +303,13 @@ class Samples {
   private workerOf(sample: Node): readonly Node[] {
     const { head, scripts } = scriptsOf(sample)!;
     const time = scripts.find((script) => offsetOf(script)?.symbol === this.setting.counter);
+    const namesCounter = this.all.flatMap(symbolsOfStatement).includes(this.setting.counter);
+    if (!time && namesCounter && scripts.some(({ kind }) => kind === 'number'))
+      fail(
+        sample.span,
+        'a sample that stays the same in all iterations is not supported',
+        `Give it the subscript ${this.setting.counter}.`,
+      );
     const key = `${head.name} ${time && offsetOf(time)!.offset}`;
     this.first ??= { key, name: head.name };
     if (key !== this.first.key)

@@ -111,6 +111,8 @@ export interface ClaimNode {
   readonly when?: Node;
   /** The symbols of `∀ x, y ∈ X`. */
   readonly arbitrary?: readonly Node[];
+  /** The parts of `when` that follow the claim after a mere comma or space. */
+  readonly appended?: readonly Node[];
 }
 
 /** The right side of `~`: the integers `first..last` or a named distribution, with the sizes of `normal^(n x d)`. */
@@ -223,3 +225,10 @@ export const structureOf = (node: Node): string =>
 
 /** Removes the parentheses around a node. */
 export const ungrouped = (node: Node): Node => (node.kind === 'group' ? ungrouped(node.operand) : node);
+
+/** Tests for a comparison, or a logical combination of comparisons. */
+export function isCondition(original: Node): boolean {
+  const node = ungrouped(original);
+  if (node.kind === 'binary') return node.operator !== '+' && node.operator !== '-';
+  return node.kind === 'not' || node.kind === 'member' || (node.kind === 'reduce' && node.operator === 'all');
+}

@@ -1,6 +1,7 @@
 /** Converts the conditions under a sum, such as `0 <= j < k`, to its index and limits. */
 
 import type { Binder, NameNode, Node, NodeOf } from './ast.js';
+import { expectWholeSet } from './sets.js';
 import { fail } from './source.js';
 
 const HINT = 'Write sum_i, sum_{i,j}, sum_{j<k}, sum_{0<=j<k} or sum_{j=1}^{k}.';
@@ -74,6 +75,7 @@ function membership({ element, set, span }: NodeOf<'member'>): Binder {
       'an index cannot run over a set with a subscript, such as a mini-batch',
       'For a mini-batch of b independent samples write 1/b*sum_{j=1}^{b} ∇f(x_t, ξ_{t,j}).',
     );
+  expectWholeSet({ element, set, span });
   if (set.kind === 'named') return set.name === 'Reals' ? { variable } : { variable, domain: set.name };
   if (set.kind === 'interval' || !set.last) return fail(span, 'this is not the range of an index', HINT);
   return { variable, lower: { value: set.first, isStrict: false }, upper: { value: set.last, isStrict: false } };

@@ -98,9 +98,9 @@ export const LAYOUT: ReadonlySet<string> = new Set([
   ...',;:!> \n',
 ]);
 
-/** Commands whose first argument has no mathematical meaning, such as the "def" above an equals sign. */
+/** Commands whose first argument has no mathematical meaning. */
 export const WITH_IGNORED_ARGUMENT: ReadonlySet<string> = new Set(
-  list('label tag hspace vspace phantom vphantom hphantom color overset stackrel'),
+  list('label tag hspace vspace phantom vphantom hphantom color'),
 );
 
 type Font = 'bold' | 'script' | 'blackboard' | 'upright' | 'operator' | 'plain';

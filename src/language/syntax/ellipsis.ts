@@ -37,6 +37,8 @@ export function reductionOf(operator: Reduction, leading: readonly Node[], last:
   const isRegular =
     pairs.length > 0 &&
     !(numberOf(upper) < numberOf(lower) + leading.length) &&
+    // In `1 + ... + q^k` the last term is no index.
+    allNodes(upper).every(({ kind }) => ['name', 'number', 'binary', 'group'].includes(kind)) &&
     pairs.every(
       ([a, b]) => structureOf(ungrouped(a)) === structureOf(lower) && structureOf(ungrouped(b)) === structureOf(upper),
     ) &&

@@ -187,7 +187,10 @@ class Lexer {
     this.push('sign', '{', 0);
     for (let which: number; (which = characters.indexOf(this.text[this.at] ?? ' ')) >= 0; ) {
       const plain = SCRIPT_MEANINGS[which];
-      this.push(/\d/.test(plain) ? 'number' : /\w/.test(plain) ? 'word' : 'sign', plain, 1);
+      const last = this.tokens.at(-1)!;
+      if (/\d/.test(plain) && last.is === 'number')
+        this.change(-1, { text: last.text + plain, to: (this.end = ++this.at) });
+      else this.push(/\d/.test(plain) ? 'number' : /\w/.test(plain) ? 'word' : 'sign', plain, 1);
     }
     this.push('sign', '}', 0);
   }
@@ -214,6 +217,7 @@ class Lexer {
     if (Object.hasOwn(FONTS, name) || Object.hasOwn(ACCENTS, name)) this.decorated(name, from);
     else if (name === 'begin' || name === 'end') this.environment(name, from);
     else if (name === 'underset') this.underset(from);
+    else if (name === 'overset' || name === 'stackrel') this.overset(from);
     else if (name === 'bf') this.decorated('mathbf', from);
     else if (WITH_IGNORED_ARGUMENT.has(name)) this.skipArgument();
     else if (LAYOUT.has(name)) this.at += Number((name === 'left' || name === 'right') && this.text[this.at] === '.');
@@ -287,6 +291,14 @@ class Lexer {
     const length = this.at - from;
     this.at = from;
     this.push('sign', `\\${command}`, length);
+  }
+
+  /** Skips the label above a relation, such as "def". Above an arrow or a symbol it would change the meaning. */
+  private overset(from: number): void {
+    this.skipArgument();
+    this.readArgument();
+    if (!['=', '<=', '>=', '<', '>', '~'].includes(this.tokens.at(-1)?.text ?? ''))
+      this.reject('a label above an equals sign or an inequality', { from, to: this.at });
   }
 
   /** Reads `\underset{x}{\min}` as `\min_{x}`. */

@@ -8,6 +8,7 @@ import {
   bareName,
   type ClaimNode,
   type Factor,
+  isCondition,
   type Mark,
   type NameNode,
   type Node,
@@ -22,7 +23,7 @@ import { bindersOf } from './binders.js';
 import { reductionOf } from './ellipsis.js';
 import { endsAtParenthesis, expectClearBody, expectClearOperand } from './extent.js';
 import type { Token } from './lexer.js';
-import { parseSet, rangeEnd } from './sets.js';
+import { expectWholeSet, parseSet, rangeEnd } from './sets.js';
 import { fail, type Source, spanning, spanText } from './source.js';
 import { TokenStream } from './tokenStream.js';
 
@@ -61,14 +62,21 @@ export function parseClaim(source: Source): ClaimNode {
   }
   const after = tokens.take('after') ? parser.iterationCount() : undefined;
   if (tokens.take('when')) conditions.push(parser.formula());
-  else while ([takeSeparators(), tokens.takeAll(QUANTIFIERS)].includes(true)) quantify();
+  const appended: Node[] = [];
+  while (tokens.peek()) {
+    const [isSeparated, isQuantified] = [takeSeparators(), tokens.takeAll(QUANTIFIERS)];
+    if (!isSeparated && !isQuantified) break;
+    const count = conditions.length;
+    quantify();
+    if (!isQuantified) appended.push(...conditions.slice(count));
+  }
   tokens.finish();
   const when = conditions.reduce<Node | undefined>(
     (left, right) =>
       left ? { kind: 'binary', operator: 'and', left, right, span: spanning(left.span, right.span) } : right,
     undefined,
   );
-  return { statement, after, when, arbitrary };
+  return { statement, after, when, arbitrary, appended };
 }
 
 const QUANTIFIERS = ['∀', 'for', 'all', 'every', 'any', 'each'];
@@ -80,7 +88,16 @@ const isListed = (tokens: TokenStream): boolean => [':', ',', ';', 'in'].some((n
 function parseQuantified(parser: ExpressionParser): { node: Node; isArbitrary?: true } {
   const node = ungrouped(parser.condition());
   if (node.kind === 'name') return { node, isArbitrary: true };
-  if (node.kind === 'member' && node.set.kind === 'named') return { node: node.element, isArbitrary: true };
+  if (node.kind === 'member' && node.set.kind === 'named') {
+    expectWholeSet(node);
+    return { node: node.element, isArbitrary: true };
+  }
+  if (!isCondition(node))
+    fail(
+      node.span,
+      'this is not a condition',
+      'Write numerals without commas, and leave out the number of the equation.',
+    );
   const range = node.kind === 'binary' && node.operator === '=' && rangeEnd(parser, node.right);
   if (!range) return { node };
   const set = { kind: 'integers', first: node.right, ...range } as const;
@@ -281,11 +298,13 @@ export class ExpressionParser {
     while (COMPARISONS.has(this.tokens.peek()?.text ?? '')) {
       const operator = this.tokens.next().text as BinaryOperator;
       const right = this.conditional();
+      rejectCongruence(right);
       const link: Node = this.node(left.span.from, { kind: 'binary', operator, left, right });
       all = all ? this.node(from, { kind: 'binary', operator: 'and', left: all, right: link }) : link;
       left = right;
     }
     const set = all && this.tokens.take('in') ? (parseSet(this) ?? this.tokens.unexpected('a set')) : undefined;
+    if (set) expectWholeSet({ element: left, set, span: this.tokens.spanFrom(from) });
     // That the point of `x_0 = y_0 ∈ X` lies in the feasible set goes without saying.
     if (!all || !set || set.kind === 'named') return all ?? left;
     const member = this.node(left.span.from, { kind: 'member', element: left, set });
@@ -869,10 +888,10 @@ export class ExpressionParser {
   }
 }
 
-function isCondition(original: Node): boolean {
-  const node = ungrouped(original);
-  if (node.kind === 'binary') return node.operator !== '+' && node.operator !== '-';
-  return node.kind === 'not' || node.kind === 'member' || (node.kind === 'reduce' && node.operator === 'all');
+/** Rejects the right side of `k = 0 mod m`, which would be the number 0. */
+function rejectCongruence(node: Node): void {
+  if (node.kind === 'product' && node.factors[0].operand.kind === 'number' && node.factors[1].operator === 'mod')
+    fail(node.span, 'a congruence is not supported', 'Write mod(k, m) = 0 for k = 0 mod m.');
 }
 
 /** The x* of `min_{x* ∈ K}` is a bound variable like any other. */

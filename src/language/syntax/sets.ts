@@ -1,7 +1,7 @@
 /** Parses the sets of `eta ∈ (0, 1/L]`, `t ∈ [T]`, `i ∈ {1, ..., n}` and `x ∈ ℝ^d`. */
 
 import { ownValue } from '../../common/suggestions.js';
-import { type Node, nameNode, type SetNode } from './ast.js';
+import { bareName, type Node, type NodeOf, nameNode, type SetNode } from './ast.js';
 import { fail, type Span } from './source.js';
 import type { TokenStream } from './tokenStream.js';
 
@@ -61,7 +61,9 @@ function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode 
     if (sizes.length > 0) fail(span, 'a vector of integers is not supported', 'Write ℝ^d or an interval.');
     if (name === 'Integers' && !sign)
       fail(span, 'negative integers are not supported', 'Write ℕ, or ℕ_0 to include 0.');
-    return sign === 'from 0' ? { kind: 'integers', first: zero } : { kind: 'named', name: 'Naturals', sizes };
+    return sign
+      ? { kind: 'integers', first: { ...zero, digits: sign === 'from 0' ? '0' : '1' } }
+      : { kind: 'named', name, sizes };
   }
   if (sign !== 'positive' || sizes.length > 0) return { kind: 'named', name: sign ? 'NonNegativeReals' : name, sizes };
   return {
@@ -137,4 +139,19 @@ export function parseSizes(parser: ExpressionParser): Node[] {
     while (tokens.take('x') || tokens.take('*')) all.push(parser.single('a size'));
     return all;
   });
+}
+
+/** Rejects a condition such as `x_0 ∈ X*` or `u ∈ ℝ_+^d`. Only the space and the feasible set go without saying. */
+export function expectWholeSet({ element, set, span }: Omit<NodeOf<'member'>, 'kind'>): void {
+  if (set.kind !== 'named' || (element.kind === 'name' && element.mark === '*')) return;
+  const isPart =
+    set.subscripts ||
+    (set.name === 'NonNegativeReals' && set.sizes.length > 0) ||
+    set.sizes.some((size) => bareName(size) === '*');
+  if (isPart)
+    fail(
+      span,
+      'a point can only be assumed to lie in the space or in the feasible set',
+      'Write ℝ^d, or X for the feasible set.',
+    );
 }

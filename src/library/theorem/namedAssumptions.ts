@@ -31,11 +31,16 @@ export const namedAssumption = memoizeByText((text): string => {
   const [condition] = conditionAssumption(text).holds!;
   const { subject, plain } = withoutSubject(condition);
   const { key, constants } = canonicalForm(plain);
-  const found = (byKey ??= namedConditions()).get(key);
+  byKey ??= namedConditions();
+  const ofComponents = subject === 'each' ? byKey.get(componentKey(key)) : undefined;
+  const found = ofComponents ?? byKey.get(key);
   if (!found) return text;
   const symbols = found.constants.map((name) => constants[found.order.indexOf(name)]);
-  return `${found.name}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${subject && `@${subject}`}`;
+  return `${found.name}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${subject && !ofComponents ? `@${subject}` : ''}`;
 });
+
+/** An assumption that is defined for the components, as interpolation is, says more than the same condition on f. */
+const componentKey = (key: string): string => `each ${key}`;
 
 /** Indexes the assumptions that consist of one condition on points. */
 function namedConditions(): ReadonlyMap<string, NamedCondition> {
@@ -43,8 +48,14 @@ function namedConditions(): ReadonlyMap<string, NamedCondition> {
     Object.entries(assumptions).flatMap(([name, { holds = [], constants = [] }]) => {
       const [first, ...others] = holds.filter(isAboutPoints);
       if (!first || others.length > 0) return [];
-      const { key, constants: order } = canonicalForm(withoutSubject(first).plain);
-      return [[key, { name, constants: constants.map(({ symbol }) => symbol), order }] as const];
+      const { subject, plain } = withoutSubject(first);
+      const { key, constants: order } = canonicalForm(plain);
+      return [
+        [
+          subject === 'each' ? componentKey(key) : key,
+          { name, constants: constants.map(({ symbol }) => symbol), order },
+        ] as const,
+      ];
     }),
   );
 }

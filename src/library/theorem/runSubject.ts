@@ -318,6 +318,7 @@ export class RunSubject implements TheoremSubject {
     const numbers = [
       ...parameters.filter((name) => !(this.spec.ownFunction && (name === 'x0' || name === 'd'))),
       ...Object.keys(where),
+      ...keys.flatMap((key) => (key.kind === 'name' && key.subscripts.some(bareName) ? key.name : [])),
       ...constants.filter((name) => name !== 'n').map(userName),
     ];
     return methodOf(

@@ -10,6 +10,7 @@ import { theorem } from '../../../src/library/theorem/theorem.js';
 const tex = String.raw;
 const STEPS = tex`x_{k+1} = x_k - \eta_k \nabla f(x_k)`;
 const SCALED = 'x+ = x - h*∇f(x)/L';
+const PROXIMAL = 'x_{k+1} = prox(h/L, x_k - ∇f(x_k)/L)';
 const SGD = 'x_{k+1} = x_k - g_k/L';
 
 type Spec = Record<string, unknown>;
@@ -83,6 +84,24 @@ it.each<[Spec, string]>([
   [{ method: SCALED, where: [tex`h \in \mathbb{R}_{++}`] }, 'h in (0, inf)\n'],
   [{ method: SCALED, where: ['h <= pi'] }, 'h in (0, pi]\n'],
   [{ method: 'x+ = prox(h/L, x - ∇f(x)/L)', where: ['F = f + h'], claim: 'F(x) >= F*' }, '>= f(x*) + h(x*)'],
+  [{ where: [tex`f: \mathbb{R} \to \mathbb{R}`] }, 'smooth(L), d = 1'],
+  [{ where: [tex`x_k \in \mathbb{R}^2`] }, 'smooth(L), d = 2'],
+  [{ where: [tex`x^* \in \arg\min f`, tex`f^* = \inf_x f(x)`], claim: 'f(x_k) >= f*' }, 'f(x_k) >= f*'],
+  [{ method: PROXIMAL, where: ['x* = argmin_x f(x) + h(x)'], claim: '|x_k - x*| <= D' }, '|x_k - x*| <= D'],
+  [{ method: 'x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', where: ['i_k = mod(k, n) + 1'] }, '∇f_{i_k}(x_k)'],
+  [{ claim: tex`f(x_k) \overset{(a)}{\le} f(x_0), \quad k \ge 2` }, 'f(x_k) <= f(x_0) when k >= 2'],
+  [{ claim: 'gap <= 10⁻¹²' }, '10^(-12)'],
+  [{ method: SCALED, where: ['h^{-1} = 2'] }, 'h = 1/2;'],
+  [{ method: SCALED, where: ['h^{-1} >= 2'] }, 'h in (0, 1/2]'],
+  [{ method: STEPS, where: [tex`\eta_k^{-1} = L(k+1)`] }, 'eta_k = 1/(L*(k + 1));'],
+  [{ method: SCALED, where: ['h^k <= 2'] }, 'h in (0, inf)'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k)/L; k > 0', claim: 'gap <= 1' }, 'for k = 1, 2'],
+  [{ where: ['∇f(x*) = 0'] }, 'smooth(L), ∇f(x*) = 0'],
+  [{ where: ['∇f_i(x*) = 0'] }, 'smooth(L), interpolation,'],
+  [{ method: SGD, where: ['|g_k - ∇f(x_k)| <= delta'] }, 'smooth(L), bounded-noise(delta)\n'],
+  [{ method: SGD, where: ['<g_k, ∇f(x_k)> >= 0'] }, 'g_k = g(x_k)'],
+  [{ method: 'x_{k+1} = x_k - (∇f(x_k) + e_k)/L', where: ['|e_k| <= c'] }, 'smooth(L), bounded-noise(c)\n'],
+  [{ method: SGD, where: ['|E[g_k] - ∇f(x_k)| <= b', 'E[|g_k|^2] <= G^2'] }, 'bounded-second-moment(G)\n'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -126,6 +145,43 @@ it.each<[Spec, string]>([
   [{ where: [tex`x_0 \in \mathbb{R}^d_+`] }, 'in the space or in the feasible set'],
   [{ where: [tex`x_0 \in \mathbb{Z}^d`] }, 'a vector of integers'],
   [{ method: SCALED, where: [tex`h \in \mathbb{Z}`] }, 'negative integers'],
+  [{ where: ['x* = 0'] }, 'cannot be given another value'],
+  [{ where: ['f* = 0'] }, 'cannot be given another value'],
+  [{ where: [tex`x^* = \arg\min_x f(x) + \|x\|^2`] }, 'cannot be given another value'],
+  [{ where: [tex`f^* = \min_{j \le k} f(x_j)`] }, 'cannot be given another value'],
+  [{ method: PROXIMAL, where: ['f* = min_x f(x)'] }, 'the minimum of the whole objective'],
+  [{ where: [tex`x_k \in \mathbb{R}^{m \times n}`] }, 'cannot be a matrix'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k, xi_0)/L' }, 'stays the same in all iterations'],
+  [{ method: SGD, where: ['E[|g_k|^2] <= G_k^2'] }, 'cannot depend on the iteration'],
+  [{ assumes: ['L_k-smooth'] }, 'cannot depend on the iteration'],
+  [{ method: SGD, where: ['E[|g_0|^2] <= G^2'] }, 'one arbitrary iteration'],
+  [{ method: SGD, where: ['E[|g_{k+1} - g_k|^2] <= G^2'] }, 'one arbitrary iteration'],
+  [{ method: SGD, where: ['E[|g_{k,i}|^2] <= G^2'] }, 'the whole gradient'],
+  [{ method: SGD, where: ['E[|g_k|^2] = G^2'], claim: 'E[gap] >= 0' }, 'only as an upper bound'],
+  [{ method: tex`x_{k+1} = x_k - g_k/L; g_k \in \partial_\epsilon f(x_k)` }, 'must be a coordinate'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k)/L; k = 0, ..., 5' }, 'when k <= 5'],
+  [{ claim: tex`f(x_k) \ge f(y) \quad \forall y \in X^*` }, 'in the space or in the feasible set'],
+  [{ claim: tex`f(x_k) \le f(x_0), \quad \|\nabla f(x_k)\| \le 1` }, 'a second claim or a condition'],
+  [{ claim: 'gap <= 0,5' }, 'this is not a condition'],
+  [{ claim: 'gap <= 1 when k = 0 mod 2' }, 'a congruence'],
+  [{ claim: tex`f(x_k) \overset{p}{\to} f^*` }, 'a label above an equals sign'],
+  [{ claim: 'gap <= 1 + ... + 2^k' }, 'what the dots stand for'],
+  [{ claim: '|x_k|_L <= 1' }, 'this is not a norm'],
+  [{ claim: '|x_k|_k <= 1' }, 'this is not a norm'],
+  [{ claim: tex`\|x_k\| \le \|\mathbf{1}\|` }, 'a vector of ones'],
+  [{ where: ['F(x) = E[f(x, xi)] + |x|^2'], claim: 'F(x_k) <= F(x_0)' }, '"xi" is not defined'],
+  [{ method: SCALED, where: ['h = 0,1'] }, 'neither a definition nor a condition'],
+  [{ where: ['q^T = 1/2'], claim: 'gap_T <= q' }, 'an iteration or an exponent'],
+  [{ method: STEPS, where: ['eta_k <= 1/L', 'eta_k != 1/(2*L)'] }, 'this condition on the sequence eta'],
+  [{ method: STEPS, where: ['eta_k = eta', 'eta_0 = 1/L'] }, 'whether eta changes between iterations'],
+  [{ method: SCALED, where: ['h_T = 1/sqrt(T)'] }, 'whether h changes between iterations'],
+  [{ method: 'x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', where: ['i_k in {1, ..., n}'] }, 'write i_k ~ 1..n'],
+  [{ where: ['|∇f(x_k)| > eps'] }, 'cannot hold at every point'],
+  [{ where: ['f(x_k) - f* >= eps'] }, 'cannot hold at every point'],
+  [{ where: ['f(a*x + (1 - a)*y) <= a*f(x) + (1 - a)*f(y)'] }, 'Name the property'],
+  [{ where: ['z = x*', 'f(z) >= f(x) + <∇f(x), z - x>'] }, 'this one has a definition'],
+  [{ method: PROXIMAL, where: ['F = f + r'], claim: 'F(x_k) >= F*' }, 'one function'],
+  [{ where: ['f(x) = 1/n*sum_{i=0}^{n} f_i(x)'] }, 'only the plain mean'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

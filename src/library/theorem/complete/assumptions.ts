@@ -2,10 +2,12 @@
 
 import { GREEK } from '../../../common/greek.js';
 import { ownValue } from '../../../common/suggestions.js';
+import { offsetOf } from '../../../language/check/targets.js';
 import { reference, variable } from '../../../language/ir/build.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { isNonNegative } from '../../../language/ir/signs.js';
 import { references } from '../../../language/ir/traverse.js';
+import { allNodes, type Node } from '../../../language/syntax/ast.js';
 import { parseExpression } from '../../../language/syntax/parser.js';
 import { fail, type Source, wholeSpan } from '../../../language/syntax/source.js';
 import { closureOfNames } from '../../../problems/facts.js';
@@ -38,10 +40,11 @@ const propertyNamed = (phrase: string): string | undefined => {
 };
 
 /** Parses `smooth(2L)@each` or `L-smooth`. A property that the library does not have may be the user's own. */
-export function parseProperty(source: Source, rename: (source: Source) => string): Property {
+export function parseProperty(source: Source, rename: (source: Source) => string, counter?: string): Property {
   const [, spelled, subject] = /^(.*?)(?:\s*@(\w+))?$/s.exec(source.text.trim())!;
   const constant = (text: string): Expr => {
     const node = parseExpression({ ...source, text: rename({ ...source, text }) });
+    for (const part of counter ? allNodes(node) : []) expectConstant(part, counter!);
     return checkNumbers(node) ?? fail(node.span, 'the constant of an assumption must be a formula of numbers');
   };
   const [, phrase, args] = /^([A-Za-z][\w\s-]*)(?:\((.*)\))?$/s.exec(spelled) ?? [];
@@ -58,6 +61,16 @@ export function parseProperty(source: Source, rename: (source: Source) => string
       'Give one property of the objective at a time, without other words, such as convex, L-smooth or bounded-variance(sigma^2), or a formula such as |∇f(x)| <= G. `boundlab builtins` lists the properties.',
     );
   return { name: builtIn || phrase.trim(), constants: args?.trim() ? splitList(args).map(constant) : [], subject };
+}
+
+/** Rejects the σ_t of an assumption, whose subscript would otherwise be read as part of its name. */
+export function expectConstant(node: Node, counter: string): void {
+  if (node.kind === 'name' && node.subscripts.some((one) => offsetOf(one)?.symbol === counter))
+    fail(
+      node.span,
+      'the constant of an assumption cannot depend on the iteration',
+      'Use one bound for all iterations.',
+    );
 }
 
 /** Removes `smooth` next to `smooth(L)`. */

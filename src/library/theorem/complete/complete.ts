@@ -5,11 +5,13 @@
  */
 
 import { DefinitionError } from '../../../common/errors.js';
+import { proximalFactors } from '../../../language/check/calls.js';
 import { explicitRule } from '../../../language/check/shorthands.js';
-import { offsetOf, scriptsOf, symbolsOfStatement } from '../../../language/check/targets.js';
+import { flattened, offsetOf, scriptsOf, symbolsOfStatement, targetNodes } from '../../../language/check/targets.js';
 import type { UpdateRule } from '../../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../../language/ir/rewrites.js';
-import { allNodes } from '../../../language/syntax/ast.js';
+import { isQuery } from '../../../language/ir/traverse.js';
+import { allNodes, bareName } from '../../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
 import { fail, wholeSpan } from '../../../language/syntax/source.js';
 import { type Method, methodOf, type Tuned } from '../../../simulation/method.js';
@@ -63,6 +65,7 @@ class Completion {
   /** The assumptions as they were given, and with those that the formulas imply. */
   private readonly given: readonly (Property | string)[];
   private readonly assumptions: readonly (Property | string)[];
+  private readonly hasNoise: boolean;
   private readonly constants: Constants;
   private readonly hypotheses: Hypotheses;
   private readonly lines: Lines;
@@ -79,7 +82,11 @@ class Completion {
     const isFunction = (name: string): boolean =>
       ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
       `${name}(u)` in parsed.definitions;
-    const { relations, assumptions, boundsNoise, boundsSet } = extractAssumptions(parsed, isFunction);
+    const { relations, assumptions, hasNoise, boundsNoise, boundsBias, boundsSet } = extractAssumptions(
+      parsed,
+      isFunction,
+    );
+    this.hasNoise = hasNoise;
     this.parsed = parsed;
     this.given = withoutRepeats([...parsed.assumptions, ...assumptions]);
     const properties = this.given.filter((one) => typeof one !== 'string');
@@ -104,16 +111,24 @@ class Completion {
       notation: subject === 'data' ? undefined : roles,
       variables,
       isVarying,
+      hasOptimum: subject === 'method',
+      isObjective: (terms) => isWholeObjective(terms, parsed, isFunction),
       namesCounter: parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),
+      hasSuperscripts: flattened(parsed.lines.statements)
+        .flatMap(targetNodes)
+        .some(({ kind }) => kind === 'power'),
       usedByMethod: new Set(parsed.lines.nodes.flatMap((node) => headOf(node) ?? [])),
       isKnown: (name) => known.includes(name) || (subject !== 'data' && name === 'd'),
       isFunction,
     });
     this.lines = this.withLines(this.hypotheses.lines);
     this.problem = this.problemOf(properties);
-    const numbers = [...known, ...Object.keys(this.hypotheses.definitions), ...this.hypotheses.limits.keys()].filter(
-      (name) => name !== 'n',
-    );
+    const numbers = [
+      ...known,
+      ...Object.keys(this.hypotheses.definitions),
+      ...this.hypotheses.uses.keys(),
+      ...this.hypotheses.limits.keys(),
+    ].filter((name) => name !== 'n');
     this.rule = subject === 'method' ? this.checkRule(numbers) : undefined;
     this.assumptions =
       subject === 'method'
@@ -129,6 +144,7 @@ class Completion {
             isDeclared: (name) => numbers.includes(name) || variables.has(name),
             isOnline: this.problem.isOnline!,
             boundsNoise,
+            boundsBias,
             boundsSet,
             span: wholeSpan({ text: this.lines.texts.join('; '), where: at('method') }),
           })
@@ -212,7 +228,7 @@ class Completion {
     const mayAssumeMore = Object.values(this.spec.claims ?? {}).some(({ assumes }) => assumes !== undefined);
     const isSum = properties.some(({ name, subject }) => name === 'finite-sum' || subject === 'each');
     return {
-      hasNoise: properties.some(mayBeNoise) || isRandom || mayAssumeMore,
+      hasNoise: this.hasNoise || properties.some(mayBeNoise) || isRandom || mayAssumeMore,
       isOnline: properties.some(({ name }) => isAboutLosses(name)) || (!isSum && hasRounds(this.lines.nodes, roles)),
     };
   }
@@ -229,6 +245,7 @@ class Completion {
   private limitUndeclared(steps: ReadonlyMap<string, string>): string[] {
     const { hypotheses, parsed } = this;
     const counts = this.rule?.parameters.flatMap(({ name, isInteger }) => (isInteger ? name : [])) ?? [];
+    this.expectCoordinatesDefined();
     const isQuestion = parsed.claims.some((claim) => allNodes(claim).some(({ kind }) => kind === 'placeholder'));
     const isSubscripted = (name: string): boolean =>
       this.lines.nodes.some((node) => {
@@ -254,6 +271,21 @@ class Completion {
     for (const name of bases) hypotheses.limitsOf(name);
     for (const name of counts) if (hypotheses.limits.has(name)) hypotheses.limitsOf(name).isInteger = true;
     return [...added, ...bases.map((name) => `${name} > 0`)];
+  }
+
+  /** The subscripts of `∂_ε f` and `∇_y f` would otherwise be read as a coordinate that is a free parameter. */
+  private expectCoordinatesDefined(): void {
+    for (const part of this.rule ? partsOf(this.rule) : []) {
+      const index = isQuery(part, 'partial') ? part.args[1] : undefined;
+      const name = index?.op === 'variable' && index.variable.role === 'schedule' ? index.variable.name : undefined;
+      const limits = name && this.hypotheses.limits.get(name);
+      if (name && (limits ? !limits.isInteger : !this.isDefined(name)))
+        fail(
+          index!.span,
+          `the subscript of a derivative must be a coordinate, and ${name} is none`,
+          'Draw a coordinate with i ~ 1..d. Approximate subgradients are not supported.',
+        );
+    }
   }
 
   /** Returns the symbols of the method that nothing gives a value. */
@@ -348,6 +380,20 @@ class Completion {
       ? { claim: undefined, title: title ?? claim, claims: Object.fromEntries(links) }
       : (links[0]?.[1] ?? {});
   }
+}
+
+/** If the method takes a proximal step on a second function, the objective is the sum of both. */
+function isWholeObjective(
+  terms: readonly string[],
+  { roles, lines }: ParsedTheorem,
+  isFunction: (name: string) => boolean,
+): boolean {
+  const { objective, regularizer = 'h' } = roles;
+  const isComposite = lines.nodes.some(
+    (node) => node.kind === 'call' && proximalFactors(node).some(({ operand }) => bareName(operand) === regularizer),
+  );
+  if (terms.length === 1) return isFunction(terms[0]) && !(isComposite && [objective, regularizer].includes(terms[0]));
+  return terms.length > 1 && terms.every((name) => name === regularizer || isFunction(name));
 }
 
 /** Returns the constants of lines such as `any d: |d - ∇f(x)| <= eps`, which state an assumption. */

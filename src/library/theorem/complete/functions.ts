@@ -3,7 +3,7 @@
 import { ownValue } from '../../../common/suggestions.js';
 import { GenericValues } from '../../../language/check/positions.js';
 import { offsetOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, type Node, ungrouped } from '../../../language/syntax/ast.js';
+import { bareName, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
 import { fail } from '../../../language/syntax/source.js';
 import type { Property } from './assumptions.js';
 import { isExpectation, type Relation } from './relations.js';
@@ -36,18 +36,33 @@ export function objectiveStructure(
     const right = ungrouped(relation.right);
     const parts = right.kind === 'binary' && right.operator === '+' ? [right.left, right.right].map(functionOf) : [];
     const [objective, regularizer] = differentiated.includes(parts[0]!) ? parts : parts.toReversed();
-    if (objective && regularizer && differentiated.includes(objective) && !differentiated.includes(regularizer)) {
+    const args = [relation.left, ...childNodes(right)].flatMap((one) =>
+      one.kind === 'call' ? one.args.map(bareName) : [],
+    );
+    if (
+      objective &&
+      regularizer &&
+      new Set(args).size <= 1 &&
+      differentiated.includes(objective) &&
+      !differentiated.includes(regularizer)
+    ) {
       composite = { name, objective, regularizer };
       return false;
     }
-    const nodes = allNodes(right);
-    const isOfSample = (node: Node): boolean => node.kind === 'call' && node.args.length === 2;
-    if (relation.left.kind === 'call' && nodes.some(isExpectation) && nodes.some(isOfSample)) return false;
+    if (relation.left.kind === 'call' && isExpectedLoss(right)) return false;
     const count = componentCount(right, relation.left.kind === 'call' || differentiated.includes(name));
     if (count) properties.push({ name: 'finite-sum', constants: [checkNumbers(count)!] });
     return !count;
   });
   return { others, properties, composite };
+}
+
+/** Tests for `E[f(x, ξ)]` and `E f(x, ξ)`, without any other term or factor. */
+function isExpectedLoss(node: Node): boolean {
+  const parts = childNodes(node);
+  const isJuxtaposed = node.kind === 'product' && parts.length === 2 && isExpectation(parts[0]);
+  const loss = isJuxtaposed || isExpectation(node) ? ungrouped(parts.at(-1) ?? node) : undefined;
+  return loss?.kind === 'call' && loss.args.length === 2;
 }
 
 /** Returns the n of `1/n Σ_{i=1}^n f_i(x)`. */
@@ -63,7 +78,8 @@ function componentCount(value: Node, isFunction: boolean): Node | undefined {
     factors: factors.with(-1, { operator: '*', operand: count }),
     span: value.span,
   });
-  if (factors.length === 1 || !total || Math.abs(new GenericValues().of(total) - 1) > 1e-9)
+  const isFromOne = !sum.binder.lower || offsetOf(sum.binder.lower.value)?.offset === 1;
+  if (factors.length === 1 || !isFromOne || !total || Math.abs(new GenericValues().of(total) - 1) > 1e-9)
     fail(
       value.span,
       'only the plain mean of the components is supported as an objective',

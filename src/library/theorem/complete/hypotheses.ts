@@ -1,11 +1,23 @@
 /** Sorts the relations of a theorem into definitions, lines of the method, limits of parameters, and other conditions. */
 
+import { ownValue } from '../../../common/suggestions.js';
 import { isOptimalValue, labelledName, spellings } from '../../../language/check/references.js';
 import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import type { Notation } from '../../../language/ir/nodes.js';
-import { allNodes, bareName, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  isCondition,
+  type Node,
+  type NodeOf,
+  type SetNode,
+  ungrouped,
+} from '../../../language/syntax/ast.js';
+import { isLatex } from '../../../language/syntax/lexer.js';
 import { fail, type Span, spanning, spanText } from '../../../language/syntax/source.js';
+import { ANY_POINT } from '../../../language/syntax/statements.js';
 import { type Equation, headOf, isEquation, isSpecialValue, NUMBER_SETS, type Relation, sidesOf } from './relations.js';
 import { checkNumbers, excerpt, printed, solveFor, symbolOf, symbolsIn } from './scalars.js';
 
@@ -38,8 +50,14 @@ export interface HypothesisSetting {
   readonly usedByMethod: ReadonlySet<string>;
   /** Whether the lines of the method write the counter, as x_{t+1} does and x+ does not. */
   readonly namesCounter: boolean;
+  /** Whether they write it as a superscript. */
+  readonly hasSuperscripts: boolean;
   /** Whether `η = 1/√t` is the sequence η_t, and not a constant that is tuned to the last iteration. */
   readonly isVarying: boolean;
+  /** Whether the problem provides x* and f*. The author's own function does not. */
+  readonly hasOptimum: boolean;
+  /** Tests whether the sum of some functions is what the problem minimizes. */
+  readonly isObjective: (terms: readonly string[]) => boolean;
   /** Tests for a symbol that already has a value, such as a constant of an assumption. */
   readonly isKnown: (name: string) => boolean;
   readonly isFunction: (name: string) => boolean;
@@ -82,7 +100,7 @@ export class Hypotheses {
     for (const relation of relations) {
       if (relation.kind === 'inequality') this.addInequality(relation);
       else if (relation.kind === 'member') this.addMembership(relation);
-      else if (relation.kind === 'other') this.conditions.push(excerpt(relation.span));
+      else if (relation.kind === 'other') this.addOther(relation.left);
     }
     for (const { left, span } of relations) {
       const { name = '', time } = this.parameterOf(left) ?? {};
@@ -114,25 +132,45 @@ export class Hypotheses {
       this.constant.add(use.head.name);
       return true;
     }
-    const operator = right.kind === 'reduce' ? right.operator : right.kind === 'call' ? right.callee.name : undefined;
-    if (use.head.mark === '*' && this.setting.variables.has(use.head.name)) return operator === 'argmin';
-    const isAtMinimizer =
-      right.kind === 'call' && operator === use.head.name && scriptsOf(right.args[0])?.head.mark === '*';
-    return (
-      left.kind === 'name' &&
-      this.setting.isFunction(left.name) &&
-      (isAtMinimizer || operator === 'min' || operator === 'inf')
-    );
+    const { notation, variables, isFunction } = this.setting;
+    const { name, mark } = use.head;
+    const isMinimizer = mark === '*' && variables.has(name);
+    if (!isMinimizer && !(left.kind === 'name' && isFunction(name))) return false;
+    const optimized = optimizedBy(right, isMinimizer ? 'argmin' : 'min');
+    const isStandard =
+      this.setting.isObjective(optimized) && (isMinimizer || optimized.includes(name) || optimized.length > 1);
+    if (!isStandard && mark === '*' && this.setting.hasOptimum && (isMinimizer || name === notation?.objective))
+      fail(
+        equation.span,
+        `${spanText(left.span)} is the ${isMinimizer ? 'minimizer' : 'minimum'} of the whole objective, and cannot be given another value`,
+        `Write the formulas with ${notation!.iterate} - ${notation!.iterate}* and ${notation!.objective}(${notation!.iterate}) - ${notation!.objective}*, or choose another name.`,
+      );
+    return isStandard;
   }
 
   private isDefinition(left: Node): boolean {
     const { notation, isKnown } = this.setting;
     if (left.kind === 'call') return left.args.every(bareName) && !isKnown(left.callee.name);
     const use = scriptsOf(left);
-    const isSquare = left.kind === 'power' && offsetOf(left.exponent)?.offset === 2;
-    if (!use || (left.kind === 'power' && !isSquare && !offsetOf(left.exponent))) return false;
+    if (!use || (left.kind === 'power' && !this.inverseOf(left) && !this.hasIndexAbove(left))) return false;
     const name = labelledName(use.head) ?? use.head.name;
     return name !== notation?.horizon && name !== notation?.counter && !isKnown(name);
+  }
+
+  /** Tests for η^{(k)}, and for the η^k of a method that writes its iterations as superscripts. Otherwise it is a power. */
+  private hasIndexAbove({ exponent }: NodeOf<'power'>): boolean {
+    const { notation, hasSuperscripts, isKnown } = this.setting;
+    const index = offsetOf(exponent);
+    if (!index) return false;
+    if (!notation) return index.symbol ? !isKnown(index.symbol) : index.offset === 0;
+    if (exponent.kind === 'group' && this.isTime(exponent)) return true;
+    return hasSuperscripts && (index.symbol !== undefined || index.offset === 0 || index.offset === 1);
+  }
+
+  /** For the left sides η^2 and η^{-1}, returns the function that gives the text of η from the right side. */
+  private inverseOf(left: Node): ((value: Span) => string) | undefined {
+    const exponent = left.kind === 'power' ? offsetOf(left.exponent) : undefined;
+    return exponent && !exponent.symbol ? ownValue(INVERSE_POWERS, `${exponent.offset}`) : undefined;
   }
 
   /** An equation belongs to the method if it sets a variable, is a recurrence, or gives the method a value of the run. */
@@ -163,7 +201,7 @@ export class Hypotheses {
   }
 
   /** Returns the name that an equation defines, and its key in `where`. */
-  private keyOf(equation: Equation, all: readonly Equation[]): { name: string; key: string; isSquare?: boolean } {
+  private keyOf(equation: Equation, all: readonly Equation[]): { name: string; key: string } {
     const { left } = equation;
     if (left.kind === 'call') {
       const { name } = left.callee;
@@ -173,8 +211,7 @@ export class Hypotheses {
       };
     }
     const { head, scripts: written } = scriptsOf(left)!;
-    const isSquare = left.kind === 'power' && !this.isTime(left.exponent) && offsetOf(left.exponent)?.offset === 2;
-    const scripts = isSquare ? head.subscripts : written;
+    const scripts = this.inverseOf(left) ? head.subscripts : written;
     const inValue =
       equation.kind === 'draw' ? [] : allNodes(equation.right).flatMap((node) => scriptsOf(node)?.scripts ?? []);
     const selects = (script: Node): boolean =>
@@ -204,7 +241,7 @@ export class Hypotheses {
     });
     const name = spelled + subscripts.map(bareName).join('') + (head.mark ?? '');
     const texts = indices.map((index) => printed(checkNumbers(index) ?? fail(index.span, 'this is not an index')));
-    return { name, key: indices.length === 0 ? name : `${name}_{${texts.join(', ')}}`, isSquare };
+    return { name, key: indices.length === 0 ? name : `${name}_{${texts.join(', ')}}` };
   }
 
   /** Tests for the i of `w_{i,k} = i/k`. */
@@ -216,22 +253,36 @@ export class Hypotheses {
   }
 
   private define(equation: Equation, all: readonly Equation[]): void {
-    const { name, key, isSquare } = this.keyOf(equation, all);
+    const { name, key } = this.keyOf(equation, all);
+    this.expectWholeSequence(equation);
     if (equation.kind === 'equation' && this.defineInTime(equation)) return;
     if (Object.hasOwn(this.definitions, key)) fail(equation.span, `${name} is defined twice`);
     if (equation.kind === 'draw') {
       this.definitions[key] = `~ ${spanText({ ...equation.span, from: equation.distribution.span.from })}`;
       return;
     }
-    this.definitions[key] = isSquare ? wrapped('sqrt', equation.right.span) : excerpt(equation.right.span);
+    this.definitions[key] = (this.inverseOf(equation.left) ?? excerpt)(equation.right.span);
     this.uses.set(name, symbolsIn(equation.right));
+  }
+
+  /** Rejects `η_0 = 1` next to `η_t = η`, and `η_T = 1/√T`, which may be one constant for each horizon. */
+  private expectWholeSequence({ left, span }: Equation): void {
+    const { notation, usedByMethod } = this.setting;
+    const { head, scripts: [script] = [] } = scriptsOf(left) ?? {};
+    if (!notation || !head || !script || !usedByMethod.has(head.name) || this.inverseOf(left)) return;
+    if (script.kind === 'number' ? this.constant.has(head.name) : bareName(script) === notation.horizon)
+      fail(
+        span,
+        `it is not clear whether ${head.name} changes between iterations`,
+        `Write ${head.name} = ... for a constant, and ${head.name}_${notation.counter} = ... for a sequence.`,
+      );
   }
 
   /** Defines a parameter of the method, or a quantity of the run, whose equation does not use the counter as the method does. */
   private defineInTime({ left, right }: Extract<Equation, { kind: 'equation' }>): boolean {
     const { notation, usedByMethod, namesCounter } = this.setting;
     const { head, scripts = [] } = scriptsOf(left) ?? {};
-    if (!notation || !head || scripts.length > 1) return false;
+    if (!notation || !head || scripts.length > 1 || this.inverseOf(left)) return false;
     const { counter, horizon } = notation;
     const index = scripts.length === 0 ? counter : bareName(scripts[0]);
     if (!usedByMethod.has(head.name) && !(scripts.length === 1 && this.selectsIterate(index, right))) return false;
@@ -277,9 +328,10 @@ export class Hypotheses {
 
   /** Returns the free parameter that a node is, or is a member of, as η_t is. */
   private parameterOf(node: Node): { name: string; time?: Node } | undefined {
-    const use = scriptsOf(ungrouped(node));
+    const inner = ungrouped(node);
+    const use = inner.kind === 'power' && !this.hasIndexAbove(inner) ? undefined : scriptsOf(inner);
     const time = use?.scripts.length === 1 && this.isTime(use.scripts[0]) ? use.scripts[0] : undefined;
-    const name = time ? use!.head.name : symbolOf(ungrouped(node));
+    const name = time ? use!.head.name : symbolOf(inner);
     return name && use && !this.setting.variables.has(use.head.name) && this.isFree(name) ? { name, time } : undefined;
   }
 
@@ -433,6 +485,21 @@ export class Hypotheses {
     );
   }
 
+  /** Adds a condition such as `a != b` or `a <= 1 or a = 2`. */
+  private addOther(condition: Node): void {
+    if (!isCondition(condition))
+      fail(
+        condition.span,
+        'this is neither a definition nor a condition',
+        'Write numerals without commas, and each limit on its own.',
+      );
+    const sequence = allNodes(condition)
+      .map((node) => this.parameterOf(node))
+      .find((one) => one?.time);
+    if (sequence) this.rejectSequence(condition.span, sequence.name);
+    this.conditions.push(excerpt(condition.span));
+  }
+
   private rejectSequence(span: Span, name: string): never {
     const t = this.setting.notation!.counter;
     return fail(
@@ -446,6 +513,12 @@ export class Hypotheses {
   private solve(equation: Equation): void {
     if (equation.kind === 'draw') fail(equation.left.span, 'this cannot be drawn at random');
     const { left, right } = equation;
+    if (left.kind === 'power' && this.isTime(left.exponent))
+      fail(
+        left.span,
+        'it is not clear whether this superscript is an iteration or an exponent',
+        'Write the iteration as a subscript.',
+      );
     const name = this.parameterOf(right)?.name;
     const [a, b] = [left, right].map((side) => checkNumbers(side, this.setting.isFunction));
     const [free, second] = this.freeSymbols(left, right);
@@ -468,14 +541,32 @@ export class Hypotheses {
       );
   }
 
+  /** The points of `x ∈ ℝ^2` have two coordinates. A symbol such as the n of ℝ^n is any dimension. */
+  private addDimension({ name, sizes }: Extract<SetNode, { kind: 'named' }>, span: Span): void {
+    if (sizes.length > 1) fail(span, 'the iterate cannot be a matrix', 'Write it as a vector in ℝ^d.');
+    const size = sizes.length === 0 ? '1' : sizes[0].kind === 'number' ? sizes[0].digits : undefined;
+    if (name === 'Reals' && size && !this.conditions.includes(`d = ${size}`)) this.conditions.push(`d = ${size}`);
+  }
+
   private addMembership({ left, set, span }: Extract<Relation, { kind: 'member' }>): void {
     const parameter = this.parameterOf(left);
     if (set.kind === 'integers') {
       if (set.first.kind === 'negate')
         fail(set.first.span, 'a range of integers cannot start below 0', 'Shift the parameter.');
+      if (parameter?.time)
+        fail(
+          span,
+          'an arbitrary sequence of integers is not supported',
+          `For a random index write ${spanText(left.span)} ~ 1..n.`,
+        );
       if (parameter) this.limitsOf(parameter.name).isInteger = true;
       this.addInequality({ kind: 'inequality', left: set.first, right: left, isStrict: false, span });
       if (set.last) this.addInequality({ kind: 'inequality', left, right: set.last, isStrict: false, span });
+      return;
+    }
+    const { notation } = this.setting;
+    if (notation && (headOf(left) === notation.iterate || bareName(left) === ANY_POINT)) {
+      this.addDimension(set, span);
       return;
     }
     const isOfNumbers = NUMBER_SETS.includes(set.name);
@@ -491,11 +582,36 @@ export class Hypotheses {
   }
 }
 
-/** Applies a function to a part of a formula, in the same notation. */
-function wrapped(name: string, span: Span): string {
-  const text = excerpt(span);
-  return text.startsWith('$') || text.includes('\\') ? `$\\${name}{${text}}$` : `${name}(${text})`;
+/** Returns the functions of `min f`, `min_x f(x) + h(x)` or `f(x*)`, and nothing for any other formula. */
+function optimizedBy(original: Node, operator: 'min' | 'argmin'): string[] {
+  const node = ungrouped(original);
+  const functionsAt = (sum: Node, isPoint: (arg: Node) => boolean): string[] => {
+    const term = ungrouped(sum);
+    if (term.kind === 'call') return term.args.length === 1 && isPoint(term.args[0]) ? [term.callee.name] : [];
+    const parts =
+      term.kind === 'binary' && term.operator === '+' ? childNodes(term).map((one) => functionsAt(one, isPoint)) : [];
+    return parts.some(({ length }) => length === 0) ? [] : parts.flat();
+  };
+  if (node.kind === 'reduce' && node.operator === operator && !node.binder.upper)
+    return functionsAt(node.body, (arg) => bareName(arg) === node.binder.variable.name);
+  const [head, operand, extra] = node.kind === 'call' ? [node.callee, ...node.args] : childNodes(node);
+  if (operand && !extra && bareName(head)?.replace('inf', 'min') === operator) {
+    const name = bareName(operand);
+    return name ? [name] : functionsAt(operand, (arg) => bareName(arg) !== undefined);
+  }
+  return operator === 'min' ? functionsAt(node, (arg) => scriptsOf(arg)?.head.mark === '*') : [];
 }
+
+/** Puts a part of a formula between two texts, in the same notation. */
+function wrapped(before: string, span: Span, after: string): string {
+  const text = excerpt(span);
+  return isLatex(text) ? `$${before.replace('sqrt', '\\sqrt')}${text}${after}$` : before + text + after;
+}
+
+const INVERSE_POWERS = {
+  2: (span: Span) => wrapped('sqrt{', span, '}'),
+  '-1': (span: Span) => wrapped('1/(', span, ')'),
+};
 
 /** Of two equal limits the strict one stays. */
 function addLimit(limits: Limit[], limit: Limit): void {

@@ -67,6 +67,8 @@ export interface Usage {
   /** Whether a formula bounds the noise, and the formula that bounds the distance of the iterates. */
   readonly boundsNoise: boolean;
   readonly boundsSet?: Span;
+  /** Whether a formula is about the mean of a stochastic gradient, which may then be biased. */
+  readonly boundsBias: boolean;
   /** The text of the method, for errors. */
   readonly span: Span;
 }
@@ -121,7 +123,8 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
   // ∇f(x, ξ) is by definition an unbiased estimate of the gradient, and a bound on a variance is about one.
   // A term that is added to the gradient may be any bounded error.
   const isError = sampling === 'noise' && all.filter(mayBeNoise).every(({ name }) => name === 'bounded-noise');
-  if (((sampling && !isError) || usage.boundsNoise) && !facts.has('uniform-sampling')) add('unbiased');
+  if (((sampling && !isError) || usage.boundsNoise) && !usage.boundsBias && !facts.has('uniform-sampling'))
+    add('unbiased');
   if (nodes.some((node) => node.kind === 'call' && node.callee.name === 'dist' && node.args.length === 2))
     add('nearest-minimizer');
   const needed = optimumUsedBy(nodes, usage) ?? (calls.some((call) => isQuery(call, 'minimum')) ? 'value' : undefined);

@@ -10,6 +10,7 @@ import { references } from '../../../language/ir/traverse.js';
 import { allNodes, bareName, type Node, type StatementNode, structureOf } from '../../../language/syntax/ast.js';
 import { isLatex } from '../../../language/syntax/lexer.js';
 import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
+import { expectWholeSet } from '../../../language/syntax/sets.js';
 import type { Source, Span } from '../../../language/syntax/source.js';
 import { parseStatements } from '../../../language/syntax/statements.js';
 import { tokenize } from '../../../language/syntax/tokenStream.js';
@@ -26,7 +27,6 @@ import { initialPointOf } from './initialPoint.js';
 import { pointsOf, stationaryMethod } from './lemma.js';
 import {
   type Equation,
-  expectWholeSet,
   headOf,
   isEquation,
   isExpectation,
@@ -138,7 +138,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
         ? []
         : isFormula(one)
           ? one.text
-          : parseProperty(one, (source) => withStart(source).text),
+          : parseProperty(one, (source) => withStart(source).text, counter),
     ),
     ...properties,
   ];

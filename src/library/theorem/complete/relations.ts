@@ -3,10 +3,8 @@
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import {
   allNodes,
-  bareName,
   type DistributionNode,
   type Node,
-  type NodeOf,
   type SetNode,
   type StatementNode,
   structureOf,
@@ -155,18 +153,3 @@ export const isPointMembership = (relation: Relation): boolean =>
   relation.kind === 'member' &&
   relation.set.kind === 'named' &&
   (relation.set.sizes.length > 0 || !NUMBER_SETS.includes(relation.set.name));
-
-/** Rejects a condition such as `x_0 ∈ X*` or `u ∈ ℝ_+^d`. Only the space and the feasible set go without saying. */
-export function expectWholeSet({ element, set, span }: NodeOf<'member'>): void {
-  if (set.kind !== 'named' || scriptsOf(element)?.head.mark === '*') return;
-  const isPart =
-    set.subscripts ||
-    (set.name === 'NonNegativeReals' && set.sizes.length > 0) ||
-    set.sizes.some((size) => bareName(size) === '*');
-  if (isPart)
-    fail(
-      span,
-      'a point can only be assumed to lie in the space or in the feasible set',
-      'Write ℝ^d, or X for the feasible set.',
-    );
-}

@@ -105,10 +105,17 @@ export function solveFor(name: string, expr: Expr, value: Expr): { value: Expr; 
     case 'sqrt':
       return isNonNegative(value) ? next(apply('power', [value, literal(2)])) : undefined;
     case 'power':
-      return inner === a && isLiteral(b, 2) && isMonotone ? next(squareRoot(value)) : undefined;
+      return inner === a && isMonotone ? solveForBase(b, value, next) : undefined;
     default:
       return undefined;
   }
+}
+
+/** Continues `solveFor` with the base of a square or of a reciprocal. */
+function solveForBase<T>(exponent: Expr, value: Expr, next: (base: Expr, isIncreasing: boolean) => T): T | undefined {
+  if (isLiteral(exponent, 2)) return next(squareRoot(value), true);
+  const isReciprocal = isApply(exponent, 'negate') && isLiteral(exponent.args[0], 1);
+  return isReciprocal ? next(apply('divide', [literal(1), value]), false) : undefined;
 }
 
 export const squareRoot = (expr: Expr): Expr =>

@@ -24,9 +24,9 @@ import { fail, type Span } from '../../../language/syntax/source.js';
 import { isCondition } from '../../../problems/assumption.js';
 import { inStandardForm } from '../libraryQuantities.js';
 import { namedAssumption } from '../namedAssumptions.js';
-import { consequencesOf, mayBeNoise, type Property, parseProperty } from './assumptions.js';
+import { consequencesOf, expectConstant, mayBeNoise, type Property, parseProperty } from './assumptions.js';
 import type { ParsedTheorem } from './parse.js';
-import { headOf, isEquation, isExpectation, parseRelations, type Relation, sidesOf } from './relations.js';
+import { headOf, isEquation, isExpectation, linksOf, parseRelations, type Relation, sidesOf } from './relations.js';
 import { checkNumbers, printed, squareRoot, symbolOf, symbolsIn } from './scalars.js';
 
 /** What the symbols of an assumption stand for. */
@@ -36,12 +36,16 @@ interface AssumptionRoles {
   readonly variables: ReadonlySet<string>;
   /** The names of a stochastic gradient or a subgradient, such as g. */
   readonly gradients: readonly string[];
+  /** The symbols that the method has as subscripts, such as the index of a worker. */
+  readonly indices: readonly string[];
   /** The term ε of `∇f(x) + ε_t`. */
   readonly noiseTerm?: string;
   readonly hasNoise: boolean;
   readonly isFunction: (name: string) => boolean;
   /** Tests for a function of the theorem other than the objective. */
   readonly isOtherFunction: (name: string) => boolean;
+  /** Tests for a name that a hypothesis defines, other than the minimizer and the variables of the method. */
+  readonly isDefinedPoint: (name: string) => boolean;
 }
 
 const POINTS = ['x', 'y', 'z'];
@@ -57,7 +61,11 @@ export interface ExtractedAssumptions {
   readonly relations: readonly Relation[];
   /** A string is a condition in the standard symbols that the library has no name for. */
   readonly assumptions: readonly (Property | string)[];
+  /** Whether a formula is about the error of an inexact or a stochastic gradient. */
+  readonly hasNoise: boolean;
+  /** Whether a formula bounds a moment of the noise, and whether one is about its bias. */
   readonly boundsNoise: boolean;
+  readonly boundsBias: boolean;
   readonly boundsSet?: Span;
 }
 
@@ -71,10 +79,13 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     !setBoundOf(one, parsed);
   const conditions =
     parsed.subject === 'data' ? [] : relations.filter((one) => 'right' in one).filter((one) => !isDefinition(one));
-  if (conditions.length === 0) return { relations, assumptions: [], boundsNoise: false };
+  if (conditions.length === 0)
+    return { relations, assumptions: [], hasNoise: false, boundsNoise: false, boundsBias: false };
   const { counter } = parsed.roles;
   const boundsNoise = conditions.some((one) => sidesOf(one).some((side) => allNodes(side).some(isMoment)));
-  const hasNoise = boundsNoise || parsed.assumptions.some((one) => typeof one !== 'string' && mayBeNoise(one));
+  const boundsError = conditions.some((one) => isAboutError(one, parsed));
+  const hasNoise =
+    boundsNoise || boundsError || parsed.assumptions.some((one) => typeof one !== 'string' && mayBeNoise(one));
   const { noiseTerm, sampling } = explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
   const named = flattened(lines.statements).flatMap((one) =>
     one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
@@ -87,10 +98,14 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     counter,
     variables,
     gradients,
+    indices: lines.nodes
+      .flatMap((one) => scriptsOf(one.kind === 'derivative' || one.kind === 'call' ? one.callee : one)?.scripts ?? [])
+      .flatMap((one) => bareName(one) ?? []),
     noiseTerm,
     hasNoise: hasNoise || sampling !== undefined,
     isFunction,
     isOtherFunction,
+    isDefinedPoint: (name: string) => declared.includes(name) && !variables.has(name) && !name.endsWith('*'),
   };
   // An assumption may use an abbreviation such as `f'_t = f'(x_t)`.
   const abbreviations = new Map(
@@ -103,6 +118,7 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
   const expanded = (side: Node): Node => replaceNodes(side, (part) => abbreviations.get(structureOf(part)));
   const found = new Map<Relation, Property | string>();
   const added: Relation[] = [];
+  let boundsBias = false;
   for (const relation of conditions) {
     const { span } = relation;
     const [left, right] = [relation.left, relation.right].map(expanded);
@@ -114,15 +130,52 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
       ofSet ?? curvatureBoundOf(left, right, roles) ?? (lowerBound && { name: 'bounded-below', constants: [] });
     const condition = !known && isAboutProblem(node, roles) ? checkWrittenOut(node, roles) : undefined;
     const assumption = known ?? (condition && (gradientBoundOf(condition) ?? byName(printed(condition), span)));
+    if (relation.kind === 'equation' && isNoiseBound(assumption) && !parsed.claims.every(isUpperBound))
+      fail(
+        span,
+        'an equality for the size of the noise is supported only as an upper bound',
+        'State an upper bound as the claim.',
+      );
+    boundsBias ||= typeof assumption === 'string' && contains(condition!, isMeanGradient);
     if (assumption) found.set(relation, assumption);
   }
   const boundsSet = conditions.find((one) => setBoundOf(one, parsed))?.span;
   return {
     relations: [...relations.filter((one) => !found.has(one)), ...added],
     assumptions: withSmoothness([...found.values()], parsed.assumptions),
+    hasNoise: boundsNoise || boundsError,
     boundsNoise,
+    boundsBias,
     boundsSet,
   };
+}
+
+const isMeanGradient = ({ op, type }: Expr): boolean => op === 'statistic' && type.kind === 'vector';
+
+const isNoiseBound = (one: Property | string | undefined): boolean =>
+  typeof one === 'object' && one.constants.length > 0 && mayBeNoise(one);
+
+/** Tests whether a formula neither equates an expectation with something, nor bounds it from below. */
+const isUpperBound = (claim: Node): boolean =>
+  linksOf(claim).every((link) => {
+    const hasMoment = (side: Node): boolean => allNodes(side).some(isMoment);
+    return (
+      !('right' in link) ||
+      (link.kind === 'inequality' ? hasMoment(link.left) || !hasMoment(link.right) : !sidesOf(link).some(hasMoment))
+    );
+  });
+
+/** Tests whether a condition compares an undefined g_t with the gradient, or bounds the term ε_t of `∇f(x) + ε_t`. */
+function isAboutError(condition: Relation, { lines, declared, variables, roles: { counter } }: ParsedTheorem): boolean {
+  const nodes = sidesOf(condition).flatMap((side) => allNodes(side));
+  const isUndefined = (name = ''): boolean => !declared.includes(name) && !variables.has(name);
+  const hasEstimate = nodes.some(
+    (node) => node.kind === 'name' && GRADIENT_NAMES.includes(node.name) && isUndefined(node.name),
+  );
+  if (hasEstimate) return nodes.some(({ kind }) => kind === 'derivative');
+  const keys = nodes.flatMap((node) => (node.kind === 'bars' ? (sequenceKey(node.operand, counter) ?? []) : []));
+  if (!keys.some(isUndefined)) return false;
+  return keys.includes(explicitRule(lines.statements, { counter, numbers: declared, hasNoise: true }).noiseTerm ?? '');
 }
 
 /** Returns the property that a condition in the standard symbols defines, or the condition if the library has none. */
@@ -190,7 +243,11 @@ function setBoundOf(
 function lowerBoundOf(relation: Relation, roles: AssumptionRoles, declared: readonly string[]): string | undefined {
   if (relation.kind !== 'inequality' || relation.isStrict) return undefined;
   const { left, right } = relation;
-  const isValue = right.kind === 'call' && !!bareName(right.callee) && roles.isFunction(right.callee.name);
+  const isValue =
+    right.kind === 'call' &&
+    !!bareName(right.callee) &&
+    roles.isFunction(right.callee.name) &&
+    !roles.isOtherFunction(right.callee.name);
   const name = isValue && right.args.every(bareName) && left.kind === 'name' ? symbolOf(left) : undefined;
   return name && !isOptimalValue(left as NodeOf<'name'>) && !declared.includes(name) ? name : undefined;
 }
@@ -244,6 +301,7 @@ const isAboutProblem = (node: Node, roles: AssumptionRoles): boolean =>
     (part) =>
       (part.kind === 'derivative' && !isInitialPoint(part.args[0], roles)) ||
       isMoment(part) ||
+      (roles.noiseTerm !== undefined && sequenceKey(part, roles.counter) === roles.noiseTerm) ||
       roles.gradients.includes((part.kind === 'call' ? part.callee : scriptsOf(part)?.head)?.name ?? '') ||
       (part.kind === 'call' && roles.isFunction(part.callee.name) && part.args.some((arg) => isGeneric(arg, roles))),
   );
@@ -308,9 +366,25 @@ function expectGeneralStatement(node: Node, roles: AssumptionRoles): void {
     );
 }
 
+/** Every g_t becomes g(x), so the formula cannot be about g_0, about two iterations, or about one coordinate. */
+function expectOneGradient(node: Node, { gradients, counter, indices }: AssumptionRoles): void {
+  const uses = allNodes(node)
+    .filter((part) => part.kind === 'name')
+    .filter(({ name }) => gradients.includes(name));
+  const isGeneral = (script: Node): boolean => [counter, ...indices].includes(offsetOf(script)?.symbol ?? '');
+  const other = uses.find((use) => structureOf(use) !== structureOf(uses[0]) || !use.subscripts.every(isGeneral));
+  if (other)
+    fail(
+      other.span,
+      'an assumption can only be about the whole gradient of one arbitrary iteration',
+      `Write ${other.name}_${counter} everywhere in it.`,
+    );
+}
+
 /** Checks the formula with the standard symbols: f for the objective, g(x) for its stochastic gradient, and x, y, z for points. */
 function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
   expectGeneralStatement(node, roles);
+  expectOneGradient(node, roles);
   const isRandom = allNodes(node).some(isMoment);
   const points = new Map<string, string>();
   const pointNamed = (name: string, at: Node): Node => {
@@ -325,6 +399,13 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
         : [],
     ),
   );
+  const defined = allNodes(node).find((part) => queried.has(symbolOf(part)!) && roles.isDefinedPoint(symbolOf(part)!));
+  if (defined)
+    fail(
+      defined.span,
+      'an assumption is about all points, but this one has a definition',
+      'Make the condition part of the claim, after "when".',
+    );
   const standardCall = (part: NodeOf<'call'> | NodeOf<'derivative'>): Node => {
     const point = replaceNodes(part.args[0], standard);
     const isGradient = part.kind === 'derivative' || roles.gradients.includes(part.callee.name);
@@ -346,6 +427,7 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     const isQueried = queried.has(symbolOf(part)!);
     if (roles.variables.has(name) || isQueried)
       return mark === '*' ? { ...nameNode('x', span), mark } : pointNamed(isQueried ? symbolOf(part)! : name, part);
+    expectConstant(part, roles.counter);
     return isScalarFunction(name) || part.kind !== 'name' ? undefined : nameNode(symbolOf(part) ?? name, span);
   };
   const standard = (part: Node): Node | undefined => {
@@ -370,8 +452,33 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     variable('i', 'index', { isInteger: true, sort: 'component' }),
     ...symbolsIn(formula).flatMap((name) => (isBuiltIn(name) ? [] : variable(name, 'parameter'))),
   ]);
-  return inStandardForm(withoutRows(scope.check(formula)), false);
+  const condition = inStandardForm(withoutRows(scope.check(formula)), false);
+  expectOfProblem(condition);
+  return condition;
 }
+
+/** Rejects a stopping rule such as `|∇f(x_t)| >= ε`, and a definition of convexity whose λ would be one constant. */
+function expectOfProblem(condition: Expr): void {
+  const [lesser, greater] = condition.args;
+  const terms = termsOf(greater);
+  const isNormOfGradient = greater.op === 'norm' && isQuery(greater.args[0], 'gradient');
+  if (isApply(condition, '<=') && isParameter(lesser) && (isNormOfGradient || (terms && !terms.constant)))
+    fail(
+      condition.span,
+      'this cannot hold at every point',
+      'If it is about the iterates, write it after the claim and "when".',
+    );
+  const isCombination = (point: Expr): boolean =>
+    isApply(point, 'add') && point.args.every((term) => isApply(term, 'multiply') && contains(term, isParameter));
+  if (contains(condition, (part) => isQuery(part, 'value') && isCombination(part.args[0])))
+    fail(
+      condition.span,
+      'an assumption cannot be about all weights of a combination of points',
+      'Name the property, such as convex.',
+    );
+}
+
+const isParameter = (expr: Expr): boolean => expr.op === 'variable' && expr.variable.role === 'parameter';
 
 /** Returns E[|g(x) - ∇f(x)|^2] for the variance of the stochastic gradient or of its noise. */
 function varianceNode(node: Node, operand: Node): Node {

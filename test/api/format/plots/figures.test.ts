@@ -52,7 +52,12 @@ const anySeries: fc.Arbitrary<Series> = fc.integer({ min: 1, max: 12 }).chain((l
       seed: 1,
       at: Array.from({ length }, (_, k) => k),
       bound,
-      measured: { estimator: 'one run', values: measured, ...(band && { lower: band[0], upper: band[1] }) },
+      measured: {
+        statistic: 'mean' as const,
+        estimator: 'one run',
+        values: measured,
+        ...(band && { lower: band[0], upper: band[1] }),
+      },
       ...rest,
     }));
 });
