@@ -37,8 +37,9 @@ export function reductionOf(operator: Reduction, leading: readonly Node[], last:
   const isRegular =
     pairs.length > 0 &&
     !(numberOf(upper) < numberOf(lower) + leading.length) &&
-    // In `1 + ... + q^k` the last term is no index.
-    allNodes(upper).every(({ kind }) => ['name', 'number', 'binary', 'group'].includes(kind)) &&
+    // The terms of `1 + ... + q^k` and of `2 + ... + 2k` need not count up by one.
+    allNodes(upper).every(({ kind }) => kind !== 'power' && kind !== 'call') &&
+    !(upper.kind === 'product' && leading.length === 1 && numberOf(lower) > 1) &&
     pairs.every(
       ([a, b]) => structureOf(ungrouped(a)) === structureOf(lower) && structureOf(ungrouped(b)) === structureOf(upper),
     ) &&

@@ -296,7 +296,7 @@ class Lexer {
   /** Skips the label above a relation, such as "def". Above an arrow or a symbol it would change the meaning. */
   private overset(from: number): void {
     this.skipArgument();
-    this.readArgument();
+    this.readArgument(from);
     if (!['=', '<=', '>=', '<', '>', '~'].includes(this.tokens.at(-1)?.text ?? ''))
       this.reject('a label above an equals sign or an inequality', { from, to: this.at });
   }
