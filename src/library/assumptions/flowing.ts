@@ -32,7 +32,9 @@ export const flowing = assumption({
       gradient(near, there);
       const off = near.map((y, i) => (x[i] - y) / short - (g[i] + there[i]) / 2);
       const gradientChange = difference(there, g);
-      const slack = TOLERANCE * Math.sqrt(dot(gradientChange, gradientChange)) + 1e-9 * (1 + Math.sqrt(dot(g, g)));
+      // The difference quotient magnifies the rounding of x.
+      const rounding = 1e-9 * (1 + Math.sqrt(dot(g, g))) + (2 * Number.EPSILON * Math.sqrt(dot(x, x))) / short;
+      const slack = TOLERANCE * Math.sqrt(dot(gradientChange, gradientChange)) + rounding;
       // A large change of the gradient indicates a nonsmooth point, where this test does not apply.
       if (
         Math.sqrt(dot(off, off)) > slack &&
