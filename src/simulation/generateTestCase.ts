@@ -111,6 +111,19 @@ export function supplementaryCombinations(subject: Subject, seed: number): Scena
   });
 }
 
+/** Returns combinations of the theorem's scenarios that also satisfy further assumptions, such as those of one claim. */
+export function combinationsSatisfying(subject: Subject, assumptions: readonly string[]): ScenarioCombination[] {
+  const { library, theorem, id } = subject;
+  const needs = requirementsOf(library, { assumptions, claims: [] }, `theorem ${id}`);
+  const axes = candidates(library, theorem, `theorem ${id}`).map(({ axis, scenarios }) => {
+    const facts = needs.filter(({ assumption }) => assumption.axis === axis).map(({ requirement }) => requirement.fact);
+    return { axis, scenarios: scenarios.filter(([, scenario]) => satisfiesAll(library, scenario, facts)) };
+  });
+  if (axes.some(({ scenarios }) => scenarios.length === 0)) return [];
+  const whyUnusable = unusableReasons(subject);
+  return combinations(library, axes).filter((combination) => whyUnusable(combination) === undefined);
+}
+
 function combinations(library: Library, axes: Candidates): ScenarioCombination[] {
   const plain = axes.map(({ axis, scenarios }) => ({
     axis,

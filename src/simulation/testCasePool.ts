@@ -1,11 +1,13 @@
 /** The test cases that the stages of one check share. */
 import * as fc from 'fast-check';
 import { hash } from '../numerics/random.js';
+import { requirement } from '../problems/assumption.js';
 import { chooseCombinations } from './chooseScenarios.js';
 import type { Effort } from './effort.js';
-import { type Subject, scenarioLabel, trialOf } from './experiment.js';
+import { buildSetup, factsOf, type Subject, scenarioLabel, trialOf } from './experiment.js';
 import {
   attemptBudget,
+  combinationsSatisfying,
   NeverFits,
   type ScenarioCombination,
   scenarioCombinations,
@@ -17,6 +19,7 @@ import type { TestCase } from './theorem.js';
 
 /**
  * Returns the theorem's own examples, and the same number of generated test cases for each combination of scenarios.
+ * If the chosen combinations miss the assumptions of a single claim, one that satisfies them is added.
  *
  * @param round - Other rounds generate other test cases.
  * @throws {@link NeverFits} if no combination has an admissible test case.
@@ -29,7 +32,7 @@ export function drawPool(subject: Subject, seed: number, effort: Effort, round =
   const withAttempts = attemptBudget();
   const generated: Entry[] = [];
   let failure: NeverFits | undefined;
-  for (const combination of combinations) {
+  const draw = (combination: ScenarioCombination): void => {
     const combinationSeed = hash(seed, id, combination.name, 'round', round);
     try {
       generated.push(
@@ -39,9 +42,23 @@ export function drawPool(subject: Subject, seed: number, effort: Effort, round =
       if (!(error instanceof NeverFits)) throw error;
       failure ??= error;
     }
+  };
+  for (const combination of combinations) draw(combination);
+  for (const { assumes } of theorem.claims) {
+    const isCovered = (): boolean => generated.some((entry) => satisfies(subject, entry, assumes));
+    if (assumes.length === 0 || isCovered()) continue;
+    const order = ({ name }: ScenarioCombination): number => hash(seed, id, name, round) >>> 0;
+    for (const combination of combinationsSatisfying(subject, assumes).sort((a, b) => order(a) - order(b)))
+      if (!isCovered()) draw(combination);
   }
   if (generated.length === 0 && failure) throw failure;
   return [...examples, ...generated];
+}
+
+/** Whether a test case has the properties that some assumptions name. */
+function satisfies(subject: Subject, { trial }: Entry, assumptions: readonly string[]): boolean {
+  const facts = factsOf(subject.library, buildSetup(subject, trial.instance));
+  return assumptions.every((text) => requirement(text).fact in facts);
 }
 
 /** A run of at most this many iterations has so few sample paths that they can be enumerated. */

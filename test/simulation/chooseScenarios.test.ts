@@ -3,9 +3,12 @@ import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import { theorem } from '../../src/library/theorem/theorem.js';
 import type { AssumptionText } from '../../src/library/theorem/theoremSpec.js';
 import { chooseCombinations } from '../../src/simulation/chooseScenarios.js';
+import { effortOf } from '../../src/simulation/effort.js';
 import { underTest } from '../../src/simulation/experiment.js';
 import { scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { factNames } from '../../src/simulation/registry.js';
+import { drawPool } from '../../src/simulation/testCasePool.js';
+import { checkWellFormed } from '../../src/testing/validation.js';
 import { library } from '../support/library.js';
 
 const about = underTest(
@@ -66,5 +69,22 @@ describe('chosen', () => {
   it('includes every combination for some seed', () => {
     const met = new Set(SEEDS.flatMap((seed) => chooseCombinations(about, all, MOST, seed)));
     expect(met.size).toBe(all.length);
+  });
+});
+
+describe('drawPool', () => {
+  it.each<{ assumes: AssumptionText[]; method: string; ofClaim: AssumptionText[] }>([
+    { assumes: ['smooth(L)', 'bounded-below'], method: 'x+ = x - ∇f(x)/L', ofClaim: ['quadratic', 'strongly-convex(mu)'] },
+    {
+      assumes: ['smooth(L)', 'bounded-below', 'unbiased'],
+      method: 'x+ = x - g(x)/L',
+      ofClaim: ['quadratic', 'bounded-noise(B)'],
+    },
+  ])('has a test case for a claim that assumes $ofClaim on every seed', ({ assumes, method, ofClaim }) => {
+    const claims = { general: { claim: 'gap >= 0' }, special: { claim: 'gap <= Delta', assumes: ofClaim } };
+    const subject = underTest('test', theorem({ assumes, method, claims }), library);
+    const effort = { ...effortOf({}), settings: 2, trials: 2 };
+    for (const seed of SEEDS.slice(0, 10))
+      expect(() => checkWellFormed(subject, drawPool(subject, seed, effort))).not.toThrow();
   });
 });
