@@ -17,6 +17,8 @@ const SMALLEST_STEP = 1e-15;
 const MIN_GAIN = 1e-9;
 /** A line search gives up after this many reductions of its step, which make it 4^8 times as short. */
 const REDUCTIONS = 8;
+/** If a forward difference changes the value by more than this fraction, it may have jumped over a narrow peak. */
+const MAX_CHANGE = 1e-4;
 
 export interface AscentObjective {
   /** The value to maximize, or undefined where it does not exist. */
@@ -36,11 +38,16 @@ export function ascend(subject: Subject, start: Trial, objective: AscentObjectiv
   let current = chart.origin.length > 0 ? evaluate(chart.origin) : undefined;
   if (!current) return start;
   for (let step = FIRST_STEP; step > SMALLEST_STEP && objective.canAfford(current.x.length + 2); ) {
-    const direction = steepestDirection(current, Math.min(DIFFERENCE, step / 64), evaluate);
-    const found: { best: Evaluated; step: number } | undefined =
-      direction && lineSearch(current, direction, step, evaluate);
-    if (!found) break;
-    [current, step] = [found.best, found.step];
+    const difference = Math.min(DIFFERENCE, step / 64);
+    const gradient = projectedGradient(current, difference, evaluate);
+    const steepest = Math.max(...gradient.map(Math.abs));
+    if (!(steepest > 0 && Number.isFinite(steepest))) break;
+    const direction = gradient.map((slope) => slope / steepest);
+    const found = lineSearch(current, direction, step, evaluate);
+    if (found) [current, step] = [found.best, found.step];
+    // Next to an unstable point the peak is narrow at every scale, so a failure only shows that the scale was too coarse.
+    else if (steepest * difference > MAX_CHANGE * Math.abs(current.value)) step = difference;
+    else break;
   }
   return current.testCase;
 }
@@ -53,15 +60,13 @@ interface Evaluated {
 
 type Evaluate = (x: readonly number[]) => Evaluated | undefined;
 
-/** Returns the gradient with the largest entry 1, without the entries that point out of the unit cube. */
-function steepestDirection({ x, value }: Evaluated, difference: number, evaluate: Evaluate): number[] | undefined {
-  const gradient = x.map((position, i) => {
+/** Returns the gradient without the entries that point out of the unit cube. */
+function projectedGradient({ x, value }: Evaluated, difference: number, evaluate: Evaluate): number[] {
+  return x.map((position, i) => {
     const shift = position + difference > 1 ? -difference : difference;
     const slope = ((evaluate(x.with(i, position + shift))?.value ?? value) - value) / shift;
     return (position <= 0 && slope < 0) || (position >= 1 && slope > 0) ? 0 : slope;
   });
-  const largest = Math.max(...gradient.map(Math.abs));
-  return largest > 0 && Number.isFinite(largest) ? gradient.map((slope) => slope / largest) : undefined;
 }
 
 /** Shortens the step until it gains, and then doubles it while it gains more. */

@@ -87,6 +87,8 @@ const PROGRESS_INTERVAL = 1000;
 
 /** The work of the gradient ascent relative to that of the random search, and the number of its starting points. */
 const [REFINING, REFINED] = [0.2, 3];
+/** The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once. */
+const FIRST_REFINING = 0.04;
 /** A run is lengthened to at most this multiple of the longest horizon, while four times the steps raise the ratio by `RISE`. */
 const [LENGTHENING, RISE] = [16, 1.001];
 
@@ -184,7 +186,9 @@ class Search {
       for (const { scenario, trial } of examples.slice(0, MIN_NICHES))
         if (trial.parameters.T > this.fewest) this.evaluate(this.nicheNamed(scenario), withHorizon(trial, this.fewest));
     this.tryExtremes();
-    this.exploreUntil(this.objective.spent + EXPLORATION * work);
+    const explorationEnd = this.objective.spent + EXPLORATION * work;
+    if (work >= MIN_WIDE_WORK) this.refine(FIRST_REFINING * work);
+    this.exploreUntil(explorationEnd);
     const from = this.objective.spent;
     const rounds = halvings(Math.min(this.climbers.length, Math.ceil((work - from) / CLIMB / 2)));
     const each = (work - from) / rounds.length;
@@ -242,9 +246,12 @@ class Search {
         },
         canAfford: (evaluations) => !this.objective.refuted.has(claim) && this.objective.spent + evaluations < until,
       };
-      const improved = ascend(this.runner.subject, trial, ascentObjective);
-      const longer = late ? this.lengthened(improved, ascentObjective) : improved;
-      if (longer !== improved) ascend(this.runner.subject, longer, ascentObjective);
+      // The two alternate: a start closer to an unstable point needs a longer run to show, and the other way around.
+      for (let next: Trial | undefined = trial; next; ) {
+        const improved = ascend(this.runner.subject, next, ascentObjective);
+        const longer: Trial = late ? this.lengthened(improved, ascentObjective) : improved;
+        next = longer === improved ? undefined : longer;
+      }
     }
   }
 

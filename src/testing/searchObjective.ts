@@ -142,21 +142,24 @@ export class SearchObjective {
     return highest.flatMap((ratio, late) => (ratio === undefined ? [] : [{ claim, late: late === 1, ratio }]));
   }
 
-  /** Recomputes the largest excess in high precision. */
+  /**
+   * Recomputes the largest excess and the first clear one in high precision. Next to an unstable point, rounding grows
+   * with every iteration, so only the early part of a float64 run may be real.
+   */
   private decide(runner: TestRunner, { index, claim }: Target, excesses: readonly ComparedRow[], as: Directness): void {
     const largest = excesses.reduce((a, b) => (b.comparison.ratio > a.comparison.ratio ? b : a));
     const roundingCount = this.roundings.get(index) ?? 0;
     // If the bound is 0, every rounding error is a large relative excess. Only a few of them are examined.
-    const isClear = largest.comparison.ratio > 1 + FLOAT_MARGIN;
     const isPatient = roundingCount < PATIENCE.least || this.preciseWork < PATIENCE.fraction * this.options.work;
-    if (!isPatient && (!isClear || this.options.random.index(roundingCount) > 0)) return;
+    if (!isPatient && (!isClear(largest) || this.options.random.index(roundingCount) > 0)) return;
     const { trial } = largest.entry;
     const remembered = as === 'expectation' ? 1 + PRECISELY.remembered * (trial.parameters.T ?? 1) : 1;
     const cost = PRECISELY.setup + PRECISELY.run * runCost(runner.subject, trial) * remembered;
     this.preciseWork += cost;
     this.spent += cost;
     this.roundings.set(index, roundingCount + 1);
-    const decided = decide(runner, claim, [largest], as);
+    const first = excesses.find(isClear) ?? largest;
+    const decided = decide(runner, claim, [...new Set([largest, first])], as);
     if (decided.outcome === 'holds') return;
     // A degenerate instance may lack the properties that its scenario declares. The exception then skips it.
     auditTrial(runner.subject, trial);
@@ -164,6 +167,8 @@ export class SearchObjective {
     else this.open.set(index, decided.reason);
   }
 }
+
+const isClear = ({ comparison }: ComparedRow): boolean => comparison.ratio > 1 + FLOAT_MARGIN;
 
 const isSuspect = ({ comparison: { outcome } }: ComparedRow): boolean =>
   outcome === 'violated' || outcome === 'undefined';

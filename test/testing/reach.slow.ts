@@ -67,8 +67,45 @@ const FALSE_CLAIMS: Readonly<Record<string, TestText>> = {
   },
 };
 
+/** Further claims of two hard kinds, for the nightly run: two scales must be large together, or the start is unstable. */
+const NIGHTLY_CLAIMS: Readonly<Record<string, TestText>> = {
+  'a PL rate that fails only for large condition numbers and long runs': {
+    assumes: ['pl(mu)', 'smooth(L)', 'minimizer'],
+    method: DESCENT,
+    claim: 'gap <= 1.05*(1 - max(mu/L, 1e-5))^k*Delta',
+  },
+  'a rate that fails only for short steps and long runs': {
+    assumes: STRONGLY_CONVEX,
+    method: 'x+ = x - h/L*∇f(x)',
+    parameters: { h: '(0, 1]' },
+    claim: 'distSquared <= 1.05*(1 - max(h, 1e-4)*mu/L)^k*D^2',
+  },
+  'a bound that fails only in many dimensions and after many iterations': {
+    assumes: [...CONVEX, 'coordinates(d)'],
+    method: DESCENT,
+    claim: 'distSquared <= D^2*(1.1 - 0.2*min(1, d/250)*min(1, k/60))',
+  },
+  'a rate of the heavy-ball method that fails only next to a local maximum': {
+    method: ['v0 = 0', 'v+ = 0.5*v - h*∇f(x)', 'x+ = x + v+'],
+    where: { 'f(x)': '((x - 0.37)^2 - 1)^2/4', 'f*': '0' },
+    parameters: { x0: '[-1, 2]', h: '[0.05, 0.1]' },
+    claim: 'f(x) <= 50/(k + 1)',
+  },
+  'a linear rate that fails only next to a local maximum': {
+    method: 'x+ = x - 0.1*∇f(x)',
+    where: { 'f(x)': '((x - 0.7)^2 - 1)^2/4', 'f*': '0' },
+    parameters: { x0: '[0, 2]' },
+    claim: 'f(x) <= 1e6*0.93^k',
+  },
+};
+
+const CLAIMS = [
+  ...everyNth(3, Object.entries(FALSE_CLAIMS)),
+  ...byRun({ regular: [], nightly: Object.entries(NIGHTLY_CLAIMS) }),
+];
+
 describe.each(byRun({ regular: [1], nightly: [1, 2, 3, 4, 5] }))('with the seed %i, check refutes', (seed) => {
-  it.each(everyNth(3, Object.entries(FALSE_CLAIMS)))('%s', (_, text) => {
+  it.each(CLAIMS)('%s', (_, text) => {
     expect(check(stated(text).theorem, { seed }).verdict).toBe('violated');
   });
 });

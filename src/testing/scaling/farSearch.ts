@@ -8,9 +8,10 @@ import { FLOAT_MARGIN } from '../../simulation/tolerances.js';
 import type { Refuting } from '../claimResult.js';
 import type { TestedSizes } from '../verdict.js';
 import { confirmExcess } from './confirmExcess.js';
+import type { Direction } from './coordinates.js';
 import { BOX_LEVELS, type LevelBudget, type Measurement, type Profile, ProfileSearch } from './profiles.js';
 import { RatioMeter } from './ratio.js';
-import { HORIZON, ScalingSpace } from './space.js';
+import { HORIZON, type Point, ScalingSpace } from './space.js';
 
 export interface FarSearchResult {
   readonly refuting?: Refuting;
@@ -22,16 +23,24 @@ export interface FarSearchResult {
   readonly sizes: TestedSizes;
 }
 
-const BOX_EVALUATIONS = [48, 40, 32, 24, 16];
+const BOX_EVALUATIONS = [40, 36, 32, 24, 16];
 const LAST_LEVEL = 10;
 const LONGEST_PEP = 32;
 /** Sizes other than the horizon are cheap to increase, so these levels are tried even if the ratio does not rise. */
 const JUMPS = [8, 11];
+/** A jump gets this share of the work of a level. It leaves long runs to the search over pairs, which aims them better. */
+const JUMP = { share: 0.75, longestRandomRun: 2 ** 15 };
+const FARTHEST_LEVEL = Math.max(...JUMPS);
+/** The largest work of a run that is tried although no ratio has risen towards it. */
+const LONGEST_BLIND_RUN = 2 ** 13;
 const BUDGET = { work: 1e5, longestRun: 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
 /** Rare events need many runs of each test case. */
 const RARE_WORK = 6e5;
 /** The number of excesses that are examined. If they are all rounding or luck, further ones are likely to be so too. */
 const CONFIRMATIONS = 4;
+/** A run with an excess is shortened to this work, as long as its ratio stays above `CLEAR_EXCESS`. */
+const SHORT_RUN = 256;
+const CLEAR_EXCESS = 1.001;
 
 /** Returns undefined unless the claim is an upper bound on runs of a method, and some scalable family satisfies its assumptions. */
 export function farSearch(runner: TestRunner, claim: Claim): FarSearchResult | undefined {
@@ -68,6 +77,7 @@ class FarSearch {
     for (const [i, evaluations] of BOX_EVALUATIONS.entries())
       for (const profile of profiles) this.extend(profile, i + 1, { ...this.budget, evaluations });
     for (const profile of profiles) this.followRay(profile);
+    for (const profile of profiles) this.searchPairs(profile);
     const { refuting, whyUndecided } = this;
     const late = measurements.filter(({ testCase }) => testCase.parameters.T > LONGEST_PEP);
     const lateRatio = late.reduce((most, { value }) => Math.max(most, value), 0);
@@ -85,13 +95,43 @@ class FarSearch {
     while (
       level < LAST_LEVEL &&
       !this.search.isRedundant(profile) &&
-      mayReachBound(profile) &&
+      mayReachBound(profile.maxima) &&
       this.extend(profile, level + 1, { ...this.budget, evaluations: 10 })
     )
       level++;
     if (profile.direction.key === HORIZON) return;
+    const budget = { ...this.budget, work: JUMP.share * this.budget.work, longestRandomRun: JUMP.longestRandomRun };
     for (const jump of JUMPS.filter((far) => far > level))
-      this.extend(profile, jump, { ...this.budget, evaluations: 16, isGlobal: true });
+      this.extend(profile, jump, { ...budget, evaluations: 16, isGlobal: true });
+  }
+
+  /**
+   * A profile makes one coordinate large. If a claim fails only where two are large together, the ratio may be flat along
+   * each. So the farthest maxima that are cheap to run are also moved far in every other direction.
+   */
+  private searchPairs({ direction, maxima }: Profile): void {
+    const starts = maxima.filter(({ cost }) => cost <= LONGEST_BLIND_RUN / 8).slice(-2);
+    for (const other of this.search.space.directions.filter(({ key }) => key !== direction.key))
+      for (const start of starts) this.moveFar(start, other);
+  }
+
+  /** Moves one coordinate as far as a blind run allows, and then further while the ratio may reach the bound. */
+  private moveFar(start: Measurement, direction: Direction): void {
+    const { space, meter } = this.search;
+    // A random method needs at least 4 runs of each point, and 16 of one that seems to exceed the bound.
+    const [runs, mostRuns] = meter.isRandom ? [4, 16] : [1, 1];
+    const isAffordable = (point: Point): boolean => mostRuns * space.cost(point) <= this.budget.longestRun;
+    const points = pointsBeyond(start.point, direction).filter(isAffordable);
+    const first = points.findLastIndex((point) => runs * space.cost(point) <= LONGEST_BLIND_RUN);
+    if (first < 0) return;
+    const path = [start];
+    for (const point of points.slice(first)) {
+      const measured = this.refuting ? undefined : this.search.probe(point, this.budget);
+      if (!measured) return;
+      this.confirmLargestExcess();
+      path.push(measured);
+      if (!approachesBound(path)) return;
+    }
   }
 
   private extend(profile: Profile, level: number, budget: LevelBudget): boolean {
@@ -99,16 +139,37 @@ class FarSearch {
     // A random method needs at least 16 runs of its best test case.
     const longestRun = budget.longestRun / (this.search.meter.isRandom ? 4 : 1);
     const isExtended = this.search.extend(profile, level, { ...budget, longestRun });
+    this.confirmLargestExcess();
+    return isExtended;
+  }
+
+  /** Examines the measurements that are new since the last call. */
+  private confirmLargestExcess(): void {
     const latest = this.search.measurements.slice(this.examined);
     this.examined += latest.length;
     const [excess] = latest.filter(({ low }) => low > 1 + FLOAT_MARGIN).sort((a, b) => b.low - a.low);
-    if (!excess || this.confirmations++ >= CONFIRMATIONS) return isExtended;
+    if (!excess || this.confirmations++ >= CONFIRMATIONS) return;
     const { subject, seed, effort } = this.runner;
-    const decision = confirmExcess(new TestRunner(subject, seed, effort), this.claim, excess.testCase);
+    const decision = confirmExcess(new TestRunner(subject, seed, effort), this.claim, this.shortened(excess).testCase);
     if (decision.outcome === 'violated') this.refuting = decision.refuting;
     if (decision.outcome === 'unknown')
       this.whyUndecided ??= `measured/bound reaches ${Number(excess.low.toPrecision(4))} in float64, but ${decision.reason}`;
-    return isExtended;
+  }
+
+  /** Halves the horizon and the dimension while the excess stays clear, since long runs are slow or impossible to confirm. */
+  private shortened(excess: Measurement): Measurement {
+    if (this.search.meter.isRandom) return excess;
+    const clear = Math.min(CLEAR_EXCESS, (1 + excess.low) / 2);
+    let shortest = excess;
+    for (const key of [HORIZON, 'dimension'].filter((size) => size in excess.point.logs))
+      while (shortest.cost > SHORT_RUN) {
+        const { point, cost } = shortest;
+        const half = this.search.probe(withLog(point, key, point.logs[key] - Math.LN2), this.budget);
+        if (!half || half.low < clear || half.cost >= cost) break;
+        shortest = half;
+      }
+    this.examined = this.search.measurements.length;
+    return shortest;
   }
 
   private sizesOf(measurements: readonly Measurement[]): TestedSizes {
@@ -124,8 +185,26 @@ class FarSearch {
   }
 }
 
+const withLog = (point: Point, key: string, log: number): Point => ({ ...point, logs: { ...point.logs, [key]: log } });
+
+/** Returns copies of a point with one coordinate at its limits of growing levels, as far as they lie beyond the point. */
+function pointsBeyond(point: Point, { key, sign }: Direction): Point[] {
+  const coordinate = point.family.coordinates.find((one) => one.key === key);
+  if (!coordinate) return [];
+  return Array.from({ length: FARTHEST_LEVEL }, (_, i) => coordinate.limits(i + 1)[sign > 0 ? 1 : 0])
+    .filter((log) => sign * log > sign * point.logs[key])
+    .map((log) => withLog(point, key, log));
+}
+
+/** After one long move, any rise is followed by one more level. From then on the rule of the profiles applies. */
+function approachesBound(path: readonly Measurement[]): boolean {
+  const [before, last] = path.slice(-2);
+  if (!(last.low > 1.001 * before.high) || last.low > 1 + FLOAT_MARGIN) return false;
+  return mayReachBound(path);
+}
+
 /** A ratio that rises is followed, unless its increments shrink so fast that it stays well below 1. */
-function mayReachBound({ maxima }: Profile): boolean {
+function mayReachBound(maxima: readonly Measurement[]): boolean {
   if (maxima.length < 3) return maxima.length > 0;
   const [first, second, third] = maxima.slice(-3).map(({ value }) => value);
   if (!(third > 1.001 * second || third > 1.04 * first)) return false;

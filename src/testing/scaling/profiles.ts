@@ -38,6 +38,8 @@ export interface LevelBudget {
   readonly work: number;
   /** The largest work of one run. */
   readonly longestRun: number;
+  /** The same for a point that is chosen at random. Default: `longestRun`. */
+  readonly longestRandomRun?: number;
   /** The work of measuring a sampled maximum again on new runs. */
   readonly remeasuring: number;
   /** A sampled maximum below this ratio is not measured again. Default 0. */
@@ -50,6 +52,12 @@ export interface LevelBudget {
 const SETUP = 500;
 
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
+
+/** The numbers of runs of a random method at one point of the search. */
+const searchRuns = (cost: number, work: number) => ({
+  target: clamp(Math.round(2 ** 12 / cost), 4, 12),
+  most: work / 4 / (cost + SETUP / 16),
+});
 
 /** Returns the logarithm of a coordinate from its limits. */
 type LogChoice = (key: string, low: number, high: number) => number;
@@ -80,7 +88,7 @@ export class ProfileSearch {
 
   /** Adds the maximum at a level to a profile. Returns false if no point there is admissible and affordable. */
   extend(profile: Profile, level: number, budget: LevelBudget): boolean {
-    const { isGlobal = level <= BOX_LEVELS } = budget;
+    const { isGlobal = level <= BOX_LEVELS, longestRandomRun = budget.longestRun } = budget;
     const families = this.space.families.filter(({ coordinates }) =>
       coordinates.some(({ key }) => key === profile.direction.key),
     );
@@ -97,8 +105,7 @@ export class ProfileSearch {
       )
         return;
       visited.add(key);
-      const runs = { target: clamp(Math.round(2 ** 12 / cost), 4, 12), most: budget.work / 4 / (cost + SETUP / 16) };
-      const measured = this.measure(point, profile.term, 'search', runs);
+      const measured = this.measure(point, profile.term, 'search', searchRuns(cost, budget.work));
       spent += SETUP + (measured ? measured.runs * cost + (measured.runs - 1) * (SETUP / 16) : 0);
       if (measured) found.push(measured);
     };
@@ -111,18 +118,26 @@ export class ProfileSearch {
       const isExploring = isGlobal && i < budget.evaluations / 2;
       const best = this.best(isExploring ? found.filter(({ point }) => point.family === family) : found);
       const isNew = !best || (isExploring && this.random.uniform() < (profile.maxima.length > 0 ? 0.25 : 0.6));
-      evaluate(isNew ? this.randomPoint(profile, family, level) : this.neighbor(profile, best.point, isGlobal));
+      const point = isNew ? this.randomPoint(profile, family, level) : this.neighbor(profile, best.point, isGlobal);
+      if (this.space.cost(point) <= longestRandomRun) evaluate(point);
     }
     if (found.length === 0) return false;
-    const best = this.best(found)!;
-    const isBiased = this.meter.isRandom && best.value >= (budget.remeasuredFrom ?? 0);
-    const maximum = isBiased ? this.remeasured(found, budget, isGlobal) : best;
+    const maximum = this.unbiasedMaximum(found, budget, isGlobal);
     this.measurements.push(...(this.meter.isRandom ? [maximum] : found));
     profile.runnersUp = families.flatMap(
       (family) => this.best(found.filter(({ point }) => point.family === family)) ?? [],
     );
     profile.maxima.push(maximum);
     return true;
+  }
+
+  /** Measures one point that belongs to no profile. */
+  probe(point: Point, budget: Omit<LevelBudget, 'evaluations'>): Measurement | undefined {
+    const measured = this.measure(point, undefined, 'search', searchRuns(this.space.cost(point), budget.work));
+    if (!measured) return undefined;
+    const unbiased = this.unbiasedMaximum([measured], budget, false);
+    this.measurements.push(unbiased);
+    return unbiased;
   }
 
   /** Whether an optional coordinate makes no difference: its profile only repeats what the others show. */
@@ -159,11 +174,13 @@ export class ProfileSearch {
   }
 
   /** The winner of a noisy search is biased upward, so the best few compete again, and the winner gets new runs. */
-  private remeasured(
+  private unbiasedMaximum(
     found: readonly Measurement[],
-    { remeasuring, work }: LevelBudget,
+    { remeasuring, remeasuredFrom = 0, work }: Omit<LevelBudget, 'evaluations'>,
     isGlobal: boolean,
   ): Measurement {
+    const best = this.best(found)!;
+    if (!(this.meter.isRandom && best.value >= remeasuredFrom)) return best;
     const again = (old: Measurement, purpose: string, target: number): Measurement =>
       this.measure(old.point, old.term, purpose, { target: Math.round(target), most: work }) ?? old;
     const ranked = found.toSorted((a, b) => this.fitness(b) - this.fitness(a));
