@@ -1,7 +1,7 @@
 /** The noise of mini-batches of size one: the stochastic gradient is that of a uniformly sampled component. */
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { meanSquare } from '../../src/problems/functions/finiteSum.js';
-import { lipschitzOf, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { lipschitzOf, roundedUp, UNIFORM_SAMPLING, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
 import { record } from '../../src/problems/generators.js';
 import { noise } from '../../src/problems/scenario.js';
 
@@ -11,7 +11,7 @@ export const uniformSampling = noise({
   satisfies: 'unbiased uniform-sampling',
   needs: 'finite-sum',
   instance: record({}),
-  build: () => ({ facts: { unbiased: [], 'uniform-sampling': [] }, sampling: 'uniform' }),
+  build: () => UNIFORM_SAMPLING,
 });
 
 /**

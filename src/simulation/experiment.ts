@@ -13,6 +13,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import type { Axis } from '../problems/assumption.js';
 import { AXES, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
+import { UNIFORM_SAMPLING } from '../problems/functions/noiseFacts.js';
 import { checkHypotheses } from '../problems/generators.js';
 import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
@@ -193,8 +194,7 @@ function createSetup({ theorem, library, id }: Subject, instance: ComposedInstan
 
 /** A theorem that samples components does so even if a test case names no noise. Otherwise gradients are then exact. */
 function defaultNoise({ assumptions }: Theorem, objective?: Problem): ProblemSetup['noise'] {
-  if (!objective?.components || !assumptions.includes('uniform-sampling')) return undefined;
-  return { facts: { unbiased: [], 'uniform-sampling': [] }, sampling: 'uniform' };
+  return objective?.components && assumptions.includes('uniform-sampling') ? UNIFORM_SAMPLING : undefined;
 }
 
 /** Returns all properties of a problem setup, declared or implied. */
