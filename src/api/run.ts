@@ -152,7 +152,7 @@ function tableOf(simulation: Simulation): RunTable {
     claims: theorem.claims.map((claim, i) => ({
       text: claimText(claim),
       quantifier: claim.quantifier.kind,
-      testMethod: columns[i].how,
+      testMethod: columns[i].testMethod,
     })),
     rows: observed[0].rows.map((row, index) => ({
       at: rowIndices(row, floatField),
@@ -173,7 +173,7 @@ function meansOf(rows: readonly ObservedRow[]): Record<string, number> {
 }
 
 interface Column {
-  readonly how: string;
+  readonly testMethod: string;
   readonly sides: ByRow<RunSides>;
 }
 
@@ -183,15 +183,19 @@ function columnOf(simulation: Simulation, claim: Claim): Column {
   const { kind } = claim.quantifier;
   if (kind === 'with-probability' || kind === 'almost-surely') return frequencies(simulation, claim);
   if (kind === 'rate')
-    return { how: 'fitted slope', sides: simulation.slope(claim).map((compared) => compared && sidesOf(compared)) };
+    return {
+      testMethod: 'fitted slope',
+      sides: simulation.slope(claim).map((compared) => compared && sidesOf(compared)),
+    };
   if (kind === 'in-expectation') {
     const exact = simulation.expectation(claim);
-    if (exact) return { how: exact.how, sides: exact.rows.map((compared) => compared && sidesOf(compared)) };
+    if (exact)
+      return { testMethod: exact.testMethod, sides: exact.rows.map((compared) => compared && sidesOf(compared)) };
     const sides = simulation.ranked(claim).map((compared) => compared && sampledMean(claim, compared).sides);
-    return { how: `mean of ${runs} runs`, sides };
+    return { testMethod: `mean of ${runs} runs`, sides };
   }
-  const { how, rows } = simulation.worst(claim);
-  return { how, sides: rows.map((compared) => compared && sidesOf(compared)) };
+  const { testMethod, rows } = simulation.worst(claim);
+  return { testMethod, sides: rows.map((compared) => compared && sidesOf(compared)) };
 }
 
 /** Compares the frequency of violations in each row with the probability that the claim allows. */
@@ -205,7 +209,7 @@ function frequencies(simulation: Simulation, claim: Claim): Column {
     const right = delta(index);
     return { left, right, ratio: left / right };
   });
-  return { how: `frequency of failures in ${runs} runs, against delta`, sides };
+  return { testMethod: `frequency of failures in ${runs} runs, against delta`, sides };
 }
 
 function sidesOf({ comparison }: ComparedRow): RunSides {

@@ -240,7 +240,7 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
     if (exact)
       return {
         statistic: 'expectation',
-        estimator: exact.how,
+        estimator: exact.testMethod,
         rows: exact.rows.map((compared) => compared && toRowSummary(compared)),
       };
     const rows = simulation.ranked(claim).map((compared) => compared && meanOf(claim, compared));
@@ -253,7 +253,7 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
       .map((compared, index) => compared && quantileOf(compared, allowed(index), runs));
     return { statistic: 'quantile', estimator: `1 − δ quantile of ${runs} runs`, rows };
   }
-  const { how: estimator, rows } = simulation.worst(claim);
+  const { testMethod: estimator, rows } = simulation.worst(claim);
   const statistic = runs > 1 ? 'worst-run' : 'single-run';
   if (kind !== 'rate')
     return { statistic, estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };

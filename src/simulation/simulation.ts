@@ -89,7 +89,7 @@ export class Simulation {
   }
 
   /** Returns the exact expectation and how it was computed, or undefined if it is not available. */
-  expectation(claim: Claim): { how: string; rows: ByRow<ComparedRow> } | undefined {
+  expectation(claim: Claim): { testMethod: string; rows: ByRow<ComparedRow> } | undefined {
     const exact = this.runner.exact(this.trial, averagedIn(claim));
     if (exact instanceof UnsupportedError) return undefined;
     const compared = comparedRows(this.runner, claim, this.entry, {
@@ -97,7 +97,7 @@ export class Simulation {
       as: 'expectation',
       outside: !!this.outside,
     });
-    return { how: `exact expectation by ${exact.how}`, rows: byRow(compared) };
+    return { testMethod: `exact expectation by ${exact.technique}`, rows: byRow(compared) };
   }
 
   /** Returns the comparisons of all runs for each row, from the best to the worst. */
@@ -110,9 +110,9 @@ export class Simulation {
   }
 
   /** Returns the comparison with the largest ratio for each row. */
-  worst(claim: Claim): { how: string; rows: ByRow<ComparedRow> } {
-    const how = this.runs > 1 ? `the worst of ${this.runs} runs` : 'one run';
-    return { how, rows: this.ranked(claim).map((compared) => compared?.at(-1)) };
+  worst(claim: Claim): { testMethod: string; rows: ByRow<ComparedRow> } {
+    const testMethod = this.runs > 1 ? `the worst of ${this.runs} runs` : 'one run';
+    return { testMethod, rows: this.ranked(claim).map((compared) => compared?.at(-1)) };
   }
 }
 

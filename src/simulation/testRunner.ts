@@ -25,7 +25,7 @@ export interface RunPath {
 
 /** An expectation that was computed without sampling. */
 export interface ExactExpectation {
-  readonly how: 'moments' | 'enumeration';
+  readonly technique: 'moments' | 'enumeration';
   readonly paths: readonly RunPath[];
 }
 
@@ -136,7 +136,7 @@ export class TestRunner {
   private byMoments(trial: Trial, precision: Precision, at?: readonly number[]): ExactExpectation | UnsupportedError {
     return catchUnsupported(() => {
       const prepared = this.prepare(trial, `${precision} moments`);
-      return { how: 'moments', paths: [{ probability: 1, observed: prepared.run(this.streams(trial, 0), at) }] };
+      return { technique: 'moments', paths: [{ probability: 1, observed: prepared.run(this.streams(trial, 0), at) }] };
     });
   }
 
@@ -159,7 +159,7 @@ export class TestRunner {
           (probability) => paths.push({ probability, observed }),
           this.streams(trial, 0).of('enumeration'),
         );
-        return { how: 'enumeration', paths };
+        return { technique: 'enumeration', paths };
       }),
     );
     return found instanceof UnsupportedError ? new UnsupportedError(`${moments.message}; ${found.message}`) : found;

@@ -309,7 +309,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
     verdict,
     expected: claim.expected,
     tightness: tightnessOf(claim, result, highestComparison(evidence, index)),
-    testMethod: result.how.join(', '),
+    testMethod: result.testMethods.join(', '),
     reason: result.reason ?? byWorstCase ?? whyUndecided,
     flags: result.flags,
     ...(holds &&

@@ -18,7 +18,8 @@ export interface ScenarioTally {
 /** The verdict on one claim, with its evidence. */
 export interface ClaimResult {
   readonly verdict: Outcome;
-  readonly how: readonly string[];
+  /** The methods of comparison, such as 'every run' or 'sampled mean'. */
+  readonly testMethods: readonly string[];
   /** The largest ratio seen without sampling noise. */
   readonly best?: ComparedRow;
   readonly refuting?: Refuting;

@@ -106,7 +106,7 @@ function testOn(
   const other = changedSubject(subject, mutant);
   const [claim] = other.theorem.claims;
   const sameSymbols = [...other.mentioned].every((symbol) => subject.mentioned.has(symbol));
-  const own = reruns(mutant) || !sameSymbols ? new TestRunner(other, runner.seed, runner.effort) : runner;
+  const mutantRunner = reruns(mutant) || !sameSymbols ? new TestRunner(other, runner.seed, runner.effort) : runner;
   const entries =
     mutant.on === undefined
       ? reruns(mutant)
@@ -114,9 +114,9 @@ function testOn(
         : pool
       : caseEntries(subject.library, mutant.on);
   const description = { claim: mutantText(mutant, claim), reason: mutant.why };
-  const firstResult = catchUnsupported(() => testFalseClaim(own, claim, entries));
+  const firstResult = catchUnsupported(() => testFalseClaim(mutantRunner, claim, entries));
   if (firstResult instanceof UnsupportedError) return { ...description, ...unsupportedResult(firstResult) };
-  const result = further(own, claim, firstResult);
+  const result = further(mutantRunner, claim, firstResult);
   return {
     ...description,
     verdict: result.verdict,

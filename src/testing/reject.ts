@@ -19,7 +19,7 @@ export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readon
   const as = DIRECT_COMPARISON[claim.quantifier.kind];
   const all: Refuting[] = [];
   const refuted = (refuters?: number): ClaimResult => {
-    return { verdict: 'violated', how: [], flags: [], tallies: new Map(), refuting: all[0], refuters };
+    return { verdict: 'violated', testMethods: [], flags: [], tallies: new Map(), refuting: all[0], refuters };
   };
   if (as)
     for (const entry of entries) {

@@ -89,7 +89,7 @@ export function testBySampling(
     tallyFor(tallies, entry).instances++;
   }
   if (cells.length === 0) return undefined;
-  const how = [`sampled ${quantifier.kind === 'in-expectation' ? 'mean' : 'probability'}`];
+  const testMethods = [`sampled ${quantifier.kind === 'in-expectation' ? 'mean' : 'probability'}`];
   const { resolution, alpha } = runner.effort;
   const isMean = quantifier.kind === 'in-expectation';
   const demanded = isMean ? resolution.expectation : resolution.probability;
@@ -115,7 +115,7 @@ export function testBySampling(
   const runCount = entries.map((entry) => Math.max(...cells.map((one) => (one.entry === entry ? one.runCount : 0))));
   const sampled = { logE, runs: runCount.reduce((sum, runs) => sum + runs, 0), intervals };
   const suffix = runsNeeded === undefined ? '' : `; about ${Math.ceil(runsNeeded)} runs would settle it`;
-  const result = { how, flags: [...flags], tallies, sampled, isOff: whyUndecided !== undefined };
+  const result = { testMethods, flags: [...flags], tallies, sampled, isOff: whyUndecided !== undefined };
   if (verdict === 'violated') return { ...result, ...confirmViolation(runner, claim, cells[cell]) };
   const withNaN = cells.find(({ hasNaN }) => hasNaN);
   if (withNaN) {

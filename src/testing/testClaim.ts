@@ -13,7 +13,7 @@ import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
 
 /** The result if no comparison was made. */
-const UNTESTED: ClaimResult = { ...UNMET, how: [], flags: [], tallies: new Map() };
+const UNTESTED: ClaimResult = { ...UNMET, testMethods: [], flags: [], tallies: new Map() };
 
 /** Tests a claim with the strongest method that its quantifier allows: exact comparisons if possible, otherwise sampling. */
 export function testClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
@@ -102,7 +102,7 @@ function combineResults(direct: ClaimResult, sampled: ClaimResult): ClaimResult 
     sampled.verdict === 'violated' ? 'violated' : sampled.verdict === 'holds' ? direct.verdict : 'inconclusive';
   return {
     verdict,
-    how: [...direct.how, ...sampled.how],
+    testMethods: [...direct.testMethods, ...sampled.testMethods],
     best: direct.best,
     refuting: sampled.refuting,
     flags: [...new Set([...direct.flags, ...sampled.flags])],
@@ -178,7 +178,7 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
     if (decision.outcome === 'violated' && decision.refuting.digits > FLOAT_DIGITS) falsified = decision.refuting;
     return falsified === undefined;
   });
-  const result = { how: [...testMethods], best, tallies };
+  const result = { testMethods: [...testMethods], best, tallies };
   if (falsified) return { ...result, verdict: 'violated', refuting: falsified, flags: [] };
   const flags: string[] = [];
   const decided = decideSuspects(runner, claim, suspected, as);
@@ -275,5 +275,5 @@ function unique(flags: readonly string[]): string[] {
 function describeTestMethod(runner: TestRunner, claim: Claim, { trial }: Entry, as: Directness): string {
   if (as === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
   const exact = runner.exact(trial, averagedIn(claim));
-  return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.how}`;
+  return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.technique}`;
 }

@@ -69,7 +69,7 @@ describe('compare', () => {
   });
 
   it('marks the bound as broken if a declared constant is wrong', () => {
-    const isBroken = (L: number): boolean => {
+    const isViolated = (L: number): boolean => {
       const bowl = declaredScenario({
         ...{ title: 'bowl', start: [1], minimizer: [0], assumes: ['convex', 'smooth(L)'], constants: { L } },
         evaluate: ([x]) => [x ** 2 / 2, [x]],
@@ -77,7 +77,7 @@ describe('compare', () => {
       const options = { scenarios: { bowl }, problem: { scenario: 'bowl', instance: {} }, steps: 5 };
       return compare([GD], options).curves[0].violated.includes(true);
     };
-    expect([isBroken(1), isBroken(0.4)]).toEqual([false, true]);
+    expect([isViolated(1), isViolated(0.4)]).toEqual([false, true]);
   });
 });
 

@@ -74,7 +74,11 @@ describe('chosen', () => {
 
 describe('drawPool', () => {
   it.each<{ assumes: AssumptionText[]; method: string; ofClaim: AssumptionText[] }>([
-    { assumes: ['smooth(L)', 'bounded-below'], method: 'x+ = x - ∇f(x)/L', ofClaim: ['quadratic', 'strongly-convex(mu)'] },
+    {
+      assumes: ['smooth(L)', 'bounded-below'],
+      method: 'x+ = x - ∇f(x)/L',
+      ofClaim: ['quadratic', 'strongly-convex(mu)'],
+    },
     {
       assumes: ['smooth(L)', 'bounded-below', 'unbiased'],
       method: 'x+ = x - g(x)/L',

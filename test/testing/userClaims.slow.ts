@@ -68,7 +68,7 @@ describe('noise that grows with the gap and the gradient', () => {
       const trial = attempt(() => drawTrial(about, setting, 1, 0, [4, 4]));
       if (!trial) return [];
       const found = runner.exact(trial, [claim.left]);
-      return 'how' in found && found.how === 'moments'
+      return 'technique' in found && found.technique === 'moments'
         ? [{ trial, scenario: setting.name, origin: 'drawn' as const }]
         : [];
     });

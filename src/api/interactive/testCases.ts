@@ -174,9 +174,9 @@ function firstApplicable(about: Subject, trials: readonly Trial[], claim: number
   const isFalse = about.theorem.claims[claim]?.expected === 'violated';
   const applicable = trials.flatMap((trial) => {
     const series = shortSeries(about, trial, claim, 1);
-    return series && series.at.length > 0 ? [{ trial, isBroken: series.violated.includes(true) }] : [];
+    return series && series.at.length > 0 ? [{ trial, isViolated: series.violated.includes(true) }] : [];
   });
-  return (applicable.find(({ isBroken }) => isBroken === isFalse) ?? applicable[0])?.trial ?? first;
+  return (applicable.find(({ isViolated }) => isViolated === isFalse) ?? applicable[0])?.trial ?? first;
 }
 
 /** Finds a claim and a test case that an ablation violates, preferring the displayed claim. */
@@ -187,9 +187,9 @@ function whereItFails(about: Subject, example: Ablation, trials: readonly Trial[
     const other = changedSubject(about, one);
     return trials.map((trial) => ({ about: other, trial }));
   });
-  const isBroken = (opened: OpenedTestCase): boolean =>
+  const isViolated = (opened: OpenedTestCase): boolean =>
     shortSeries(opened.about, opened.trial, 0, FEW_RUNS)?.violated.includes(true) ?? false;
-  return candidates.length === 1 ? candidates[0] : (candidates.find(isBroken) ?? candidates[0]);
+  return candidates.length === 1 ? candidates[0] : (candidates.find(isViolated) ?? candidates[0]);
 }
 
 /** Simulates a claim, or returns undefined if it cannot be evaluated. */

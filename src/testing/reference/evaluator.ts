@@ -125,10 +125,10 @@ export class ReferenceEvaluator {
       const { pattern, value } = equations.find((one) =>
         one.pattern.every((fixed, axis) => typeof fixed !== 'number' || fixed === indices[axis]),
       )!;
-      const own = pattern.flatMap((one, axis) =>
+      const matched = pattern.flatMap((one, axis) =>
         typeof one === 'number' ? [] : [[one.index, this.math.bignumber(indices[axis] - one.offset)] as const],
       );
-      this.members.set(key, this.evaluate(value, new Map([...bound, ...own])));
+      this.members.set(key, this.evaluate(value, new Map([...bound, ...matched])));
     }
     return this.members.get(key)!;
   }

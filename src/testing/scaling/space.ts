@@ -95,10 +95,10 @@ export class ScalingSpace {
     const scales = [...available].flatMap((scale) => this.scaleCoordinate(scale, isNamed) ?? []);
     const horizon = coordinate(HORIZON, [0, 1], { label: 'T' });
     this.families = combinations.map((parts) => {
-      const own = scalesOf(parts);
-      const shared = scales.filter(({ key }) => own.has(key as Scale));
+      const followed = scalesOf(parts);
+      const shared = scales.filter(({ key }) => followed.has(key as Scale));
       const all = [horizon, ...shared, ...this.parameters.coordinates, ...shapeCoordinates(parts)];
-      return { parts, scales: own, coordinates: all };
+      return { parts, scales: followed, coordinates: all };
     });
     this.directions = [horizon, ...scales, ...this.parameters.coordinates].flatMap(({ directions }) => directions);
   }

@@ -3,11 +3,11 @@
 interface Props {
   readonly run: string;
   readonly bound?: string;
-  readonly isBroken?: boolean;
+  readonly isViolated?: boolean;
 }
 
 /** Explains the marks for the bound, the run and a violation. */
-export function Legend({ run, bound = 'bound', isBroken = false }: Props) {
+export function Legend({ run, bound = 'bound', isViolated = false }: Props) {
   return (
     <div class="key">
       <span>
@@ -18,7 +18,7 @@ export function Legend({ run, bound = 'bound', isBroken = false }: Props) {
         <i class="k-run" />
         {run}
       </span>
-      {isBroken && (
+      {isViolated && (
         <span>
           <i class="k-over">×</i>broken
         </span>

@@ -16,7 +16,7 @@ interface Props {
    * Two positions in [0, 1]. The bound is proved up to the first, still true up to the second, and violated beyond it.
    */
   readonly zones?: readonly [number, number];
-  readonly isBroken?: boolean;
+  readonly isViolated?: boolean;
   readonly set: (value: number) => void;
   /** Called when the user releases the slider. */
   readonly rest?: () => void;
@@ -26,9 +26,9 @@ interface Props {
 export const thumbAt = (fraction: number): string =>
   fraction >= 1 ? '100%' : `calc(.875rem + (100% - 1.75rem) * ${fraction})`;
 
-export function Slider({ label, value, min, max, step, valueLabel, ariaValue, zones, isBroken, set, rest }: Props) {
+export function Slider({ label, value, min, max, step, valueLabel, ariaValue, zones, isViolated, set, rest }: Props) {
   const id = useId();
-  const name = ['slider', ...(zones ? [] : ['plain']), ...(isBroken ? ['broken'] : [])].join(' ');
+  const name = ['slider', ...(zones ? [] : ['plain']), ...(isViolated ? ['broken'] : [])].join(' ');
   return (
     <div class="turn">
       <div class="say">

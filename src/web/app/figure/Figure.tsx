@@ -62,9 +62,9 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
   const position = sweep ? nearest(at, sweep.at) : Math.min(ball, at.length - 1);
   const row = Math.floor(position);
   const step = isSingle ? 0 : at[row] + (position - row) * ((at[row + 1] ?? at[row]) - at[row]);
-  const isBroken = plotted.violated[Math.round(position)] ?? false;
+  const isViolated = plotted.violated[Math.round(position)] ?? false;
   const ceiling = plotted.bound[row];
-  const common = { step, isBroken, em, clip: `${id}a` };
+  const common = { step, isViolated, em, clip: `${id}a` };
   const rest =
     isCommon && picture
       ? rolling(picture, step, linear({ from: picture.from, to: picture.to, low: left.x, high: left.x + left.w }, 2), y)
@@ -112,7 +112,7 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
             />
           )}
           {isWide && rest && (
-            <path class={isBroken ? 'leader bad' : 'leader'} d={`M${rest[0]} ${rest[1]}H${x(step)}`} />
+            <path class={isViolated ? 'leader bad' : 'leader'} d={`M${rest[0]} ${rest[1]}H${x(step)}`} />
           )}
         </svg>
       )}

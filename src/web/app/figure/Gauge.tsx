@@ -20,7 +20,7 @@ export function Gauge({
   const [value, bound] = [sides.measured[0], sides.bound[0]];
   const middle = box.x + box.w / 2;
   const runs = sides.runs.map(([run]) => run).filter(finite);
-  const isBroken = sides.violated[0];
+  const isViolated = sides.violated[0];
   return (
     <g>
       <path class="axis" d={`M${box.x} ${box.y + box.h}H${box.x + box.w}`} />
@@ -29,7 +29,7 @@ export function Gauge({
         <circle key={i} class="one" cx={middle + (((i * 37) % 100) / 100 - 0.5) * box.w * 0.5} cy={y(run)} r={5} />
       ))}
       {finite(value) &&
-        (isBroken ? (
+        (isViolated ? (
           <path class="cross" d={crossAt([middle, y(value)], 8)} />
         ) : (
           <circle class="ball" cx={middle} cy={y(value)} r={9 * em} />

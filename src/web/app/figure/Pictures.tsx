@@ -9,7 +9,7 @@ interface Common {
   readonly box: Box;
   /** The displayed iteration. It is fractional during an animation. */
   readonly step: number;
-  readonly isBroken: boolean;
+  readonly isViolated: boolean;
   readonly em: number;
   readonly clip: string;
 }
@@ -23,7 +23,7 @@ interface CurveProps extends Common {
 }
 
 /** A function of one variable with the steps on it. */
-export function CurvePicture({ box, picture, step, isBroken, em, clip, shared, ceiling }: CurveProps) {
+export function CurvePicture({ box, picture, step, isViolated, em, clip, shared, ceiling }: CurveProps) {
   const { from, to, values, runs, heights, minimizer } = picture;
   const x = linear({ from, to, low: box.x, high: box.x + box.w }, 4);
   const y = shared ?? ownScale(picture, box);
@@ -57,7 +57,7 @@ export function CurvePicture({ box, picture, step, isBroken, em, clip, shared, c
           );
         })}
         {runs.length === 1 && ball && (
-          <circle class={isBroken ? 'ball bad' : 'ball'} cx={ball[0]} cy={ball[1]} r={9 * em} />
+          <circle class={isViolated ? 'ball bad' : 'ball'} cx={ball[0]} cy={ball[1]} r={9 * em} />
         )}
       </g>
       {ceiling !== undefined && y(ceiling) > box.y + 20 && (
@@ -130,7 +130,7 @@ const clampedTo = (y: number, box: Box): number => Math.max(box.y - 3 * box.h, y
 const LEVELS = 9;
 
 /** Draws the contours of a function of two variables, and the run on them. */
-export function PlanePicture({ box, picture, step, isBroken, em, clip }: Common & { readonly picture: Plane }) {
+export function PlanePicture({ box, picture, step, isViolated, em, clip }: Common & { readonly picture: Plane }) {
   const { values, run, minimizer } = picture;
   const side = Math.min(box.w, box.h);
   const left = box.x + (box.w - side) / 2;
@@ -161,7 +161,7 @@ export function PlanePicture({ box, picture, step, isBroken, em, clip }: Common 
           (point, k) =>
             point && <circle key={k} class={k > passed ? 'dot later' : 'dot'} cx={point[0]} cy={point[1]} r={3.2} />,
         )}
-        {now && <circle class={isBroken ? 'ball bad' : 'ball'} cx={now[0]} cy={now[1]} r={8 * em} />}
+        {now && <circle class={isViolated ? 'ball bad' : 'ball'} cx={now[0]} cy={now[1]} r={8 * em} />}
         {minimizer && <path class="axis" d={crossAt([x(minimizer[0]), y(minimizer[1])], 5)} />}
       </g>
       <text x={left + side / 2} y={box.y + side + 24 * em} text-anchor="middle">

@@ -85,7 +85,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
   };
   useEffect(() => roll(goal), []);
 
-  const isBroken = goal.zone === 'broken';
+  const isViolated = goal.zone === 'broken';
   const { word, summary } = reading(goal);
   const positionOf = (h: number): number => (h - frames[0].h) / (frames[frames.length - 1].h - frames[0].h);
   const zoneEnd = (zones: readonly string[]): number =>
@@ -101,7 +101,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
         </p>
       </div>
       <div class="two caption">
-        <p>{isBroken ? 'A counterexample' : 'The worst-case function'}, and the steps on it</p>
+        <p>{isViolated ? 'A counterexample' : 'The worst-case function'}, and the steps on it</p>
         <div>
           <a class="claimed" href={hashOf('theorem', front.id)}>
             <span class="sr">The theorem:</span>
@@ -111,7 +111,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
         </div>
       </div>
       <Figure
-        sides={sidesOf(displayed, isBroken)}
+        sides={sidesOf(displayed, isViolated)}
         picture={displayed.picture}
         isGap
         ball={ball}
@@ -124,13 +124,13 @@ export function Hero({ front, h: remembered, keep }: Props) {
         small={[112, 148]}
       />
       <div class="two control">
-        <div class={isBroken ? 'verdict broken' : 'verdict'} role="status">
+        <div class={isViolated ? 'verdict broken' : 'verdict'} role="status">
           <b>{word}</b>
           <p>{summary}</p>
         </div>
         <div class="pull">
-          <button type="button" class="main" onClick={() => slideTo(isBroken ? START : BREAK)}>
-            {isBroken ? 'Reset' : 'Break it'}
+          <button type="button" class="main" onClick={() => slideTo(isViolated ? START : BREAK)}>
+            {isViolated ? 'Reset' : 'Break it'}
           </button>
           <Slider
             label="Step size"
@@ -145,7 +145,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
             }
             ariaValue={`h = ${goal.h.toFixed(2)}, ${goal.zone}`}
             zones={zones}
-            isBroken={isBroken}
+            isViolated={isViolated}
             set={(h) => {
               const frame = nearest(h);
               settle(frame);
@@ -158,7 +158,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
             <span style={{ left: thumbAt(zones[0]) }}>still true</span>
             <span style={{ left: thumbAt(zones[1]) }}>broken</span>
           </div>
-          <p class={isBroken ? 'short broken' : 'short'} aria-hidden="true">
+          <p class={isViolated ? 'short broken' : 'short'} aria-hidden="true">
             <b>{word}.</b> {summary}
           </p>
         </div>
@@ -167,7 +167,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
   );
 }
 
-function sidesOf({ gaps, bounds }: Frame, isBroken: boolean): PlottedSides {
+function sidesOf({ gaps, bounds }: Frame, isViolated: boolean): PlottedSides {
   return {
     at: gaps.map((_, k) => k),
     measured: gaps,
@@ -177,7 +177,7 @@ function sidesOf({ gaps, bounds }: Frame, isBroken: boolean): PlottedSides {
     is: '<=',
     index: 'steps k',
     isIndexLog: false,
-    never: isBroken ? undefined : 'excluded by the bound',
+    never: isViolated ? undefined : 'excluded by the bound',
   };
 }
 

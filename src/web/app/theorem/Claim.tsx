@@ -42,7 +42,7 @@ const isLong = (claim: ClaimEntry): boolean =>
 export function Claim({ claim, without, drop }: StatedProps) {
   const formula = useRef<HTMLElement>(null);
   const [highlighted, highlight] = useState('');
-  const isBroken = without !== undefined && claim.sentence.some((part) => part.without === without);
+  const isViolated = without !== undefined && claim.sentence.some((part) => part.without === without);
   const terms = claim.terms.map(({ math, summary }, i) => (
     <span key={i} class={summary ? 'term named' : 'term'}>
       <Formula text={math} />
@@ -57,7 +57,7 @@ export function Claim({ claim, without, drop }: StatedProps) {
     highlight(firstCharacter((event.target as Element).closest('mi')?.textContent));
   return (
     <section
-      class={['claim', isBroken && 'broken', claim.published && 'false-claim', isLong(claim) && 'long']
+      class={['claim', isViolated && 'broken', claim.published && 'false-claim', isLong(claim) && 'long']
         .filter(Boolean)
         .join(' ')}
       aria-label="The theorem"

@@ -100,7 +100,7 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
       return k < end;
     });
   };
-  const { word, summary: verdictText, isBroken } = readingOf(answer);
+  const { word, summary: verdictText, isViolated } = readingOf(answer);
   const set = (key: string, value: ControlValue): void =>
     update({ controlValues: { ...state.controlValues, [key]: value } });
   const valueAtControl = (control: Control): ControlValue => state.controlValues[control.key] ?? control.value;
@@ -130,7 +130,7 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
         summary={figureName(answer)}
       />
       <div class="under">
-        <div class={isBroken ? 'verdict broken' : 'verdict'} role="status">
+        <div class={isViolated ? 'verdict broken' : 'verdict'} role="status">
           <b>{word}</b>
           <p>{error ? `This point can’t be run: ${error}` : verdictText}</p>
         </div>
@@ -141,7 +141,7 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
               value={valueAtControl(main)}
               set={set}
               zones={zonesOf(main, sweep)}
-              isBroken={isBroken}
+              isViolated={isViolated}
             />
           )}
           {steps && steps.kind === 'slider' && (
@@ -157,7 +157,7 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
           isRefuted={theorem.claims[state.claim].expected === 'violated'}
           breaks={theorem.counterexamples.map(({ breaks }) => breaks)}
         />
-        <Legend run={runText(answer)} bound={isEquality(answer.series) ? 'claimed' : 'bound'} isBroken={isBroken} />
+        <Legend run={runText(answer)} bound={isEquality(answer.series) ? 'claimed' : 'bound'} isViolated={isViolated} />
       </div>
       {(others.length > 0 || answer.random || answer.isSampled) && (
         <details class="others">
@@ -236,7 +236,7 @@ interface ControlSliderProps {
   readonly value: ControlValue;
   readonly set: (key: string, value: ControlValue) => void;
   readonly zones?: readonly [number, number];
-  readonly isBroken?: boolean;
+  readonly isViolated?: boolean;
 }
 
 /** The names of common parameters. */
@@ -253,7 +253,7 @@ function nameOf({ label, description }: Control): string {
   return (own?.startsWith('Step size') ? NAMES[label] : undefined) ?? own ?? NAMES[label] ?? upper(label);
 }
 
-function ControlSlider({ control, value, set, zones, isBroken }: ControlSliderProps) {
+function ControlSlider({ control, value, set, zones, isViolated }: ControlSliderProps) {
   const { label, key } = control;
   const symbol = label.replace('horizon ', '');
   const valueText = numberText(Number(value), 4);
@@ -275,7 +275,7 @@ function ControlSlider({ control, value, set, zones, isBroken }: ControlSliderPr
       }
       ariaValue={`${symbol} = ${valueText}`}
       zones={zones}
-      isBroken={isBroken}
+      isViolated={isViolated}
       set={(position) => set(key, valueAt(control, position / POSITIONS))}
     />
   );

@@ -7,7 +7,7 @@ import { brokenText, closenessText, stepsText } from '../phrases.js';
 export interface FigureReading {
   readonly word: string;
   readonly summary: string;
-  readonly isBroken: boolean;
+  readonly isViolated: boolean;
 }
 
 const sides = (areTrue: boolean): string => (areTrue ? 'Both are true here.' : 'Both are false here: neither happens.');
@@ -22,7 +22,7 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
   const { worst, violated, unmeetable } = reading;
   const { is, index, quantifier, measured, at } = series;
   const isOutside = dropped.length > 0;
-  const isBroken = violated !== undefined;
+  const isViolated = violated !== undefined;
   // The removed assumption of an ablation is shown above the figure. The ids of scenarios would mean nothing to a
   // reader.
   const lacking = dropped.join('; ').replaceAll(/, which \S+ does not satisfy/g, ' is not satisfied');
@@ -30,7 +30,7 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
   const describe = (word: string, summary: string): FigureReading => ({
     word,
     summary: [summary, where].filter(Boolean).join(' '),
-    isBroken,
+    isViolated,
   });
   if (!worst) return describe('Nothing to compare', 'The claim applies to no iteration of this run.');
   const after = (row: number): string =>
@@ -45,22 +45,22 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
   const who = SUBJECTS[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
   if (quantifier === 'rate')
-    return isBroken
+    return isViolated
       ? describe('Violated', 'It falls more slowly than claimed.')
       : describe('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
     const at = sides(measured.values[measured.values.length - 1] !== 0);
-    return isBroken
+    return isViolated
       ? describe('Violated', `One side is true and the other is not${ending(violated)}.`)
       : describe(holding('Both sides agree'), at);
   }
   if (is === '=')
-    return isBroken
+    return isViolated
       ? describe('Violated', `The two sides differ${ending(violated)}.`)
       : describe(holding('Both sides agree'), agreementText(Boolean(measured.lower), worst.ratio));
-  if (isBroken && unmeetable)
+  if (isViolated && unmeetable)
     return describe('Violated', `The bound is negative${ending(violated)}, so it cannot hold.`);
-  if (isBroken) return describe('Violated', `${who} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isViolated) return describe('Violated', `${who} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
     return describe(holding('Attained'), `${who} reaches exactly the bound${ending(worst.at)}.`);
   return describe(
