@@ -28,10 +28,10 @@ const LAST_LEVEL = 10;
 const LONGEST_PEP = 32;
 /** Sizes other than the horizon are cheap to increase, so these levels are tried even if the ratio does not rise. */
 const JUMPS = [8, 11];
-/** A jump gets this share of the work of a level. It leaves long runs to the search over pairs, which aims them better. */
-const JUMP = { share: 0.75, longestRandomRun: 2 ** 15 };
+/** A jump gets this fraction of the work of a level. It leaves long runs to the search over pairs, which aims them better. */
+const JUMP = { fraction: 0.75, longestRandomRun: 2 ** 15 };
 const FARTHEST_LEVEL = Math.max(...JUMPS);
-/** The largest work of a run that is tried although no ratio has risen towards it. */
+/** The largest work of a run that is made although no ratio has risen towards it. */
 const LONGEST_BLIND_RUN = 2 ** 13;
 const BUDGET = { work: 1e5, longestRun: 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
 /** Rare events need many runs of each test case. */
@@ -100,7 +100,7 @@ class FarSearch {
     )
       level++;
     if (profile.direction.key === HORIZON) return;
-    const budget = { ...this.budget, work: JUMP.share * this.budget.work, longestRandomRun: JUMP.longestRandomRun };
+    const budget = { ...this.budget, work: JUMP.fraction * this.budget.work, longestRandomRun: JUMP.longestRandomRun };
     for (const jump of JUMPS.filter((far) => far > level))
       this.extend(profile, jump, { ...budget, evaluations: 16, isGlobal: true });
   }
