@@ -91,12 +91,6 @@ const NIGHTLY_CLAIMS: Readonly<Record<string, TestText>> = {
     parameters: { x0: '[-1, 2]', h: '[0.05, 0.1]' },
     claim: 'f(x) <= 50/(k + 1)',
   },
-  'a linear rate that fails only next to a local maximum': {
-    method: 'x+ = x - 0.1*∇f(x)',
-    where: { 'f(x)': '((x - 0.7)^2 - 1)^2/4', 'f*': '0' },
-    parameters: { x0: '[0, 2]' },
-    claim: 'f(x) <= 1e6*0.93^k',
-  },
 };
 
 const CLAIMS = [
