@@ -1,13 +1,14 @@
 /** Compares a claim with all rows of one run, or with an exact expectation. */
 
 import { DefinitionError, UnsupportedError } from '../common/errors.js';
+import { extensibleCopy } from '../common/records.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { claimText } from './describe.js';
-import { measuredSymbols, type Observed, type Precision } from './experiment.js';
+import { floatField, measuredSymbols, type Observed, type Precision, type Trial } from './experiment.js';
 import { fitSlope } from './fitRate.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
@@ -55,13 +56,15 @@ export function comparedRows(
     precision?: Precision;
     only?: readonly ComparedRow[];
     step?: number;
+    /** Ascending iterations that include all in which the claim applies. The others are not measured. */
+    within?: readonly number[];
     as: Directness;
     outside?: boolean;
     /** Changes the values of a run before they are compared. */
     adjust?: (observed: Observed) => Observed;
   },
 ): ComparedRow[] {
-  const { run, precision, only, step, as, outside, adjust } = options;
+  const { run, precision, only, step, within, as, outside, adjust } = options;
   const where = `theorem ${runner.subject.id}, claim "${claimText(claim)}"`;
   const comparerIn = (A: Field): Comparer =>
     comparer(claim, A, where, { outside, measured: measuredSymbols(runner.subject) });
@@ -69,7 +72,7 @@ export function comparedRows(
   const collect = (comparison: Comparison, index: number, at: Record<string, number>): void => {
     compared.push({ comparison, entry, run, index, at });
   };
-  const steps = step === undefined ? only?.map(({ at }) => at.k) : [step];
+  const steps = step === undefined ? (only?.map(({ at }) => at.k) ?? within) : [step];
   const canSelectSteps =
     !adjust && !leastOf(claim) && steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
   const selectedSteps = canSelectSteps ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
@@ -86,6 +89,26 @@ export function comparedRows(
   }
   const names = only && new Set(only.map(rowName));
   return names ? compared.filter((other) => names.has(rowName(other))) : compared;
+}
+
+/**
+ * Returns the iterations in which some claim applies, such as the last one for `when k = T`. Returns undefined if that
+ * depends on the run, or if they are most of the iterations.
+ */
+export function applicableSteps(runner: TestRunner, claims: readonly Claim[], trial: Trial): number[] | undefined {
+  if (runner.subject.theorem.observe || claims.some(({ when }) => !when)) return undefined;
+  const scope = extensibleCopy(runner.scope(trial));
+  const measured = measuredSymbols(runner.subject);
+  const isKnown = (symbol: string): boolean => symbol === 'k' || (symbol in scope && !measured.has(symbol));
+  if (!claims.every(({ when }) => freeSymbols(when!).every(isKnown))) return undefined;
+  const conditions = claims.map(({ when }) => compile(when!, floatField));
+  const { T } = trial.parameters;
+  const steps: number[] = [];
+  for (let k = 0; k <= T; k++) {
+    scope.k = floatField.of(k);
+    if (conditions.some((holds) => floatField.toNumber(holds(scope)) !== 0) && steps.push(k) > T / 2) return undefined;
+  }
+  return steps;
 }
 
 /** Returns a key that identifies a row across runs of the same test case. */

@@ -64,6 +64,11 @@ export class TestRunner {
     );
   }
 
+  /** Returns the constants and the parameters of a test case in float64. */
+  scope(trial: Trial): Prepared['scope'] {
+    return this.prepare(trial, 'float64').scope;
+  }
+
   /** Tests whether a run of the test case uses random numbers. */
   isRandom(trial: Trial): boolean {
     return getOrCompute(this.randomness, this.cacheKey(trial), () => {

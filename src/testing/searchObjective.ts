@@ -2,7 +2,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { applicableSteps, type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { scenarioLabel, type Trial } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
@@ -105,7 +105,10 @@ export class SearchObjective {
     const exact = as === 'expectation' && !isCached ? runner.exact(trial, averagedIn(claim)) : undefined;
     if (exact && !(exact instanceof UnsupportedError))
       this.spent += runCost(runner.subject, trial) * exact.paths.length;
-    const rows = comparedRows(runner, claim, entry, { run: 0, as }).filter(
+    // All claims share one run, which is complete if it is cached.
+    const claims = this.targets.map((one) => one.claim);
+    const within = as === 'every-run' && !isCached ? applicableSteps(runner, claims, trial) : undefined;
+    const rows = comparedRows(runner, claim, entry, { run: 0, as, within }).filter(
       ({ comparison }) => comparison.outcome !== 'skipped',
     );
     const excesses = rows.filter(isSuspect);

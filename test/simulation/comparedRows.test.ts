@@ -1,0 +1,33 @@
+/** Tests that measuring only the iterations in which a claim applies changes no comparison. */
+import { expect, it } from 'vitest';
+import { library } from '../../src/api/handbook.js';
+import { theorem } from '../../src/library/theorem/theorem.js';
+import { applicableSteps, comparedRows } from '../../src/simulation/comparedRows.js';
+import { effortOf } from '../../src/simulation/effort.js';
+import { underTest } from '../../src/simulation/experiment.js';
+import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
+import { TestRunner } from '../../src/simulation/testRunner.js';
+
+it.each([
+  ['gap <= L*D^2/T when k = T', [20]],
+  ['f((sum_{j<=k} x_j)/(k + 1)) - f* <= L*D^2/k when k >= T - 1', [19, 20]],
+  ['gap <= gap_{k-1} when k <= 2', [0, 1, 2]],
+  ['gap <= L*D^2 when k > T', []],
+  ['gap <= L*D^2/k when k >= 1', undefined],
+  ['gap <= L*D^2 when k = T and distSquared <= D^2', undefined],
+  ['gap <= L*D^2', undefined],
+])('selects the iterations of %s', (claim, expected) => {
+  const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
+  const subject = underTest('steps', theorem({ assumes, method: 'x+ = x - ∇f(x)/(2*L)', claim }), library);
+  const { claims } = subject.theorem;
+  const runner = new TestRunner(subject, 1, effortOf({}));
+  const trial = drawTrial(subject, scenarioCombinations(subject)[0], 1, 0, [20, 20]);
+  const compare = (within?: readonly number[]) =>
+    comparedRows(runner, claims[0], { trial, scenario: '', origin: 'drawn' }, { run: 0, as: 'every-run', within }).map(
+      ({ at, comparison }) => ({ at, comparison }),
+    );
+
+  const steps = applicableSteps(runner, claims, trial);
+  expect(steps).toEqual(expected);
+  expect(compare(steps)).toEqual(compare());
+});
