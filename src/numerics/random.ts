@@ -124,8 +124,11 @@ export function seededStreams(...path: Path): Streams {
 
 /** Like {@link seededStreams} with the run number as the last element. The rest of the path is hashed only once. */
 export function streamsByRun(...path: Path): (run: number) => Streams {
-  const start = absorb(EMPTY, path);
-  return (run) => streamsFrom(absorb(start, [run]));
+  // The path can be long, and deterministic runs never need its hash.
+  let start: number | undefined;
+  return (run) => ({
+    of: (name, index = 0) => new GeneratedStream(absorb((start ??= absorb(EMPTY, path)), [run, name, index])),
+  });
 }
 
 function streamsFrom(start: number): Streams {

@@ -43,7 +43,9 @@ export function closure(
       const old = derivedFacts[conclusion];
       const better =
         old === undefined ||
-        derived.some((value, i) => (direction(conclusion) === 'lower' ? value > old[i]! : value < old[i]!));
+        derived.some(
+          (value, i) => value !== old[i] && (direction(conclusion) === 'lower' ? value > old[i]! : value < old[i]!),
+        );
       if (!better) continue;
       derivedFacts[conclusion] = derived;
       changed = true;

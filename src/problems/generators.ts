@@ -89,7 +89,7 @@ function ranged(
     form: { kind: 'number', min, max, scale, isInteger: false },
     draw: () => fc.oneof({ weight: 6, arbitrary: inner }, { weight: 1, arbitrary: fc.constantFrom(min, max) }),
     check(value, path, _sizes, beyond) {
-      const [low, high] = beyond ? sameSide(min, max) : [min, max];
+      const { low, high } = beyond ? sameSide(min, max) : { low: min, high: max };
       if (typeof value !== 'number' || !(value >= low && value <= high))
         reject(path, `${what} in [${low}, ${high}]`, formatValue(value));
     },
@@ -106,8 +106,8 @@ function ranged(
 }
 
 /** Extends a range to all numbers of the same sign. */
-function sameSide(min: number, max: number): [number, number] {
-  return [min > 0 ? Number.MIN_VALUE : min === 0 ? 0 : -Number.MAX_VALUE, max <= 0 ? 0 : Number.MAX_VALUE];
+function sameSide(min: number, max: number): { low: number; high: number } {
+  return { low: min > 0 ? Number.MIN_VALUE : min === 0 ? 0 : -Number.MAX_VALUE, high: max <= 0 ? 0 : Number.MAX_VALUE };
 }
 
 /** Measures how hard a number is to read, by counting its digits. */
@@ -211,7 +211,7 @@ export function list<T>(size: string, item: InstanceGenerator<T>): InstanceGener
       sizes[size] ??= value.length;
       if (value.length !== sizes[size])
         reject(path, `a list of length ${size} = ${sizes[size]}`, `${value.length} items`);
-      for (const [i, entry] of value.entries()) item.check(entry, `${path}[${i}]`, sizes, beyond);
+      for (let i = 0; i < value.length; i++) item.check(value[i], `${path}[${i}]`, sizes, beyond);
     },
     perturb: (values, stream, radius) =>
       values.map((value) => (stream.uniform() < 0.6 ? item.perturb(value, stream, radius) : value)),
@@ -354,6 +354,7 @@ export function filter<T>(
       return generator.draw(sizes).filter((value) => {
         rejections = test(value) ? 0 : rejections + 1;
         if (rejections < MAX_REJECTIONS) return rejections === 0;
+        rejections = 0;
         const problem = `none of ${MAX_REJECTIONS} random instances satisfies "${expected}"`;
         throw new FilterExhausted({ where: 'instance', problem });
       });

@@ -4,6 +4,7 @@
  */
 
 import { DefinitionError } from '../common/errors.js';
+import { extensibleCopy } from '../common/records.js';
 import { compile, freeSymbols, previousKeys } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
@@ -275,7 +276,7 @@ function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, rat
  * iteration.
  */
 function neededBy({ left, right, when, assumes }: Claim): string[] {
-  return [...assumes.map(assumedName), ...[left, right, when ?? []].flat().flatMap(previousKeys)];
+  return assumes.map(assumedName).concat(previousKeys(left), previousKeys(right), when ? previousKeys(when) : []);
 }
 
 const isInfinite = (x: number): boolean => Math.abs(x) === Number.POSITIVE_INFINITY;
@@ -294,7 +295,7 @@ function quotient(A: Field, a: Scalar, b: Scalar): number {
 
 /** Returns the scope of a run, extended by the values of one row. */
 export function rowScope(scope: Readonly<Record<string, Scalar>>, row: ObservedRow, A: Field): Record<string, Scalar> {
-  return overwrite({ ...scope }, row, A);
+  return overwrite(extensibleCopy(scope), row, A);
 }
 
 /** Does the same for successive rows without allocating. Each result is valid until the next call. */
@@ -307,7 +308,7 @@ export function rowScopes(
   return (row) => {
     for (const symbol in last) if (!(symbol in row)) all = undefined;
     last = row;
-    all = overwrite(all ?? { ...scope }, row, A);
+    all = overwrite(all ?? extensibleCopy(scope), row, A);
     return all;
   };
 }

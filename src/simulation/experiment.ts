@@ -1,6 +1,7 @@
 /** Builds the problem and the constants of a test case, and prepares it to run in a given arithmetic. */
 
 import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
+import { extensibleCopy } from '../common/records.js';
 import { compile, freeSymbols, keysOfMeasure, previousKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { sharedArena } from '../numerics/arena.js';
@@ -19,6 +20,7 @@ import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { BatchedRuns } from './batchedRuns.js';
+import { filled } from './compile/frame.js';
 import { type Interpretation, interpretField, interpretFloat, interpretMoments } from './interpret.js';
 import { expectMemory } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
@@ -100,9 +102,13 @@ export function underTest(id: string, theorem: Theorem, library: Library): Subje
 }
 
 /** The symbols whose values come from a run: the measures at this iteration, at the previous one and at the start. */
-export function measuredSymbols({ theorem }: Subject): ReadonlySet<string> {
-  return new Set(theorem.measures.flatMap(({ symbol }) => keysOfMeasure(symbol)));
+export function measuredSymbols({ theorem: { measures } }: Subject): ReadonlySet<string> {
+  if (!symbolsByMeasures.has(measures))
+    symbolsByMeasures.set(measures, new Set(measures.flatMap(({ symbol }) => keysOfMeasure(symbol))));
+  return symbolsByMeasures.get(measures)!;
 }
+
+const symbolsByMeasures = new WeakMap<Theorem['measures'], ReadonlySet<string>>();
 
 export function claimFormulas({ left, right, when, scale, quantifier: q }: Claim): Expr[] {
   const inside =
@@ -116,7 +122,7 @@ export function claimFormulas({ left, right, when, scale, quantifier: q }: Claim
 
 /** Names the scenarios of an instance, such as 'convex/huber + noise/gaussian'. */
 export function scenarioLabel(instance: ComposedInstance): string {
-  const names = AXES.flatMap((axis) => instance[axis]?.scenario ?? []);
+  const names = AXES.map((axis) => instance[axis]?.scenario).filter((name) => name !== undefined);
   return names.length > 0 ? names.join(' + ') : 'own instance';
 }
 
@@ -220,7 +226,7 @@ export function constantsOf(
   const inputs = [subject, instance, setup, A];
   if (!latest || inputs.some((one, i) => one !== latest!.inputs[i]))
     latest = { inputs, constants: computeConstants(subject, instance, setup, A) };
-  return { ...latest.constants };
+  return extensibleCopy(latest.constants);
 }
 
 /** The last result, which is needed again when parameters are generated, validated and used. */
@@ -384,7 +390,7 @@ export function prepare(
   const horizon = trial.parameters.T;
   const previous = theorem.measures.some(({ symbol }) => subject.mentioned.has(previousKey(symbol)));
   let steps: number[] | undefined;
-  const everyStep = (): number[] => (steps ??= Array.from({ length: horizon + 1 }, (_, k) => k));
+  const everyStep = (): number[] => (steps ??= filled(horizon + 1, (k) => k));
   const method = theorem.method!;
   const parameters = methodParameters(method, theorem.with, scope, A);
   const batched = method.outside && new BatchedRuns(method, parameters, horizon);
@@ -410,7 +416,7 @@ export function prepare(
       const { initial, rows } = result;
       // The runs of a test case nearly always have the same initial values, and then use one scope.
       for (const symbol in initial) if (started?.[symbol] !== initial[symbol]) started = undefined;
-      started ??= { ...scope, ...initial } as Record<string, Scalar>;
+      started ??= Object.assign(extensibleCopy(scope), initial);
       return { A, scope: started, rows, roundingErrors: result.roundingErrors };
     },
   };
@@ -480,7 +486,7 @@ function observeCustom(
         );
   return {
     A,
-    scope: { ...scope, ...lift(constants) } as Record<string, Scalar>,
+    scope: Object.assign(extensibleCopy(scope), lift(constants)),
     rows: rows.map(lift),
     roundingErrors: rows.map(() => roundingErrors),
   };

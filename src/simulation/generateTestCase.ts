@@ -2,12 +2,12 @@
 
 import * as fc from 'fast-check';
 import { DefinitionError, InstanceError, withoutStackTrace } from '../common/errors.js';
+import { extensibleCopy } from '../common/records.js';
 import { compile, evaluate, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { userName } from '../language/ir/symbols.js';
 import { formulaText } from '../language/print/formula.js';
 import { hash } from '../numerics/random.js';
-import type { Scalar } from '../numerics/spaces/space.js';
 import { isCondition } from '../problems/assumption.js';
 import { arbitraryOf, EDGE_BIAS, FilterExhausted } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
@@ -269,8 +269,6 @@ interface RandomChoices {
  * and shrinks to ones with fewer iterations, fewer coordinates and rounder numbers that also do.
  */
 export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
-  private readonly choices = new Map<ScenarioCombination, fc.Arbitrary<RandomChoices>>();
-
   constructor(
     private readonly subject: Subject,
     private readonly combinations: readonly ScenarioCombination[],
@@ -314,12 +312,12 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
   private draw(combination: ScenarioCombination, random: fc.Random, attempts: number): Trial {
     const { subject, options } = this;
     const { horizon = subject.theorem.horizon, fixed = {} } = options;
-    if (!this.choices.has(combination)) this.choices.set(combination, randomChoices(subject, combination));
+    const choices = randomChoices(subject, combination);
     let rejection: Error | undefined;
     let [outside, mismatches] = [0, 0];
     let reused: Pick<ComposedInstance, 'objective'> = {};
     for (let draws = 0; outside < attempts && draws < (outside > 0 ? MISMATCH_FACTOR : 1) * attempts; draws++) {
-      const { value } = this.choices.get(combination)!.generate(random, EDGE_BIAS);
+      const { value } = choices.generate(random, EDGE_BIAS);
       const instance = { ...value.instance, ...reused, ...fixed.instance };
       try {
         return { instance, parameters: parametersAt(subject, instance, value.positions, horizon, fixed.parameters) };
@@ -341,7 +339,16 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
 
 const PLAIN_OBJECTS = { noNullPrototype: true } as const;
 
-function randomChoices(subject: Subject, { parts }: ScenarioCombination): fc.Arbitrary<RandomChoices> {
+/** Building an arbitrary takes as long as a draw, and the search draws thousands of test cases one by one. */
+const arbitraries = new WeakMap<ScenarioCombination, { subject: Subject; choices: fc.Arbitrary<RandomChoices> }>();
+
+function randomChoices(subject: Subject, combination: ScenarioCombination): fc.Arbitrary<RandomChoices> {
+  if (arbitraries.get(combination)?.subject !== subject)
+    arbitraries.set(combination, { subject, choices: buildChoices(subject, combination) });
+  return arbitraries.get(combination)!.choices;
+}
+
+function buildChoices(subject: Subject, { parts }: ScenarioCombination): fc.Arbitrary<RandomChoices> {
   const { instance: ownData } = subject.theorem;
   const components = parts.map(([axis, name, scenario]) => [
     axis,
@@ -440,10 +447,8 @@ function parametersAt(
   const generated: Record<string, number> = {};
   if (theorem.steps || subject.mentioned.has('T'))
     generated.T = fixed.T ?? integerAt(...horizon, (positions.T as number) ?? 0.5);
-  const scope = {
-    ...(constantsOf(subject, instance, setup, floatField) as unknown as Record<string, number>),
-    ...generated,
-  };
+  const constants = constantsOf(subject, instance, setup, floatField) as unknown as Record<string, number>;
+  const scope = Object.assign(constants, generated);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
     if (fixed[name] !== undefined) {
       generated[name] = scope[name] = fixed[name];
@@ -509,8 +514,8 @@ export function* brokenConditions(
       if (floatField.toNumber(scope[symbol]) === Number.POSITIVE_INFINITY)
         yield { hypothesis: symbol, text: `${symbol} = Infinity` };
   // A step size 1/L or h_k/L is undefined if L = 0. A schedule may be undefined at k = 0 alone, where it is not used.
-  const constantParameters: Record<string, Scalar> = {};
-  const atSteps = [0, 1].map((k) => ({ ...scope, k: floatField.of(k) }));
+  const all = extensibleCopy(scope);
+  const atSteps = [0, 1].map((k) => Object.assign(extensibleCopy(scope), { k: floatField.of(k) }));
   for (const name of Object.keys(theorem.method?.parameters ?? {})) {
     const formula = parameterFormula({ method: theorem.method!, with: theorem.with }, name);
     const symbols = freeSymbols(formula);
@@ -518,9 +523,8 @@ export function* brokenConditions(
     const values = atSteps.map(compile(formula, floatField));
     if (!values.some(Number.isFinite))
       yield { hypothesis: name, text: `${name} = ${formulaText(formula, theorem.notation)} = ${values[1]}` };
-    if (!symbols.includes('k')) constantParameters[name] = values[0];
+    if (!symbols.includes('k')) all[name] = values[0];
   }
-  const all = { ...scope, ...constantParameters };
   for (const divisor of constantDivisors(theorem.method?.checked)) {
     if (!freeSymbols(divisor).every((symbol) => symbol in all)) continue;
     if (floatField.toNumber(compile(divisor, floatField)(all)) === 0)

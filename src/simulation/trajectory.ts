@@ -1,6 +1,7 @@
 /** Runs a method once, and evaluates the measures along its trajectory. */
 
 import { DefinitionError, formatValue } from '../common/errors.js';
+import { extensibleCopy } from '../common/records.js';
 import { compile, freeSymbols, initialKey, previousKey } from '../language/ir/formula.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Vector } from '../numerics/spaces/space.js';
@@ -51,6 +52,11 @@ export function methodParameters(
   scope: Readonly<Record<string, Scalar>>,
   A: Field,
 ): Record<string, unknown> {
+  const withCounter = extensibleCopy(scope);
+  const scopeAt = (k: number): typeof scope => {
+    withCounter.k = A.of(k);
+    return withCounter;
+  };
   return Object.fromEntries(
     Object.entries(method.parameters).map(([name, [kind]]) => {
       const formula = parameterFormula({ method, with: formulas }, name);
@@ -60,7 +66,7 @@ export function methodParameters(
         if (!freeSymbols(formula).includes('k')) return [name, rounded(scope)];
         // An integer such as the length of an epoch may depend on the iteration.
         const integers: number[] = [];
-        return [name, (k: number) => (integers[k] ??= rounded({ ...scope, k: A.of(k) }))];
+        return [name, (k: number) => (integers[k] ??= rounded(scopeAt(k)))];
       }
       if (kind === 'scalar') return [name, evaluate(scope)];
       if (!freeSymbols(formula).includes('k')) {
@@ -68,7 +74,7 @@ export function methodParameters(
         return [name, () => constant];
       }
       const values: Scalar[] = [];
-      return [name, (k: number) => (values[k] ??= evaluate({ ...scope, k: A.of(k) }))];
+      return [name, (k: number) => (values[k] ??= evaluate(scopeAt(k)))];
     }),
   );
 }
@@ -199,7 +205,8 @@ export function trajectory(
       return;
     }
     for (let i = 0; i < length; i++) {
-      const row: Record<string, number | Scalar> = { ...shared, i };
+      const row = extensibleCopy(shared);
+      row.i = i;
       for (const [at, value] of values.entries()) if (isList(value)) row[names[at]] = value[i];
       rows.push(row);
       roundingErrors.push(errors);

@@ -3,7 +3,6 @@
 import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/ir/formula.js';
 import type { Stream } from '../numerics/random.js';
-import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
 import { edgeCaseNear } from '../problems/edgeCases.js';
 import {
@@ -87,9 +86,7 @@ function perturbParameters(
 ): Record<string, number> {
   const { theorem } = subject;
   const parameters: Record<string, number> = { ...old };
-  const scope: Record<string, Scalar> = {
-    ...constantsOf(subject, instance, buildSetup(subject, instance), floatField),
-  };
+  const scope = constantsOf(subject, instance, buildSetup(subject, instance), floatField);
   if (old.T !== undefined) {
     const [low, high] = theorem.horizon;
     const factor = (high / Math.max(1, low)) ** (radius * random.normal());

@@ -78,7 +78,7 @@ export function freeSymbols(formula: Expr): readonly string[] {
 
 /** Returns the keys of the values of the previous iteration that a formula needs. */
 export const previousKeys = (formula: Expr): string[] =>
-  leavesOf(formula).flatMap((use) => (storedTimeOf(use) === 'previous' ? valueKey(use) : []));
+  freeSymbols(formula).filter((key) => key.endsWith(previousKey('')));
 
 export const hasPlaceholder = (formula: Expr): boolean => contains(formula, ({ op }) => op === 'placeholder');
 

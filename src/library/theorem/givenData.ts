@@ -1,6 +1,7 @@
 /** A theorem about given numbers, vectors and matrices, such as `|x|_1 <= sqrt(d)*|x|` for every x. */
 
 import { DefinitionError } from '../../common/errors.js';
+import { extensibleCopy } from '../../common/records.js';
 import type { CheckedClaim } from '../../language/check/claim.js';
 import { Definitions } from '../../language/check/definitions.js';
 import type { Scope } from '../../language/check/scope.js';
@@ -231,7 +232,7 @@ export class GivenData implements TheoremSubject {
   ): ObservedRow {
     const counts = this.counts(instance);
     const evaluation = this.evaluation(instance, A, constants, streams, counts);
-    const row: Record<string, number | Scalar> = { ...counts };
+    const row = extensibleCopy<number | Scalar>(counts);
     for (const [name, expr] of this.quantities) row[name] = this.code(expr, A)(evaluation) as Scalar;
     return row;
   }

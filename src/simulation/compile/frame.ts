@@ -209,8 +209,8 @@ export function frameOf(
 }
 
 /** Replaces Array.from, which takes longer than ten iterations of a cheap method. */
-export function filled<T>(length: number, make: () => T): T[] {
+export function filled<T>(length: number, make: (i: number) => T): T[] {
   const all: T[] = [];
-  for (let i = 0; i < length; i++) all.push(make());
+  for (let i = 0; i < length; i++) all.push(make(i));
   return all;
 }

@@ -41,13 +41,14 @@ export function compileQuantity(expr: Expr): (view: RunView) => Read | Observer 
   const code = new CompiledQuantity(expr);
   const { layout } = code.c.builder;
   const formulaCache = new FormulaCache(layout);
-  const family = references(expr).find(({ variable }) => isOfMethod(variable) && variable.axes.length > 1)?.variable;
+  const uses = references(expr);
+  const family = uses.find(({ variable }) => isOfMethod(variable) && variable.axes.length > 1)?.variable;
   const count = countOf([expr]);
   let last: (Pick<RunView, 'scope' | 'parameters'> & { readonly given: Record<string, unknown> }) | undefined;
   return (view) => {
     const { scope, parameters, space, views } = view;
     if (last?.scope !== scope || last.parameters !== parameters)
-      last = { scope, parameters, given: parameterValues(expr, view) };
+      last = { scope, parameters, given: parameterValues(uses, view) };
     const { formulas, literals } = formulaCache.in(space.scalar);
     const run = frameOf(layout, view, last.given, { changes: true, schedules: undefined, formulas, literals });
     run.view = view;
@@ -65,10 +66,10 @@ export function compileQuantity(expr: Expr): (view: RunView) => Read | Observer 
   };
 }
 
-/** Returns the parameters of an expression as functions of the iteration. A constant of the theorem wins over one of the method. */
-function parameterValues(expr: Expr, { scope, parameters, space }: RunView): Record<string, unknown> {
+/** Returns the parameters among some variables as functions of the iteration. A constant of the theorem wins over one of the method. */
+function parameterValues(uses: readonly Reference[], { scope, parameters, space }: RunView): Record<string, unknown> {
   const given: Record<string, unknown> = { k: (k: number) => space.scalar.of(k) };
-  for (const { variable, span, type } of references(expr)) {
+  for (const { variable, span, type } of uses) {
     const name = variable.role === 'schedule' ? variable.name : variable.symbol;
     if ((variable.role !== 'parameter' && variable.role !== 'schedule') || type.kind !== 'scalar') continue;
     const isOfTheorem = name in scope && (variable.role === 'parameter' || !(name in parameters));
