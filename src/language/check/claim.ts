@@ -2,7 +2,7 @@
 
 import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
-import { firstAllowedBy, fromIteration } from '../ir/schedule.js';
+import { firstAllowedBy, fromIteration, windowConditions } from '../ir/schedule.js';
 import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
 import { contains, isApply, isLiteral, isSame, isScalar, mentions, rewrite } from '../ir/traverse.js';
 import { allNodes, bareName, type NameNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
@@ -76,7 +76,15 @@ export function checkClaim(source: Source, scope: Scope, prepare: Prepare): Chec
   const atEnd = isAboutEnd([statement, when ?? []].flat(), claim, scope)
     ? apply('=', [NOW, reference(HORIZON)])
     : undefined;
-  return { ...claim, when: conjunction([condition, checker.start(claim, condition), atEnd]) };
+  return {
+    ...claim,
+    when: conjunction([
+      condition,
+      checker.start(claim, condition),
+      ...[claim.left, claim.right].flatMap(windowConditions),
+      atEnd,
+    ]),
+  };
 }
 
 /** In `a <= b, c <= d` the second part is a condition only if it is about numbers that are known before the run. */

@@ -3,7 +3,8 @@
 import { apply, conjunction, SCALAR } from '../ir/build.js';
 import type { Expr, ExprOf, Primitive, Type } from '../ir/nodes.js';
 import { foldOffsets, hasTime, isLiteral, isScalar, sizesOf } from '../ir/traverse.js';
-import { allNodes, bareName, type Node, type NodeOf } from '../syntax/ast.js';
+import { allNodes, bareName, childNodes, type Node, type NodeOf } from '../syntax/ast.js';
+import { isFreeIn } from '../syntax/extent.js';
 import { fail, spanning, spanText, wholeSpan } from '../syntax/source.js';
 import { checkDerivative } from './calls.js';
 import { abandon, ifDetermined } from './inference.js';
@@ -95,7 +96,9 @@ function expectRepresentable({ digits, span }: NodeOf<'number'>): void {
 function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: Scope): Expr {
   if (operator === '+' || operator === '-') {
     rejectMarkBeforeMinus(left, right, operator, scope);
+    rejectIndexAfterSum(left, right);
     const [a, b] = [left, right].map((side) => ifDetermined(() => scope.check(side)));
+    if (a && !isScalar(a)) rejectUnbracedIndex(left, right, operator, scope);
     if (a && b) return foldOffsets(addOrSubtract(operator === '+' ? 'add' : 'subtract', a, b, span));
     // While one term has an unknown type, a vector or matrix term stands in for the sum.
     return [a, b].find((term) => term && sizesOf(term.type).length > 0) ?? abandon();
@@ -107,6 +110,34 @@ function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: S
     ? addOrSubtract('subtract', a, b, span).args
     : [a, b];
   return entrywise(operator satisfies Primitive, operands, span);
+}
+
+/** Rejects `sum_j a_j + b_j`. The sum ends at the +, so the second j would be another symbol. */
+function rejectIndexAfterSum(left: Node, right: Node): void {
+  const sum = ungroupedEnd(left).at(-1)!;
+  if (sum.kind === 'reduce' && sum.operator === 'sum' && isFreeIn(sum.binder.variable.name, right))
+    fail(
+      right.span,
+      'it is not clear whether this term is inside the sum',
+      'Put the terms of the sum in parentheses, or rename its index.',
+    );
+}
+
+/** Returns a node, its last operand, the last operand of that, and so on, as far as no bracket encloses them. */
+const ungroupedEnd = (node: Node): Node[] =>
+  node.kind === 'binary' || node.kind === 'product' ? [node, ...ungroupedEnd(childNodes(node).at(-1)!)] : [node];
+
+/** Rejects `x_k+1` for a vector x, which is written in haste for x_{k+1}. */
+function rejectUnbracedIndex(left: Node, right: Node, operator: string, scope: Scope): void {
+  const last = ungroupedEnd(left).at(-1)!;
+  const index = last.kind === 'name' ? last.subscripts.at(-1) : undefined;
+  const counter = scope.context.time?.counter;
+  if (index && bareName(index) === counter && right.kind === 'number' && right.span.from === index.span.to + 1)
+    fail(
+      spanning(last.span, right.span),
+      `it is not clear whether ${operator}${right.digits} is part of the subscript`,
+      `Write {${counter}${operator}${right.digits}} in braces, or put spaces around the ${operator}.`,
+    );
 }
 
 /** Rejects `x+-x`, which may be `x+ - x` or `x + (-x)` if x changes between iterations. */

@@ -204,6 +204,8 @@ const isLabel = (expr: Expr): boolean =>
 
 /** Selects an entry of a vector or a row of a matrix. */
 export function entry(of: Expr, index: Expr, span = of.span): Expr {
+  if (index.op === 'constant')
+    fail(span, `"${spanText(index.span)}" is not an index`, "State a limit as in 'x -> x*'.");
   const [size, columns] = sizesOf(of.type);
   if (!size)
     fail(
@@ -213,7 +215,9 @@ export function entry(of: Expr, index: Expr, span = of.span): Expr {
     );
   if (
     index.op === 'literal' &&
-    (Number(index.digits) < 1 || (size.op === 'literal' && Number(index.digits) > Number(size.digits)))
+    (Number(index.digits) < 1 ||
+      !Number.isInteger(Number(index.digits)) ||
+      (size.op === 'literal' && Number(index.digits) > Number(size.digits)))
   )
     fail(span, `${describeType(of.type)} has no entry ${index.digits}`, 'Entries are counted from 1.');
   return {

@@ -2,14 +2,18 @@
 
 import { GREEK } from '../../common/greek.js';
 import { ownValue, suggestName } from '../../common/suggestions.js';
-import { literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
+import { COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
+import { isOfRun } from '../ir/time.js';
 import {
   constantIndex,
   freeVariables,
   hasTime,
   isLiteral,
+  isQuery,
+  mentions,
   plus,
+  references,
   shiftOf,
   sizesOf,
   splitOffset,
@@ -124,6 +128,7 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
   const subscripts = node.mark ? node.subscripts : [];
   if (isOptimalValue(node) && isObjective && subscripts.length <= Number(of.role === 'objective')) {
     const indices = subscripts.map((subscript) => expectScalar(scope.check(subscript)));
+    rejectIteration(indices, node.span);
     return oracle('minimum', [], { of, indices, type: SCALAR, span: node.span });
   }
   if (isOptimalValue(node) && of && 'instantiate' in of && scope.context.point) {
@@ -181,7 +186,24 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
   if (mark && !isConstantSequence)
     fail(span, `${first.name} does not change between iterations`, `Put a space before the ${mark}.`);
   const own = isConstantSequence && indices.length === 1 && isIteration(indices[0]) ? [] : indices;
+  if (own !== indices) expectConstantSequence(first, indices[0], span);
   return familyReference(first, suffix === undefined ? own : [literal(suffix, span), ...own], span);
+}
+
+/** A constant can have the subscript k. For an average over the whole run, it would suggest the average so far. */
+function expectConstantSequence({ name, equations = [] }: Variable, iteration: Expr, span: Span): void {
+  if (mentions(iteration, COUNTER) && equations.some(({ value }) => references(value).some(isOfRun)))
+    fail(span, `${name} has one value for the whole run`, `Leave out the subscript, or define ${name} with one.`);
+}
+
+/** Papers write x_k* and f_k* for the best point and value so far. */
+function rejectIteration(indices: readonly Expr[], span: Span): void {
+  if (indices.some(isIteration))
+    fail(
+      span,
+      'the minimizer and the minimum do not depend on the iteration',
+      'For the best value so far write min_{j<=k} f(x_j).',
+    );
 }
 
 /** In statistics, `u_{(1)}` is the smallest entry of u. */
@@ -202,7 +224,9 @@ function checkFixedValue(expr: Expr, { subscripts, mark }: Resolved, scope: Scop
   const value = { ...expr, span };
   if (value.type.kind === 'identity' && subscripts.length === 1)
     return filled(value, [subscripts[0], subscripts[0]], scope, span);
-  return subscripts.reduce<Expr>((of, subscript) => entry(of, scope.check(subscript), span), value);
+  const indices = subscripts.map((subscript) => scope.check(subscript));
+  if (isQuery(value, 'minimizer')) rejectIteration(indices, span);
+  return indices.reduce<Expr>((of, index) => entry(of, index, span), value);
 }
 
 /** The subscript of `B_{1j}` or `B_{12}` may be a row and a column. */

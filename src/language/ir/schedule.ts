@@ -2,7 +2,7 @@
 
 import { fail, spanText } from '../syntax/source.js';
 import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.js';
-import type { Expr } from './nodes.js';
+import type { Expr, Reference } from './nodes.js';
 import { availableAfter, earliestUses, isOfRun } from './time.js';
 import {
   conjuncts,
@@ -87,6 +87,15 @@ function firstWithTerms(expr: Expr): number {
   const needsTerm = expr.by !== 'sum' && expr.by !== 'prod' && expr.by !== 'all';
   const nonempty = needsTerm && start !== undefined && end !== undefined ? start - end : 0;
   return Math.max(withValues, nonempty, -(offsetFrom(from, COUNTER) ?? 0));
+}
+
+/** Returns the conditions under which windows such as `sum_{j=k-m}^{k}`, whose length is a parameter, lie within the run. */
+export function windowConditions(expr: Expr): Expr[] {
+  if (expr.op === 'if') return [];
+  if (expr.op !== 'reduce') return expr.args.flatMap(windowConditions);
+  const isParameter = ({ variable }: Reference): boolean => variable.role === 'parameter' && variable !== HORIZON;
+  const [start] = earliestUses(expr).filter(({ time }) => references(time).some(isParameter));
+  return start ? [apply('>=', [start.time, literal(0)])] : [];
 }
 
 /** Replaces the horizon by the counter in iterations and in the limits of sums. */

@@ -209,9 +209,14 @@ export class ExpressionParser {
     return this.node(from, { kind: 'power', base, exponent });
   }
 
-  /** Rejects `a^2k` in plain text, which some write for a^(2k). `a²k` and `L^2D^2` are products. */
-  private expectClearExponent({ kind, span }: Node): void {
+  /** Rejects `k^1/2`, and `a^2k` in plain text, which some write for a^(2k). `a²k` and `L^2D^2` are products. */
+  private expectClearExponent(exponent: Node): void {
     const { tokens } = this;
+    const { kind, span } = exponent;
+    const numeral = exponent.kind === 'negate' ? exponent.operand : exponent;
+    const isOne = numeral.kind === 'number' && numeral.digits === '1' && span.source.text[span.from - 1] === '^';
+    if (isOne && tokens.is('/') && tokens.isGlued() && tokens.peek(1)?.is === 'number')
+      fail(span, 'it is not clear whether the fraction is the exponent', 'Write k^(1/2), or put a space before the /.');
     const isPlain = !tokens.isLatex && kind === 'number' && span.source.text[span.from - 1] === '^';
     if (isPlain && tokens.peek()?.is === 'word' && tokens.isGlued() && this.isJuxtaposed() && !tokens.is('^', 1))
       fail(
@@ -326,7 +331,10 @@ export class ExpressionParser {
     for (let operator = this.productOperator(); operator !== undefined; operator = this.productOperator()) {
       const isCross = operator === '*' && CROSSES.has(spanText(this.tokens.spanOf(this.tokens.peek(-1)!)));
       const isAfterNumeral = operator === '' && factors.at(-1)!.operand.kind === 'number' && this.tokens.is('\\frac');
+      const isApart = operator === '' && !this.tokens.isGlued();
       const operand = operator === '' ? this.power() : this.signed();
+      if (isApart && operand.kind === 'group' && spanText(operand.span).startsWith('('))
+        this.rejectRemark(operand.operand);
       if (isAfterNumeral && allNodes(operand).every(({ kind }) => ['group', 'product', 'number'].includes(kind)))
         fail(
           this.tokens.spanFrom(from),
@@ -340,6 +348,16 @@ export class ExpressionParser {
       });
     }
     return factors.length === 1 ? factors[0].operand : this.node(from, { kind: 'product', factors });
+  }
+
+  /** Rejects the `(k >= 1)` or the equation number `(3)` at the end of a formula, which would be a factor. */
+  private rejectRemark(content: Node): void {
+    if (!this.tokens.peek() && (isCondition(content) || content.kind === 'number'))
+      fail(
+        content.span,
+        'it is not clear whether this is a factor or a remark',
+        'Write a * before a factor, and "when" before a condition.',
+      );
   }
 
   private productOperator(): Factor['operator'] | undefined {
@@ -666,9 +684,11 @@ export class ExpressionParser {
     const { tokens } = this;
     // LaTeX writes products without spaces, but nobody puts parentheses around one symbol in a product.
     const isTight = isCommand || (tokens.isGlued() && (!tokens.isLatex || tokens.is(')', 2)));
+    const isApart = !isCommand && !tokens.isGlued() && text !== 'P';
     const close = tokens.next().text === '(' ? ')' : '}';
     if (text === 'min' || text === 'max') return this.extremum(callee, close);
     const args = this.list(close);
+    if (isApart) this.rejectRemark(args[0]);
     // There is one feasible set, so its diameter is a constant.
     if (text === 'diam' && args.length === 1 && bareName(args[0])) return this.node(from, callee);
     return this.node(from, { kind: 'call', callee, args, isTight });

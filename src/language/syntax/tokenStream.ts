@@ -247,7 +247,11 @@ export class TokenStream {
     for (let depth = 0; depth > 0 || !this.isClosing; ) {
       const token = this.next('a closing bracket');
       const { text } = token;
-      if (depth === 0 && this.open.at(-1) !== '}' && ['<', '<=', '>', '>=', '!='].includes(text))
+      if (
+        depth === 0 &&
+        this.open.at(-1) !== '}' &&
+        (['<', '<=', '>', '>=', '!=', 'in'].includes(text) || (text === '=' && this.peek()?.is === 'number'))
+      )
         fail(this.spanOf(token), 'an expectation can be conditioned on the past, but not on an event');
       depth += Number('([{'.includes(text)) - Number(')]}'.includes(text));
     }

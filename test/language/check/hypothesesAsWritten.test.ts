@@ -102,6 +102,11 @@ it.each<[Spec, string]>([
   [{ method: SGD, where: ['<g_k, ∇f(x_k)> >= 0'] }, 'g_k = g(x_k)'],
   [{ method: 'x_{k+1} = x_k - (∇f(x_k) + e_k)/L', where: ['|e_k| <= c'] }, 'smooth(L), bounded-noise(c)\n'],
   [{ method: SGD, where: ['|E[g_k] - ∇f(x_k)| <= b', 'E[|g_k|^2] <= G^2'] }, 'bounded-second-moment(G)\n'],
+  [{ where: ['eps > 0'], claim: 'f(x_k) - f* <= eps ⇒ k >= 1' }, 'smooth(L), minimizer, eps in (0, inf)\n'],
+  [{ where: ['eps > 0'], claim: 'gap <= eps ⇒ k >= 1' }, 'k >= 1 when gap_k <= eps'],
+  [{ where: ['m ∈ ℕ'], claim: 'sum_{j=k-m}^{k} |x_j| <= 1' }, 'when k - m >= 0'],
+  [{ where: ['eps_k = f(x_k) - f*', 'eps > 0'], claim: 'eps_k <= eps' }, 'eps_k <= epsBase'],
+  [{ where: ['eta_k = 1/(k + 1)', '0 < eta'], claim: 'eta_k <= eta' }, 'eta_k <= etaBase'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -182,6 +187,18 @@ it.each<[Spec, string]>([
   [{ where: ['z = x*', 'f(z) >= f(x) + <∇f(x), z - x>'] }, 'this one has a definition'],
   [{ method: PROXIMAL, where: ['F = f + r'], claim: 'F(x_k) >= F*' }, 'one function'],
   [{ where: ['f(x) = 1/n*sum_{i=0}^{n} f_i(x)'] }, 'only the plain mean'],
+  [{ claim: tex`f(x_k) \le 1 \; (k \ge 2)` }, 'a factor or a remark'],
+  [{ claim: tex`f(x_k) \le L \; (3)` }, 'a factor or a remark'],
+  [{ claim: 'sum_{k=1}^{T} 1/k + 1/k^2 <= T' }, 'inside the sum'],
+  [{ claim: 'f(x_k+1) <= f(x_k)' }, 'part of the subscript'],
+  [{ claim: 'gap <= k^-1/2' }, 'whether the fraction is the exponent'],
+  [{ claim: tex`\mathbb{E}[f(x_k) \mid x_k \in B] \le 1` }, 'not on an event'],
+  [{ claim: 'E[f(x_k) | f(x_0) = 1] <= 1' }, 'not on an event'],
+  [{ where: ['xbar = 1/T*sum_{k=1}^{T} x_k'], claim: 'f(xbar_k) <= 1' }, 'one value for the whole run'],
+  [{ claim: '|x_k^*| <= 1' }, 'do not depend on the iteration'],
+  [{ claim: 'f_T^* <= 1' }, 'do not depend on the iteration'],
+  [{ claim: tex`\|x_\infty - x_k\| \le 1` }, 'is not an index'],
+  [{ claim: '|x_{1.5}| <= 1' }, 'has no entry 1.5'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

@@ -128,7 +128,7 @@ describe('a theorem about a user-defined function', () => {
     [{ where: { 'f(x)': 'a*x^2' } }, /the symbol "a" is not defined/],
     [{ parameters: { h: '[1, 2]^n', eta: '1' } }, /parameters.h: a vector next to a function has d entries/],
     [{ where: { 'f(x)': 'foo(x)' } }, /the function "foo" is not defined/],
-    [{ where: { 'f(x)': 'sum_i x_i^2 + a_i' } }, /the symbol "a" is not defined/],
+    [{ where: { 'f(x)': 'sum_i (x_i^2 + a_i)' } }, /the symbol "a" is not defined/],
     [{ parameters: { h: '[0.5, 2]', x0: '[1, h]', eta: '1' } }, /parameters.x0: expected a number/],
   ] as const)('says what is missing or wrong: %j', (change, message) => {
     expect(() => theorem({ ...parabola, ...(change as object) })).toThrow(message);

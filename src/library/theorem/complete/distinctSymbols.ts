@@ -25,11 +25,17 @@ interface Use {
   /** The symbol on the left side of the equation that it belongs to, if that has a subscript. */
   readonly defines?: Use;
   readonly isTarget: boolean;
+  /** Whether it is the whole right side of an equation, as the η of `η_t = η` is. */
+  readonly isWholeSide: boolean;
+  /** Whether it is the subject of a relation, as in `ε > 0` and `0 < ε`. */
+  readonly isCompared: boolean;
   /** Whether it is followed by a parenthesis. */
   readonly isCalled: boolean;
   /** Whether it is differentiated, as the f of `∇f(x)` and `f'(x)` is. */
   readonly isFunction: boolean;
 }
+
+const RELATIONS = ['=', '<=', '<', '>', '>=', 'in'];
 
 function usesIn(source: Source): Use[] {
   const tokens = tokenize(source, true);
@@ -45,11 +51,13 @@ function usesIn(source: Source): Use[] {
     const isTarget = i === 0 || tokens[i - 1].text === ';';
     const isFunction = ['∇', '∂'].includes(tokens[i - 1]?.text) || (next === "'" && tokens[i + 2]?.text === '(');
     const isBare = isPower || (next !== '_' && next !== '^');
-    const use = { token, isBare, isTarget, isCalled: next === '(', isFunction, defines: target };
-    // The η of `η_t = η` is the whole right side, and the same symbol.
-    const isWholeSide =
-      tokens[i - 1]?.text === '=' && (!tokens[i + 1] || ['=', '<=', '<', '>', ';', ',', 'in'].includes(next!));
-    uses.push(isWholeSide ? { ...use, defines: undefined } : use);
+    const isWholeSide = tokens[i - 1]?.text === '=' && [undefined, ';', ',', ...RELATIONS].includes(next);
+    const isCompared = isTarget
+      ? RELATIONS.includes(next)
+      : i === 2 && tokens[0].is === 'number' && RELATIONS.includes(tokens[1].text);
+    const defines = isWholeSide ? undefined : target;
+    const use = { token, isBare, isTarget, isWholeSide, isCompared, isCalled: next === '(', isFunction, defines };
+    uses.push(use);
     if (
       isTarget &&
       next === '_' &&
@@ -71,16 +79,14 @@ function isSubscriptOfNabla(tokens: ReturnType<typeof tokenize>, i: number): boo
 /**
  * Returns a function that renames the second meaning in any formula of the theorem.
  *
- * @param definitions - The lines of the method and the hypotheses.
- * @param claims - The other formulas.
  * @param gradient - The author's name for the stochastic gradient g.
  */
 export function distinguishSymbols(
-  definitions: readonly Source[],
-  claims: readonly Source[],
+  { method, where, claims }: Readonly<Record<'method' | 'where' | 'claims', readonly Source[]>>,
   gradient?: string,
 ): (source: Source) => string {
-  const inDefinitions = definitions.flatMap(usesIn);
+  const [inMethod, inHypotheses] = [method, where].map((sources) => sources.flatMap(usesIn));
+  const inDefinitions = [...inMethod, ...inHypotheses];
   const uses = [...inDefinitions, ...claims.flatMap(usesIn)];
   const named = (name: string): Use[] => uses.filter(({ token }) => token.text === name);
   // A plain x_t or x* next to a bold x_t is a slip. A plain letter on its own, or with an equation of its own, is not.
@@ -98,6 +104,15 @@ export function distinguishSymbols(
       return isBare && defines?.token.text === token.text && !isBound && !isFunction ? token.text : [];
     }),
   );
+  // Next to `ε_t = f(x_t) - f*`, the hypothesis `ε > 0` is about another symbol.
+  for (const {
+    token: { text },
+  } of inHypotheses.filter(({ isBare, isCompared }) => isBare && isCompared)) {
+    const [own, ofMethod] = [inHypotheses, inMethod].map((some) => some.filter(({ token }) => token.text === text));
+    const isSequence = own.some((use) => inHypotheses.some(({ defines }) => defines === use));
+    if (isSequence && !own.some(({ isWholeSide }) => isWholeSide) && !ofMethod.some(({ isBare }) => isBare))
+      constants.add(text);
+  }
   const standard = GRADIENT_NAMES.find((name) => named(name).length === 0);
   const newName = ({ token: { text, isBold }, isBare, isCalled }: Use): string | undefined => {
     if (text === gradient && (!isBare || isCalled)) return standard;

@@ -3,7 +3,15 @@
 import { inferNotation } from '../../../language/check/notation.js';
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
 import { isSequence } from '../../../language/check/sequence.js';
-import { flattened, offsetOf, operandNodes, readTargets, scriptsOf } from '../../../language/check/targets.js';
+import {
+  flattened,
+  offsetOf,
+  operandNodes,
+  readTargets,
+  scriptsOf,
+  targetNodes,
+} from '../../../language/check/targets.js';
+import { isScalarFunction } from '../../../language/ir/functions.js';
 import type { Notation } from '../../../language/ir/nodes.js';
 import { userName } from '../../../language/ir/symbols.js';
 import { references } from '../../../language/ir/traverse.js';
@@ -17,6 +25,7 @@ import { tokenize } from '../../../language/syntax/tokenStream.js';
 import { isCondition, requirement } from '../../../problems/assumption.js';
 import type { Method } from '../../../simulation/method.js';
 import { canonicalName } from '../declarations.js';
+import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import type { FieldName } from '../subject.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { type Property, parseProperty } from './assumptions.js';
@@ -37,7 +46,7 @@ import {
   type Relation,
   sidesOf,
 } from './relations.js';
-import { checkNumbers, excerpt, symbolOf, symbolsIn } from './scalars.js';
+import { checkNumbers, excerpt, symbolOf } from './scalars.js';
 
 /** An update rule, as text and parsed. */
 export interface Lines {
@@ -128,7 +137,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
   } = objectiveStructure(
     [
       ...[...writtenOut.map(withStart), ...where.map(renamed), ...ofParameters].flatMap(parseRelations),
-      ...claimSources.map(renamed).flatMap((source) => quantifiedIn(source, counter)),
+      ...claimSources.map(renamed).flatMap((source) => quantifiedIn(source, counter, written)),
     ],
     written.nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.name : [])),
   );
@@ -239,7 +248,7 @@ function renamingOf(
   const gradient = stochasticGradientName(method, [...assumed, ...where]);
   const distinct =
     isAsInPaper || gradient
-      ? distinguishSymbols([...method, ...where], claimSources, gradient)
+      ? distinguishSymbols({ method, where, claims: claimSources }, gradient)
       : ({ text }: Source) => text;
   const distinguished = (source: Source): Source => ({ ...source, text: distinct(source) });
   const start =
@@ -310,13 +319,18 @@ function claimNodes(source: Source): Node[] {
 }
 
 /** Returns the hypotheses that follow a claim, as in `..., ∀ α ∈ [0, 1]`. */
-function quantifiedIn(source: Source, counter: string): Relation[] {
+function quantifiedIn(source: Source, counter: string, { statements }: Lines): Relation[] {
   const { when } = parseClaim(source);
   if (!when || tokenize(source).some(({ text }) => text === 'when')) return [];
+  const variables = flattened(statements).flatMap(targetNodes).map(headOf);
+  const isMeasureName = (name: string): boolean => name.length > 1 && LIBRARY_MEASURES.has(name);
+  const isOfRun = (node: Node): boolean =>
+    node.kind === 'call'
+      ? !isScalarFunction(node.callee.name) && node.args.some((arg) => arg.kind === 'name')
+      : node.kind === 'name' && (node.name === counter || variables.includes(node.name) || isMeasureName(node.name));
   return linksOf(when).filter(
     (one) =>
-      one.kind === 'inequality' &&
-      sidesOf(one).every((side) => checkNumbers(side) && !symbolsIn(side).includes(counter)),
+      one.kind === 'inequality' && sidesOf(one).every((side) => checkNumbers(side) && !allNodes(side).some(isOfRun)),
   );
 }
 
