@@ -1,4 +1,12 @@
-/** Repeats in Lean how the checker maps a box onto the parameter region, and proves the signs that it finds there. */
+/**
+ * Proves in Lean the signs that the checker sees for functions of the parameters.
+ *
+ * The checker writes the parameters as functions of coordinates that range over a box, such as h = u and L = mu + v
+ * with 0 < u <= 1 and v > 0 (`checker/region.ts`). A polynomial is then nonnegative if its coefficients in the powers
+ * of u and 1 - u are. This file repeats each change of coordinates in Lean, and prints a value in a form whose sign the
+ * tactic `positivity` sees. That tactic, the tactic `algebra` for identities, and the lemmas `Has.*` are in
+ * `Boundlab/`.
+ */
 
 import * as P from '../../numerics/exact/polynomial.js';
 import {
@@ -15,9 +23,10 @@ import type { Region } from '../checker/region.js';
 import type { NamedChange } from '../parametrization.js';
 import { decline, type Script } from './script.js';
 
+/** The sign of a number: zero, nonnegative (`weak`) or positive (`strict`). */
 export type Sign = 'zero' | 'weak' | 'strict';
 
-/** A proof of `Has sign text`. */
+/** A Lean term, and a proof that it has a sign. */
 export interface Signed {
   readonly sign: Sign;
   readonly text: string;
@@ -30,7 +39,10 @@ interface Evident {
   readonly isStrict: boolean;
 }
 
-/** The name of a coordinate, and the proofs that it is at least 0 and at most 1. */
+/**
+ * The Lean name of a coordinate, with proofs of its lower bound 0 (`low`) and its upper bound 1 (`high`) if it has
+ * them.
+ */
 interface Coordinate {
   readonly name: string;
   readonly low?: string;
@@ -39,6 +51,7 @@ interface Coordinate {
 
 type RegionSymbol = Region['symbols'][number];
 
+/** Prints the Lean proposition that a term has a sign. */
 export const has = (sign: Sign, text: string): string => `Has .${sign} (${text})`;
 
 const signOf = (isStrict: boolean): Sign => (isStrict ? 'strict' : 'weak');
@@ -50,11 +63,15 @@ const product = (factors: readonly string[]): string => factors.filter((one) => 
 
 const sum = (terms: readonly string[]): string => (terms.length === 1 ? terms[0] : `(${terms.join(' + ') || '0'})`);
 
+/** The coordinates of one inequality of a proof. Each is introduced in Lean when it is first used. */
 export class Coordinates {
   /** The hypothesis that is being imposed. */
   private current?: Signed & { readonly value: Fraction };
   private readonly named = new Map<number, Coordinate>();
-  /** The hypotheses so far. Their values are symbols of the region, which keeps them up to date. */
+  /**
+   * The hypotheses so far. Each value is stored as a symbol of the region, so that it follows later changes of
+   * coordinates.
+   */
   private readonly hypotheses: (Signed & { readonly key: string })[] = [];
   private readonly pending = new Set<string>();
   /** The equation that defines each power, maximum and minimum, by the index of its coordinate. */
@@ -67,7 +84,7 @@ export class Coordinates {
     private readonly describe: { symbol(name: string): Coordinate; count(value: Fraction): string },
   ) {}
 
-  /** Names the coordinate of a value that has one without a name. */
+  /** Gives a Lean name to the coordinate that the checker created for a value, unless it already has one. */
   adopt(value: Fraction, coordinate: Coordinate, mayBeZero = false): void {
     const { intervals } = this.region;
     const index = coordinatesOf(value).find((one) => this.creator(one)?.value === value && !this.named.has(one));
@@ -144,7 +161,7 @@ export class Coordinates {
     this.hypotheses.push({ ...fact, key });
   }
 
-  /** Takes note of the hypothesis that the region imposes next. */
+  /** Records the hypothesis that the checker imposes next. */
   assume(fact: Signed, value: Fraction): void {
     this.current = { ...fact, value };
     if (fact.sign !== 'zero' && value.numerator.size > 1) this.remember(fact, value);
@@ -160,7 +177,7 @@ export class Coordinates {
     return `Has.absurd (Has.weaken ${weak}) ${strict} (by algebra)`;
   }
 
-  /** Replaces a coordinate as the region is about to do. */
+  /** Repeats in Lean a change of one coordinate that the checker is about to make. */
   change({ index, kind, operand, interval }: NamedChange): void {
     const { region, script } = this;
     const { name: u, low, high } = this.coordinate(index);
@@ -175,7 +192,8 @@ export class Coordinates {
       else replace(`${kind} ${low} ${this.prove(operand, 'strict')}`);
       return;
     }
-    // The hypothesis is linear in u, so u - b is a multiple of it.
+    // The hypothesis is linear in the coordinate u, so the distance of u from its bound b is a multiple of the
+    // hypothesis.
     const { value, sign, proof } = this.current!;
     const ratio = region.inverse({ ...value, numerator: P.coefficientsIn(value.numerator, index)[1] })!;
     if (kind === 'fixed') {
@@ -222,7 +240,7 @@ export class Coordinates {
     return `(${this.expanded(value.numerator)}${this.denominator(value)} : R)`;
   }
 
-  /** Proves the strongest sign of a term that the checker sees, if the term is equal to a value by `algebra`. */
+  /** Proves the strongest sign that the checker sees for a value. `text` must equal the value by `algebra`. */
   signed(value: Fraction, text = this.text(value)): Signed | undefined {
     const evident = this.evident(value.numerator);
     if (!evident) return undefined;
@@ -237,7 +255,7 @@ export class Coordinates {
     return found.sign === sign ? found.proof : `(Has.weaken ${found.proof})`;
   }
 
-  /** Follows the sign test of the checker. */
+  /** Writes a polynomial so that its sign is evident, in the same ways as the sign test of the checker. */
   private evident(p: P.Polynomial): Evident | undefined {
     let best = this.onBox(p);
     for (const { key, sign, text } of this.hypotheses) {

@@ -1,4 +1,12 @@
-/** Evaluates formulas to combinations of Lean terms, and records the equations that let `algebra` do the same. */
+/**
+ * Evaluates the formulas of a theorem symbolically, and records the equations with which Lean repeats the evaluation.
+ *
+ * A vector evaluates to a linear combination of Lean terms, and a number to a form: a linear combination of inner
+ * products and function values (`space.ts`). The equations let `algebra`, our Lean tactic for identities, unfold the
+ * update rule in the same way. The run is unfolded back to its origin, the first iteration that is executed, in which
+ * the state is arbitrary. A table is a variable with one vector for each component or worker, and a round is one pass
+ * of the method's inner loop.
+ */
 
 import { START } from '../../language/check/condition.js';
 import { literal, reference } from '../../language/ir/build.js';
@@ -14,11 +22,12 @@ import { applied, decline, indent, Script } from './script.js';
 import { type Draw, type Form, filled, HOLE, type Terms, type Vector } from './space.js';
 import { counterOf } from './statement.js';
 
-/** A scope that also has the values of its bound vectors. */
+/** The Lean terms of a formula's bound variables, with the values of those that are vectors. */
 export interface Bindings extends NumberScope {
   readonly vectors?: ReadonlyMap<Variable | Expr, Vector>;
 }
 
+/** A vector as a Lean term, and its symbolic value. */
 export interface Value {
   readonly text: string;
   readonly vector: Vector;
@@ -29,7 +38,7 @@ export const bind = (scope: Bindings, of: Variable | Expr, { text, vector }: Val
   vectors: new Map(scope.vectors).set(of, vector),
 });
 
-/** A test whether a random integer from 0 to `size - 1` equals `target`. */
+/** A coin flip: the test whether a random integer from 0 to `size - 1` equals `target`. */
 export interface Coin {
   readonly draw: Draw;
   readonly target: string;
@@ -45,23 +54,26 @@ export class CoinNeeded extends Error {
   }
 }
 
-/** What is known about the state at the origin, each with its proof. */
+/** What the invariants say about the state at the origin, with proofs: equations, and the points that are feasible. */
 export interface KnownState {
   readonly equations: readonly { readonly expr: Expr; readonly proof: string }[];
   readonly feasible: ReadonlyMap<Variable, string>;
 }
 
-/** A nonnegative number as the root of a form, with a proof of `Root`. */
+/**
+ * A nonnegative number, given by its square as a term and as a form. `proof` shows that it is the root of that square.
+ */
 interface Root {
   readonly text: string;
   readonly form: Form;
   readonly proof: string;
 }
 
+/** Evaluates the arithmetic and the variables of a method. The subclass in `oracles.ts` evaluates the oracle calls. */
 export abstract class Evaluator {
   readonly printer: Printer;
   readonly space: Space;
-  /** The equations that hold for this outcome of the coin flip. */
+  /** The equations so far. If the method flips a coin, each outcome has its own evaluator and equations. */
   script: Script;
 
   constructor(
@@ -95,7 +107,7 @@ export abstract class Evaluator {
     return result;
   }
 
-  /** Returns the draw of a site in an iteration. */
+  /** Returns the random draw that a node of the update rule makes in iteration k. */
   draw(site: Parameters<Printer['draw']>[0], k: Count, scope: Bindings): Draw {
     const { model, problem } = this.printer;
     const position = model.sites.indexOf(site);
@@ -109,7 +121,7 @@ export abstract class Evaluator {
     };
   }
 
-  /** Prints a subscript, and takes note of it if it is drawn. */
+  /** Prints a subscript, and records it if it is a random index. */
   index(expr: Expr, scope: Bindings): string {
     const [text, site] = [this.printer.text(expr, scope), this.printer.siteOf(expr)];
     if (site)
@@ -216,7 +228,7 @@ export abstract class Evaluator {
     const { equations, feasible } = this.state;
     const position = equations.findIndex(({ expr: { args } }) => IR.isVariable(args[0], variable));
     if (isOrigin && position >= 0 && !scope.copied?.includes(variable)) {
-      // The right side may mention this variable or a later one, whose copy is then not rewritten again.
+      // The right side may mention this variable or a later one. They are wrapped in `copy`, so that rewriting ends.
       const { expr: equation, proof } = equations[position];
       const copied = equations.slice(position).map(({ expr: { args } }) => (args[0] as Reference).variable);
       const [own] = IR.indicesOf(equation.args[0] as Reference);
@@ -240,7 +252,10 @@ export abstract class Evaluator {
     return terms.reindex(terms.unknown(entry, size && printer.natural(size), details), HOLE, index);
   }
 
-  /** Evaluates a table under a binder. Returns it at {@link HOLE}, and a way to prove something for each index. */
+  /**
+   * Evaluates the summand of a sum over components. Returns its value with the placeholder {@link HOLE} as the index,
+   * and a function that prints the proof of this value for every index.
+   */
   protected table({ index }: ExprOf<'reduce'>, body: Expr, scope: Bindings) {
     const [outer, i] = [this.script, this.script.fresh('i')];
     this.script = new Script(outer);
@@ -250,7 +265,7 @@ export abstract class Evaluator {
     return { vector, pointwise: () => `(fun ${i} => by\n${indent([...lines, 'algebra'])})` };
   }
 
-  /** Returns a proof that a table has the mean that remains without its deviations. */
+  /** Returns a proof that the mean of a table is what remains if its terms with the mean 0 are dropped. */
   protected meanOf(table: Vector, size: string, pointwise: string): string {
     const { terms } = this;
     const centered = [...table]
@@ -309,7 +324,7 @@ export abstract class Evaluator {
     return space.scale(upTo(length), numbers.coordinates.region.inverse(size)!);
   }
 
-  /** Evaluates the minimum of a number of terms. */
+  /** Evaluates a minimum over the first `length` iterations. */
   least(expr: ExprOf<'reduce'>, length: Count): { text: string; form: Form; summand: string } {
     const { terms: summand, termAt } = this.printer.summand({ ...expr, args: expr.args.with(1, literal(0)) }, {});
     const text = applied('least', summand, countText(length));
@@ -418,7 +433,7 @@ export abstract class Evaluator {
     return { sign, text: `(${b.text} : R) - (${a.text} : R)`, form: this.space.subtract(b.form, a.form), iff };
   }
 
-  /** Returns a variable at the origin plus an offset, as a table at {@link HOLE} if it is one. */
+  /** Returns a variable of the method in one iteration. A table has the placeholder {@link HOLE} as its index. */
   variableAt(of: Variable, time: Count): Vector {
     const [k, i] = [
       { ...of, id: -2 },
@@ -428,7 +443,7 @@ export abstract class Evaluator {
     return this.vector(reference(of, args), withTerm({ counts: new Map([[k, time]]) }, i, HOLE));
   }
 
-  /** The first iteration that is executed. */
+  /** The first iteration that is executed: 0 in a statement about one fixed k, and otherwise a Lean variable. */
   get origin(): Count {
     return count(this.numbers.k.base && ORIGIN);
   }

@@ -1,4 +1,11 @@
-/** Derives the conditions that a proof uses from the hypotheses of the statement, by the lemmas of the prelude. */
+/**
+ * Derives the conditions that a proof uses, such as an interpolation inequality, from the hypotheses of the Lean
+ * theorem.
+ *
+ * The methods return Lean proof terms, which apply the lemmas of the prelude in `Boundlab/`. A fact is the name of an
+ * assumption, such as 'smooth', or 'smooth@each' for every component of a finite sum. `name` is the function that is
+ * meant: 'f', its components 'each', the regularizer 'h', or one of the operators 'A', 'B' and 'T'.
+ */
 
 import { COUNT, reference } from '../../language/ir/build.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -7,12 +14,13 @@ import type { Numbers } from './numbers.js';
 import type { Printer } from './printer.js';
 import { applied, atom, decline } from './script.js';
 
-/** Prints that a point is feasible. In least squares, that means that it is in x* plus the range of the Hessian. */
+/** Prints that a point is feasible. In least squares, this means that it lies in x* plus the range of the Hessian. */
 export function feasibleText({ problem, model }: Printer, point: string): string {
   if (!model.statement.assumptions.conditions.has('range-interpolation')) return applied(problem.set, point);
   return `Across ${problem.gradient('f')} ${problem.center} (${point} - ${problem.center})`;
 }
 
+/** Prints proofs of the consequences of a theorem's assumptions. */
 export class Evidence {
   readonly size = reference(COUNT);
 
@@ -63,7 +71,10 @@ export class Evidence {
     return component ? `(${fact} ${component})` : fact;
   }
 
-  /** Returns a proof of `Between`, for the largest lower curvature that is assumed or for that of a convex function. */
+  /**
+   * Returns a proof that a function lies between two parabolas at each point (`Between`). The lower curvature is the
+   * largest one that is assumed, or 0 with `isConvex`.
+   */
   between(name: string, component?: string, isConvex = false): string {
     const { problem } = this.printer;
     const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((one) =>
@@ -113,7 +124,7 @@ export class Evidence {
       : undefined;
   }
 
-  /** Returns a proof of `Unbiased` for a random oracle at a point, if it is assumed. */
+  /** Returns a proof that a stochastic gradient or a compressor is unbiased at a point, if the theorem assumes that. */
   unbiased(call: Expr, point: string, worker: string): string | undefined {
     const { problem, model } = this.printer;
     const isSample = IR.isQuery(call, 'sample');

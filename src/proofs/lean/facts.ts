@@ -1,4 +1,10 @@
-/** Proves the inequalities that a proof names. It mirrors `checker/facts.ts`. */
+/**
+ * Proves in Lean the known inequalities that a proof refers to by name, such as `strongly-convex(x, x*)`.
+ *
+ * It mirrors `checker/facts.ts`, which defines these names. Each inequality becomes a fact: the difference of its sides
+ * as a form (a linear combination of inner products and function values), and a Lean proof of its sign. A scope gives
+ * the Lean terms of a formula's bound variables (`scope.ts`).
+ */
 
 import { quantifiedIn } from '../../language/check/condition.js';
 import { apply, COUNTER, NOW } from '../../language/ir/build.js';
@@ -19,6 +25,7 @@ import { applied, atom, decline } from './script.js';
 import type { MeanFact } from './space.js';
 import { functionOf } from './statement.js';
 
+/** A fact that holds for every outcome of the random draws, or only on average. */
 export type Fact = PointFact | MeanFact;
 
 /** A node of the update rule in one iteration. */
@@ -27,6 +34,7 @@ interface Occurrence {
   readonly scope: Bindings;
 }
 
+/** Looks up the named inequalities in one symbolic run. */
 export class Facts {
   /** @param proofOf - Returns the proof of an invariant in an iteration. */
   constructor(
@@ -39,7 +47,7 @@ export class Facts {
     return this.run.printer.model.statement;
   }
 
-  /** Binds k, and the free index i if a formula has it. */
+  /** Returns a scope that binds k, and the component index i if the formula uses it. */
   scope(expr?: Expr, k = this.run.numbers.k): Bindings {
     const table =
       expr && IR.references(expr).find((use) => use.args.length > 1 && IR.isVariable(use.args[0], COMPONENT));
@@ -156,7 +164,7 @@ export class Facts {
     return { sign: 'weak', form: run.space.subtract(larger.form, least.form), proof };
   }
 
-  /** Lists the nodes that an iteration evaluates, in the order of the checker. */
+  /** Lists the nodes of the update rule that iteration k evaluates, in the same order as the checker. */
   private occurrences(k: Count): Occurrence[] {
     const { run } = this;
     const { printer, terms } = run;
@@ -231,7 +239,10 @@ export class Facts {
     });
   }
 
-  /** A condition on a random oracle holds for each call. Outside a loop, its point is printed in expanded form. */
+  /**
+   * Proves a condition on a random oracle, such as a variance bound, for each call in one iteration. Outside an inner
+   * loop, the point of the call is printed in expanded form.
+   */
   private ofCalls(key: string, condition: Condition, [time, ordinal]: readonly Node[]): Fact[] {
     const { run } = this;
     const { printer, terms, space } = run;
@@ -351,7 +362,7 @@ export class Facts {
     return index;
   }
 
-  /** Proves a premise: a comparison of numbers, or an invariant. */
+  /** Proves a premise of a condition. It is a comparison of parameters, or equals one of the invariants. */
   private premise(expr: Expr, scope: Bindings): string {
     const { run } = this;
     if (!run.printer.model.dependsOnRun(expr)) return run.numbers.decide(expr, scope)[1];

@@ -1,4 +1,7 @@
-/** Writes the Lean file for a proved claim, which imports the prelude or contains it. */
+/**
+ * Writes the Lean file for a proved claim. The file imports or contains the prelude, which is our Lean library of
+ * definitions, lemmas and tactics in `Boundlab/`.
+ */
 
 import type { Proof } from '../../simulation/proof.js';
 import type { Theorem } from '../../simulation/theorem.js';
@@ -45,7 +48,9 @@ export function theoremText(id: string, theorem: Theorem, index: number, proof: 
   ].join('\n');
 }
 
-/** Completes a {@link theoremText} to a file. A standalone file contains the prelude, and any other imports it. */
+/**
+ * Completes a {@link theoremText} to a file, which contains the prelude if it is `standalone` and otherwise imports it.
+ */
 export const leanFile = (text: string, standalone = false): string => (standalone ? preludeText() : IMPORT) + text;
 
 export const importsPrelude = (file: string): boolean => file.startsWith(IMPORT);

@@ -1,6 +1,10 @@
 /**
- * Proves one inequality of a proof. It subtracts the checker's multiples of known inequalities and its squares from
- * the goal, then terms whose mean is 0, and leaves it to `algebra` to see that nothing remains.
+ * Proves one inequality of a proof in Lean, by the identity that the checker has verified.
+ *
+ * From the goal it subtracts the multiples of known inequalities (facts), the squares, and then the terms whose mean is
+ * 0. Our tactic `algebra` then verifies that nothing remains. A form is a linear combination of atoms, which are inner
+ * products and function values, and a table has one vector for each component or worker (`space.ts`). If the method
+ * flips a coin, there is one symbolic run for each outcome.
  */
 
 import { NOW } from '../../language/ir/build.js';
@@ -35,7 +39,10 @@ import {
 } from './space.js';
 import { claimText, expectationOf, isVarying } from './statement.js';
 
-/** A multiple of a fact. `text` is the weight in a form whose sign is evident, if it needs one. */
+/**
+ * A multiple of a fact. `text` is the weight as a Lean term, written so that its sign is evident if the fact is an
+ * inequality.
+ */
 interface Term {
   readonly weight: Fraction;
   readonly text: string;
@@ -67,17 +74,20 @@ export function byOutcome(branches: readonly { run: Oracles; lines: readonly str
   return flip ? [`rcases Classical.em (${coinText(flip.coin)}) with coin' | coin'`, ...blocks.map(bullet)] : blocks[0];
 }
 
-/** Translates the checker's symbolic vectors, which it names by the oracle that returns them. */
+/**
+ * Translates a symbolic vector of the checker to Lean terms. The checker names each basis vector by the oracle that
+ * returns it.
+ */
 function translate(vector: CheckerVector, runs: readonly Oracles[], obligation: Obligation): Vector {
   const [run] = runs;
   const { space, terms } = run;
   const inner = (one: CheckerVector): Vector => translate(one, runs, obligation);
-  /** The position of a vector among those that differ from it only in their draw. */
+  /** Returns the position of a basis vector among those that differ from it only in their random draw. */
   const rank = (basis: CheckerBasis, stem = (name: string) => name.replace(/\d+/g, '')): number =>
     obligation.space.basis
       .filter((one) => stem(one.name) === stem(basis.name) && space.equals(one.operands[0], basis.operands[0]))
       .indexOf(basis);
-  /** Finds the result of a line search or of another call that the run has recorded. */
+  /** Finds the result of a line search, of a random oracle, or of another step that the run has recorded. */
   const answerTo = (basis: CheckerBasis, name: string, kind: string, ofMean: string): Vector => {
     const [operand] = basis.operands;
     const step = kind === 'line' ? name : kind === 'mean' ? ofMean : kind;
@@ -111,7 +121,7 @@ function translate(vector: CheckerVector, runs: readonly Oracles[], obligation: 
   }, NOTHING);
 }
 
-/** Translates the entry of a table at the sampled index with the given rank. */
+/** Translates the entry of a table at a random index. `rank` says which one, if several indices are drawn. */
 function sampledEntry(stored: Vector, rank: number, { terms }: Oracles): Vector {
   const tables = [...stored.keys()].map(({ table }) => table);
   const entries = [...terms.bases.values()].filter(
@@ -150,7 +160,7 @@ function gradientVector(of: string, point: Vector, run: Oracles): Vector {
   return of === 'T' ? space.subtract(point, value) : value;
 }
 
-/** Returns facts with the mean 0 whose sum has an atom, and otherwise only atoms that are simpler. */
+/** Returns facts with the mean 0 that eliminate an atom from the remainder `rest`, and introduce only simpler atoms. */
 function vanishing(terms: Terms, atom: Atom, rest: Form): readonly Weighted[] {
   if (atom.vanishes) return [[ONE, atom.vanishes]];
   if (!atom.pair) return [];
@@ -207,8 +217,8 @@ function independence(printer: Printer): string {
 }
 
 /**
- * Joins the facts about means that the two outcomes of a coin flip use. They are subtracted before the outcome is known,
- * so a fact that only one outcome uses is weighted by the probability of that outcome.
+ * Merges the facts about means that the two outcomes of a coin flip use. Such facts are subtracted before the proof
+ * splits by outcome, so a fact that only one outcome uses is weighted by the probability of that outcome.
  */
 function averaged(numbers: Numbers, coin: Coin, [heads, tails]: readonly Term[][]): Term[] {
   const { coordinates } = numbers;
@@ -280,7 +290,10 @@ export function proveGoal(
     rest = space.add(rest, one.fact.form, negate(one.weight));
   };
 
-  /** What remains for one outcome is the mean over both, plus a multiple of the indicator minus its probability. */
+  /**
+   * Removes the difference between the outcomes of a coin flip. The remainder for one outcome is the mean remainder
+   * plus a multiple of (indicator - probability), and that multiple has the mean 0.
+   */
   const subtractIndicator = (): void => {
     if (!flip) return;
     const { draw, target, size } = flip.coin;
@@ -334,7 +347,7 @@ export function proveGoal(
       }
     }
   };
-  /** The checker treats D and Delta both as numbers and as their definitions. */
+  /** Substitutes the definitions of D and Delta, which the checker treats both as numbers and as their definitions. */
   const substituteInitial = (): void => {
     for (const name of ['Delta', 'D'] as const) {
       if (rest.size === 0 || !printer.model.isDeclared(name === 'D' ? 'center' : 'value f')) continue;

@@ -1,4 +1,11 @@
-/** The variables of a theorem in Lean: their names, the equations that define them, and the random draws. */
+/**
+ * Collects what a Lean theorem says about the method: the names of its variables, their equations, and its random
+ * draws.
+ *
+ * Each variable becomes a sequence in Lean, and each line of the update rule a hypothesis. A table is a variable with
+ * one vector for each component or worker. A method may have one inner loop, whose passes are called rounds. A binder
+ * is a variable or a hypothesis in the header of the Lean theorem.
+ */
 
 import { apply, COUNT, conditional, HORIZON, literal, NOW, reference, variable } from '../../language/ir/build.js';
 import type { Expr, Statement as Line, Reference, Variable } from '../../language/ir/nodes.js';
@@ -13,11 +20,14 @@ const RESERVED = [
   'congr fact equals extrema independent expand expanded algebra positivity unroll adapted position ω ξ',
 ].flatMap((line) => line.split(' '));
 
-/** An equation for the initial value of a variable, its next value, or its value before or in a round of the loop. */
+/**
+ * An equation for a variable: its initial value (`start`), its value after an iteration (`step`), its value before the
+ * inner loop (`entry`), or its value after a round of that loop (`round`).
+ */
 export interface Equation {
   readonly kind: 'start' | 'step' | 'entry' | 'round';
   readonly variable: Variable;
-  /** Missing if an adversary or a line search chooses the value. */
+  /** The right side. It is missing if an adversary or a line search chooses the value. */
   readonly value?: Expr;
   readonly each?: Variable;
   readonly line?: Line;
@@ -33,16 +43,17 @@ export interface Site {
   readonly workers?: Expr;
 }
 
+/** The equations, random draws, names and binders of one Lean theorem. */
 export class Model {
   readonly equations: Equation[] = [];
   readonly sites: Site[] = [];
   readonly loop?: Extract<Line, { kind: 'repeat' }>;
-  /** The symbols that are natural numbers, and those of them that count something. */
+  /** The symbols that are natural numbers. `counts` has those that are positive, such as a number of workers. */
   readonly naturals = new Set([HORIZON.symbol]);
   readonly counts = new Set<string>();
   /** The binders of the theorem. Each is added when it is first used. */
   readonly binders: string[] = [];
-  /** Once the statement is written, a proof cannot add a binder. */
+  /** Whether the statement has been written. From then on, no binder can be added. */
   isClosed = false;
   private readonly names = new Map<unknown, string>();
   private readonly declared = new Set<unknown>();
@@ -73,7 +84,7 @@ export class Model {
     for (const symbol of [...statement.symbols, ...statement.definitions.keys()]) this.name(symbol);
   }
 
-  /** Returns the name of something in Lean. It differs from all other names. */
+  /** Returns the Lean name for a key, such as a symbol or a variable. It differs from the names of all other keys. */
   name(key: unknown, preferred = String(key)): string {
     let name = preferred.replace(/[^A-Za-z0-9_'α-κμ-ω]/g, '_');
     if (!this.names.has(key)) {
@@ -89,7 +100,7 @@ export class Model {
     return this.name(of, isShared ? of.name.toUpperCase() : of.name);
   }
 
-  /** Returns the name of something, and adds its binders to the theorem at the first call. */
+  /** Returns the Lean name for a key. The first call adds the binders that declare this name to the theorem. */
   declare(key: unknown, preferred: string, binders: (name: string) => string): string {
     const name = this.name(key, preferred);
     if (this.declared.has(key)) return name;
@@ -99,7 +110,7 @@ export class Model {
     return name;
   }
 
-  /** Lets the proof use a name that it introduces itself. */
+  /** Marks a key as declared without a binder, because the proof introduces its name. */
   admit(key: unknown): void {
     this.declared.add(key);
   }
@@ -153,7 +164,7 @@ export class Model {
     const { target, value, each } = line;
     if (value.op === 'draw') {
       if (IR.isScalar(value)) this.sites.push({ expr: value, variable: target.variable, isInLoop });
-      // What holds for every vector holds in every run with a random one.
+      // A random vector is treated as an arbitrary one: what holds for every vector also holds for a random one.
       else this.add({ kind: kindOf(target), variable: target.variable, line });
       return;
     }
@@ -164,7 +175,7 @@ export class Model {
       this.add({ ...equation, value: value.op === 'minimize' ? undefined : value });
       return;
     }
-    // An update of one entry is an update of every entry i, which keeps it unless i is drawn.
+    // An update of one entry is written for every entry i: the entry keeps its value unless i is the chosen index.
     const index = componentIndex();
     const i = reference(index);
     const entry = IR.rewrite(value, (part) => (IR.isSame(part, subscript) ? i : undefined));
@@ -183,7 +194,10 @@ export class Model {
     this.sites.push({ expr, isInLoop, workers });
   }
 
-  /** All stochastic gradients of an iteration share a sample, and equal calls of a compressor share a draw. */
+  /**
+   * Returns the draw that an oracle call uses. All stochastic gradients of an iteration share a sample, and equal calls
+   * of a compressor share a draw.
+   */
   siteOf(call: Expr): Site | undefined {
     return this.sites.find(({ expr }) =>
       IR.isQuery(call, 'sample') ? IR.isQuery(expr, 'sample') : IR.isSame(expr, call),

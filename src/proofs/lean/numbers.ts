@@ -1,4 +1,11 @@
-/** Proves that the numbers of a formula have the values that the checker computes, and decides conditions on them. */
+/**
+ * Handles the formulas that depend only on k and the parameters, for one inequality (obligation) of a Lean proof.
+ *
+ * The checker evaluates such a formula to a rational function of the coordinates that parametrize the hypotheses
+ * (`coordinates.ts`). This file proves in Lean that the formula has that value, so that our tactic `algebra` can use
+ * it, and decides comparisons. The proofs are appended to a `Script`. A scope gives the Lean terms of a formula's bound
+ * variables (`scope.ts`).
+ */
 
 import { COUNTER, HORIZON, reference } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
@@ -20,12 +27,15 @@ export interface NumberScope extends Scope {
   readonly numbers?: ReadonlyMap<Variable, Fraction>;
 }
 
-/** The first iteration that an obligation about every k executes. */
+/** The Lean variable for the origin: the first iteration that is executed in an obligation about every k. */
 export const ORIGIN = "m'";
 
+/** Imposes the hypotheses of one obligation, and evaluates numbers under them. */
 export class Numbers {
   coordinates!: Coordinates;
-  /** Missing if the hypotheses contradict each other. The script then ends the proof. */
+  /**
+   * The checker's obligation. It is missing if the hypotheses contradict each other, which already ends the Lean proof.
+   */
   readonly obligation?: Obligation;
   /** The iteration that the obligation is about. */
   k: Count;
@@ -89,7 +99,7 @@ export class Numbers {
     return { name: text, low: script.have(has('weak', text), `of_eq (${sign}) ${model.hypothesis(`${name}_def`)}`) };
   }
 
-  /** Prints the origin or the horizon. */
+  /** Prints the symbolic exponent of a power, which is the origin or the horizon. */
   private countOf(value: Fraction): string {
     const isOrigin = this.k.base && this.region.equals(value, this.valueOf(count(ORIGIN)));
     return isOrigin ? ORIGIN : this.printer.natural(reference(HORIZON));
@@ -137,7 +147,7 @@ export class Numbers {
     this.coordinates.assume({ sign, text, proof: script.have(has(sign, text), proof) }, value);
   }
 
-  /** Returns the value of a number, after which `algebra` can compute it too. */
+  /** Returns the value of a number, and adds the equations with which `algebra` computes the same value. */
   value(expr: Expr, scope: NumberScope): Fraction {
     const [value, text] = [this.peek(expr, scope), this.printer.text(expr, scope)];
     if (!this.linked.has(text)) {
@@ -152,7 +162,7 @@ export class Numbers {
     return this.coordinates.prove(this.value(expr, scope), sign, this.printer.typed(expr, scope));
   }
 
-  /** Shows `algebra` that a divisor is not 0. */
+  /** Returns the reciprocal of a number, and proves the signs from which `algebra` sees that it is not 0. */
   divisor(expr: Expr, scope: NumberScope): Fraction {
     const isPower = IR.isApply(expr, 'power') && IR.constantIndex(expr.args[1]) !== undefined;
     if (IR.isApply(expr, 'multiply') || isPower)
@@ -236,7 +246,10 @@ export class Numbers {
     return printer.unsupported(expr);
   }
 
-  /** Drops the operands that others dominate, by a lemma about any numbers in this order. */
+  /**
+   * Returns a proof of the value of a maximum, a minimum or an absolute value. It drops the operands that others
+   * dominate, by a lemma that it first proves for arbitrary numbers in the same order.
+   */
   private extremum(expr: ExprOf<'apply'>, scope: NumberScope, result: Fraction): string {
     const { region, printer, coordinates } = this;
     const which = expr.primitive === 'min' ? 'min' : 'max';

@@ -1,4 +1,11 @@
-/** Evaluates the oracles of a problem, with the proofs of what the assumptions say about their answers. */
+/**
+ * Evaluates oracle calls (gradients, proximal steps, compressors, ...) to Lean terms, and proves what is known of them.
+ *
+ * Vectors are linear combinations of Lean terms, and forms are linear combinations of inner products and function
+ * values. A table has one vector for each component or worker. It is written as its mean plus a deviation, with the
+ * placeholder `HOLE` as its index (`space.ts`). Functions are named 'f', 'each' for the components of f, 'h' for the
+ * regularizer or the feasible set, and 'A', 'B' and 'T' for operators. The center is the solution x*.
+ */
 
 import { literal, oracleIndices } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';
@@ -15,7 +22,10 @@ import { type Basis, type Draw, type Form, filled, HOLE, type MeanFact, type Vec
 
 type Call = ExprOf<'oracle'>;
 
-/** A subgradient that an implicit step or the optimality of x* provides, with a proof of `Subgradient` or `Normal`. */
+/**
+ * A subgradient that an implicit step or the optimality of x* provides, with a proof that it is a subgradient of the
+ * function `name`, or a normal vector of the feasible set.
+ */
 interface Provided {
   readonly name: string;
   readonly point: Value;
@@ -30,12 +40,16 @@ export interface PointFact {
   readonly proof: string;
 }
 
+/** One symbolic run of a method: the evaluator of formulas, completed by the oracles of the problem. */
 export class Oracles extends Evaluator {
   readonly evidence = new Evidence(this.numbers);
   private readonly provided: Provided[] = [];
-  /** The answers that have no name in the checker but the kind of their step and its operands. */
+  /** The vectors that the checker identifies only by the kind of step that produced them and by its argument. */
   readonly answers: { readonly kind: string; readonly operand: Vector; readonly value: Vector }[] = [];
-  /** The facts that hold by the definition of a step, by their name and the term of the step. */
+  /**
+   * The facts that hold by the definition of a step. The key is the name of the fact followed by the Lean term of the
+   * step.
+   */
   readonly recorded = new Map<string, PointFact | MeanFact>();
 
   private get problem() {
@@ -86,12 +100,12 @@ export class Oracles extends Evaluator {
     return { over: over ?? '', size, stored: over ? this.terms.reindex(point, over, HOLE) : point };
   }
 
-  /** Records that a call equals the one whose argument is printed from its value. */
+  /** Adds the equation between a call as it is written and the same call with its argument expanded. */
   private link(literalText: string, canonical: string, head: string): void {
     this.script.rewrite(literalText, canonical, `congrArg ${atom(head)} (by algebra)`);
   }
 
-  /** The Hessian of f, if it is a known multiple of the identity. */
+  /** The number c, if the Hessian of f is known to be c times the identity. */
   private get curvature(): Fraction | undefined {
     const { model } = this.printer;
     if (!model.isDeclared('assumed quadratic_value')) return undefined;
@@ -254,7 +268,7 @@ export class Oracles extends Evaluator {
     return answer.vector;
   }
 
-  /** Evaluates a proximal step or a resolvent. Its end is the start minus the step size times a new vector. */
+  /** Evaluates a proximal step or a resolvent. The result `end` is `from - step*slope` for a new vector `slope`. */
   prox(name: string, from: Vector, step: Fraction, subscript?: string): { end: Value; slope: Vector } {
     const { terms, space, problem, evidence } = this;
     const { coordinates } = terms;
@@ -312,7 +326,9 @@ export class Oracles extends Evaluator {
     return point;
   }
 
-  /** The parts of a gradient in the coordinates are a table whose mean and mean square are known. */
+  /**
+   * Evaluates a partial derivative. The coordinate parts of a gradient form a table with a known mean and mean square.
+   */
   private partial(expr: Call, point: Vector, scope: Bindings): Vector {
     const { terms, space, problem, printer } = this;
     const [gradient, index, size] = [this.gradient('f', point), this.index(expr.args[1], scope), problem.size];
@@ -334,7 +350,10 @@ export class Oracles extends Evaluator {
     return space.add(noise, gradient.vector, reciprocal);
   }
 
-  /** Returns the draw of a random call, and that of its worker. */
+  /**
+   * Returns the draws of a random oracle call: `family` has those of all workers, and `own` is that of the calling
+   * worker.
+   */
   drawsOf(expr: Call, scope: Bindings): { family?: Draw; own?: Draw; worker?: string; size?: string } {
     const site = this.printer.model.siteOf(expr);
     const { worker, outcome } = this.problem.outcomeOf(expr, scope);
@@ -358,7 +377,7 @@ export class Oracles extends Evaluator {
     const hasOwnDraw = this.printer.model.siteOf(expr)?.workers !== undefined;
     const outcome = hasOwnDraw ? `(${family!.text} ${HOLE})` : problem.outcomeOf(expr, scope).outcome;
     const head = problem.randomOracle(expr, outcome, HOLE);
-    // Each point of a loop contains all earlier answers, so their expanded terms would grow exponentially.
+    // Each point of an inner loop contains all earlier answers, so the expanded terms would grow exponentially.
     const isAbbreviated = scope.round !== undefined && !worker && expr.query === 'sample';
     const answer = isAbbreviated
       ? terms.abbreviate(head, { text: this.printer.text(expr.args[0], scope), vector: point })
@@ -566,7 +585,7 @@ export class Oracles extends Evaluator {
     return step;
   }
 
-  /** Introduces Polyak's step size as a coordinate. It may be 0, at a minimizer with another subgradient than 0. */
+  /** Introduces Polyak's step size as a new unknown number. It may be 0, at a minimizer with a nonzero subgradient. */
   private polyak(expr: Expr, factor: Expr, direction: Expr, scope: Bindings): Vector {
     const { terms, space, printer, numbers, evidence } = this;
     const { coordinates } = terms;

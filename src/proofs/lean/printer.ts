@@ -1,4 +1,11 @@
-/** Translates the IR to Lean terms, node by node. The statement of an exported theorem means what this file says. */
+/**
+ * Translates the formulas of a theorem (its IR) to Lean terms, node by node. This file determines what the statement of
+ * an exported theorem means.
+ *
+ * In Lean, `R` is the type of real numbers, `E` that of vectors, and `ω` the outcome of all random draws. A scope gives
+ * the Lean terms of a formula's bound variables (`scope.ts`). A table is a variable with one vector for each component
+ * or worker, and a round is one pass of the method's inner loop. `problem.ts` prints the oracle calls.
+ */
 
 import { START } from '../../language/check/condition.js';
 import { apply, COUNT, conditional, literal, NOW, oracleIndices, reference } from '../../language/ir/build.js';
@@ -11,6 +18,7 @@ import { Problem } from './problem.js';
 import { at, type Count, cast, count, countText, type Scope, shifted, withTerm } from './scope.js';
 import { applied, atom, decline } from './script.js';
 
+/** The precedences of Lean's operators. */
 const [RELATION, SUM, PRODUCT, POWER, APPLICATION] = [50, 65, 70, 75, 100];
 const INFIX: Readonly<Record<string, readonly [sign: string, precedence: number]>> = {
   or: ['∨', 30],
@@ -30,6 +38,7 @@ const INFIX: Readonly<Record<string, readonly [sign: string, precedence: number]
 
 type Printed = readonly [text: string, precedence: number];
 
+/** Prints formulas as Lean terms. */
 export class Printer {
   readonly problem: Problem;
 
@@ -225,7 +234,9 @@ export class Printer {
     return expr.op === 'variable' ? this.model.sites.find(({ variable }) => variable === expr.variable) : undefined;
   }
 
-  /** Returns after how many rounds a variable of the loop is read. */
+  /**
+   * Returns how many rounds of the inner loop have updated a variable when it is read. Other variables give undefined.
+   */
   roundOf(of: Variable, { round }: Scope): Count | undefined {
     const { equations, loop } = this.model;
     const own = this.model.equation(of, 'round');
@@ -239,14 +250,17 @@ export class Printer {
     return this.model.statement.inExpectation && this.model.dependsOnRun(reference(of));
   }
 
-  /** Prints a variable of the method: `x k`, or `y ω k r i` for a random table in the loop. */
+  /** Prints a variable of the method: `x k`, or `y ω k r i` for entry i of a random table in round r. */
   value(of: Variable, time: Count, round?: Count, indices: readonly string[] = [], scope: Scope = {}): string {
     const name = this.problem.sequence(of);
     const args = [...(this.isRandom(of) ? ['ω'] : []), ...[time, round ?? []].flat().map(countText), ...indices];
     return applied(scope.copied?.includes(of) ? `copy ${name}` : name, ...args);
   }
 
-  /** Instantiates an equation for iteration k, round r and entry i. */
+  /**
+   * Instantiates an equation of the method for iteration k, round r and entry i. Returns its left side, the arguments
+   * of its hypothesis, and the scope for its right side.
+   */
   instance(equation: Equation, k: Count, r: Count, i: string): { target: string; args: string[]; scope: Scope } {
     const { kind, variable, each } = equation;
     const time = kind === 'start' ? count('') : shifted(k, Number(variable.role !== 'local'));
@@ -277,7 +291,7 @@ export class Printer {
     return `(${outcome} ${atom(countText(scope.round?.count ?? decline('a draw of the loop is used after it')))})`;
   }
 
-  /** Returns a name for a bound index that hides no other one. */
+  /** Returns a name for a bound index that shadows no other index. */
   binder(scope: Scope, ...preferred: string[]): string {
     const inUse = [...(scope.terms?.values() ?? []), ...[...(scope.counts?.values() ?? [])].map(({ base }) => base)];
     const names = [...preferred, 'i1', 'i2', 'i3', 'i4'].map((name) => this.model.name(`bound ${name}`, name));
@@ -318,7 +332,7 @@ export class Printer {
     return by === 'mean' ? [mean, APPLICATION] : [`${cast(this.natural(args[1], scope))} * ${mean}`, PRODUCT];
   }
 
-  /** Prints the iteration of a scope. */
+  /** Returns the value of k in a scope. */
   now(scope: Scope): Count {
     return this.count(NOW, scope);
   }
@@ -330,14 +344,14 @@ export class Printer {
   }
 }
 
-/** Reads `sum_j W_ij*v_j`. */
+/** Recognizes a gossip step `sum_j W_ij*v_j`, and returns its i and its v_j. */
 export function gossipStep({ by, index, args: [, , body] }: ExprOf<'reduce'>): { row: Expr; entry: Expr } | undefined {
   const [weight, entry] = IR.isApply(body, 'multiply') ? body.args : [];
   const isGossip = by === 'sum' && weight && IR.isQuery(weight, 'mixingWeight') && IR.isVariable(weight.args[1], index);
   return isGossip ? { row: weight.args[0], entry } : undefined;
 }
 
-/** Returns a if an exponent is written as -a. */
+/** Returns the formula a if an exponent is written as -a. */
 function negated(expr: Expr): Expr | undefined {
   if (IR.isApply(expr, 'negate')) return expr.args[0];
   const factor = IR.isApply(expr, 'multiply') && negated(expr.args[0]);

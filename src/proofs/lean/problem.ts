@@ -1,4 +1,10 @@
-/** Declares the functions, oracles and constants of a theorem in Lean, each with the hypotheses that define it. */
+/**
+ * Declares the functions, oracles and constants of a theorem in Lean, each with the hypotheses that define it.
+ *
+ * Most methods return a Lean name. At the first call they also add its binders, which are the variables and hypotheses
+ * in the header of the Lean theorem. `R` is the type of real numbers, `E` that of vectors, and a `Chance` is a
+ * probability distribution (see `Boundlab/`). A fact is the name of an assumption, such as 'smooth'.
+ */
 
 import { COUNT, HORIZON, reference } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
@@ -23,7 +29,10 @@ interface Printer {
 
 export const OPERATORS = ['A', 'B', 'T'];
 
-/** Functions have the names of the checker: 'f', 'each' for the components of f, 'h', 'l', or that of an operator. */
+/**
+ * The problem of one Lean theorem. Functions are identified as in the checker: 'f', 'each' for the components of f, 'h'
+ * for the regularizer, 'l' for online losses, or one of {@link OPERATORS}.
+ */
 export class Problem {
   private readonly model: Model;
   readonly has: (fact: string) => boolean;
@@ -35,7 +44,7 @@ export class Problem {
     this.has = this.model.statement.assumptions.has;
   }
 
-  /** Returns a binder for a fact. */
+  /** Prints a named hypothesis as a binder. */
   assume(fact: string, statement: string): string {
     return `(${this.model.hypothesis(fact)} : ${statement})`;
   }
@@ -96,7 +105,7 @@ export class Problem {
     return this.model.declare('start', `${iterate.name}_0`, (name) => `{${name} : E}`);
   }
 
-  /** The feasible set. The initial point lies in it, unless it stands for all points. */
+  /** The feasible set. The initial point is assumed to lie in it, unless the claim is about all points. */
   get set(): string {
     return this.model.declare('set', 'C', (C) =>
       [
@@ -172,7 +181,7 @@ export class Problem {
     });
   }
 
-  /** Returns an assumption about a function: 'smooth@each'. */
+  /** Returns the name of an assumption about one function, such as 'smooth@each'. */
   about(property: string, name: string): string {
     return name === 'f' ? property : `${property}@${name}`;
   }
@@ -214,7 +223,7 @@ export class Problem {
     });
   }
 
-  /** Declares a function from vectors to the feasible set. */
+  /** Declares an oracle that maps vectors into the feasible set. `meaning` prints the property of its answers. */
   private onSet(preferred: string, meaning: (C: string, z: string, x: string, y: string) => string): string {
     const [C, z, y] = [this.set, this.model.name('bound z', 'z'), this.model.name('bound y', 'y')];
     const binders = (name: string): string =>
@@ -230,7 +239,10 @@ export class Problem {
     return this.onSet('lmo', (C, z, x, y) => `${C} ${x} ∧ ∀ ${y}, ${C} ${y} → ⟪${z}, ${x}⟫ ≤ ⟪${z}, ${y}⟫`);
   }
 
-  /** The coordinates of a vector are any n parts that add up to it, and whose squared norms add up to its own. */
+  /**
+   * Declares the projections onto the coordinates. They are modeled as any n parts that add up to the vector, and whose
+   * squared norms add up to its squared norm.
+   */
   get coordinate(): string {
     const [v, i, n] = [this.model.name('bound v', 'v'), this.model.name('bound i', 'i'), this.size];
     return this.model.declare('coordinate', 'part', (P) =>
@@ -339,7 +351,7 @@ export class Problem {
     return applied(name, ...(hasWorker ? [worker ?? decline('both workers and a server compress')] : []), outcome);
   }
 
-  /** Prints the function that a call applies to its point, or to its step size and point. */
+  /** Prints the function of an oracle call, without its arguments (the point, and the step size of a proximal step). */
   head(call: Call, scope: Scope): string {
     if (IR.isQuery(call, 'sample', 'compress', 'inexactGradient')) {
       const { outcome, worker } = this.outcomeOf(call, scope);
@@ -358,7 +370,10 @@ export class Problem {
     return call.query === 'prox' && call.of?.symbol === 'h' && this.has('feasible-set');
   }
 
-  /** Tests for h(x) in a problem without h, or in a condition on the feasible points of a set. */
+  /**
+   * Tests whether a call is a value h(x) that is 0: the problem has no h, or h is the indicator of a set that contains
+   * x.
+   */
   isZero(call: Call, scope: Scope): boolean {
     if (call.query !== 'value' || this.isSum || this.functionOf(call, scope)[0] !== 'h') return false;
     return !this.has('feasible-set') || scope.subject !== undefined || this.printer.unsupported(call);

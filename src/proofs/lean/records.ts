@@ -1,4 +1,7 @@
-/** Records what Lean answered for the proofs of the handbook, and for which text. */
+/**
+ * The stored results of running Lean on the proofs of the built-in theorems. Each record has a hash of the exported
+ * text, which shows whether the result is still current.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { hash } from '../../numerics/random.js';

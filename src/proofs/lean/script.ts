@@ -1,4 +1,7 @@
-/** Collects the lines of a tactic proof, and proves each auxiliary statement only once. */
+/**
+ * Collects the lines of a Lean tactic proof, and proves each auxiliary statement only once. It also has small helpers
+ * that print Lean syntax. `fact` is our faster variant of Lean's `have`.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 
@@ -17,6 +20,7 @@ export function atom(text: string): string {
   return text;
 }
 
+/** Prints a function application. */
 export const applied = (head: string, ...args: readonly string[]): string => [head, ...args.map(atom)].join(' ');
 
 export const forAll = (names: readonly string[], body: string): string =>
@@ -24,8 +28,10 @@ export const forAll = (names: readonly string[], body: string): string =>
 
 export const indent = (lines: readonly string[]): string => lines.join('\n').replace(/^/gm, '  ');
 
+/** Prints the tactics for one subgoal. */
 export const bullet = (lines: readonly string[]): string => `·${indent(lines).slice(1)}`;
 
+/** One block of tactics, with the names of the statements that it has proved. */
 export class Script {
   readonly lines: string[] = [];
   private readonly names = new Map<string, string>();
@@ -36,7 +42,7 @@ export class Script {
     this.counter = outer?.counter ?? { value: 0 };
   }
 
-  /** Returns a new name. No name of a theorem has a prime. */
+  /** Returns a new name. It ends in a prime, which keeps it apart from the names in the theorem. */
   fresh(prefix: string): string {
     return `${prefix}${++this.counter.value}'`;
   }
@@ -56,12 +62,15 @@ export class Script {
     return name;
   }
 
-  /** Adds an equation with which the tactic `algebra` rewrites an atom. */
+  /** Adds an equation with which `algebra`, our tactic for identities, replaces a term by its value. */
   rewrite(term: string, value: string, proof: string | (() => string)): void {
     if (term !== value) this.have(`${term} ≡ ${value}`, proof, term);
   }
 
-  /** Takes apart an existential statement, and returns the names of its parts. */
+  /**
+   * Takes apart an existential statement, and returns the names of its parts. `prefixes` has the first character of
+   * each name.
+   */
   obtain(prefixes: string, proof: string): string[] {
     const names = [...prefixes].map((prefix) => this.fresh(prefix));
     this.lines.push(`obtain ⟨${names.join(', ')}⟩ := ${proof}`);

@@ -1,8 +1,10 @@
 /**
- * Vectors and numbers as combinations of Lean terms, for one outcome of the draws and one value of each index.
+ * Represents vectors and numbers as linear combinations of Lean terms, for one outcome of the random draws.
  *
- * The checker works with expectations, in which many inner products vanish. Here each of them is a term with a proof
- * that its mean is 0.
+ * A vector is a combination of basis terms. A number is a form: a combination of atoms, which are inner products and
+ * function values. A table has one vector for each component or worker, and is written as its mean plus a deviation.
+ * The checker works with expectations, in which many inner products vanish. Here each such product stays a term, and
+ * has a proof that its mean is 0.
  */
 
 import type { Fraction } from '../checker/field.js';
@@ -10,19 +12,21 @@ import { NOTHING, type Space, single } from '../checker/space.js';
 import type { Coordinates, Sign } from './coordinates.js';
 import { applied, decline } from './script.js';
 
-/** Stands for the index in the term of a table. */
+/** The placeholder for the index in the Lean term of a table's entry. */
 export const HOLE = '§';
 
-/** The two indices over which a proof may average: one of components, and one of a batch. */
+/**
+ * The Lean names of the at most two indices over which a proof averages, such as a component and a member of a batch.
+ */
 export const SLOTS = ["i'", "j'"];
 
-/** A draw, with a proof of `Draw` for it. */
+/** A random draw as a Lean term, with a proof that it is independent of the other draws. */
 export interface Draw {
   readonly text: string;
   readonly proof: string;
 }
 
-/** A term, and a proof of the sign of its mean over one draw or one index. */
+/** A term, and a proof of the sign of its mean over the draw or the index `over`. */
 export interface MeanFact {
   readonly sign: Sign;
   readonly text: string;
@@ -33,42 +37,47 @@ export interface MeanFact {
 
 export type Weighted = readonly [weight: Fraction, fact: MeanFact];
 
+/** A Lean term for a vector that is not expanded further. */
 export interface Basis {
   readonly text: string;
   readonly id: number;
   /** For the deviation of a table from its mean: the table, and the index at which it is read. */
   table?: Table;
   index?: string;
-  /** A draw over which its mean is 0, with a proof of `Unbiased`. */
+  /** A draw over which this vector has the mean 0, with a proof of that. */
   noise?: { readonly draw: Draw; readonly proof: string };
-  /** Returns facts whose sum expresses its squared norm by other terms. */
+  /** Returns facts whose sum expresses the squared norm of this vector by other terms. */
   square?: () => readonly Weighted[];
-  /** Returns a proof that it lies in the feasible set. */
+  /** Returns a proof that this vector lies in the feasible set. */
   feasible?: () => string;
 }
 
+/** A table, by the Lean terms of its entry at the index {@link HOLE}, of its number of entries, and of its mean. */
 export interface Table {
   readonly entry: string;
   readonly size: string;
   readonly mean: string;
   /** A proof that the mean of the entries is `mean`. */
   readonly centered: string;
-  /** Completes the deviation at an index. */
+  /** Adds what else is known about the deviation at an index, such as its squared norm. */
   readonly complete?: (deviation: Basis, index: string) => void;
 }
 
+/** A Lean term for a number that is not expanded further. An inner product has its two vectors in `pair`. */
 export interface Atom {
   readonly text: string;
   readonly pair?: readonly [Basis, Basis];
-  /** The fact that its own mean is 0. */
+  /** The fact that this number has the mean 0, if that is known. */
   vanishes?: MeanFact;
 }
 
 export type Vector = ReadonlyMap<Basis, Fraction>;
 export type Form = ReadonlyMap<Atom, Fraction>;
 
+/** Substitutes an index for the placeholder. */
 export const filled = (text: string, index: string): string => text.replaceAll(HOLE, index);
 
+/** The basis vectors and atoms of one inequality. Equal terms get the same object. */
 export class Terms {
   readonly bases = new Map<string, Basis>();
   /** The sizes of the indices in {@link SLOTS}. */
@@ -152,7 +161,7 @@ export class Terms {
     }, NOTHING);
   }
 
-  /** Returns a deviation in a vector whose index is not drawn. */
+  /** Returns a deviation that occurs in a vector with a free index, as opposed to a random one. */
   free(vector: Vector): Basis | undefined {
     return [...vector.keys()].find(({ index }) => index && !this.randomIndices.has(index));
   }
@@ -173,7 +182,7 @@ export class Terms {
     return this.inner(vector, vector);
   }
 
-  /** Returns the form of a mean over an index: that of its term, plus a difference whose mean is 0. */
+  /** Returns the form of a mean over an index. It is the form of the summand, plus a difference whose mean is 0. */
   mean(text: string, size: string, term: (index: string) => { text: string; form: Form }, proof = 'rfl'): Form {
     const over = this.slot(size);
     const entry = term(over);
@@ -199,7 +208,7 @@ export class Terms {
     return texts.join(' + ') || zero;
   }
 
-  /** Prints a function of a vector that has a shorter term than its expansion. */
+  /** Prints a function of a vector, and uses a given short term for the vector in place of its expansion. */
   abbreviate(head: string, { text, vector }: { text: string; vector: Vector }): string {
     const call = applied(head, text);
     this.calls.push({ head, args: [vector], text: call });

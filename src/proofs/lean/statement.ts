@@ -1,4 +1,10 @@
-/** Writes the statement of a theorem in Lean. Apart from the excluded degenerate constants, the proof has no say in it. */
+/**
+ * Writes the statement of a theorem in Lean: its variables and hypotheses (binders), and its conclusion.
+ *
+ * The statement does not depend on the proof, except that a proof may exclude degenerate constants such as mu = L. A
+ * fact is the name of an assumption, such as 'smooth', or 'smooth@each' for every component of a finite sum. A
+ * condition is an inequality that an assumption states or implies.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { quantifiedIn } from '../../language/check/condition.js';
@@ -13,7 +19,7 @@ import type { Printer } from './printer.js';
 import { at, count, type Scope, withTerm } from './scope.js';
 import { applied, atom, decline, forAll } from './script.js';
 
-/** The derived conditions that only restate a definition. They are assumed as they are. */
+/** The implied conditions that only restate a definition. They become hypotheses without a derivation. */
 const DEFINITIONS = ['diameter', 'radius', 'convex-losses', 'coordinate-descent'];
 
 /** The assumptions that the declarations of the problem already state, or that are stated in another form. */
@@ -22,9 +28,10 @@ const DECLARED_ELSEWHERE = ['bounded-below', 'bounded-set', 'feasible-radius', '
 /** The assumptions whose textbook form mentions x_0. */
 const ABOUT_INITIAL_POINT = ['sublevel-smooth', 'quadratic-growth', 'nearest-minimizer'];
 
+/** Returns the name of the function that an assumption is about, from the part of its name after the `@`. */
 export const functionOf = (subject: string): string => (subject === '' || subject === 'set' ? 'f' : subject);
 
-/** The iteration of the claim. */
+/** Returns the Lean name of the iteration counter k. */
 export const counterOf = ({ model }: Printer): string => model.name(COUNTER, model.statement.rule.notation.counter);
 
 /** The expectation over the draws of all iterations before that of the claim. */
@@ -72,7 +79,7 @@ function conditionText(printer: Printer, condition: Condition): string {
   return forAll(names, [...premises, printer.text(holds, scope)].join(' → '));
 }
 
-/** Returns the textbook form of an assumption, if it has one or is about vectors. */
+/** Returns the hypotheses that state an assumption in its textbook form, or undefined if it has no special form. */
 function textbookForm(printer: Printer, fact: string): readonly (readonly [fact: string, text: string])[] | undefined {
   const { model, problem } = printer;
   const { assumptions, inExpectation } = model.statement;
@@ -181,7 +188,7 @@ export function writeStatement(printer: Printer, assuming: readonly Expr[]): str
     const cases = values.map((value) => printer.text(apply('=', [symbolNamed(symbol), literal(value)])));
     if (!isInterval) add(`${symbol}_values`, cases.join(' ∨ '));
   }
-  // The update rule comes first in the order of the names, so that its variables keep theirs.
+  // The variables of the update rule are named first, so that a clash of names does not rename them.
   for (const one of rule.variables) model.variableName(one);
   stateAssumptions(printer);
   const claim = claimText(printer, at(count(k)));
@@ -215,7 +222,8 @@ function stateAssumptions(printer: Printer): void {
   const { model, problem } = printer;
   const { assumptions } = model.statement;
   const facts = new Set([...assumptions.declared, ...(problem.has('unbiased') ? ['unbiased'] : [])]);
-  // The point of a lemma is arbitrary, so a hypothesis on the initial point must not restrict it.
+  // In a claim about all points, x_0 stands for an arbitrary point, so a hypothesis on the initial point must not
+  // restrict it.
   const { isAboutAllPoints } = model.statement;
   for (const fact of facts)
     if (!(isAboutAllPoints && ABOUT_INITIAL_POINT.includes(fact.split('@')[0])))

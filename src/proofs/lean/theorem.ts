@@ -1,4 +1,11 @@
-/** Writes a theorem with its proof: the cases, and in each the inductions and the conclusion that the checker verifies. */
+/**
+ * Writes a theorem with its proof in Lean: the split into cases, and in each case the inductions and the conclusion.
+ *
+ * A stage is one inequality of a case: the start or the step of an induction, the conclusion, or the claim at an early
+ * k. Its origin is the first iteration that it executes. The state invariants are simple facts that need no
+ * multipliers, such as feasibility, and are proved by an induction of their own. `identity.ts` proves the other
+ * inequalities.
+ */
 
 import { NOW, reference } from '../../language/ir/build.js';
 import type { Expr, Reference } from '../../language/ir/nodes.js';
@@ -37,7 +44,7 @@ class CaseProof {
     this.k = counterOf(printer);
   }
 
-  /** Prints the invariants that need no multipliers. */
+  /** Prints the state invariants for one iteration. */
   private stateTexts(time: Count): string[] {
     const { printer, setting } = this;
     const random = setting.statement.inExpectation ? ['ω'] : [];
@@ -51,7 +58,10 @@ class CaseProof {
     ];
   }
 
-  /** Proves something for one stage, after the state at its origin and the coordinates are introduced. */
+  /**
+   * Returns the tactics for one stage. They introduce the state invariants, whose proof is `source`, and the hypotheses
+   * on the parameters, and then continue with those of `prove`.
+   */
   private stage(stage: Stage, source: string, prove: (numbers: Numbers, state: KnownState) => string[]): string[] {
     const { setting, printer } = this;
     const script = new Script(this.outer);
@@ -170,7 +180,7 @@ class CaseProof {
   }
 }
 
-/** Splits the parameter values by the conditions of the cases, from a given depth on. */
+/** Splits the proof by the conditions of the cases. The first `depth` conditions are the same in all these cases. */
 function split(printer: Printer, cases: readonly Case[], depth: number, script: Script): string[] {
   const [{ setting, part }] = cases;
   const first = setting.conditions[depth];
@@ -195,7 +205,7 @@ function split(printer: Printer, cases: readonly Case[], depth: number, script: 
   return [`rcases (${total} : ${texts.join(' ∨ ')}) with ${texts.map(() => "case'").join(' | ')}`, ...branches];
 }
 
-/** Proves that the state after m iterations does not depend on the draws of iteration m or later. */
+/** Proves that the method's variables after m iterations do not depend on the draws of iteration m or later. */
 function adaptedness(printer: Printer): string[] {
   const { model } = printer;
   const random = model.equations.filter(({ variable }) => printer.isRandom(variable));
@@ -275,7 +285,8 @@ export function writeTheorem(name: string, statement: Statement, proof: Proof): 
   );
   const stated = model.equations.length;
   const body = split(printer, cases, 0, new Script());
-  // `algebra` would rewrite with the definitions of D and Delta, which the checker treats as independent numbers.
+  // Our tactic `algebra` would unfold D and Delta, which the checker treats as independent numbers. `copy` hides their
+  // definitions from it.
   const hidden = ['D', 'Delta']
     .filter((symbol) => model.isDeclared(symbol) && !statement.symbols.has(symbol))
     .map((symbol) => model.hypothesis(`${symbol}_def`))

@@ -1,4 +1,11 @@
-/** Lists the inequalities that the search offers to the solver for one obligation. */
+/**
+ * Lists the inequalities that the proof search may combine to show one obligation.
+ *
+ * An obligation is one inequality of a proof by induction: its start, its step, its conclusion, or the claim at an
+ * early k (`checker/obligation.ts`). A template lists the possible terms of the Lyapunov function (`templates.ts`). The
+ * candidates are the conditions of the assumptions, such as convexity, at all suitable points of the run. Each is
+ * returned as the name under which a proof refers to it, such as `convex(x_k, x*)`.
+ */
 
 import { quantifiedIn } from '../../language/check/condition.js';
 import { apply, COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
@@ -13,16 +20,17 @@ import { isRandom, isSymbol } from '../checker/statement.js';
 import { printerOf } from '../notation.js';
 import { averagesIn, methodNodes, minimaIn, shifted, type Template, usesSolution } from './templates.js';
 
+/** A point at which conditions may be instantiated: its formula, and its symbolic value. */
 interface Point {
   readonly text: string;
   readonly vector: Vector;
-  /** The functions that have a gradient here. */
+  /** The names of the functions and operators whose gradient or value at this point may be used. */
   readonly slopes: Set<string>;
-  /** Whether its function value occurs in the goal or in the Lyapunov function. */
+  /** Whether the function value at this point may be used, because the goal or the Lyapunov function has it. */
   hasValue: boolean;
 }
 
-/** Conditions that add nothing if the other one is available. */
+/** Maps a condition to a stronger one. The weaker condition is left out if the theorem has both. */
 const IMPLIED_BY: Readonly<Record<string, string>> = {
   smooth: 'interpolation',
   'convex-interpolation': 'interpolation',
@@ -35,19 +43,24 @@ const IMPLIED_BY: Readonly<Record<string, string>> = {
 /** Conditions that the interpolation condition implies between two points with gradients. */
 const FOR_VALUES = ['convex', 'strongly-convex', 'weakly-convex', 'descent'];
 
+/** Returns the name of the function that a condition is about. 'each' stands for the components of a finite sum. */
 function functionOf({ holds, subject }: Condition): string {
   const call = IR.subexpressions(holds).find((part) => IR.isQuery(part, 'gradient', 'operator', 'value'));
   if (subject || call?.op !== 'oracle') return subject || 'h';
   return call.indexCount > 0 && call.of!.role === 'objective' ? 'each' : call.of!.symbol;
 }
 
+/** Tests whether a condition uses a gradient or an operator at one of its points. */
 const needsSlope = ({ holds }: Condition, at: Variable): boolean =>
   IR.contains(holds, (part) => IR.isQuery(part, 'gradient', 'operator', 'partial') && IR.isVariable(part.args[0], at));
 
+/** Collects the points of one obligation, and lists the inequalities between them. */
 export class Candidates {
   private readonly points: Point[] = [];
   private readonly print: (expr: Expr) => string;
-  /** The iterations that are executed, each with its formula. */
+  /**
+   * The executed iterations: the index as a formula, such as `k - 1`, and the oracle calls and facts of that iteration.
+   */
   private readonly iterations: { readonly time: string; readonly record: Iteration }[];
   private readonly isStep: boolean;
 
@@ -111,7 +124,9 @@ export class Candidates {
     );
   }
 
-  /** Adds the method's variables, so that the points of oracle calls get their names where that is possible. */
+  /**
+   * Adds the method's variables first, so that the point of an oracle call is named after a variable if it equals one.
+   */
   private addVariables(shifts: readonly number[]): void {
     const { rule } = this.obligation.setting.statement;
     for (const shift of shifts)
@@ -192,6 +207,7 @@ export class Candidates {
     return [...new Set(keys)];
   }
 
+  /** Returns the names of a condition at every tuple of suitable points, apart from redundant ones. */
   private instances(key: string, condition: Condition): string[] {
     const { problem, setting } = this.obligation;
     const { conditions, nameOf } = setting.statement.assumptions;

@@ -1,4 +1,11 @@
-/** Writes the solution of a program as a proof, in the symbols of the theorem. */
+/**
+ * Writes the solution of the search's semidefinite program (`program.ts`) as a proof, in the symbols of the theorem.
+ *
+ * The proof consists of an invariant (the Lyapunov function), and for each inequality of the induction the multipliers
+ * of the known inequalities and the squares that remain. A `Part` (`forms.ts`) is one such inequality, and its `Layout`
+ * holds its equations in the program. All coefficients are polynomials in the Bernstein basis u^a*(1 - u)^(d - a),
+ * where u is a coordinate of the parameter region.
+ */
 
 import { isApply } from '../../language/ir/traverse.js';
 import { greatestCommonDivisor } from '../../numerics/exact/factoring.js';
@@ -38,6 +45,7 @@ export function sumText(terms: readonly (readonly [coefficient: string, formula:
   return texts.join(' + ') || '0';
 }
 
+/** Converts one exactly solved program to one case of a proof. */
 export class CertificateWriter {
   /** The common factor that makes the coefficients of the Lyapunov function coprime integers. */
   private readonly unit: Q.Rational;
@@ -72,7 +80,7 @@ export class CertificateWriter {
     return Q.times(Q.times(value, weight), this.unit);
   }
 
-  /** Returns a basis polynomial as a product. */
+  /** Returns `number` times the Bernstein basis polynomial with the given exponents and degrees, in factored form. */
   private basisFactor(layout: Layout, exponents: readonly number[], degrees: readonly number[], number = ONE): Factor {
     const powers = exponents.flatMap((exponent, i): Factor['powers'] => {
       const u = P.term(P.monomial(layout.variables[i]));
@@ -131,7 +139,7 @@ export class CertificateWriter {
     return [...(positive ? [[positive.numerator, 1] as const] : []), ...denominators];
   }
 
-  /** Terms whose coefficients are negative go to the right side. */
+  /** Prints the Lyapunov function as an inequality. Terms with negative coefficients go to the right side. */
   private invariant(): string {
     const [step] = this.program.layouts;
     const { obligation, names } = step.part;
@@ -145,7 +153,10 @@ export class CertificateWriter {
     return sides.map(sumText).join(isApply(claim, '=') ? ' = ' : ' <= ');
   }
 
-  /** Prints a sum of products expanded, if the checker can still see its sign. */
+  /**
+   * Prints a multiplier, which is a sum of products. It is expanded unless that hides its sign from the checker or is
+   * much longer.
+   */
   private weightText(
     part: Part,
     summands: readonly Factor[],
@@ -183,7 +194,10 @@ export class CertificateWriter {
     return result;
   }
 
-  /** Returns the blocks of squares. `target` is the checker's space for the finished proof, which numbers the vectors. */
+  /**
+   * Returns the squares that remain in one inequality, as positive semidefinite matrices. Their rows refer to the
+   * vectors by their position in `target`, the space in which the checker evaluates the finished proof.
+   */
   private squares(layout: Layout, target: Space): Squares[] {
     const { part } = layout;
     const units = (of: Basis | bigint): Factor['powers'] =>
@@ -265,7 +279,10 @@ export class CertificateWriter {
 
 const signatures = new WeakMap<Basis, string>();
 
-/** Identifies a vector across evaluations, by its origin with the coefficients evaluated at one point. */
+/**
+ * Returns a key that identifies a symbolic vector across separate evaluations of a proof. It consists of the vector's
+ * name and its arguments, whose coefficients are evaluated at one fixed point.
+ */
 function signatureOf(basis: Basis): string {
   const evaluate = (p: P.Polynomial): number =>
     [...p].reduce(

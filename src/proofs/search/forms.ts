@@ -1,4 +1,12 @@
-/** Evaluates a template with the checker, and turns its obligations into linear forms with polynomial coefficients. */
+/**
+ * Evaluates a template (the possible terms of a Lyapunov function) with the checker, as input for `program.ts`.
+ *
+ * A proof by induction has several obligations: its start, its step, its conclusion, and the claim at early k. Each
+ * becomes a `Part`, whose goal and known inequalities are forms. A form is a linear combination of atoms, which are
+ * unknown numbers such as inner products and function values. Its coefficients are polynomials in coordinates, which
+ * parametrize k and the parameters (`checker/region.ts`). A coordinate such as sigma2 or rho^k is called linear if the
+ * multipliers need not depend on it.
+ */
 
 import { isApply } from '../../language/ir/traverse.js';
 import { commonDivisor } from '../../numerics/exact/integer.js';
@@ -31,10 +39,10 @@ export interface Factor {
   readonly powers: readonly (readonly [P.Polynomial, number])[];
 }
 
-/** Maps the number of each key to its coefficient. */
+/** A form whose coefficients are polynomials. It maps an index into `Part.keys` to the coefficient of that key. */
 export type PolynomialForm = ReadonlyMap<number, P.Polynomial>;
 
-/** An atom times a monomial in the symbols on which nothing else depends, such as sigma2 or rho^k. */
+/** The unknown of a {@link PolynomialForm}: an atom times a monomial in the linear coordinates. */
 export interface Key {
   readonly atom: Atom;
   readonly monomial: bigint;
@@ -42,7 +50,7 @@ export interface Key {
 
 /** The goal or a known inequality. `form` is `factor` times the inequality. */
 export interface Inequality {
-  /** The key of its multiplier. The definition of a known squared norm has none. */
+  /** The name under which a proof gives its multiplier. The equation that defines a known squared norm has no name. */
   readonly name?: string;
   form: PolynomialForm;
   factor: Factor;
@@ -66,21 +74,23 @@ export function namedObligation(setting: Setting, stage: Stage) {
   }
 }
 
-/** One obligation of a template. */
+/**
+ * One obligation of a template, with its goal, its known inequalities and the terms of the Lyapunov function as forms.
+ */
 export class Part {
   readonly keys: Key[] = [];
   readonly inequalities: Inequality[] = [];
   /** For each term of the Lyapunov function, its value at k times the rate, and its value at k + 1 in a step. */
   now: PolynomialForm[] = [];
   next: PolynomialForm[] = [];
-  /** The common factor of `now` and `next`. */
+  /** The common denominator by which `now` and `next` were multiplied to make their coefficients polynomials. */
   scale: Factor = { number: ONE, powers: [] };
   /** `now` and `next` are to be divided by this integer. */
   divisor = 1n;
   rate = ONE;
-  /** The coordinates that are part of the keys. */
+  /** The linear coordinates. Their powers are part of the keys, and not of the coefficients. */
   linear: number[] = [];
-  /** For each coordinate that was set to 1, the exponents that restore it. */
+  /** For each constant that `units.ts` set to 1: the power of it that belongs to each vector and monomial. */
   readonly units: { readonly index: number; exponentOf(part: Basis | bigint): number }[] = [];
   raw!: { goal?: Form; now: Form[]; next: Form[]; facts: { name?: string; form: Form; isEquation: boolean }[] };
   private readonly squareAtoms = new Map<Basis, Atom>();
@@ -100,6 +110,7 @@ export class Part {
     return obligation.expected((run) => run.form(expr, obligation.environment(k)));
   }
 
+  /** Evaluates the goal, the terms of the Lyapunov function and the candidate inequalities into `raw`. */
   evaluate(template: Template, terms: readonly string[]): void {
     const { obligation, kind } = this;
     const { region, space, setting } = obligation;
@@ -160,7 +171,7 @@ export class Part {
     return existing >= 0 ? existing : this.keys.push({ atom, monomial }) - 1;
   }
 
-  /** Multiplies some forms by their common denominator, and moves the linear symbols into the keys. */
+  /** Multiplies some forms by their common denominator, and moves the powers of linear coordinates into the keys. */
   clear(forms: readonly Form[]): { cleared: PolynomialForm[]; factor: Factor } {
     const values = forms.flatMap((form) => [...form.values()]);
     const integer = values.reduce((all, one) => (all * one.integer) / commonDivisor(all, one.integer), 1n);
@@ -226,6 +237,7 @@ export class Part {
     return this.names.text(number) + parts.join('');
   }
 
+  /** Converts the forms in `raw`, whose coefficients are fractions, to `now`, `next` and `inequalities`. */
   toPolynomials(): void {
     const { goal, now, next, facts } = this.raw;
     const { cleared, factor } = this.clear([...now, ...next]);
@@ -237,7 +249,8 @@ export class Part {
     this.divisor = factor.number.numerator.get(0n)!;
     const isEquation = isApply(this.obligation.setting.statement.claim, '=');
     if (goal) this.inequalities.push({ name: 'scale', ...this.primitive(goal), isEquation: false, isGoal: true });
-    // Multipliers do not depend on linear symbols, so a divisor such as rho^k has to be cleared from every inequality.
+    // Multipliers do not depend on linear coordinates, so a divisor such as rho^k must be cleared from every
+    // inequality.
     const powers = factor.powers.filter(([p]) => P.variablesOf(p).some((i) => this.linear.includes(i)));
     const divisor = this.valueOf({ number: ONE, powers });
     const seen = new Set<string>();
@@ -266,7 +279,7 @@ export class Part {
         });
   }
 
-  /** Tests whether a monomial in the linear symbols is nonnegative and has a formula. */
+  /** Tests whether a monomial in the linear coordinates is nonnegative and can be printed as a formula. */
   isUsable(monomial: bigint): boolean {
     const hasFormula = P.variablesOf(P.term(monomial)).every(
       (i) => !['product', 'sequence', 'state'].includes(this.names.kindOf(i) ?? ''),
@@ -281,7 +294,7 @@ export class Part {
   }
 }
 
-/** Tests whether a coordinate means the same in all obligations. */
+/** Tests whether a coordinate stands for the same quantity in all obligations. */
 export const isShared = (parts: readonly Part[], index: number): boolean =>
   parts.every(
     ({ obligation, names }) =>
@@ -289,6 +302,7 @@ export const isShared = (parts: readonly Part[], index: number): boolean =>
       names.text(coordinate(index)) === parts[0].names.text(coordinate(index)),
   );
 
+/** The evaluated obligations of a template. */
 export interface TemplateForms {
   readonly template: Template;
   readonly setting: Setting;
@@ -298,7 +312,9 @@ export interface TemplateForms {
 }
 
 /**
- * @param withStart - If false, nothing is required of the first iterations.
+ * Evaluates all obligations of a template.
+ *
+ * @param withStart - If false, the start of the induction and the claim at early k are left out.
  * @throws {@link UnsupportedError} if the checker does not model something in the template.
  */
 export function evaluateTemplate(statement: Statement, template: Template, withStart = true): TemplateForms {
@@ -343,7 +359,9 @@ export function evaluateTemplate(statement: Statement, template: Template, withS
   return { template, setting, parts, terms };
 }
 
-/** Finds the coordinates that multipliers need not depend on: powers, sums, and constants such as a variance. */
+/**
+ * Finds the linear coordinates, on which multipliers need not depend: powers, sums, and constants such as a variance.
+ */
 function findLinearSymbols(parts: readonly Part[]): void {
   const elsewhere = (part: Part): number[] =>
     part.forms.flatMap((form) =>

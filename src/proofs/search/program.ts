@@ -1,9 +1,11 @@
 /**
- * One semidefinite program for a Lyapunov function and multipliers that are polynomials in k and the parameters.
+ * Builds one semidefinite program for a Lyapunov function and multipliers that are polynomials in k and the parameters.
  *
- * Each obligation is an identity between polynomials, compared in the Bernstein basis u^a*(1 - u)^(d - a) of each
- * bounded coordinate. A multiplier has nonnegative coefficients in that basis. The remainder is a sum of basis
- * polynomials times squares of vectors with polynomial coefficients.
+ * Each obligation of the induction (a `Part` of `forms.ts`) is an identity between polynomials in coordinates, which
+ * parametrize k and the parameters. Both sides are compared in the Bernstein basis u^a*(1 - u)^(d - a) of each bounded
+ * coordinate u. A multiplier has nonnegative coefficients in that basis. The remainder is a sum of basis polynomials
+ * times squares of vectors with polynomial coefficients. A key is one unknown of the identity, such as an inner
+ * product, and the program has one equation for each key and basis polynomial.
  */
 
 import { isApply } from '../../language/ir/traverse.js';
@@ -14,29 +16,36 @@ import { coordinatesOf, fraction } from '../checker/field.js';
 import type { Basis } from '../checker/space.js';
 import { type Inequality, isShared, type Part, type PolynomialForm, type TemplateForms } from './forms.js';
 
-/** What distinguishes the programs for one template. Coordinates that are not parameters count as time. */
+/**
+ * The degrees of the polynomials, which distinguish the programs for one template. "Time" means all coordinates that
+ * are not parameters, such as k.
+ */
 export interface Degrees {
   /** The degree of the Lyapunov function in k. */
   readonly time: number;
   /** The degree in time of the vectors that are squared. */
   readonly timeLift: number;
-  /** For each parameter: by how much its degree exceeds the least possible one, and its degree in the squared vectors. */
+  /**
+   * For each parameter: by how much its degree exceeds the least possible one (`extra`), and its degree in the squared
+   * vectors (`lift`).
+   */
   readonly extra: ReadonlyMap<number, number>;
   readonly lift: ReadonlyMap<number, number>;
   /** The parameters that are fixed at the center 1/2 of their interval. */
   readonly fixed: readonly number[];
-  /** A further factor of the rate. */
+  /** A factor by which the Lyapunov function must contract in each step, in addition to the rate of the bound. */
   readonly rate?: Q.Rational;
   /** The terms of the Lyapunov function and the inequalities that are left out. */
   readonly omitted?: ReadonlySet<unknown>;
 }
 
-/** Returns the coordinates that are the same in all obligations and do not only stand for the k of the claim. */
+/** Returns the coordinates that count as parameters: those that all obligations share, unless they only stand for k. */
 export function parametersOf({ parts }: TemplateForms): number[] {
   const own = parts.flatMap((part) => part.variables.filter((i) => !coordinatesOf(part.obligation.k).includes(i)));
   return [...new Set(own)].filter((i) => isShared(parts, i)).sort((a, b) => a - b);
 }
 
+/** Lists all tuples of exponents from 0 up to the given degrees. */
 export const grid = (degrees: readonly number[]): number[][] =>
   degrees.reduce<number[][]>(
     (all, degree) => all.flatMap((a) => Array.from({ length: degree + 1 }, (_, e) => [...a, e])),
@@ -44,6 +53,7 @@ export const grid = (degrees: readonly number[]): number[][] =>
   );
 
 const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k);
+/** Returns the product of the binomial coefficients of some exponents and degrees. */
 export const binomial = (a: readonly number[], degrees: readonly number[]): number =>
   a.reduce((all, e, i) => all * choose(degrees[i], e), 1);
 const minus = (a: readonly number[], b: readonly number[]): number[] => a.map((e, i) => e - b[i]);
@@ -53,12 +63,16 @@ const largest = (lists: readonly (readonly number[])[], length: number): number[
 /** A form with rational coefficients: each term has a key and one exponent for each variable of its obligation. */
 type Terms = readonly { readonly key: number; readonly exponents: readonly number[]; readonly value: Q.Rational }[];
 
-/** The equations of one obligation. */
+/** The equations of one obligation, and their rows in the program. */
 export class Layout {
   readonly variables: number[];
+  /** For each of `variables`: the degree of the identity (`total`), and the degree of the squared vectors (`half`). */
   total: number[] = [];
   half: number[] = [];
-  /** For each term of the Lyapunov function and each power of k, what it adds to the left side. */
+  /**
+   * For each term of the Lyapunov function and each power of k: the form that it contributes, and the degrees of that
+   * form.
+   */
   readonly terms: { readonly form: Terms; readonly degrees: number[] }[][];
   readonly inequalities: { readonly of: Inequality; readonly form: Terms; readonly degrees: number[] }[];
   private readonly rows = new Map<number, number>();
@@ -118,7 +132,9 @@ export class Layout {
     return this.part.obligation.region.intervals[this.variables[position]].kind === 'unit';
   }
 
-  /** Numbers the exponents so that the number of a product is the sum of the numbers. */
+  /**
+   * Numbers the monomials by their exponents, so that the number of a product is the sum of the numbers of its factors.
+   */
   offsetOf(exponents: readonly number[]): number {
     return exponents.reduce((sum, e, i) => sum * (this.total[i] + 1) + e, 0);
   }
@@ -161,7 +177,7 @@ export class Layout {
     return this.rows.get(at)!;
   }
 
-  /** Adds to a column a converted form times a basis polynomial. */
+  /** Adds a form in the Bernstein basis, times a basis polynomial and a weight, to a column of the program. */
   write(
     problem: ConeProblem,
     column: Map<number, Q.Rational>,
@@ -174,7 +190,7 @@ export class Layout {
     return column;
   }
 
-  /** Groups the vectors that are connected by inner products, for each monomial in the linear symbols. */
+  /** Groups the vectors that are connected by inner products. Each group gets its own Gram matrices. */
   get groups(): { readonly monomial: bigint; readonly vectors: readonly Basis[] }[] {
     let groups: { monomial: bigint; vectors: Basis[] }[] = [];
     for (const key of this.keys) {
@@ -192,12 +208,12 @@ export class Layout {
   }
 }
 
-/** An unknown coefficient: of the basis polynomial with some exponents, times `weight`. */
+/** An unknown of the program. Times `weight`, it is the coefficient of the basis polynomial with these exponents. */
 export interface Coefficient {
   readonly exponents: readonly number[];
   readonly degrees: readonly number[];
   readonly weight: Q.Rational;
-  /** A nonnegative unknown, or the position of a free one. */
+  /** The 1 x 1 block of a nonnegative unknown, the block of a Gram matrix, or the index of an unknown of any sign. */
   readonly unknown: Block | number;
 }
 
@@ -210,6 +226,7 @@ function normalizer(values: Iterable<Q.Rational>): Q.Rational {
   return Q.exactly(2 ** -Math.round(Math.log2(size || 1)));
 }
 
+/** The semidefinite program for one template and one choice of degrees. */
 export class Program {
   readonly layouts: Layout[];
   readonly parameters: number[];
@@ -343,7 +360,7 @@ export class Program {
       });
       this.multipliers.set(of, coefficients);
       if (!of.isGoal) continue;
-      // The factor of the goal must be positive on every closed face of the box.
+      // The multiplier of the goal must be positive also where coordinates are at the closed ends of their intervals.
       const ends = layout.variables.map((index, i) => {
         const { has0, has1 } = layout.part.obligation.region.intervals[index];
         return has0 || has1 ? [...(has0 ? [0] : []), ...(has1 ? [degrees[i]] : [])] : [undefined];

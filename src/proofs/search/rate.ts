@@ -1,4 +1,9 @@
-/** Computes the best linear rate that a quadratic Lyapunov function shows at given values of the parameters. */
+/**
+ * Computes the best linear rate that a quadratic Lyapunov function shows at given values of the parameters.
+ *
+ * For a fixed rate, the existence of such a function is a semidefinite program (`program.ts`), so the rate is found by
+ * bisection. A template lists the terms that the Lyapunov function may have (`templates.ts`).
+ */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { apply, literal, NOW, reference } from '../../language/ir/build.js';
@@ -37,6 +42,7 @@ export interface BestRate {
   readonly solves: number;
 }
 
+/** The width of the interval of rates at which the bisection stops. */
 const ACCURACY = 1e-8;
 
 /** Coefficients below this fraction of the largest one are not shown. */
@@ -159,7 +165,12 @@ interface Solution {
   readonly problem: ConeProblem;
 }
 
-/** Only an exact solution counts: in floating point, a rate slightly below the best one can look feasible. */
+/**
+ * Returns a Lyapunov function that contracts at a given rate, if there is one. Only an exact solution counts: in
+ * floating point, a rate slightly below the best one can look feasible.
+ *
+ * @param near - A solution for a similar rate, whose face of the semidefinite cone is reused.
+ */
 function solveAt(
   forms: TemplateForms,
   rate: number,
@@ -181,7 +192,9 @@ function solveAt(
     : { rate: toNumber(exact), program, problem };
 }
 
-/** Returns the solution with the smallest rate, if one of the first rates has any. */
+/**
+ * Returns the solution with the smallest rate. The bisection starts from the first rate in `first` that is feasible.
+ */
 function bisect(first: readonly number[], solve: (rate: number, near?: Solution) => Solution | undefined) {
   let best = first.reduce<Solution | undefined>(
     (found, rate) => found ?? (rate > 0 ? solve(rate) : undefined),
@@ -190,7 +203,7 @@ function bisect(first: readonly number[], solve: (rate: number, near?: Solution)
   let low = 0;
   while (best && best.rate - low > ACCURACY) {
     const middle = (low + best.rate) / 2;
-    // Facial reduction is unreliable close to the best rate, and the face seldom depends on the rate.
+    // Facial reduction is unreliable close to the best rate, so the face of the best solution so far is tried first.
     const found = solve(middle, best) ?? (best.rate - low > 1e-3 ? solve(middle) : undefined);
     if (found) best = found;
     // A failure this close to the best rate may be numerical, so it excludes only a part of the interval.

@@ -1,4 +1,11 @@
-/** Searches for a proof: tries templates from small to large, and finds the degrees of the polynomials cheaply first. */
+/**
+ * Searches for a proof by a Lyapunov function, and splits into cases where that is necessary.
+ *
+ * A template lists the terms that the Lyapunov function may have (`templates.ts`). With a choice of polynomial degrees,
+ * it gives a program: a semidefinite program whose solution is a proof (`program.ts`). Templates are tried from small
+ * to large. The region is the set of parameter values that the hypotheses allow. Programs for all of it are expensive,
+ * so the degrees are first found at one point and along lines in it.
+ */
 
 import type { Expr, Reference } from '../../language/ir/nodes.js';
 import { isApply, isLiteral, references, subexpressions } from '../../language/ir/traverse.js';
@@ -30,7 +37,7 @@ export interface SearchOptions {
   readonly partial?: boolean;
 }
 
-/** Why a search has ended. Only 'infeasible' says anything about the claim, and only about these templates. */
+/** Why a search has failed. Only 'infeasible' says anything about the claim: that none of the templates proves it. */
 export type FailureKind = 'unsupported' | 'infeasible' | 'numerical' | 'too large' | 'out of time';
 
 export interface SearchResult {
@@ -55,11 +62,12 @@ class OutOfTime extends Error {}
 /** A condition on the parameters, and its negation. */
 type Cut = readonly [string, string];
 
+/** Returns the cut at a = b. */
 const cutAt = ([a, b]: readonly string[]): Cut => [`${a} <= ${b}`, `${a} > ${b}`];
 
 type Outcome = Failure | 'feasible' | 'too large' | 'rejected';
 
-/** Yields the programs for one template, and receives whether each may be feasible. */
+/** Yields the degrees of the programs to try for one template, and receives whether each program may be feasible. */
 function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
   const parameters = parametersOf(forms);
   const hasTime = forms.parts.some(({ variables }) => variables.some((i) => !parameters.includes(i)));
@@ -71,13 +79,13 @@ function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
     lift: new Map(lift),
     ...changes,
   });
-  // First at the center of the region.
+  // First all parameters are fixed at the center of the region, which finds the degree in k.
   const hasCounter = forms.parts.some(({ variables, obligation }) =>
     variables.some((i) => coordinatesOf(obligation.k).includes(i)),
   );
   for (degrees.time = Number(hasCounter); !(yield copy()); degrees.time++) if (!hasTime || degrees.time === 3) return;
   if (hasTime && (yield copy({ timeLift: 0 }))) degrees.timeLift = 0;
-  // Then along one line for each parameter.
+  // Then one parameter at a time is free, which finds its degrees. Each pair below is `[extra, lift]` of `Degrees`.
   const steps = [
     [0, 0],
     [1, 0],
@@ -100,7 +108,7 @@ function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
       if (yield copy({ fixed })) break;
     }
   }
-  // Only then on the whole region.
+  // Finally all parameters are free, and the degrees are raised step by step.
   const raises = [0, 1, 2, 3, 4].flatMap((more) =>
     [0, 1, 2].flatMap((least) => (hasTime ? [0, 1] : [0]).map((time) => ({ more, least, time }))),
   );
@@ -116,7 +124,10 @@ function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
     };
 }
 
-/** One template in the queue. `spent` is an estimate, so that the order does not depend on the machine. */
+/**
+ * One template in the queue, with its next program. `spent` is the estimated time that it has used, so that the order
+ * does not depend on the machine.
+ */
 interface Entry {
   readonly template: Template;
   spent: number;
@@ -126,13 +137,15 @@ interface Entry {
   readonly outcomes: Map<string, Outcome>;
 }
 
+/** The entry with the smallest value is next. A program that could finish the proof counts a quarter of its cost. */
 const priorityOf = ({ spent, program }: Entry): number =>
   spent + (program ? program.cost / (program.degrees.fixed.length > 0 ? 1 : 4) : 0);
 
+/** The state of one search: its deadline, and the programs that gave no proof. */
 class Search {
   solves = 0;
   private cost = 0;
-  /** The outcome of each program, with the number of its free parameters. */
+  /** The programs of the latest case that gave no proof, each with its outcome. */
   private failures: { outcome: Outcome; program: Program }[] = [];
   private unsupported?: string;
   private lastReport = performance.now();
@@ -154,14 +167,17 @@ class Search {
     this.options.report?.(this.message);
   };
 
-  /** Returns a case that is nested in some conditions, as a proof for just that case. */
+  /** Wraps the proof of one case in the conditions that select the case, so that it can be checked alone. */
   static nested(assuming: readonly string[], conditions: readonly string[], part: ProofCase): ProofCase {
     let inner = part;
     for (const when of conditions.toReversed()) inner = inner.when ? { when, cases: [inner] } : { when, ...inner };
     return assuming.length > 0 ? { assuming, ...inner } : inner;
   }
 
-  /** Proves the claim under some conditions, and splits into cases at each maximum or minimum that they leave open. */
+  /**
+   * Proves the claim under some conditions. It splits into cases at each branch, maximum or minimum that they do not
+   * decide.
+   */
   prove(assuming: readonly string[], conditions: readonly string[]): ProofCase | undefined {
     const within = (part: ProofCase): ProofCase => Search.nested(assuming, conditions, part);
     const [{ setting }] = casesOf(this.statement, [within({})]).cases;
@@ -348,7 +364,10 @@ class Search {
   }
 }
 
-/** Returns the degenerate cases that the search excludes: mu = L, and constants that a formula divides by or a step size scales with. */
+/**
+ * Returns the hypotheses that exclude degenerate cases: mu = L, and the value 0 of a constant that is a divisor or a
+ * factor of a step size.
+ */
 function degenerateCases(statement: Statement): string[] {
   const { assumptions, definitions } = statement;
   const print = printerOf(statement);

@@ -1,4 +1,10 @@
-/** The terms that a Lyapunov function may have, from few to many. They are formulas in the theorem's notation. */
+/**
+ * Lists the templates of the proof search, from small to large.
+ *
+ * A template is a list of terms, such as `|x_k - x*|^2` and `f(x_k) - f*`, as formulas in the theorem's notation. The
+ * search looks for a Lyapunov function that is a linear combination of them. The terms come from the claim, and from
+ * the state of the method: the variables that it carries from one iteration to the next.
+ */
 
 import { apply, COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
@@ -12,10 +18,11 @@ import { isSymbol, type Statement } from '../checker/statement.js';
 import { HINTS } from '../hints.js';
 import { printerOf } from '../notation.js';
 
+/** The form of a candidate proof. */
 export interface Template {
-  /** One branch of the proof's case split, before its Lyapunov function and multipliers are found. */
+  /** The fields of the proof that are fixed in advance, such as its first iteration and its simple invariants. */
   readonly part: ProofCase;
-  /** Adds the conditions that define this branch to a candidate proof. */
+  /** Wraps a candidate proof in the conditions of the case that is being proved. */
   readonly within: (part: ProofCase) => ProofCase;
   /** The terms of the Lyapunov function. Without any, the claim is shown directly. */
   readonly terms: readonly string[];
@@ -27,8 +34,10 @@ export interface Template {
   readonly power?: Expr;
 }
 
+/** Replaces k by k + steps. */
 export const shifted = (expr: Expr, steps: number): Expr => IR.substitute(expr, COUNTER, IR.plus(NOW, steps));
 
+/** Returns all subexpressions of the update rule, apart from its initial values. */
 export const methodNodes = ({ rule }: Statement): Expr[] =>
   IR.allStatements(rule.statements)
     .filter((line) => !IR.isInitial(line))
@@ -51,10 +60,13 @@ export const averagesIn = (claim: Expr): Expr[] =>
     ),
   );
 
+/** The minima over iterations in a claim. */
 export const minimaIn = (claim: Expr): Expr[] =>
   distinct(IR.subexpressions(claim).filter((part) => isOverIterations(part) && part.by === 'min'));
 
-/** Whether the distance to x* can matter. In a nonconvex problem it only makes the programs larger. */
+/**
+ * Tests whether the distance to x* can matter. In a nonconvex problem it only makes the semidefinite programs larger.
+ */
 export function usesSolution({ assumptions, claim }: Statement): boolean {
   const isMentioned = IR.contains(claim, (part) => IR.isQuery(part, 'minimizer') || isSymbol(part, 'D'));
   return (
@@ -63,6 +75,7 @@ export function usesSolution({ assumptions, claim }: Statement): boolean {
   );
 }
 
+/** Tests whether a formula refers to the initial point, possibly by D or Delta. */
 const isAboutStart = ({ bounds }: Statement, expr: Expr): boolean =>
   IR.contains(
     expr,
@@ -84,7 +97,7 @@ const isGeometric = (expr: Expr): boolean =>
 const powersIn = (expr: Expr): Expr[] =>
   IR.isApply(expr, 'multiply') ? expr.args.flatMap(powersIn) : [expr].filter(isGeometric);
 
-/** Expands a side of the claim into products, and drops their factors that are rational functions of k. */
+/** Expands a part of the claim into a sum of products, each a list of factors. Rational functions of k are dropped. */
 function claimTerms(statement: Statement, expr: Expr): Expr[][] {
   const parts = (): Expr[][] => expr.args.flatMap((arg) => claimTerms(statement, arg));
   const [a, b] = expr.args;
@@ -184,10 +197,10 @@ function stateOf(statement: Statement, within: Template['within']): Pick<ProofCa
   return { ...(state.length > 0 && { state }), ...(feasible && { feasible }) };
 }
 
-/** Builds the formulas of the vectors and values that the state of a method offers. */
+/** Builds the terms that come from the method's state: gaps, and inner products of its vectors. */
 class StateTerms {
   private readonly print: (expr: Expr) => string;
-  /** The points of the state, the iterate first. */
+  /** The state variables that are points, as opposed to directions. The iterate comes first. */
   readonly points: Expr[];
   /** The points at which the previous iteration queried the problem. */
   readonly previous: Expr[];
@@ -311,6 +324,7 @@ export function templatesOf(
   const isImplicit = methodNodes(statement).some(
     (node) => IR.isQuery(node, 'prox', 'project', 'linearMinimizer') || node.op === 'if',
   );
+  // From level 1 on, the inequalities may use the gradients at the tracked points. At level 2 the terms do so too.
   const add = (part: ProofCase, tracked: readonly Expr[], level: number): void => {
     const terms = [...new Set([...state.terms(tracked, level === 2, !!part.history && isImplicit), ...own.map(print)])];
     for (const power of powers.length > 0 ? powers : [undefined])

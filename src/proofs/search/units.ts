@@ -1,4 +1,10 @@
-/** Sets constants such as L to 1 if all forms are homogeneous in them, and records the exponents that restore them. */
+/**
+ * Removes constants such as L from the proof search by dimensional analysis, which makes its programs smaller.
+ *
+ * The inequalities of a proof are forms (`forms.ts`): linear combinations of inner products and function values, with
+ * polynomial coefficients. If rescaling the vectors and the forms by powers of a constant removes it from all
+ * coefficients, the constant is set to 1. The powers are recorded, so that the finished proof can restore it.
+ */
 
 import * as P from '../../numerics/exact/polynomial.js';
 import { ONE, plus, type Rational, ratio, ZERO } from '../../numerics/exact/rational.js';
@@ -7,6 +13,7 @@ import { coordinatesOf } from '../checker/field.js';
 import type { Basis } from '../checker/space.js';
 import { type Factor, isShared, type PolynomialForm, type TemplateForms } from './forms.js';
 
+/** Sets to 1 each constant that may be any positive number, and in which all forms are homogeneous. */
 export function removeUnits(forms: TemplateForms): void {
   const { parts } = forms;
   for (const index of new Set(parts.flatMap(({ variables }) => variables))) {
@@ -17,16 +24,19 @@ export function removeUnits(forms: TemplateForms): void {
   }
 }
 
-/** Solves for an exponent of each form and each vector, whose differences are the exponents of the coefficients. */
+/**
+ * Removes one constant, if possible. It solves a linear system for a power of the constant for each form and each
+ * vector, such that the power in each coefficient is that of its form minus those of its vectors.
+ */
 function removeUnit({ parts, terms }: TemplateForms, index: number): void {
-  // Column 0 is the constant 1. Pivots have high numbers, so the exponents of the vectors stay free as long as possible.
+  // Column 0 is the constant term. Later columns are pivots first, so that the powers of vectors stay 0 if possible.
   const columns = new Map<unknown, number>();
   const columnOf = (of: unknown): number => columns.get(of) ?? columns.set(of, columns.size + 1).size;
   const symbols = parts.map((part) => new Map(part.linear.map((i) => [i, {}])));
   const constants = parts.map(() => ({}));
   for (const { keys } of parts)
     for (const { atom } of keys) for (const basis of atom.pair ?? []) columnOf(basis.stored ?? basis);
-  /** Returns the equation between the exponents of one coefficient's form, vectors and monomial. */
+  /** Returns the equation for one coefficient of part number p. `owner` is its inequality or its Lyapunov term. */
   const equationOf = (p: number, key: number, owner: object, exponent: number): ExactRow => {
     const part = parts[p];
     const { atom, monomial } = part.keys[key];
@@ -88,5 +98,6 @@ function removeUnit({ parts, terms }: TemplateForms, index: number): void {
   }
 }
 
+/** Returns the power of a coordinate in a factor. */
 const exponentIn = ({ powers }: Factor, index: number): number =>
   powers.reduce((sum, [p, exponent]) => sum + P.degree(p, index) * exponent, 0);
