@@ -312,9 +312,10 @@ function isIterationAbove(
 ): boolean {
   const value = checkName(base, scope);
   if (!isScalar(value) && !isOneDimensional(value.type)) return true;
-  // A number of the method, as in beta^k, has an exponent. So has one whose iteration is in its subscript.
+  // A number of the method, as in beta^k, has an exponent, unless it is a point on the line. So has one whose iteration is in its subscript.
   const hasSubscript = resolveName(base, scope)!.subscripts.length > 0;
-  if (of.role === 'state' || of.role === 'local' || hasSubscript || !isIteration(index)) return false;
+  const isNumberOfMethod = (of.role === 'state' || of.role === 'local') && of.type.kind !== 'vector';
+  if (isNumberOfMethod || hasSubscript || !isIteration(index)) return false;
   const isParenthesized = exponent.kind === 'group' && isLatex(span.source.text);
   return isParenthesized || rejectSuperscript(base.name, scope.context.time!.counter, span);
 }

@@ -21,7 +21,7 @@ import {
 import { allNodes, bareName, type Mark, type NameNode, type Node, type NodeOf, nameNode } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
 import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.js';
-import type { Binding, Scope } from './scope.js';
+import type { Binding, Scope, Time } from './scope.js';
 
 type VariableBinding = Extract<Binding, { variables: unknown }>;
 
@@ -176,11 +176,8 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
   const indices = subscripts.map((subscript) => expectScalar(scope.check(subscript)));
   const { time } = scope.context;
   if (time && hasTime(first)) {
-    const numbered = suffix === undefined ? superscript : literal(suffix);
-    const explicitTime = mark ? plus(time.now, mark === '+' ? 1 : -1) : numbered;
     if (mark && superscript) fail(span, 'the iteration is given twice');
-    // x0 is the initial point however the iterations are counted.
-    return timedReference(binding, indices, suffix === 0 ? literal(time.first) : explicitTime, scope, span);
+    return timedReference(binding, indices, writtenTime(resolved, first, time) ?? superscript, scope, span);
   }
   const isConstantSequence = binding.isSequence && time && first.axes.length === 0;
   if (mark && !isConstantSequence)
@@ -188,6 +185,12 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
   const own = isConstantSequence && indices.length === 1 && isIteration(indices[0]) ? [] : indices;
   if (own !== indices) expectConstantSequence(first, indices[0], span);
   return familyReference(first, suffix === undefined ? own : [literal(suffix, span), ...own], span);
+}
+
+/** Returns the iteration of `x+`, `x-`, `x1` or `x0`. The last is the initial value however the iterations are counted. */
+function writtenTime({ mark, suffix }: Resolved, of: Variable, { now, first }: Time): Expr | undefined {
+  if (mark) return plus(now, mark === '+' ? 1 : -1);
+  return suffix === undefined ? undefined : suffix === 0 ? plus(literal(first), -shiftOf(of)) : literal(suffix);
 }
 
 /** A constant can have the subscript k. For an average over the whole run, it would suggest the average so far. */
@@ -336,9 +339,10 @@ function timedReference(
         ? `Add notation: { horizon: '${unclear.variable.name}' } if it is the number of iterations, or write ${of.name}[${unclear.variable.name}].`
         : `Write ${of.name}[i] for a coordinate, or count the iterations from 0 or up to ${scope.context.time!.counter}.`,
     );
+  const shift = binding.ignoresShift ? 0 : shiftOf(of);
   const time = explicitTime
-    ? plus(explicitTime, shiftOf(of) - first)
-    : (binding.defaultTime?.(of) ?? plus(now, shiftOf(of) - first));
+    ? plus(explicitTime, shift - first)
+    : (binding.defaultTime?.(of) ?? plus(now, shift - first));
   if ((constantIndex(time) ?? 0) < -1 || (first > 0 && constantIndex(time) === -1))
     fail(span, `"${spanText(span)}" is before the start`, `The initial value has the index ${first}.`);
   const member: Expr = reference(of, [...indices.slice(0, of.axes.length - 1), time], span);

@@ -14,6 +14,8 @@ export type Binding =
       readonly prepare?: (of: Variable, span: Span) => void;
       /** Whether a constant may be written as a sequence, as in eta_k. */
       readonly isSequence?: boolean;
+      /** Whether the text counts as the IR does, also for a variable that the method writes with a shifted index. */
+      readonly ignoresShift?: boolean;
       /** The iteration that the name refers to if none is written. The default is the current one. */
       readonly defaultTime?: (of: Variable) => Expr | undefined;
     };

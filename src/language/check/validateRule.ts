@@ -33,6 +33,7 @@ export function validateRule(rule: UpdateRule): void {
   validateOrder(steps, new Set(all.flatMap((one) => (one.kind === 'repeat' ? one.body : []))));
   for (const statement of all) for (const expr of expressionsOf(statement)) rejectUnavailable(expr);
   for (const part of all.flatMap(expressionsOf).flatMap((expr) => subexpressions(expr))) rejectConcave(part);
+  rejectMixedCounting(steps, rule);
   rejectZeroState(steps, initial);
   rejectMissingGradient(steps, initial, rule);
   rejectZeroDivisor(steps, rule);
@@ -162,6 +163,20 @@ function rejectConcave(expr: Expr): void {
 const isNegated = (factor: Expr): boolean =>
   isApply(factor, 'negate', 'multiply', 'divide', 'divideOrZero') &&
   factor.args.reduce((isOdd, arg) => isOdd !== isNegated(arg), factor.primitive === 'negate');
+
+/** Next to `S_{k+1} = ...`, the line `x_k = x_{k-1} - ...` would make x_{-1} the initial point. */
+function rejectMixedCounting(steps: readonly Statement[], { iterate, variables, notation }: UpdateRule): void {
+  const hasPointAhead = variables.some(
+    ({ role, isPosition, isShifted }) => role === 'state' && isPosition && !isShifted,
+  );
+  if (!iterate.isShifted || notation.first === 1 || hasPointAhead) return;
+  const { name } = iterate;
+  fail(
+    steps.flatMap(targetsOf).find(({ variable }) => variable === iterate)!.span,
+    `it is not clear whether the initial point is ${name}_0 or ${name}_{-1}`,
+    `Let all lines compute the values of iteration ${notation.counter}, or all those of ${notation.counter} + 1.`,
+  );
+}
 
 /** `z+ = z/2` without an initial value is most likely meant as a vector. */
 function rejectZeroState(steps: readonly Statement[], initial: readonly Statement[]): void {

@@ -122,7 +122,11 @@ class Lexer {
   }
 
   private skipSpace(): void {
-    this.at += this.match(this.space)?.[0].length ?? 0;
+    const space = this.match(this.space)?.[0] ?? '';
+    // In a row of cases, the & separates the value from its condition.
+    if (space.includes('&') && this.environments.at(-1) && !',;'.includes(this.tokens.at(-1)!.text))
+      this.push('sign', ',', space.length);
+    else this.at += space.length;
   }
 
   private match(pattern: RegExp): RegExpExecArray | null {

@@ -339,8 +339,13 @@ export class RunSubject implements TheoremSubject {
   private lookUp(name: string): Variable | undefined {
     const isMeasure = LIBRARY_MEASURES.has(name) || this.spec.measures?.some(({ symbol }) => symbol === name);
     if (!isMeasure && !Object.hasOwn(this.spec.symbols, name) && name !== RATE) return undefined;
+    // A measure has the index of the iterate that it is about.
+    const isShifted = this.plainMethod.checked?.iterate.isShifted;
     if (!this.measured.has(name))
-      this.measured.set(name, isMeasure ? measuredVariable(name) : variable(name, 'parameter'));
+      this.measured.set(
+        name,
+        isMeasure ? { ...measuredVariable(name), ...(isShifted && { isShifted }) } : variable(name, 'parameter'),
+      );
     return this.measured.get(name);
   }
 
@@ -417,7 +422,8 @@ export class RunSubject implements TheoremSubject {
     });
     scope.declare('k', { value: NOW });
     for (const binding of methodVariables.values())
-      if ('variables' in binding) scope.declare(binding.variables[0].symbol, { variables: binding.variables });
+      if ('variables' in binding)
+        scope.declare(binding.variables[0].symbol, { variables: binding.variables, ignoresShift: true });
     const meaning = checkScalar(
       { scope, prepare: withoutRows },
       { text, where: this.at(`the measure ${measure.name}`) },

@@ -107,6 +107,9 @@ it.each<[Spec, string]>([
   [{ where: ['m ∈ ℕ'], claim: 'sum_{j=k-m}^{k} |x_j| <= 1' }, 'when k - m >= 0'],
   [{ where: ['eps_k = f(x_k) - f*', 'eps > 0'], claim: 'eps_k <= eps' }, 'eps_k <= epsBase'],
   [{ where: ['eta_k = 1/(k + 1)', '0 < eta'], claim: 'eta_k <= eta' }, 'eta_k <= etaBase'],
+  [{ method: SCALED, where: ['c < 0', 'h = exp(c)'] }, 'c in (-inf, 0)'],
+  [{ method: SCALED, where: ['|c| <= 1', 'h = 1 + c/2'] }, 'c in [-1, 1]'],
+  [{ claim: tex`f(x_k) \le \begin{cases} 2 L & |k| \le 1 \\ L & k > 1 \end{cases}` }, '2*L if |k| <= 1 else L'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -199,6 +202,7 @@ it.each<[Spec, string]>([
   [{ claim: 'f_T^* <= 1' }, 'do not depend on the iteration'],
   [{ claim: tex`\|x_\infty - x_k\| \le 1` }, 'is not an index'],
   [{ claim: '|x_{1.5}| <= 1' }, 'has no entry 1.5'],
+  [{ method: 'x_k = x_{k-1} - ∇f(x_{k-1})/L; S_0 = 0; S_{k+1} = S_k + f(x_k)' }, 'x_0 or x_{-1}'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });
@@ -223,4 +227,33 @@ it('refutes nothing if the claim holds for a step size that changes with the cou
 it('tests an identity from the first iteration at which no divisor is 0', () => {
   const { claims } = check(define({ claim: 'D^2/(2*k/L) = L*D^2/(2*k)' }), { quick: true });
   expect(claims[0].verdict).toBe('holds');
+});
+
+describe('a method whose iterate x_k is computed from y_k', () => {
+  const method = 'y_1 = x_0; x_k = y_k - ∇f(y_k)/2; y_{k+1} = x_k + (x_k - x_{k-1})/2';
+  const examples = on(quadratic({ spectrum: [1], start: [1] }), { T: 3 });
+  const leftSides = (claim: string) =>
+    run(define({ method, claim, examples }), { tight: true }).rows.map(({ claims }) => claims[0]?.left);
+
+  it('has the measures of x_k', () => {
+    expect(leftSides('gap_k <= 1')[1]).toBe(1 / 8);
+    expect(leftSides('gap_k <= 1')).toEqual(leftSides('|x_k - x*|^2/2 <= 1'));
+  });
+
+  it('starts at x0', () => {
+    expect(leftSides('|x0 - x*| + 0*|x_k| <= 1').at(-1)).toBe(1);
+  });
+});
+
+it('does not take the superscript of an iterate on the line for an exponent', () => {
+  const onLine = { assumes: undefined, method: 'x+ = x/2', parameters: { x0: '[0, 1]' } };
+  expect(() => define({ ...onLine, claim: 'x^k <= x0' })).toThrow('an iteration or an exponent');
+  expect(define({ ...onLine, claim: tex`x^{(k)} \le x_0` }).reading()).toContain('x_k <= x_0');
+});
+
+it('reads two initial values of a recurrence in a theorem about data', () => {
+  const where = ['s_0 = 1', 's_1 = 1', 's_{t+1} = s_t + s_{t-1}'];
+  expect(
+    run(theorem({ where, parameters: { a: '[9, 10]' }, claim: 's_5 <= a' } as never)).rows[0].claims[0]!.left,
+  ).toBe(8);
 });

@@ -67,7 +67,7 @@ describe('with n = 2, c = 3, u = (1, -2) and v = (3, 4), the formula', () => {
     [tex`\log c n`, 'it is not clear where the argument of log ends'],
     [tex`\max\{c : c < 1\}`, 'the max over a set that is given by a condition is not supported'],
     [tex`\min_{\{1, \dots, n\}} c`, 'a set alone does not name the variable'],
-    [tex`\begin{cases} 1 & c < 2 \end{cases}`, 'expected "if" and the condition of this case'],
+    [tex`\begin{cases} 1 \end{cases}`, 'expected "if" and the condition of this case'],
     [tex`\begin{pmatrix} 1 \end{pmatrix}`, tex`"\begin{pmatrix}" is not a supported environment`],
     [tex`\bar{u + v}`, tex`"\bar{u + v}" is not an accent on one symbol`],
     [tex`\mathrm{c`, '"{" is not a closed group'],

@@ -224,7 +224,7 @@ export class Hypotheses {
         other !== equation &&
         headOf(other.left) === head.name &&
         scriptsOf(other.left)?.scripts.some(
-          (script) => this.isTime(script) || (!this.setting.notation && bareName(script)),
+          (script) => this.isTime(script) || (!this.setting.notation && offsetOf(script)?.symbol),
         ),
     );
     const isIndex = (script: Node): boolean =>
@@ -382,6 +382,7 @@ export class Hypotheses {
       if (!allNodes(other).every((node) => bareName(node) === 'Infinity' || node.kind === 'negate'))
         addLimit(limits[side], this.limit(other, isStrict));
       else limits.isSigned ||= side === 'lower';
+      if (side === 'upper' && isNotPositive(other)) limits.isSigned = true;
       if (lesser && greater && symbolsIn(right).length > 0) this.limitsOf(greater.name);
     } else if (!this.addSolved(inequality)) this.addCondition(inequality, isStrict ? '<' : '<=');
   }
@@ -421,6 +422,7 @@ export class Hypotheses {
         return symbolOf(one.left) === name && one.set.kind === 'named' && one.set.name === 'Reals';
       if (one.kind !== 'inequality') return false;
       if (one.left.kind === 'bars') return symbolOf(one.left.operand) === name;
+      if (symbolOf(one.left) === name) return isNotPositive(one.right);
       return symbolOf(one.right) === name && allNodes(one.left).some(({ kind }) => kind === 'negate');
     });
   }
@@ -429,8 +431,10 @@ export class Hypotheses {
   private addSymmetric(inequality: Inequality): boolean {
     const { left, right } = inequality;
     const parameter = left.kind === 'bars' && !left.subscript ? this.parameterOf(left.operand) : undefined;
-    if (left.kind !== 'bars' || !parameter || parameter.time || !this.setting.usedByMethod.has(parameter.name))
-      return false;
+    if (left.kind !== 'bars' || !parameter || parameter.time) return false;
+    const { usedByMethod } = this.setting;
+    const inFormulas = [...this.uses].flatMap(([name, symbols]) => (usedByMethod.has(name) ? symbols : []));
+    if (!usedByMethod.has(parameter.name) && !inFormulas.includes(parameter.name)) return false;
     this.addInequality({ ...inequality, left: left.operand });
     this.addInequality({
       ...inequality,
@@ -612,6 +616,9 @@ const INVERSE_POWERS = {
   2: (span: Span) => wrapped('sqrt{', span, '}'),
   '-1': (span: Span) => wrapped('1/(', span, ')'),
 };
+
+const isNotPositive = (node: Node): boolean =>
+  node.kind === 'negate' || (node.kind === 'number' && Number(node.digits) === 0);
 
 /** Of two equal limits the strict one stays. */
 function addLimit(limits: Limit[], limit: Limit): void {
