@@ -27,14 +27,14 @@ export const askewValley = scenario({
   build({ L, l, kink, direction, start }) {
     const normal = [1, ...direction];
     const dim = normal.length;
-    const square2 = normal.reduce((total, ui) => total + ui * ui, 0);
+    const squaredNorm = normal.reduce((total, ui) => total + ui * ui, 0);
     return {
       dim,
       start: normal.map((_, i) => (i === 0 ? start * direction[0] : i === 1 ? -start : 0)),
       minimizer: normal.map(() => 0),
       minimum: 0,
       objective: sum([
-        ridges(square, [normal], [0], [L / square2]),
+        ridges(square, [normal], [0], [L / squaredNorm]),
         separable(
           huberLink(kink),
           normal.map(() => l),

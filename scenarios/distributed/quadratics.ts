@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const quadratics = scenario({
   title: 'Heterogeneous quadratics, one for each worker',
+  // A property with `@each` holds for every f_m, and one without it for their mean.
   satisfies: 'finite-sum quadratic-form@each smooth@each smooth mean-squared-smooth',
   instance: record(
     {

@@ -2,7 +2,10 @@ import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
 import { integer, real, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
-/** A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, `rho = 1 - 2/3*(1 - cos(pi/n))`. */
+/**
+ * A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, the mixing rate (the second
+ * largest eigenvalue of the weight matrix) is `rho = 1 - 2/3*(1 - cos(pi/n))`.
+ */
 export const path = network({
   title: 'Path',
   satisfies: 'doubly-stochastic mixing',

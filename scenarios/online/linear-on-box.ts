@@ -22,6 +22,7 @@ export const linearOnBox = scenario({
       dim,
       start: start.map((xi) => radius * xi),
       proximal: boxSet(new Array<number>(dim).fill(-radius), new Array<number>(dim).fill(radius)),
+      // The callback gives the best total loss, -radius*|total|_1, with the operations of the arithmetic A.
       losses: linearLosses(slopes, (A, total) =>
         total.reduce((sum, slope) => A.sub(sum, A.mul(A.of(radius), A.abs(slope))), A.of(0)),
       ),

@@ -16,6 +16,7 @@ export const convexInterpolant = scenario({
   title: 'Convex interpolant',
   formula: 'f(x) = max(0, <slopes_i, x> - offsets_i)',
   satisfies: 'convex lipschitz proximable minimizer',
+  // Random instances are small, but the large ones that performance estimation constructs are accepted too.
   instance: wide(shape),
 
   build({ slopes, offsets, start }) {

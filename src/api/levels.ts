@@ -1,4 +1,7 @@
-/** The names of the effort levels, for parsers that must not load the handbook. */
+/**
+ * The names of the effort levels of `check`. The command line validates its arguments with them, and this separate file
+ * lets it do so without the slow import of all built-in theorems.
+ */
 
 import { LEVELS, type Level } from '../simulation/effort.js';
 

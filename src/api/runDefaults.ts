@@ -44,7 +44,8 @@ export function demoRun(about: Subject, given: UserTestCase): ChosenRun | undefi
   if (value <= 0) return undefined;
   const [{ instance, parameters }] = trialsAt(demo, value);
   const params = { ...(about.theorem.method && { T: DEMO_STEPS }), ...parameters, ...fixed };
-  // The reduced theorem has only one claim, so it is used only if its experiment is needed.
+  // `demo.subject` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
+  // theorem's `experiment`, the code that computes the measured values.
   const chosen = spec.experiment ? demo.subject : about;
   const trial = completedTrial(chosen, { instance, params, outside: true }, 1);
   if (!given.outside && ruledOut(chosen, trial) !== undefined) return undefined;
@@ -81,7 +82,7 @@ export function tightRun(about: Subject, given: UserTestCase): ChosenRun {
   };
 }
 
-/** Without a given position, a parameter is in the middle of its range. */
+/** The positions of the parameters in their ranges. None is given, so each parameter takes the middle of its range. */
 const MIDDLE = {};
 /** The number of objectives that are compared, and of attempts to satisfy the theorem's conditions on each. */
 const [OBJECTIVES, ATTEMPTS] = [8, 40];
@@ -135,6 +136,7 @@ function withRichestParts(
 ): ScenarioCombination['parts'] {
   const { library, theorem, id } = about;
   const objective = parts.find(([axis]) => axis === 'objective')?.[2];
+  // An idle scenario is the trivial one of its kind, such as no noise.
   const fits = ({ idle, needs }: Scenario): boolean =>
     !idle && (needs.length === 0 || (objective !== undefined && satisfiesAll(library, objective, needs)));
   const axes = candidates(library, theorem, `theorem ${id}`);

@@ -1,22 +1,26 @@
-/** Splits a worst case that is affine in one variable, such as the noise variance, into its intercept and its slope. */
+/**
+ * Splits a worst case that is affine in one variable, such as the noise variance, into its intercept and its slope.
+ *
+ * `ask` fits a formula to sampled worst cases, and two formulas with one variable less are easier to find than one. An
+ * observation is the worst case at one point (the values of the parameters) after k iterations.
+ */
 
 import type { Symbols } from '../pep/query/symbols.js';
 import { ACCURACY, agree } from './regression/samples.js';
 import type { SampleSpace } from './samplePoints.js';
 import type { Observation, ValueSource } from './values.js';
 
-/** A difference of two values is less accurate than they are. */
+/** The relative accuracy of a difference of two worst cases, which is lower than that of each. */
 const COARSE = 10 * ACCURACY;
 /**
- * Relative to the worst case: the size below which a difference is 0, and that below which it is too inaccurate to use.
+ * An intercept or a slope counts as 0 below the fraction `NEGLIGIBLE` of the worst case. Between that and `FEW_DIGITS`
+ * it is too inaccurate to use.
  */
 const [NEGLIGIBLE, FEW_DIGITS] = [1e-7, 1e-3];
 /** The horizon at which the dependence on a variable is probed. */
 const PROBE_HORIZON = 3;
 
-/**
- * Returns a variable in which the worst case is affine. Its intercept and its slope then each have one variable less.
- */
+/** Returns a variable in which the worst case is affine, or undefined. Only magnitudes such as a variance are tried. */
 export function* affineVariable(values: ValueSource, space: SampleSpace): Generator<Observation, string | undefined> {
   const point = space.at(0);
   for (const name of point ? space.sizes : []) {
@@ -31,7 +35,7 @@ export function* affineVariable(values: ValueSource, space: SampleSpace): Genera
   return undefined;
 }
 
-/** The intercept or the slope of the worst case in one variable. */
+/** Supplies the intercept (`rest`) or the slope of the worst case in one variable, from its values at 1 and 2. */
 export class PartValues implements ValueSource {
   readonly accuracy = COARSE;
 

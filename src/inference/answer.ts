@@ -1,4 +1,10 @@
-/** The result of `ask`, and the functions that turn a fitted formula into its fields. */
+/**
+ * The result of `ask`, and the functions that turn a fitted formula into its fields.
+ *
+ * `ask` fills in the `?` of a claim such as `f(x_k) - f* <= ?`. It computes worst cases at sample points by performance
+ * estimation (PEP), with constants such as L and D normalized to 1, and fits a formula to them. The formula may use
+ * features, which are derived quantities with a symbol of their own (`features.ts`).
+ */
 
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';

@@ -1,4 +1,10 @@
-/** Answers one question: samples worst cases, and fits a formula to them. */
+/**
+ * Answers one question of `ask`, such as `f(x_k) - f* <= ?`: samples worst cases, and fits a formula to them.
+ *
+ * The sample space has the ranges of the parameters (`samplePoints.ts`). A survey is a set of training and held-out
+ * worst cases in it (`survey.ts`). Features are derived quantities that the formula may use (`features.ts`). The
+ * functions are generators that yield each computed worst case, so that the caller can show progress.
+ */
 
 import { NOW } from '../language/ir/build.js';
 import { freeSymbols, symbolic, withValue } from '../language/ir/formula.js';
@@ -84,6 +90,7 @@ function* fallbackValues(
 /** The horizons that are reported if there is no formula. */
 const FALLBACK_HORIZONS = [1, 2, 3, 4, 5, 6];
 
+/** Turns a fitted formula into an answer: restores its units, and determines the ranges in which it is valid. */
 function* answerFrom(
   question: Question,
   values: ValueSource,
@@ -117,6 +124,7 @@ function* answerFrom(
   };
 }
 
+/** Returns the smallest constant that is at least a formula for every k, or the reason why there is none. */
 function constantOf(tree: Expr, space: SampleSpace, features: readonly Feature[]): ReturnType<typeof leastConstant> {
   return features.length > 0 ? { why: 'it depends on the iterates of the method' } : leastConstant(tree, space);
 }

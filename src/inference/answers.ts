@@ -1,4 +1,7 @@
-/** The loop behind every front end of `ask`: solve PEPs, fit a formula, certify it, and search for a proof. */
+/**
+ * The loop behind every front end of `ask`, which fills in the `?` of a theorem. For each `?` it solves performance
+ * estimation problems (PEPs), fits a formula to their values, certifies it, and searches for a proof.
+ */
 import type { Subject } from '../simulation/experiment.js';
 import type { Answer } from './answer.js';
 import { type AnsweringOptions, answering } from './answering.js';

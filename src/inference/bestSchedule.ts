@@ -1,4 +1,9 @@
-/** Optimizes a step-size schedule, or several parameters at once, against the worst case. */
+/**
+ * Optimizes a step-size schedule, or several parameters at once, against the worst case.
+ *
+ * The unknown values of all iterations form one vector x. The worst case and its gradient (`slope`) in x come from a
+ * performance estimation problem (`steps.ts`). The function is nonconvex, so several initial guesses are tried.
+ */
 
 import { solve } from '../library/experiments/matrices.js';
 import type { Symbols } from '../pep/query/symbols.js';
@@ -31,8 +36,8 @@ const LONG_STEP = 3;
 /** An initial value that suits a step size as well as a momentum. */
 const INITIAL_VALUE = 0.5;
 /**
- * The number of initial guesses that are screened, the evaluations for each, and the number that are run to
- * convergence.
+ * The `STARTS` best initial guesses get a short descent of `SCREENING_EVALUATIONS` evaluations each. The `FINALISTS`
+ * best results are then run to convergence.
  */
 const [STARTS, SCREENING_EVALUATIONS, FINALISTS] = [5, 14, 2];
 

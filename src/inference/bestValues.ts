@@ -1,4 +1,9 @@
-/** Finds the value of a constant parameter that minimizes the worst case. */
+/**
+ * Finds the value of a constant parameter that minimizes the worst case, for a question such as `eta = ?`.
+ *
+ * Each worst case is the value of a performance estimation problem (PEP). The best values at several points and
+ * horizons are the observations to which `ask` then fits a formula.
+ */
 
 import { literal } from '../language/ir/build.js';
 import { operation } from '../language/ir/formula.js';
@@ -12,7 +17,7 @@ import { SampleSpace } from './samplePoints.js';
 import { hasChoice, type OpenParameter, UNKNOWN } from './unknown.js';
 import { CachedValues, type Observation, type ValueSource } from './values.js';
 
-/** The accuracy of the minimizer, as a fraction of the range. It is attainable where the worst case is nonsmooth. */
+/** The accuracy of the minimizer, as a fraction of the range. It is reached only if the worst case has a kink there. */
 const RESOLUTION = 1e-8;
 /** Each value takes about fifty PEPs, so long horizons are left out. */
 const MAX_HORIZON = 8;

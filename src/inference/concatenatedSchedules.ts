@@ -3,8 +3,11 @@
 const sumOf = (steps: readonly number[]): number => steps.reduce((sum, step) => sum + step, 0);
 
 /**
- * Returns, for each length, the concatenation of two shorter schedules and one step between them that has the largest
- * sum.
+ * Returns a schedule for each length up to `most`. It is the concatenation of two shorter schedules and one step
+ * between them that has the largest sum.
+ *
+ * @param between - Computes the step in the middle from the sums of the two parts.
+ * @param firsts - The schedules to use as the first part, by length. By default they are the results themselves.
  */
 function joined(
   most: number,

@@ -1,4 +1,10 @@
-/** Strengthens the evidence for a fitted formula: an exact certificate, tests at new points, and a proof. */
+/**
+ * Strengthens the evidence for a formula that `ask` has fitted to worst cases: by an exact certificate at one sample
+ * point, by tests at new points, and by a proof for all k.
+ *
+ * Each worst case is the value of a performance estimation problem (PEP). The formula was fitted with up to two
+ * constants, such as L and D, normalized to 1. These are called its units.
+ */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { conjunction, literal, NOW } from '../language/ir/build.js';
@@ -52,7 +58,7 @@ export function certified(question: Question, found: Answer, displayName?: strin
  * Returns bound/worst case at a point that was not sampled, which is 1 if the formula is right. Every symbol that the
  * answer does not fix gets a new value, including the units and the integers.
  *
- * @param i - The number of the new point.
+ * @param i - Selects one of the new points, from 0.
  * @returns Undefined if the PEP cannot be solved, or if the formula does not apply to this k.
  */
 export function ratioAtNewPoint(question: Question, found: Answer, k: number, i = 0): number | undefined {
@@ -91,9 +97,9 @@ function spaceOf({ about, claim }: Question, { where = {} }: Answer): SampleSpac
   return all.with({ given, narrow, isWide: true });
 }
 
-/** The fit uses only points with smaller numbers. */
+/** The index of the first new point in the sequence of sample points. The fit uses only earlier points. */
 const FIRST_NEW_POINT = 100;
-/** The size limit of the PEP at a new point. */
+/** The largest number of constraints of the PEP at a new point. */
 const MAX_CONSTRAINTS = 1500;
 /** Values for the units. At 1, a wrong power of a unit would go unnoticed. */
 const UNIT_SIZES = [0.37, 2.9, 0.61, 1.7, 4.3];
@@ -144,12 +150,15 @@ function stated({ about, claim }: Question, right: Expr, where: Answer['where'] 
   return underTest(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
 }
 
-/** Returns the bound of an answer, with the values at one sample point for the symbols that the answer introduces. */
+/**
+ * Returns the bound of an answer for one sample point. Symbols that the answer introduces are replaced by their values.
+ */
 function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Expr {
   const { symbols = {}, sums = {} } = found;
   const { parse } = question.about.theorem;
   const bound = parse(found.bound!, Object.keys(symbols));
-  // The bound determines the initial condition of a PEP, so it must mention every one that the sample point has.
+  // A PEP takes its initial condition from the bound, so the bound must mention D or Delta if the sample point has
+  // them.
   const unmentioned = STARTS.filter((name) => name in at && !freeSymbols(bound).includes(name));
   if (Object.keys(symbols).length + unmentioned.length === 0) return bound;
   const space = spaceOf(question, found);

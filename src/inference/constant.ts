@@ -1,4 +1,8 @@
-/** Answers a `?` that stands for a constant factor, as in `gap <= ?*L*D^2/k`. */
+/**
+ * Answers a `?` that stands for a constant factor, as in `gap <= ?*L*D^2/k`.
+ *
+ * `ask` first fits a formula in k to the factor that each horizon needs. The answer is the supremum of that formula.
+ */
 
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -11,6 +15,7 @@ import type { SampleSpace } from './samplePoints.js';
 const HORIZONS = [...Array.from({ length: 100 }, (_, i) => i + 1), 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 /** A sequence that still grows by this fraction at the last k is unbounded. */
 const CONVERGED = 1e-6;
+/** The number of parameter values at which the supremum is computed. */
 const POINT_COUNT = 18;
 
 /** Tests whether `?` stands for a constant, which it does if the rest of the bound uses k or T. */

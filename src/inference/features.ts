@@ -1,6 +1,10 @@
 /**
- * Features for the symbolic regression: quantities derived from the parameters, in terms of which a worst case is
- * short.
+ * The features that `ask` may use in a fitted formula.
+ *
+ * A feature is a quantity that is computed from k and the parameters, and that enters the symbolic regression as one
+ * more variable. For example, the worst case of gradient descent with short steps is 1/(4*s + 2), where the feature s
+ * is the distance that the method travels on a linear function. Most features come from a run of the method on a
+ * function of one variable. All values are for the normalization L = D = 1.
  */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
@@ -27,10 +31,7 @@ import type { SampleSpace } from './samplePoints.js';
 import { unitOf } from './units.js';
 import type { Observation } from './values.js';
 
-/**
- * A quantity that is computed from the sampled variables, such as the distance that the method travels on a linear
- * function.
- */
+/** A quantity that is computed from the sampled variables. `at` returns its value after k iterations. */
 export interface Feature {
   readonly name: string;
   /** Its description. It is missing if the theorem defines the symbol. */
@@ -38,7 +39,7 @@ export interface Feature {
   readonly unit: Dimension;
   /** For a sum over j < k: the general term, with k in the role of j. */
   readonly term?: Expr;
-  /** Whether it is found by a numerical maximization. It may then have a short formula of its own. */
+  /** Whether its value is found by a numerical maximization. The fit then tries to replace it by a short formula. */
   readonly isSearched?: true;
   /** Whether it hides the dependence on k, so that a formula cannot be extrapolated to longer horizons. */
   readonly isOpaque?: true;
@@ -64,7 +65,7 @@ export function freeName({ about, claim }: Question, names: readonly string[]): 
   return [...names, `${names[0]}1`].find((name) => !(name in symbols) && !(name in theorem.definitions))!;
 }
 
-/** Yields the sets of features to try, one after the other. All features are dimensionless. */
+/** Yields the sets of features to try, the most useful first. All these features are dimensionless. */
 export function* featureSets(question: Question, space: SampleSpace): Generator<readonly Feature[]> {
   const { about, claim } = question;
   const parsed = readClaim(about, about.theorem.claims[claim]);
@@ -84,7 +85,7 @@ export function* featureSets(question: Question, space: SampleSpace): Generator<
   const end = (line: LineProblem, at: Symbols, k: number, of = position): number =>
     runOnLine(question, line, of, at, k)[0];
 
-  // The gap of the average iterate, and the average gap, fall more slowly than the last iterate moves.
+  // For the gap of the average iterate, or the average gap, the decrease of that measure replaces the distance.
   const isMean = measured && measured.symbol !== 'gap' && sameDimension(dimension(measured.dimension), dimension('F'));
   const distance = isMean
     ? feature(

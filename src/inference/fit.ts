@@ -1,4 +1,11 @@
-/** Fits a formula to sampled worst cases, and validates it on held-out points. */
+/**
+ * Fits a formula to sampled worst cases, and validates it on held-out points.
+ *
+ * A survey has the training values (`rows`) and the held-out values (`tests`). The formula is in k, the sampled
+ * variables such as mu, and possibly features. A feature is a derived quantity that serves as one more variable, such
+ * as the distance that the method travels on a linear function (`features.ts`). The size of a formula is roughly its
+ * number of symbols and numerals.
+ */
 
 import { literal } from '../language/ir/build.js';
 import { withValue } from '../language/ir/formula.js';
@@ -18,7 +25,9 @@ import type { Observation, ValueSource } from './values.js';
 /** The number of fits. After a failed validation, the point that failed joins the training data. */
 const ROUNDS = 2;
 
-/** The formula sizes that are cheap to search with all variables, and with few. */
+/**
+ * Limits on the size of a formula. A search up to `SHORT` is fast with all variables, and up to `MIDDLE` with a few.
+ */
 export const [SHORT, MIDDLE] = [5, 8];
 
 /** Values below this are rounding errors. */
@@ -33,7 +42,8 @@ export interface Fit {
 }
 
 /**
- * Fits a formula: directly, as a simple rate with decimal coefficients, or from its growth in k.
+ * Fits a formula without given features: by symbolic regression, as a simple rate with decimal coefficients, or from
+ * its growth in k.
  *
  * @param sum - A name for a sum over the iterations, if the formula may contain one.
  */
@@ -68,19 +78,20 @@ export function* fitValues(
 }
 
 /**
- * Fits a formula that may use one of several sets of features. Short formulas are tried first for all sets. The
- * features often determine the value without the parameters, and with fewer variables the search reaches longer
- * formulas.
+ * Fits a formula that may use one of several sets of features. All sets are tried with short formulas first.
+ *
+ * The features often determine the worst case without the method's parameters. So the second pass keeps only the
+ * magnitudes, such as a variance, which lets it reach longer formulas in the same time.
  */
 export function fitWithFeatures(
   sets: Iterable<readonly Feature[]>,
-  { variables, sizes }: SampleSpace,
+  { variables, sizes: magnitudes }: SampleSpace,
   survey: Survey,
-  { accuracy = ACCURACY, most: longest = LONGEST }: Omit<FitOptions, 'meanings'> = {},
+  { accuracy = ACCURACY, most: longest = LONGEST }: FitOptions = {},
 ): Fit | undefined {
   const all = [...sets].filter((features) => areFinite(features, [...survey.rows, ...survey.tests]));
-  const alone = variables.length > sizes.length ? [[sizes, MIDDLE] as const] : [];
-  for (const [others, most] of [[variables, SHORT] as const, ...alone, [variables, LONGEST] as const])
+  const withoutParameters = variables.length > magnitudes.length ? [[magnitudes, MIDDLE] as const] : [];
+  for (const [others, most] of [[variables, SHORT] as const, ...withoutParameters, [variables, LONGEST] as const])
     for (const features of most <= longest ? all : []) {
       const found = fitted(others, survey, { accuracy, features, most });
       if (found) return withFeatureFormula(found, variables, survey);
@@ -88,7 +99,10 @@ export function fitWithFeatures(
   return undefined;
 }
 
-/** Replaces a feature that is found by a numerical search with its own formula, if it has one. */
+/**
+ * If a fit uses a feature whose value comes from a numerical maximization, fits a formula to that feature too, and
+ * substitutes it.
+ */
 function withFeatureFormula(fit: Fit, variables: readonly string[], { rows, tests }: Survey): Fit {
   const searched = fit.features.find(({ isSearched }) => isSearched);
   const own = (all: readonly Observation[]): Observation[] =>
@@ -101,7 +115,7 @@ function withFeatureFormula(fit: Fit, variables: readonly string[], { rows, test
 
 interface FitOptions {
   readonly accuracy?: number;
-  /** The largest formula size. If it is given, maxima of two formulas are not searched. */
+  /** The largest formula size. Below `LONGEST`, rational factors and maxima of two formulas are not searched. */
   readonly most?: number;
   readonly features?: readonly Feature[];
 }
@@ -119,6 +133,7 @@ export function fitted(
   if (used.length === 0) return undefined;
   for (let round = 0; round < ROUNDS && heldOut.length > 0; round++) {
     const finder = new FormulaFinder(samplesOf(variables, used, options), most);
+    // If no plain formula matches, try one with a rational factor, and then the maximum of two formulas.
     const found =
       finder.formula() ?? (most < LONGEST ? undefined : (finder.multiple() ?? new Branches(finder).larger()));
     if (!found) return undefined;

@@ -13,7 +13,7 @@ import { type Measure, measure } from '../simulation/measure.js';
 import { methodParameters, trajectory } from '../simulation/trajectory.js';
 import type { Question } from './query.js';
 
-/** The iterate as a number. */
+/** A measure that returns the iterate of a one-dimensional run, times its initial point. */
 export const position: Measure = measure({
   title: 'position',
   symbol: 'position',
@@ -77,7 +77,10 @@ export function runOnLine(
   return rows.map((row) => row[measured.symbol] as number);
 }
 
-/** The initial grid guards against several local maxima. The rounds shrink two of its intervals by a factor of 1e-9. */
+/**
+ * The number of grid intervals, which guard against several local maxima, and the number of golden-section steps, which
+ * shrink the bracket by a factor of 1e-9.
+ */
 const [GRID_INTERVALS, ROUNDS] = [24, 44];
 const GOLDEN = (Math.sqrt(5) - 1) / 2;
 
@@ -90,7 +93,7 @@ export function argmaxOn(value: (x: number) => number, from: number, to: number)
   let inner = high - GOLDEN * (high - low);
   let innerValue = value(inner);
   for (let round = 0; round < ROUNDS; round++) {
-    // The new point lies towards `high`, which may be the lower end.
+    // The new point is closer to `high`. The two ends swap roles, so `high` may be the smaller number.
     const other = low + GOLDEN * (high - low);
     const otherValue = value(other);
     if (otherValue > innerValue) [low, inner, innerValue] = [inner, other, otherValue];

@@ -1,4 +1,6 @@
-/** Lists the questions that a theorem leaves open. */
+/**
+ * Lists the questions that `ask` answers for a theorem: one for its parameters with a `?`, and one for each such bound.
+ */
 
 import { hasPlaceholder } from '../language/ir/formula.js';
 import type { Subject } from '../simulation/experiment.js';

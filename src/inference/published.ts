@@ -1,4 +1,4 @@
-/** Compares the bound that a theorem states with the worst cases that were computed for it. */
+/** Compares the bound that a theorem states with the worst cases that `ask` has computed for it. */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { confirmedVerdict } from '../pep/evidence.js';

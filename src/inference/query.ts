@@ -1,4 +1,10 @@
-/** Turns a claim into a question: a theorem whose PEP can be solved, and the formula to solve for `?`. */
+/**
+ * Turns a claim into a question for `ask`: a theorem whose worst case can be computed by performance estimation (PEP),
+ * and the formula that is to be solved for `?`.
+ *
+ * A PEP needs an initial condition, which is `|x_0 - x*| <= D` or `f(x_0) - f* <= Delta`. The list `STARTS` has these
+ * two symbols.
+ */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { unitsOf } from '../language/check/units.js';
@@ -96,6 +102,6 @@ export function dimensionOfUnknown({ about, claim, right, parameter }: Question)
   return isPure(rest) ? left : product(left, rest, -1);
 }
 
-/** Returns the unit of the `?` as a product of the normalized symbols, such as L*D^2. */
+/** Returns the unit of the `?` as a product of the symbols that the fit normalizes to 1, such as L*D^2. */
 export const unitOfUnknown = (question: Question, units: Units): Expr | undefined =>
   units.of(dimensionOfUnknown(question));

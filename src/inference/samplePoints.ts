@@ -1,4 +1,10 @@
-/** Chooses the parameter values at which `ask` solves a PEP. */
+/**
+ * Chooses the parameter values at which `ask` computes worst cases by performance estimation (PEP).
+ *
+ * The symbols of a theorem fall into three groups. Up to two, such as L and D, are the units and are normalized to 1.
+ * Up to three, such as mu and a step size, are the variables of the fitted formula and are sampled. The others are
+ * fixed at their default values. A point has the values of all these symbols.
+ */
 
 import { InstanceError } from '../common/errors.js';
 import { type Dimension, isPure } from '../language/ir/dimension.js';
@@ -22,20 +28,23 @@ interface SampledVariable {
 
 /** The number of variables besides k. More would need too many sample points. */
 const MAX_VARIABLES = 3;
-/** The ranges of lower bounds such as mu, of dimensionless constants, and of other constants, at L = D = 1. */
+/**
+ * The sampled ranges at L = D = 1: `LOWER` for lower bounds such as mu, `FRACTION` for dimensionless constants, and
+ * `SIZE` for magnitudes such as a variance.
+ */
 const LOWER = [0.05, 0.6] as const;
 const FRACTION = [0.05, 0.5] as const;
 const SIZE = [0.3, 2] as const;
 /** The sampled numbers of components of a finite sum. */
 const COUNTS = { kind: 'choice', values: [2, 3, 4] } as const;
-/** The number of values that are sampled of an integer. The PEP grows with it. */
+/** The number of different values of an integer parameter that are sampled. The PEP grows with such a parameter. */
 const INTEGER_VALUES = 3;
 /** The horizon at which the default values of the parameters are evaluated. */
 const DEFAULT_HORIZON = 2;
 /** The largest length of a sampled range. `MARGIN` is the fraction that is left out at each end. */
 const MAX_RANGE = 3;
 const MARGIN = 0.08;
-/** The margin at the corners, which are used only for validation. */
+/** The smaller margin for the corners of the space, whose values are used only for validation. */
 const EDGE = 0.02;
 
 /** Restricted ranges of some variables. */
@@ -49,16 +58,16 @@ export interface SpaceOptions {
   readonly narrow?: Narrowed;
   /** The parameters to optimize, which have no value here. */
   readonly unknowns?: readonly string[];
-  /** Computed parameters that are treated as variables of their own, in place of the symbols in their formulas. */
+  /**
+   * Computed parameters, such as a tuned step size, that are treated as variables in place of the method's free
+   * parameters.
+   */
   readonly frozen?: readonly string[];
   /** Whether all symbols vary, including integers and choices, however many there are. */
   readonly isWide?: boolean;
 }
 
-/**
- * The space from which the points for a question are sampled. Symbols that do not vary are 1 or have their default
- * value.
- */
+/** The variables of a question with their ranges, and the values of the other symbols. */
 export class SampleSpace {
   readonly units: Units;
   readonly variables: readonly string[];
@@ -157,8 +166,8 @@ export class SampleSpace {
   }
 
   /**
-   * Returns the points at which each variable is near an end of its range. Another worst-case function appears there
-   * first.
+   * Returns the corners: the points at which every variable is near an end of its range. A different worst-case
+   * function usually appears there first.
    */
   corners(): Symbols[] {
     const all = this.varied.reduce<number[][]>(
@@ -170,7 +179,7 @@ export class SampleSpace {
       : all.map((fractions) => this.within(fractions)).filter((point) => point !== undefined);
   }
 
-  /** @param fractions - The position of each variable in its range, from 0 to 1. */
+  /** Returns the point at which each variable has a given position in its range, from 0 to 1. */
   private within(fractions: readonly number[]): Symbols | undefined {
     const point: Record<string, number> = { ...this.fixed };
     for (const name of this.units.names) point[name] = 1;
@@ -243,7 +252,9 @@ export class SampleSpace {
     return inMethod.filter((name) => name !== variable && depends(name));
   }
 
-  /** The symbols that are 0 at the first point. Without its momentum, for example, the method is another one. */
+  /**
+   * The symbols that are 0 at the first sample point. A method whose momentum is 0, for example, is a different method.
+   */
   get vanishing(): readonly string[] {
     const symbols = this.symbolsAt(this.at(0) ?? this.fixed, DEFAULT_HORIZON);
     return Object.keys(symbols).filter((name) => symbols[name] === 0);

@@ -1,4 +1,9 @@
-/** Answers a question about a step-size schedule, or about several parameters at once. */
+/**
+ * Answers a question about a step-size schedule (`eta = ?_k`), or about several constant parameters at once.
+ *
+ * The unknown values are optimized against the worst case for each horizon T (`bestSchedule.ts`), and a formula in k
+ * and T is fitted to them. A point has the values of the other symbols, such as mu.
+ */
 
 import { freeSymbols, symbolic } from '../language/ir/formula.js';
 import type { Symbols } from '../pep/query/symbols.js';
@@ -14,13 +19,15 @@ import { validWhere } from './validity.js';
 import type { Observation } from './values.js';
 
 /**
- * The default horizons for schedules and for constants. A constant gives only one value for each horizon, so it needs
- * more.
+ * The default largest horizon for schedules and for constants. A constant gives only one value for each horizon, so it
+ * needs more horizons.
  */
 const [SCHEDULE_STEPS, CONSTANT_STEPS] = [5, 8];
 /** The smallest and largest number of training values, and the number of held-out values for a constant. */
 const [MIN_TRAINING, MAX_TRAINING, HELD_OUT] = [5, 21, 2];
-/** The horizon at each further point, for constants that do not depend on the horizon. */
+/**
+ * If the best constants do not depend on the horizon, they are also computed at further points, with these horizons.
+ */
 const POINT_HORIZONS = [2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 3, 4];
 
 /** The best choice for one horizon at one point. */
@@ -60,7 +67,7 @@ export function* answerSchedule(
     if (best) usual.push(best);
   }
   const hasNoVariables = space.variables.length === 0;
-  // One point does not show the dependence on other variables.
+  // A formula in the other variables needs further points, since the default point does not show that dependence.
   const samplesOtherPoints =
     !hasNoVariables && chosen.every(({ eachStep }) => !eachStep) && isIndependentOfHorizon(usual);
   for (const [i, T] of samplesOtherPoints ? POINT_HORIZONS.entries() : []) {

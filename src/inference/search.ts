@@ -1,4 +1,11 @@
-/** The strategy of the formula search: which regions, features and decompositions are tried, and in which order. */
+/**
+ * The strategy by which `ask` searches for a formula for the worst case: what is tried, and in which order.
+ *
+ * A sample space has the ranges of the parameters, and its corners are the points at which all are extreme
+ * (`samplePoints.ts`). A survey is a set of training and held-out worst cases in such a space (`survey.ts`). A feature
+ * is a derived quantity that a formula may use as one more variable (`features.ts`). A branch is one of two formulas
+ * whose maximum is the worst case. Each worst case takes one performance estimation problem (PEP).
+ */
 
 import { freeSymbols, operation, symbolic, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -21,7 +28,7 @@ type SearchStep<T> = Generator<Observation, T | undefined>;
 const MIN_LATER_VALUES = 4;
 /** The largest horizon among the training values. */
 const EARLY_HORIZON = 5;
-/** Names for the sums in the intercept and in the slope of an affine worst case. */
+/** The names to choose from for a sum over iterations, in the intercept (`rest`) and in the slope of a worst case. */
 const SUMS = { rest: ['B', 'Z'], slope: ['S', 'W'] } as const;
 
 /** Searches for the most general formula: on the entire region first, and then on smaller and smaller parts of it. */
@@ -47,13 +54,13 @@ export class FormulaSearch {
    */
   private *at(space: SampleSpace, survey: Survey, most?: number): SearchStep<RegionalFit> {
     const { question } = this;
-    // Features that need a run have no value if the step size is unknown.
+    // Most features need a run of the method, which is impossible if the question is about its step size.
     const isBound = question.parameter === undefined;
     const plain = yield* this.fitOrSplit(space, survey, isBound ? theoremFeatures(question, space) : [], most);
     const tested = plain && (yield* this.tested({ ...plain, space, survey }));
     if (tested || !isBound) return tested;
     const withFeatures = fitWithFeatures(featureSets(question, space), space, survey, { most });
-    // A maximum of two formulas may need no features if each branch is fitted on its own side.
+    // A maximum of two formulas may need no features if each branch is fitted where it is the larger one.
     const sided =
       withFeatures && isApply(withFeatures.found.tree, 'max')
         ? yield* fitBranches(this.values, space, survey)
@@ -62,7 +69,7 @@ export class FormulaSearch {
     return own ?? (withFeatures && (yield* this.tested({ ...withFeatures, space, survey })));
   }
 
-  /** Returns a fit if it matches its survey and the corners at a long horizon. */
+  /** Returns a fit if it matches its survey, and also the worst cases at the corners for a long horizon. */
   private *tested(one: RegionalFit): SearchStep<RegionalFit> {
     const { found, features, space, survey } = one;
     const misses = (observations: readonly Observation[]): boolean =>
@@ -75,9 +82,9 @@ export class FormulaSearch {
   }
 
   /**
-   * Fits a formula directly, or to the intercept and the slope in one variable.
+   * Fits a formula directly. If the worst case is affine in a variable, fits its intercept and its slope separately.
    *
-   * @param named - The theorem's own features, which are used if there is no formula without them.
+   * @param named - The features that the theorem defines, which are used if there is no formula without them.
    */
   private *fitOrSplit(space: SampleSpace, survey: Survey, named: readonly Feature[], most?: number): SearchStep<Fit> {
     const { question, values } = this;
@@ -135,8 +142,8 @@ export class FormulaSearch {
   }
 
   /**
-   * Fits a short formula for small k only. Later another function may be worse, such as one on which a momentum method
-   * cycles.
+   * Fits a short formula for small k only. For larger k another function may be worse, such as one on which a momentum
+   * method cycles.
    */
   private *inFirstSteps(space: SampleSpace, fullSurvey: Survey): SearchStep<RegionalFit> {
     const { question, values } = this;
@@ -166,8 +173,9 @@ export class FormulaSearch {
   }
 
   /**
-   * Extends a fit to the symbols that were fixed so far, such as counts. The formula may stay the same, may have a
-   * variable divided by counts, as a batch divides the variance, or may be a short one in the theorem's own features.
+   * Extends a fit to the symbols that were fixed so far, such as a batch size. Three forms are tried: the same formula,
+   * the formula with a magnitude divided by such counts (as a batch divides the variance), and a short new formula in
+   * the features that the theorem defines.
    */
   private *widened(one: RegionalFit): SearchStep<RegionalFit> {
     const { question, values } = this;

@@ -1,4 +1,9 @@
-/** The worst case as a function of the step sizes, with its gradient from the dual solution. */
+/**
+ * The worst case as a function of the step sizes, with its gradient from the dual solution.
+ *
+ * The worst case is the value of a performance estimation problem (PEP), which is a semidefinite program (SDP). A
+ * schedule becomes one parameter for each iteration: eta0, eta1, and so on.
+ */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { conditional, literal, NOW } from '../language/ir/build.js';

@@ -1,11 +1,20 @@
-/** The sampling plan of `ask`: the points and horizons at which PEPs are solved for training and for validation. */
+/**
+ * The sampling plan of `ask`: the points and horizons at which worst cases are computed for fitting a formula.
+ *
+ * A point has the values of the parameters, and a horizon is a number of iterations k. Each worst case takes one
+ * performance estimation problem (PEP). A survey is the resulting set of training and held-out values. The corners are
+ * the points at which every parameter is near an end of its range (`samplePoints.ts`).
+ */
 
 import type { Feature } from './features.js';
 import type { Samples } from './regression/samples.js';
 import type { SampleSpace } from './samplePoints.js';
 import type { Observation, ValueSource } from './values.js';
 
-/** The two horizons at each training point. One alone cannot tell a second branch from a wrong formula. */
+/**
+ * The two horizons at each training point. The worst case may be the maximum of two formulas, and with one horizon a
+ * point at which the second formula applies would look like an error of the first.
+ */
 const TRAINING_HORIZONS: readonly (readonly number[])[] = [
   [4, 2],
   [2, 3],
@@ -19,13 +28,15 @@ const TRAINING_HORIZONS: readonly (readonly number[])[] = [
 ];
 /** The horizon at each held-out point. */
 const TEST_HORIZONS = [6, 3, 12];
-/** The horizons at the corners, and the largest number of tests there. */
+/** The horizons that are tested at the corners, and the number of such tests above which only half are made. */
 const [CORNER_HORIZONS, MAX_CORNERS] = [[1, 3], 8];
-/** The horizons if k is the only variable. */
+/** The training horizons if k is the only variable. `TESTS_IN_K` has the held-out ones. */
 const TRAINING_IN_K = [[4, 1, 2, 3, 5, 6, 7, 8]];
 /** The horizons that replace one whose PEP is too large, or to which the claim does not apply. */
 const FALLBACKS = [1, 2, 3];
-/** Further replacements for a claim that applies only at the ends of doubling epochs. */
+/**
+ * Further replacements of the form 2^j - 1, for a claim that applies only after whole epochs of lengths 1, 2, 4, ...
+ */
 const EPOCH_FALLBACKS = [7, 15];
 const TESTS_IN_K = [9, 12, 20];
 /** The smallest usable number of values. */
@@ -49,7 +60,7 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
     let missing = point ? ks.length : 0;
     for (const k of new Set([...ks, ...FALLBACKS, ...EPOCH_FALLBACKS])) {
       if (missing === 0) return;
-      // If all points coincide, a repeated horizon tests nothing.
+      // If only k varies, all points are the same, so a repeated horizon would add nothing.
       if (variesOnlyK && [...rows, ...tests].some((one) => one.k === k)) continue;
       if (EPOCH_FALLBACKS.includes(k) && !ks.includes(k) && !values.failure?.includes('the claim does not apply'))
         return;
@@ -77,14 +88,17 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
   return { rows, tests };
 }
 
-/** Once there is a formula, the corners are solved again at the longest of these horizons that is feasible. */
+/** A fitted formula is tested at each corner for the first of these horizons whose PEP can be solved. */
 const LATE_HORIZONS = [10, 6, 4];
 
-/** Returns the values at the corners for a long horizon, by which another function may have become the worst. */
+/**
+ * Returns the values at the corners for a long horizon. A formula for small k may fail there, if a different function
+ * is the worst one in long runs.
+ */
 export function* lateValues(values: ValueSource, space: SampleSpace): Generator<Observation, Observation[]> {
   const all: Observation[] = [];
   const corners = space.corners();
-  // If there are too many corners, a half-fraction of them is used.
+  // If there are too many corners, every second one is used, in a checkerboard pattern.
   for (const point of corners.filter((_, i) => corners.length <= MAX_CORNERS || hasOddParity(i)))
     for (const k of LATE_HORIZONS) {
       const found = yield* values.at(point, k);
@@ -94,8 +108,11 @@ export function* lateValues(values: ValueSource, space: SampleSpace): Generator<
   return all;
 }
 
-/** The number of interior points for `valuesAfter`, and the number of the first one, which no survey reaches. */
-const [BETWEEN, FIRST_BETWEEN] = [8, 30];
+/**
+ * The number of interior points that `valuesAfter` uses, and the index of the first in the sequence of sample points.
+ * Surveys use only earlier points.
+ */
+const [INTERIOR_COUNT, FIRST_INTERIOR_INDEX] = [8, 30];
 
 /** Returns the values for one horizon at all corners and at new interior points. */
 export function* valuesAfter(
@@ -104,7 +121,10 @@ export function* valuesAfter(
   k: number,
 ): Generator<Observation, Observation[]> {
   const all: Observation[] = [];
-  for (const point of [...space.corners(), ...Array.from({ length: BETWEEN }, (_, i) => space.at(FIRST_BETWEEN + i))]) {
+  for (const point of [
+    ...space.corners(),
+    ...Array.from({ length: INTERIOR_COUNT }, (_, i) => space.at(FIRST_INTERIOR_INDEX + i)),
+  ]) {
     const found = point && (yield* values.at(point, k));
     if (found) all.push(found);
   }

@@ -1,4 +1,9 @@
-/** Fits a worst case that is the maximum of two formulas. */
+/**
+ * Fits a worst case that is the maximum of two formulas, which are called its branches.
+ *
+ * The sample space has the ranges of the parameters (`samplePoints.ts`), and a survey is a set of training and held-out
+ * worst cases in it (`survey.ts`).
+ */
 
 import { operation } from '../language/ir/formula.js';
 import { type Fit, fails, fitted } from './fit.js';
@@ -23,8 +28,8 @@ const MIN_TRAINING = 14;
 const HELD_OUT = 4;
 
 /**
- * Finds one branch, and samples more points like those that it misses to fit the second. If that fails, the first
- * branch is validated again on its own side.
+ * Finds one branch, and fits the second to the values that the first misses. If that fails, but the first branch
+ * matches on one side of a threshold of some variable, it is returned for that smaller range.
  */
 export function* fitBranches(
   values: ValueSource,
@@ -64,7 +69,7 @@ export function* withSecondBranch(
   const first = missed(observations);
   const all = [...observations];
   let left = first;
-  // A point between two missed points is usually missed too.
+  // More training values are needed. A point between two that the first formula misses is usually missed too.
   for (let i = 0; i < 2 * MIN_TRAINING && first.length > 1 && left.length < MIN_TRAINING + HELD_OUT; i++) {
     const [a, b] = [first[i % first.length], first[(i * 3 + 1) % first.length]];
     const fraction = 0.15 + 0.7 * ((i * 0.618) % 1);

@@ -1,4 +1,7 @@
-/** Dimensional analysis for `ask`: up to two symbols are normalized to 1, and their powers are restored afterwards. */
+/**
+ * Dimensional analysis for `ask`: up to two symbols, such as L and D, are normalized to 1 before a formula is fitted,
+ * and their powers are restored afterwards. A unit is a power of F (function values) times a power of X (distances).
+ */
 
 import { literal } from '../language/ir/build.js';
 import { type Dimension, dimension, isPure, product, pure } from '../language/ir/dimension.js';

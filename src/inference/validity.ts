@@ -1,4 +1,10 @@
-/** Determines the region on which a fitted formula can be trusted. */
+/**
+ * Determines the ranges in which a formula that `ask` has fitted to worst cases can be trusted.
+ *
+ * The worst cases come from performance estimation problems (PEPs), which can be solved only for short horizons, and
+ * with symbols such as L and D normalized to 1. So this file tests whether the formula extends to larger k, and to
+ * other values of the normalized symbols.
+ */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { freeSymbols, soleSymbol } from '../language/ir/formula.js';
@@ -15,7 +21,7 @@ import { samplesOf } from './survey.js';
 import { unknownIn } from './unknown.js';
 import type { Observation, ValueSource } from './values.js';
 
-/** Two long horizons, and a ratio of the values at them that is smaller than that of any plausible power law. */
+/** A formula counts as decaying geometrically if it falls by more than this factor between these two horizons. */
 const [FAR_HORIZONS, POWER_LAW_RATIO] = [[200, 400], 2 ** -6];
 
 /**
@@ -42,7 +48,7 @@ export function validWhere(
   ];
   const all = [
     ...narrowed,
-    // A value such as mu = 0.1 is relative to L = 1.
+    // A restriction such as mu = 0.1 is relative to L = 1, so the normalized symbols are then restricted too.
     ...(narrowed.some(([name]) => space.hasUnit(name)) ? space.units.names : unscalable).map((name) => [name, [1, 1]]),
     ...(isOnlyForSampledK ? [['k', [Math.min(...steps), Math.max(...steps)]]] : []),
   ];
@@ -109,10 +115,10 @@ export function isExceededLater(
 const OTHER_SCALE = 1.25;
 
 /**
- * Returns the normalized symbols that dimensional analysis cannot restore. A step size of 0.5, for example, is another
- * method if L is not 1.
+ * Returns the normalized symbols for which the formula is known only at 1, because the worst case does not scale with
+ * them as their units predict. A step size of 0.5, for example, is a different multiple of 1/L if L is not 1.
  *
- * @param observations - The values at which all these symbols are 1.
+ * @param observations - Worst cases for which all normalized symbols are 1.
  */
 export function* unscalableUnits(
   question: Question,

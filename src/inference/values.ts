@@ -1,4 +1,8 @@
-/** Solves the PEP of a question at a point, and converts its value to that of the `?`. */
+/**
+ * Supplies the values to which `ask` fits a formula. Each comes from the worst case at one point (the values of the
+ * parameters) and one horizon k, which a performance estimation problem (PEP) computes. The claim is then solved for
+ * its `?`.
+ */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import type { Symbols } from '../pep/query/symbols.js';

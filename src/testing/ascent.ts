@@ -1,6 +1,7 @@
 /**
- * Projected gradient ascent on all real numbers of a test case. A random local search stalls in many variables, and never
- * gets close enough to an unstable point.
+ * Maximizes the ratio measured/bound by projected gradient ascent on all real numbers of a test case, each scaled to
+ * [0, 1]. A random local search stalls in many variables, and never gets close enough to an unstable point of the
+ * method, near which a small change of the start has a large effect.
  */
 import { AXES } from '../problems/assumption.js';
 import type { GeneratorForm } from '../problems/generators.js';
@@ -83,7 +84,10 @@ function lineSearch(from: Evaluated, direction: readonly number[], first: number
   return { best, step };
 }
 
-/** Describes the neighborhood of a test case by the positions of its real numbers in their ranges. */
+/**
+ * Parametrizes the test cases near `start` by the positions of their real numbers in their ranges. `origin` has the
+ * positions for `start` itself.
+ */
 function chartAt(
   subject: Subject,
   start: Trial,
@@ -128,7 +132,7 @@ function mapInstance({ library, theorem }: Subject, instance: ComposedInstance, 
     return [[axis, { ...component, instance: mapReals(form, component.instance, change) }]];
   });
   const own = theorem.instance && { own: mapReals(theorem.instance.form, instance.own, change) };
-  // Constants that a test case overrides need not be valid for its neighbors.
+  // An ablation may override the true constants of its problem. Such values need not be valid for a changed problem.
   const { overrides: _, ...withoutOverrides } = instance;
   return { ...withoutOverrides, ...Object.fromEntries(components), ...own };
 }

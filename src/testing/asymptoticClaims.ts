@@ -1,4 +1,7 @@
-/** The verdicts on the claims of a theorem that have an unspecified constant, and on their mutants. */
+/**
+ * The verdicts on a theorem's claims with an unspecified constant, such as `gap = O(1/k)`, and on their mutants
+ * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
+ */
 import type { TestRunner } from '../simulation/testRunner.js';
 import { firstAsymptoticIndex } from '../simulation/theorem.js';
 import { buildCounterexample, type ReplaySettings } from './counterexample.js';
@@ -13,7 +16,7 @@ export interface AsymptoticVerdicts {
   readonly counterexample?: Counterexample;
 }
 
-/** Growth is evidence and not a counterexample. The worst status comes first. */
+/** The verdict for each status, the worst first. A growing constant is only evidence, and not a counterexample. */
 const OUTCOMES: Readonly<Record<OrderResult['status'], Outcome>> = {
   violated: 'violated',
   grows: 'inconclusive',

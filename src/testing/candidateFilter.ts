@@ -1,4 +1,10 @@
-/** Selects the most promising of many noisy test cases, and tests them on independent runs. */
+/**
+ * Tests the best test cases that the adversarial search finds for a claim about an expectation or a probability.
+ *
+ * The search estimates the ratio mean/bound from a few runs, so its best test cases may only be lucky. They are kept
+ * here as candidates, estimated again, and finally tested on independent runs. Work is counted in the units of
+ * `costModel.ts`.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
@@ -26,7 +32,7 @@ const MIN_RATIO = 0.9;
 const TEST_WORK = 1000;
 const MIN_RUNS = 2048;
 
-/** A test case and its estimated ratio, early or late in the run. */
+/** A test case and its estimated ratio. `late` says whether that ratio is from the later iterations of the run. */
 interface Candidate {
   readonly trial: Trial;
   readonly late: boolean;

@@ -1,4 +1,10 @@
-/** Runs the stages of a check in the order of what they can settle, and assembles the verdict. */
+/**
+ * Runs all stages of a check on one theorem, and assembles the verdict.
+ *
+ * The stages are validation, units, random tests, worst case, certificate, proof, adversarial search and mutation
+ * tests. The subject is the theorem under test with its library of scenarios, and the pool is its list of random test
+ * cases. A `Refuting` is a confirmed violation, from which the counterexample is built.
+ */
 import { notationField } from '../language/print/notation.js';
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
@@ -206,7 +212,7 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
   );
 
   onStage?.('mutation tests');
-  // A mutant fails first where the search came closest to the bound.
+  // A mutant most likely fails where the search came closest to the bound, so those test cases come first.
   const testCases = [...[...searched.highest.values()].map(({ entry }) => entry), ...pool];
   const worstCase = (other: TestRunner): WorstCaseStage => worstCaseStage(other, level, options.exact);
   const mutants = [
@@ -325,7 +331,7 @@ function clearerCounterexample(met: Refuting, worst: Refuting): Refuting {
   return fewer < steps / 2 || (fewer <= steps && clearer > 5 * excess) ? worst : met;
 }
 
-/** Selects and shrinks the counterexample to report. One to a claim that should hold comes first. */
+/** Selects the counterexample to report, and shrinks it. A violation of a claim that should hold is preferred. */
 function firstRefuting(
   subject: Subject,
   runner: TestRunner,

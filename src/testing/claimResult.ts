@@ -1,4 +1,7 @@
-/** The result of testing one claim on a list of test cases. */
+/**
+ * The result of testing one claim on a list of test cases. A row is one comparison of the claim's two sides, usually at
+ * one iteration of one run, and its ratio is measured/bound.
+ */
 
 import type { ComparedRow, Directness } from '../simulation/comparedRows.js';
 import type { Entry } from '../simulation/testRunner.js';
@@ -20,7 +23,7 @@ export interface ClaimResult {
   readonly verdict: Outcome;
   /** The methods of comparison, such as 'every run' or 'sampled mean'. */
   readonly testMethods: readonly string[];
-  /** The largest ratio seen without sampling noise. */
+  /** The row with the largest ratio, among those that were compared without sampling. */
   readonly best?: ComparedRow;
   readonly refuting?: Refuting;
   /** The number of generated test cases that kill a mutant, if they are so few that another seed may generate none. */
@@ -41,7 +44,7 @@ export interface ClaimResult {
 
 /** A confirmed violation of a claim. */
 export interface Refuting {
-  /** How it was found. For `sampled`, the row stands for a mean or a frequency over many runs. */
+  /** What was compared: one run, an exact expectation, or (`sampled`) a mean or a frequency over many runs. */
   readonly as: Directness | 'sampled';
   readonly comparedRow: ComparedRow;
   readonly measured: string;

@@ -1,4 +1,11 @@
-/** Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding. */
+/**
+ * Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding.
+ *
+ * A row is one comparison of the claim's two sides, usually at one iteration of one run. Suspicious rows are repeated
+ * in several arithmetics with more digits. A snapping arithmetic treats a value within rounding of a jump, as in floor
+ * or in a comparison, as being exactly at the jump. The parameter `as` says whether one run or an exact expectation is
+ * compared.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { conjunction } from '../language/ir/build.js';
@@ -30,8 +37,8 @@ import { survivesJitter } from './jitter.js';
 export const PRECISE_DIGITS = 60;
 
 /**
- * The arithmetics in which a comparison is repeated. Any three in a row round in three ways: up, down, and to the nearest jump.
- * A value within rounding of a jump, or a term that is lost in a sum, therefore changes the result in one of them.
+ * The arithmetics in which a comparison is repeated. Any three consecutive ones round up, round down, and snap. A value
+ * within rounding of a jump, or a term that is lost in a sum, therefore changes the result in one of them.
  */
 const ARITHMETICS = [
   { precision: '60 digits, snapped', digits: PRECISE_DIGITS, snaps: true },
@@ -169,7 +176,10 @@ function isRounding({ history }: Suspect): boolean {
   return first.outcome === 'violated' && !isAtLeast(ROUNDING_DECAY, comparison, first);
 }
 
-/** More digits do not remove the errors of a minimizer or of constants that were computed in float64. */
+/**
+ * Decides rows that high precision has confirmed. More digits do not remove the errors of a minimizer or of constants
+ * that were computed in float64, so the excess must survive those errors too.
+ */
 function decideWithInexactData(
   runner: TestRunner,
   claim: Claim,

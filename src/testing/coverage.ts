@@ -6,7 +6,7 @@ import { type Library, requirementsOf, rules, sharedProperty } from '../simulati
 
 /** The scenarios that test an assumption without having a stronger property. */
 export interface Coverage {
-  /** 'smooth', or 'smooth@each' for a subject. */
+  /** The name of an assumption, such as 'smooth', or 'smooth@each' for every component of a finite sum. */
   readonly property: string;
   /** The scenarios that have this property, but no strictly stronger one. */
   readonly alone: readonly string[];
@@ -43,8 +43,8 @@ export function coverage(library: Library): Coverage[] {
 }
 
 /**
- * Returns a warning if all tested functions are convex, or quadratic, and the theorem does not assume that. This is how a
- * forgotten assumption shows.
+ * Returns a warning if all tested functions are convex, or quadratic, although the theorem does not assume that. The
+ * tests could then not reveal that this assumption was forgotten.
  */
 export function untestedGenerality(subject: Subject): string | undefined {
   const { library, theorem, id } = subject;

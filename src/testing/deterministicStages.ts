@@ -7,7 +7,7 @@ import { type ProofEngine, type ProofFinder, type ProofStage, proofStage } from 
 import type { Verdict } from './verdict.js';
 import { type ExactEngine, type WorstCaseStage, worstCaseStage } from './worstCaseStage.js';
 
-/** A stage whose engine is missing does not apply. */
+/** The solvers for these stages, which the caller provides. A stage whose solver is missing does not apply. */
 export interface DeterministicEngines {
   /** Computes exact worst cases. */
   readonly exact?: ExactEngine;
@@ -23,7 +23,10 @@ export interface DeterministicEngines {
 export class DeterministicStages {
   private readonly reusable?: Verdict;
 
-  /** @param before - It is not reused if a worst case refutes a claim, because it does not contain the function. */
+  /**
+   * @param before - The verdict for another seed. It is not reused if a worst-case function may be needed, since a
+   * verdict does not store that function.
+   */
   constructor(
     private readonly runner: TestRunner,
     private readonly level: Level,
@@ -52,7 +55,7 @@ export class DeterministicStages {
     };
   }
 
-  /** The claims about `sup[...]` and their mutants follow the ordinary ones in a verdict. */
+  /** Tests the claims about `sup[...]`. In a verdict, they and their mutants come after the ordinary ones. */
   worstCaseClaims(): ReturnType<typeof testWorstCaseClaims> {
     const { subject } = this.runner;
     if (!this.reusable) return testWorstCaseClaims(subject, this.level, this.engines.extremes);

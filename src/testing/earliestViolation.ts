@@ -1,4 +1,7 @@
-/** Moves a counterexample to as few iterations as possible, where it is easiest to understand. */
+/**
+ * Moves a counterexample to as few iterations as possible, where it is easiest to understand. Ratios are
+ * measured/bound.
+ */
 
 import { stream } from '../numerics/random.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
@@ -21,6 +24,7 @@ const CLEAR = 1.001;
  * Runs a short local search at each horizon, in increasing order. At the first one with a violation, the search
  * continues until the excess is visible.
  *
+ * @param as - Whether one run or an exact expectation is compared with the bound.
  * @param budget - The total number of test cases.
  */
 export function earliestViolation(

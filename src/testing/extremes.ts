@@ -1,4 +1,7 @@
-/** Tests claims about exact worst cases, such as `min[c] sup[gap] <= ...`. */
+/**
+ * Tests claims about exact worst cases, such as `min[c] sup[gap] <= ...`: the worst gap over the function class, for
+ * the best value of the parameter c. A mutant is a deliberately false variant of the right side, which must be refuted.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';

@@ -1,4 +1,7 @@
-/** Keeps a guess from leading to `violated`: the reading of an ambiguous text, or the estimated constants of a function. */
+/**
+ * Prevents the verdict `violated` if the violation depends on something that boundlab has guessed: the reading of an
+ * ambiguous formula, or an estimate of a function's constants.
+ */
 
 import { BoundlabError } from '../common/errors.js';
 import type { OtherReading, Theorem } from '../simulation/theorem.js';

@@ -1,11 +1,13 @@
+/** A local search for a counterexample to a claim that is expected to be false, such as a mutant. */
+
 import type { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
 import { search } from './search.js';
 
 /**
- * If a claim that should fail has held so far, searches from its largest ratio. Random test cases find a violation in a
- * corner of the region on some seeds only, and this search on nearly all.
+ * If the claim has held so far, searches from the test case with the largest measured/bound. Random test cases find a
+ * violation in a corner of the parameter ranges only for some seeds, whereas this search does for nearly all.
  */
 export function refutedByClimbing(runner: TestRunner, claim: Claim, result: ClaimResult): ClaimResult {
   const { best, verdict } = result;

@@ -1,4 +1,10 @@
-/** Tests whether a violation depends on the last digits of data that was computed in float64. */
+/**
+ * Tests whether a violation depends on the last digits of data that was computed in float64, such as a minimizer or a
+ * smoothness constant.
+ *
+ * A row is one comparison of the claim's two sides, usually at one iteration of one run. A measure is a quantity that
+ * the run computes, such as the gap. It is negligible if it is tiny relative to its natural scale.
+ */
 
 import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
@@ -114,7 +120,10 @@ export function survivesUncertainty(
   );
 }
 
-/** Converts a float64 run to `roughField`, and replaces each negligible measure by a fraction of its scale. */
+/**
+ * Replaces each negligible measure of a run by a fraction of its scale. The result is in `roughField`, an
+ * arithmetic that trusts only 12 digits of its inputs.
+ */
 function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, number>, fraction: number): Observed {
   const largest = new Map(scales);
   const convert = (row: ObservedRow): Record<string, Scalar> =>

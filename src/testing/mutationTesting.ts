@@ -1,4 +1,10 @@
-/** Mutation tests and ablations: deliberately false variants of a theorem must be refuted. */
+/**
+ * Mutation tests and ablations, which show that the tests of a theorem are able to fail.
+ *
+ * A mutant is a deliberately false variant of a claim, and is killed if a counterexample is found. An ablation removes
+ * one assumption, and names test cases on which the claim then fails. Both are called changes. The pool is the list of
+ * the theorem's test cases, and the tight ones are those that the theorem lists as attaining its bound.
+ */
 
 import { FormulaError, UnsupportedError } from '../common/errors.js';
 import { changedSubject, perClaimChanges } from '../simulation/applyMutant.js';
@@ -66,8 +72,8 @@ function onWorstCaseFunction(
 }
 
 /**
- * Tests a change. If it applies to any claim, returns the first refutation, or else the last result. Claims that use a
- * constant which the test case lacks are skipped.
+ * Tests a mutant or an ablation. If it suffices that any one claim fails, returns the first violation, or else the last
+ * result. Claims that use a constant which the test case lacks are skipped.
  */
 function ofAnyClaim<C extends Change, V extends { verdict: string }>(
   { theorem }: Subject,
@@ -92,10 +98,11 @@ function unlessUndefined<V>(attempt: () => V): V | undefined {
   }
 }
 
+/** Tests whether a change needs new runs, because it alters more than the claim. */
 const reruns = ({ method, with: formulas, parameters, observe }: Change): boolean =>
   Boolean(method || formulas || parameters || observe);
 
-/** @param further - A further attempt to kill the mutant. */
+/** Tests a mutant on its own test cases, or on the pool. `further` is another attempt to kill it. */
 function testOn(
   subject: Subject,
   mutant: Mutant,

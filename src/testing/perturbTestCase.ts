@@ -1,4 +1,9 @@
-/** The moves of the local search: random perturbations of a test case, and degenerate variants. */
+/**
+ * The moves of the local search for counterexamples: random perturbations of a test case, and degenerate variants.
+ *
+ * A test case has one scenario instance for each part (`axis`) of the problem, such as the objective and the noise. A
+ * theorem about data has its `own` instance instead.
+ */
 
 import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/ir/formula.js';
@@ -29,6 +34,8 @@ export function perturbTestCase(subject: Subject, trial: Trial, random: Stream, 
     moved[axis] = { ...located, instance: generator.perturb(located.instance, random, radius) };
   }
   const own = theorem.instance ? { own: theorem.instance.perturb(trial.instance.own, random, radius) } : {};
+  // `slack` makes the declared constants looser than the true ones. Half of the moves drop it, since a bound is
+  // usually tightest with the true constants.
   const slack = trial.instance.slack && random.index(2) === 0 ? { slack: undefined } : {};
   return withParameters(subject, { ...trial.instance, ...moved, ...own, ...slack }, trial, random, radius);
 }
@@ -39,6 +46,7 @@ export function degenerateTestCase(subject: Subject, trial: Trial, random: Strea
   const { instance } = trial;
   const parts = AXES.filter((axis) => instance[axis]);
   const chosen = parts[random.index(parts.length + (theorem.instance ? 1 : 0))];
+  // `beyond` marks a variant outside the range that its generator produces. Only a scenario can validate such data.
   if (chosen === undefined) {
     if (!theorem.instance) return undefined;
     const { value, beyond } = edgeCaseNear(theorem.instance, instance.own as never, random);
@@ -50,7 +58,10 @@ export function degenerateTestCase(subject: Subject, trial: Trial, random: Strea
   return withParameters(subject, { ...instance, [chosen]: located }, trial, random, 0);
 }
 
-/** An unsupported or invalid instance is a missed step of the search or of the shrinker. Any other exception propagates. */
+/**
+ * Returns undefined if a test case turns out to be unsupported or invalid, so that a search can skip it. Other errors
+ * propagate.
+ */
 export function attempt<T>(make: () => T | undefined): T | undefined {
   try {
     return make();
@@ -70,7 +81,7 @@ function withParameters(
   radius: number,
 ): Trial | undefined {
   return attempt(() => {
-    // Constants that a test case overrides need not be valid for its neighbors.
+    // An ablation may override the true constants of its problem. Such values need not be valid for a changed problem.
     const { overrides: _, ...free } = instance;
     const next = { instance: free, parameters: perturbParameters(subject, free, old, random, radius) };
     return admissible(subject, next) ? next : undefined;

@@ -20,9 +20,10 @@ export interface ProofStage {
 }
 
 /**
- * The stage holds if every asserted claim is proved. A proof in the theorem that is rejected violates it.
+ * Runs the stage. It holds if every claim that should hold is proved, and is violated if a proof in the theorem is
+ * rejected.
  *
- * @param find - Searches for a proof of the claim with an index, which has none.
+ * @param find - Searches for a proof of a claim that has none, given its index.
  */
 export function proofStage(
   theorem: Theorem,

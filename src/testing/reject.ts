@@ -1,4 +1,7 @@
-/** Tests a claim that is expected to fail, such as a mutant. */
+/**
+ * Tests a claim that is expected to fail, such as a mutant. It also counts the random test cases that refute the claim,
+ * since a claim that only a few refute may survive with another seed.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
@@ -42,10 +45,10 @@ export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readon
   return isRare ? { ...result, refuters: violating.length } : result;
 }
 
-/** The origins of test cases that do not depend on the seed. */
+/** The origins of the test cases that do not depend on the seed: the theorem's examples, and explicitly given ones. */
 const FIXED_ORIGINS: ReadonlySet<Entry['origin']> = new Set(['tight', 'case']);
 
-/** The kinds of claims that a single comparison can refute. */
+/** The kinds of claims that a single comparison can refute, and whether it compares one run or an exact expectation. */
 export const DIRECT_COMPARISON: Partial<Record<Claim['quantifier']['kind'], Directness>> = {
   'every-run': 'every-run',
   limit: 'every-run',

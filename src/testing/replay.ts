@@ -1,4 +1,7 @@
-/** Reproduces a counterexample. */
+/**
+ * Reproduces a counterexample. It repeats one row, which is one comparison of the claim's two sides at one iteration of
+ * one run, or else a statistical test.
+ */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formulaText } from '../language/print/formula.js';

@@ -1,4 +1,11 @@
-/** Tests claims about expectations and probabilities by sampling runs, with anytime-valid sequential tests. */
+/**
+ * Tests claims about expectations and probabilities by sampling runs, with anytime-valid sequential tests.
+ *
+ * A row is one comparison of the claim's two sides, usually at one iteration. A cell collects the values of one row of
+ * one test case over many runs. A claim is violated if the e-value against it is large (`statistics/betting.ts`). It
+ * holds if every confidence limit is within the resolution `rho` of its bound, relative to that bound. The number of
+ * runs is limited by three increasing budgets of the effort level: `cap`, `reserve` and `utmost`.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
@@ -33,11 +40,11 @@ import { monitor, type TestOutcome, testExpectation, testProbability } from './s
 const CONFIRM_FACTOR = 4;
 
 /**
- * The rounding error relative to the largest value of a run, for problems that are exact and for those known in float64
- * only.
+ * The rounding error relative to the largest value of a run: `precise` for exact problems, and `rough` for those that
+ * are known in float64 only.
  */
 const ROUNDING = { precise: 1e-13, rough: 1e-6 } as const;
-/** The factor on the resolution for a test case that the search has selected. */
+/** For a test case that the search has selected, the resolution is multiplied by this factor. */
 const FINER = 0.2;
 /** A mean that exceeds its bound by this many standard errors gets more runs. */
 const SUSPICIOUS = 2;
@@ -141,7 +148,7 @@ function sampleUntilDecided(
   for (const runs of looks(utmost)) {
     if (runs > reserve && !(outcome!.runsNeeded! <= utmost)) break;
     if (runs > cap && outcome!.runsNeeded === undefined && !estimates.some(isSuspicious)) break;
-    // Only rows that are still open get more runs, beyond the cap too: rare events and heavy tails need them.
+    // Only undecided cells get more runs, also beyond `cap`: rare events and heavy tails need them.
     const isOpen = ({ estimate: one, hasNaN }: Cell): boolean => {
       if (hasNaN) return false;
       const { reason, still } = one.assess(rho);
@@ -199,7 +206,9 @@ function sampleUpTo(runs: number, runner: TestRunner, cell: Cell): void {
   while (cell.runCount < runs) cell.addRun(cell.runCount++);
 }
 
-/** Rules out the causes that no e-value covers: defects of the random number generator, and rounding. */
+/**
+ * Confirms a statistically significant violation, by ruling out defects of the random number generator and rounding.
+ */
 function confirmViolation(
   runner: TestRunner,
   claim: Claim,
@@ -222,8 +231,8 @@ function confirmViolation(
 }
 
 /**
- * The suspected cell on new seeds, if they refute the claim too. Its mean is the one to report: the first sample was selected,
- * and stopped, for being extreme.
+ * Samples a suspicious cell again on new seeds, and returns the new cell if it refutes the claim too. Its mean is the
+ * one to report, since the first sample was selected and stopped for being extreme.
  */
 function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, runCount }: Cell): Cell | undefined {
   const other = new TestRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
@@ -238,7 +247,7 @@ function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, ru
   return undefined;
 }
 
-/** Adverse runs that are repeated with more digits; the majority decides. */
+/** The number of runs against the claim that are repeated with more digits. The majority decides. */
 const REPEATED = 3;
 
 /** Whether single runs that count against the claim do so with more digits too. */
@@ -250,7 +259,7 @@ function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, 
     nonNegative: false,
     tolerance: isMean ? undefined : claim.tolerance,
   };
-  // The rows of a run that is not a method's are numbered; a tally over whole runs has no row.
+  // Rows without an iteration k are matched by their position. A claim about whole runs accepts any row.
   const isSameRow = (row: ComparedRow): boolean =>
     at.k === undefined ? row.index === index : JSON.stringify(row.at) === JSON.stringify(at);
   let balance = 0;
@@ -261,7 +270,8 @@ function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, 
     balance += rows.length > 0 && failsPrecisely(runner, single, rows) ? 1 : -1;
     if (Math.abs(balance) > REPEATED / 2) break;
   }
-  // Without an adverse run, the evidence is against a declared variance or second moment.
+  // If no single run counts against the claim, the evidence is against a declared variance or second moment, and
+  // stands.
   return balance >= 0;
 }
 
@@ -289,7 +299,8 @@ function isRoundingError(runner: TestRunner, claim: Claim, { entry, index, runCo
 }
 
 function refutingCell({ entry, index, at, estimate, bound }: Cell): Refuting {
-  // The assessment is in units of the bound, which for a signed measure are shifted standard deviations.
+  // The assessed mean is scaled so that the bound is 1. For a signed quantity its unit is the declared standard
+  // deviation.
   const { mean } = estimate.assess(0);
   const isMean = estimate instanceof SampledMean;
   const sampleMean = isMean ? meanOf(estimate.values) : mean * bound;

@@ -1,5 +1,10 @@
 /**
- * The adversarial search: maximizes measured/bound by local search from many starting points, with successive halving.
+ * The adversarial search for counterexamples: maximizes the ratio measured/bound over instances and parameters.
+ *
+ * A scenario generates instances of one part of a problem, such as the objective or the noise. Each combination of
+ * scenarios is a niche with its own local searches, called climbers, and successive halving gives the budget to the
+ * best climbers. Supplementary scenarios are expensive ones that are used only for certain assumptions. Work is counted
+ * in the units of `costModel.ts`.
  */
 
 import { hash, type Stream, stream } from '../numerics/random.js';
@@ -30,16 +35,16 @@ export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 
   readonly families: number;
   readonly trials: number;
   readonly sizes: TestedSizes;
-  /** The largest ratio in the second part of the range of horizons. */
+  /** The largest ratio in the late iterations, beyond the geometric middle of the range of horizons. */
   readonly lateRatios: ReadonlyMap<number, number>;
 }
 
 export interface SearchOptions {
   /** The budget, in runs of ordinary length. */
   readonly work: number;
-  /** The test cases to start from. The runner has already run them. */
+  /** The test cases to start from. The given runner has already run them. */
   readonly seen?: readonly Entry[];
-  /** Rounds are independent of each other. */
+  /** The number of this search among several on the same theorem. Each round has its own random numbers. */
   readonly round?: number;
   /** Receives the number of test cases so far, at regular intervals. */
   readonly onProgress?: (testCases: number) => void;
@@ -66,7 +71,10 @@ const MAX_FAMILIES = 120;
 const MIN_NICHES = 12;
 /** The largest fraction of the budget for one test case. Large data would otherwise use all of it. */
 const MAX_COST_FRACTION = 0.01;
-/** The factor on the longest horizon if the claim is for all horizons. It is smaller for claims that need many runs. */
+/**
+ * If the claim is for all horizons, the longest one is multiplied by this factor: `averaged` if the claim needs many
+ * runs.
+ */
 const LONGER = { alone: 10, averaged: 3 } as const;
 /** The work of testing sampled candidates, relative to that of the local search. */
 const TESTING = 0.3;
@@ -85,11 +93,17 @@ const REJECTED_COST = 0.2;
 /** The number of test cases between two progress reports. */
 const PROGRESS_INTERVAL = 1000;
 
-/** The work of the gradient ascent relative to that of the random search, and the number of its starting points. */
+/**
+ * The work of the final gradient ascent relative to that of the random search, and the number of climbers that it
+ * refines.
+ */
 const [REFINING, REFINED] = [0.2, 3];
 /** The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once. */
 const FIRST_REFINING = 0.04;
-/** A run is lengthened to at most this multiple of the longest horizon, while four times the steps raise the ratio by `RISE`. */
+/**
+ * A run is lengthened to at most `LENGTHENING` times the longest horizon, as long as four times the steps raise the
+ * ratio by the factor `RISE`.
+ */
 const [LENGTHENING, RISE] = [16, 1.001];
 
 /**
@@ -116,7 +130,7 @@ interface Climber {
   readonly late: boolean;
   ratio: number;
   trial: Trial;
-  /** Whether `height` is a sample mean, which is too noisy to differentiate. */
+  /** Whether `ratio` is a sample mean, which is too noisy to differentiate. */
   isSampled?: boolean;
   radius: number;
 }
@@ -246,7 +260,8 @@ class Search {
         },
         canAfford: (evaluations) => !this.objective.refuted.has(claim) && this.objective.spent + evaluations < until,
       };
-      // The two alternate: a start closer to an unstable point needs a longer run to show, and the other way around.
+      // Ascent and lengthening alternate: a start closer to an unstable point pays off only in a longer run, and vice
+      // versa.
       for (let next: Trial | undefined = trial; next; ) {
         const improved = ascend(this.runner.subject, next, ascentObjective);
         const longer: Trial = late ? this.lengthened(improved, ascentObjective) : improved;
@@ -255,7 +270,10 @@ class Search {
     }
   }
 
-  /** An inequality about lists is often false only for long ones, where a random search is weakest. */
+  /**
+   * Returns a copy of a climber whose data arrays have their largest sizes. An inequality about arrays is often false
+   * only for long ones, where a random search is weakest.
+   */
   private withLongestLists(climber: Climber): Climber[] {
     const { subject } = this.runner;
     const { instance, parameters } = climber.trial;

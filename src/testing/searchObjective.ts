@@ -1,4 +1,9 @@
-/** Evaluates test cases for the adversarial search, and confirms the violations that it finds. */
+/**
+ * Evaluates the ratio measured/bound on the test cases of the adversarial search, and confirms the violations.
+ *
+ * An excess is a ratio above 1 in float64, and is examined in high precision. Early and late iterations have separate
+ * maxima, since many bounds are attained early. Work is counted in the units of `costModel.ts`.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
@@ -42,13 +47,13 @@ export interface ObjectiveOptions {
 }
 
 /**
- * After this many excesses have been examined, and have used this fraction of the budget, only a random subset of the
- * clear ones is.
+ * Once `least` excesses have been examined, and have used this fraction of the budget, only a random subset of the
+ * clear excesses is examined.
  */
 const PATIENCE = { least: 3, fraction: 0.2 } as const;
 /**
- * The cost of high precision: a fixed part, a factor on the cost in float64, and a part per iteration for moments,
- * which store all noise.
+ * The cost of a run in high precision: a fixed part, a factor on its cost in float64, and a surcharge per iteration for
+ * exact expectations, which store all earlier noise.
  */
 const PRECISELY = { setup: 5, run: 100, remembered: 0.04 } as const;
 
@@ -105,7 +110,7 @@ export class SearchObjective {
     const exact = as === 'expectation' && !isCached ? runner.exact(trial, averagedIn(claim)) : undefined;
     if (exact && !(exact instanceof UnsupportedError))
       this.spent += runCost(runner.subject, trial) * exact.paths.length;
-    // All claims share one run, which is complete if it is cached.
+    // All claims share one run, which may stop after the last iteration to which any of them applies.
     const claims = this.targets.map((one) => one.claim);
     const within = as === 'every-run' && !isCached ? applicableSteps(runner, claims, trial) : undefined;
     const rows = comparedRows(runner, claim, entry, { run: 0, as, within }).filter(

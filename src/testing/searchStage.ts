@@ -1,4 +1,10 @@
-/** The stage `search`: the search over scales, and then the longer one on all scenarios of the theorem. */
+/**
+ * The stage `search` of a check, which maximizes measured/bound: first on large problems and long runs (`scaling/`),
+ * and then by the longer adversarial search on all scenarios of the theorem (`search.ts`).
+ *
+ * A suspicion comes from the earlier stage of exact worst cases. It means that these stay below the bound, but still
+ * rise toward it at the longest horizon that could be solved.
+ */
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Refuting } from './claimResult.js';
@@ -29,7 +35,10 @@ export interface EarlierResults {
   readonly suspicions: ReadonlyMap<number, Suspicion>;
 }
 
-/** Long runs settle a suspicion only if they come at least this close to the last worst case. Otherwise the scenarios are too easy. */
+/**
+ * Long runs settle a suspicion only if their ratio reaches this fraction of that of the last exact worst case.
+ * Otherwise the scenarios are too easy.
+ */
 const COMPETENT = 0.98;
 
 /** Searches for violations of the claims that are not refuted yet, starting from the random test cases. */

@@ -1,4 +1,9 @@
-/** Makes a counterexample small. */
+/**
+ * Makes a counterexample small: few iterations, few coordinates and round numbers.
+ *
+ * The field `as` of a violation, of the type `Directness`, says what was compared with the bound: one run or an exact
+ * expectation. It is 'sampled' for an estimate from many runs.
+ */
 import { hash } from '../numerics/random.js';
 import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
 import { type Subject, scenarioLabel, type Trial } from '../simulation/experiment.js';
@@ -13,8 +18,8 @@ import { attempt } from './perturbTestCase.js';
 import { runProperty } from './runProperty.js';
 import { estimateRatios, testBySampling } from './sampled.js';
 
-/** A run of this many iterations costs twice as much as its setup. */
-const ORDINARY_RUN = 40;
+/** Simulating this many iterations costs about as much as setting up a run. */
+const ITERATIONS_PER_SETUP = 40;
 /** From this number of entries on, listing the simpler versions of an array costs more than testing one of them. */
 const LARGE_DATA = 100;
 /** For a sampled claim: the runs on each simpler test case, the standard errors by which it must fail, and the total work. */
@@ -33,7 +38,7 @@ export function shrink(runner: TestRunner, claim: Claim, refuting: Refuting, att
   const { subject } = runner;
   const { at, entry } = refuting.comparedRow;
   const entries = Object.values(Object(entry.trial.instance.own)).flat(2).length;
-  const budget = Math.ceil(attempts / (1 + (at.k ?? 0) / ORDINARY_RUN + Math.floor(entries / LARGE_DATA) ** 2));
+  const budget = Math.ceil(attempts / (1 + (at.k ?? 0) / ITERATIONS_PER_SETUP + Math.floor(entries / LARGE_DATA) ** 2));
   const earliest = earliestViolation(runner, claim, refuting, as, budget / 2);
   const original = earliest.comparedRow;
   const leastRatio = Math.min(VISIBLE, 1 + (original.comparison.ratio - 1) / 2);
@@ -50,7 +55,8 @@ export function shrink(runner: TestRunner, claim: Claim, refuting: Refuting, att
   const confirm = (row: ComparedRow | undefined): Refuting | undefined => {
     const decision = row && decide(new TestRunner(subject, runner.seed, runner.effort), claim, [row], as);
     if (decision?.outcome !== 'violated') return undefined;
-    // A degenerate problem may not have the properties that its scenario declares.
+    // A degenerate problem may lack the properties that its scenario declares. A test case that was given explicitly
+    // (origin 'case') is exempt, since an ablation violates assumptions on purpose.
     if (original.entry.origin !== 'case') auditTrial(subject, row!.entry.trial);
     return decision.refuting;
   };

@@ -1,4 +1,7 @@
-/** Summarizes the results of the claims for a verdict: the overall outcome, the tightness and the statistics. */
+/**
+ * Summarizes the results of the claims for a verdict: the overall outcome, the tightness (the largest measured/bound)
+ * and the statistics.
+ */
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
@@ -24,7 +27,11 @@ export function finite(x: number | undefined): number | null {
   return x === undefined || Number.isNaN(x) ? null : Math.min(x, Number.MAX_VALUE);
 }
 
-/** @param further - The counterexample, or else the comparison with the largest ratio in the search. */
+/**
+ * Returns the tightness of one claim, or null if it has none.
+ *
+ * @param further - The counterexample, or else the comparison with the largest ratio in the search.
+ */
 export function tightnessOf(claim: Claim, result: ClaimResult, further: ComparedRow | undefined): number | null {
   if (claim.is === '<=>') return null;
   if (claim.is === '=') return result.verdict === 'holds' ? 1 : null;

@@ -1,4 +1,10 @@
-/** Tests one claim on a list of test cases, by direct comparison or by sampling. */
+/**
+ * Tests one claim on a list of test cases, by direct comparison or by sampling.
+ *
+ * An entry is a test case with its origin: 'tight' for the theorem's examples, 'case' if it was given explicitly, and
+ * 'drawn' if it is random. A row is one comparison of the claim's two sides, usually at one iteration of one run. The
+ * parameter `as` says whether single runs or exact expectations are compared.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness, leastOf } from '../simulation/comparedRows.js';
@@ -40,8 +46,9 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
 }
 
 /**
- * A minimum of expectations is within its bound if the mean at one iteration is. It exceeds its bound if the mean of the
- * minimum does. In between the samples decide nothing.
+ * Tests a claim about an expectation by sampling. A minimum over k of expectations needs two tests: it is within its
+ * bound if the mean at one iteration is, and exceeds its bound if the mean of the minimum does. In between, the samples
+ * decide nothing.
  */
 function sampleMeans(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult | undefined {
   const test = (variant: Claim) => testBySampling(runner, variant, entries, runner.effort.sampled);

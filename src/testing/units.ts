@@ -48,7 +48,8 @@ export function checkDimensions(subject: Subject): void {
   for (const claim of theorem.claims) checkClaim(claim, symbols, `theorem ${id}`);
   for (const condition of theorem.where) unitsOf(condition, symbols);
   for (const [name, { hypothesis, ...tested }] of Object.entries(theorem.parameters)) {
-    // A test range only chooses which values to try.
+    // A parameter may have a narrow range for testing and a wider one that the theorem claims (`hypothesis`). Only the
+    // claimed range must have the right unit.
     const rule = hypothesis ?? tested;
     const ends =
       rule.kind === 'range' ? [rule.low, rule.high].filter((end) => Math.abs(numeralValue(end)) !== Infinity) : [];

@@ -10,7 +10,7 @@ import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { decreasesWithSteps } from './rates.js';
 import { estimateRatios } from './sampled.js';
 
-/** The two automatic mutants of a method. They replace its step. */
+/** The two deliberately broken variants (mutants) of a method: one does not move, and one reverses each step. */
 const MUTANTS: Readonly<Record<'still' | 'uphill', (step: Step, context: MethodContext) => Step>> = {
   still: () => () => {},
   uphill(step, { space }) {
@@ -71,7 +71,9 @@ function withStep({ title, latex, parameters, init }: Method, mutate: (typeof MU
   };
 }
 
-/** A mutant also fails if it diverges, or leaves the domain of the problem. */
+/**
+ * Tests whether a mutant violates the claim on a test case. Diverging or leaving the domain of the problem counts too.
+ */
 export function fails(runner: TestRunner, claim: Claim, entry: Entry): boolean {
   try {
     if (claim.quantifier.kind !== 'every-run' && runner.isRandom(entry.trial))

@@ -1,4 +1,7 @@
-/** Checks that the test cases of an ablation violate only the hypotheses that it names. */
+/**
+ * Validates an ablation, which shows that a hypothesis is necessary by test cases on which the claim fails without it.
+ * Those test cases must violate only the hypotheses that the ablation names.
+ */
 import { isSame } from '../language/ir/traverse.js';
 import { type Subject, trialOf, underTest } from '../simulation/experiment.js';
 import type { BrokenHypothesis } from '../simulation/generateTestCase.js';
@@ -7,8 +10,9 @@ import { type Ablation, applyChange } from '../simulation/theorem.js';
 import { EXACT_GRADIENTS, violatedHypotheses } from '../simulation/userTestCase.js';
 
 /**
- * Returns why an ablation is invalid, or undefined. 'convex, h' names an assumption, and a parameter that leaves its range.
- * A part of the method is named in words, and then the ablation must change the theorem.
+ * Returns why an ablation is invalid, or undefined. Its field `drops` lists what it removes, as in 'convex, h' for an
+ * assumption and a parameter that leaves its range. If it describes a part of the method instead, the ablation must
+ * change the theorem.
  */
 export function validateAblation(subject: Subject, ablation: Ablation): string | undefined {
   const {

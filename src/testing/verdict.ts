@@ -1,4 +1,10 @@
-/** The JSON format of a verdict. */
+/**
+ * The JSON format of a verdict, which is the result of checking one theorem.
+ *
+ * A scenario generates problem instances, and a test case is an instance with parameter values. Ratios are
+ * measured/bound. A mutant is a deliberately false variant of a claim, and an ablation is the claim without one of its
+ * assumptions: both must be refuted. Exact worst cases come from performance estimation (PEP).
+ */
 
 import type { Notation } from '../language/ir/nodes.js';
 import type { Axis } from '../problems/assumption.js';

@@ -1,6 +1,7 @@
 /**
- * The stages `worstCase` and `certificate`: compares claims with their exact worst cases, and confirms violations by a
- * run.
+ * The stages `worstCase` and `certificate` of a check. They compare claims with their exact worst cases from
+ * performance estimation (PEP), and verify these in rational arithmetic. A violation counts only if a run on a
+ * worst-case function confirms it.
  */
 
 import { UnsupportedError } from '../common/errors.js';
@@ -21,7 +22,9 @@ export interface WorstCaseResult {
   readonly witness?: Trial;
   /** The certificates in exact arithmetic, if they were requested. */
   readonly certified?: CertificateResult;
-  /** Evidence that the PEP does not model the theorem, or that its value is wrong. It then counts for nothing. */
+  /**
+   * Evidence that the PEP does not model the theorem, or that its value is wrong. The worst cases are then not used.
+   */
   readonly modelError?: string;
   readonly suspicion?: Suspicion;
 }

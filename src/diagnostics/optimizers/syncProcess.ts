@@ -10,7 +10,8 @@ import type { ThreadAnswer, ThreadData } from './thread.js';
 const GRACE_SECONDS = 30;
 
 /**
- * Starts the optimizer from a worker thread. It ends together with the calling thread.
+ * Starts the optimizer from a worker thread. That thread does not keep the process alive, and ends with the calling
+ * one.
  *
  * @returns A function that sends segments of a run and blocks until the weights arrive. It throws an ExternalError if
  * the program ends or exceeds the time limit.

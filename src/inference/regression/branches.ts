@@ -1,4 +1,9 @@
-/** Finds formulas that match only some of the values, because a worst case is often the maximum of two formulas. */
+/**
+ * Finds formulas that match only some of the sampled values, because a worst case is often the maximum of two formulas.
+ *
+ * Such a formula is called a branch. Candidates come from the table of all short formulas (`formulaTable.ts`), and from
+ * rational functions that are fitted near the ends of each variable's range.
+ */
 
 import { operation } from '../../language/ir/formula.js';
 import type { Candidate } from './quotient.js';
@@ -20,7 +25,7 @@ export interface OneSided extends Candidate {
   readonly until: number;
 }
 
-/** The number of table entries that are combined. */
+/** The largest number of branches that are taken from the table. */
 const MAX_CANDIDATES = 400;
 /** The fraction of the points, at one end of a variable's range, to which a single formula is fitted. */
 const END_FRACTION = 0.4;
@@ -30,6 +35,7 @@ const MAX_VARIABLES = 4;
 /** The fraction of the points that a branch must match. */
 const MIN_COVERAGE = 0.35;
 
+/** Counts the points in a bit mask. */
 const countOf = (matched: number): number => {
   let count = 0;
   for (let left = matched; left; left &= left - 1) count++;

@@ -1,4 +1,10 @@
-/** Enumerates short formulas bottom-up, and keeps one for each distinct vector of values. */
+/**
+ * Enumerates short formulas bottom-up for the symbolic regression, and keeps one for each distinct vector of values at
+ * the sample points.
+ *
+ * A formula is identified by its position in the table, and is stored as an operation on earlier entries. Its size
+ * counts its variables, numbers and unary operations.
+ */
 
 import { literal } from '../../language/ir/build.js';
 import { operation, symbolic } from '../../language/ir/formula.js';
@@ -26,7 +32,7 @@ function bits(x: number): number {
 
 /** Two formulas whose values agree to this relative accuracy are stored once. */
 const EQUAL = 1e-9;
-/** The hash table is small enough for the processor's cache. */
+/** The hash tables have 2^BITS buckets, which is small enough for the processor's cache. */
 const BITS = 18;
 const BUCKETS = 1 << BITS;
 /** The inputs are of order 1, so formulas with more extreme values are discarded. */
@@ -193,8 +199,8 @@ export class FormulaTable {
   private readonly indexes = new Map<string, FormulaIndex>();
 
   /**
-   * Returns an index by the values at the points p and q. With `over`, they are divided by the value at that point,
-   * which makes the lookup independent of a constant factor.
+   * Returns a hash index of the formulas by their values at the sample points p and q. With `over`, both values are
+   * divided by the value at that third point, which makes the lookup independent of a constant factor.
    */
   index(p: number, q: number, over?: number): FormulaIndex {
     const name = String([p, q, over]);
@@ -213,7 +219,7 @@ const SIGNS = {
   [Op.quotient]: 'divide',
 } as const;
 
-/** The largest relative width of a lookup. A wider one could span three buckets, of which only two are visited. */
+/** The largest relative width of a lookup. A wider interval could span three buckets, of which only two are visited. */
 const WIDEST = 2 ** -17;
 
 /** A hash index of formulas by two approximate numbers. */
@@ -234,8 +240,8 @@ export class FormulaIndex {
   }
 
   /**
-   * Calls `found` for the formulas whose numbers are near x and y. Each chain is sorted by size, and ends when `found`
-   * returns true.
+   * Calls `found` for the formulas whose two numbers are near x and y. Within a bucket it goes from short to long
+   * formulas, and stops when `found` returns true.
    */
   near(x: number, y: number, accuracy: number, found: (formula: number) => boolean): void {
     const width = Math.min(3 * accuracy, WIDEST);

@@ -1,6 +1,6 @@
 /**
- * Fits a formula in two stages: first its dependence on k at each point, then the coefficients as functions of the
- * other variables.
+ * Fits a formula to sampled worst cases in two stages. At each sample point, the values for k = 1 to 4 are matched by a
+ * simple law such as b*k + c or b*r^k + c. Formulas in the other variables are then fitted to the coefficients.
  */
 
 import { literal } from '../../language/ir/build.js';
@@ -38,11 +38,11 @@ const TRANSFORMS: readonly Transform[] = [
   { into: (t) => 1 / Math.sqrt(t), tree: (u) => operation('divide', literal(1), operation('power', u, 2)) },
   TOTAL,
 ];
-/** Differences are less accurate than the values. */
+/** The relative accuracy of differences, which is lower than that of the values. */
 const COARSE = 20 * ACCURACY;
 /** A difference below this size is a rounding error. */
 const NEGLIGIBLE = 1e-6;
-/** A symbol that no theorem uses. */
+/** The temporary symbol for the rate r. No theorem uses this name. */
 const RATE = 'rateOfFading';
 
 /** Fits formulas without k to coefficients that are given at each point. */
@@ -56,7 +56,9 @@ class Coefficients {
     this.points = series.map(({ at }) => at);
   }
 
-  /** @param rates - The values of the rate, as one more variable. */
+  /**
+   * Fits a formula to one value for each point. If `rates` are given, the formula may use them as one more variable.
+   */
   formula(values: readonly number[], rates?: readonly number[]): Candidate | undefined {
     if (values.every((value) => Math.abs(value) < NEGLIGIBLE)) return { tree: literal(0), size: 0 };
     const variables = rates ? [...this.variables, RATE] : this.variables;
@@ -165,8 +167,7 @@ export function fitSum(
     const rows = series.map(({ values }) =>
       values.map(({ k, value }, j) => into(value, k) - (j === 0 ? 0 : into(values[j - 1].value, j))),
     );
-    // Two increments for each point suffice. The first is left out, because most formulas are 0, 1 or undefined at k =
-    // 0.
+    // Two increments for each point suffice. The one for j = 0 is left out, since most formulas are trivial there.
     const terms = rows.flatMap((row, i) =>
       row.flatMap((value, j) => (j === 0 || j === 1 + (i % 3) ? [] : [{ point: [j, ...series[i].at], value }])),
     );

@@ -1,5 +1,8 @@
 /**
- * Combines two entries of a formula table by a meet-in-the-middle search, which reaches twice the table's formula size.
+ * Finds a formula `e op f` with given values at the sample points, where e and f come from a table of short formulas.
+ *
+ * This is a meet-in-the-middle search: for each e and each operation, it computes the values that f would need, and
+ * looks them up in a hash index. That reaches formulas twice as long as those in the table.
  */
 
 import { literal } from '../../language/ir/build.js';
@@ -12,7 +15,7 @@ import { ACCURACY, agree } from './samples.js';
 /** Tests a further condition on a formula's values at all points. */
 type Fits = (values: readonly number[]) => boolean;
 
-/** The ways to combine two formulas e and f, each with the value of f that gives the target t. */
+/** The ways to combine two formulas e and f. `other` returns the value of f that gives the target value t. */
 const COMBINATIONS: readonly Combination[] = [
   { join: (e, f) => e + f, other: (t, e) => t - e, tree: (e, f) => operation('add', f, e) },
   { join: (e, f) => f - e, other: (t, e) => t + e, tree: (e, f) => operation('subtract', f, e) },
@@ -78,9 +81,9 @@ export function combineTwo(
   return best && { size: best.size, tree: best.way.tree(table.tree(best.e), table.tree(best.f)) };
 }
 
-/** The largest numerator or denominator of a factor. A step size such as 0.35/L leads to 400. */
+/** The largest numerator or denominator of a rational factor. A step size such as 0.35/L leads to 400. */
 const LARGEST = 1000;
-/** A factor counts as two symbols. */
+/** A rational factor adds this much to the size of a formula. */
 const FACTOR_SIZE = 2;
 
 /** Returns a product or quotient of two table entries that matches all values up to a rational factor. */

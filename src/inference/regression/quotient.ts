@@ -1,4 +1,4 @@
-/** Fits a sparse rational function with small integer coefficients. */
+/** Fits a sparse rational function with small integer coefficients to sampled values, for the symbolic regression. */
 
 import { symbolic } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -38,11 +38,11 @@ const LIMITS: readonly (readonly DegreeLimits[])[] = [
 const ROUNDED = 1e-3;
 const DENOMINATORS = [1, 2, 3, 4, 5, 6, 8];
 const LARGEST = 100;
-/** A column depends on others if its relative residual is below this multiple of the accuracy. */
+/** A column counts as linearly dependent on others if its relative residual is below this multiple of the accuracy. */
 const DEPENDENCE_TOLERANCE = 0.2;
 /**
- * The limit on the dependent sets that are examined. If a function is near many rational functions, none is the right
- * one.
+ * The largest number of linearly dependent sets that are examined. If the values are close to many rational functions,
+ * none of them is the right one.
  */
 const MAX_SETS = 1500;
 
@@ -52,16 +52,17 @@ interface QuotientTerm extends PolynomialTerm {
 }
 
 /**
- * Returns the shortest sparse rational function N/D that has the values u. The monomials in N = u*D are columns over
- * the points, and the search looks for a few that are linearly dependent.
+ * Returns the shortest sparse rational function N/D that has the sampled values u. In the equation N = u*D, each
+ * monomial of N and of D gives a column with one entry for each point. The search looks for a few columns that are
+ * linearly dependent.
  *
  * @param most - The largest formula size.
  */
 export function quotientFor(samples: Samples, most: number): Candidate | undefined {
   const { variables, values } = samples;
   if (!values.every((u) => Number.isFinite(u) && u !== 0)) return undefined;
-  for (const kind of LIMITS[Math.min(variables.length, LIMITS.length - 1)]) {
-    const terms = shortest(samples, kind, most);
+  for (const limits of LIMITS[Math.min(variables.length, LIMITS.length - 1)]) {
+    const terms = shortest(samples, limits, most);
     if (terms) {
       const [above, below] = [false, true].map((side) => terms.filter((term) => term.below === side));
       return { tree: quotientOf(variables.map(symbolic), above, below), size: sizeOf(terms) };
@@ -72,10 +73,10 @@ export function quotientFor(samples: Samples, most: number): Candidate | undefin
 
 function shortest(
   { variables, points, values, accuracy }: Samples,
-  kind: DegreeLimits,
+  limits: DegreeLimits,
   most: number,
 ): readonly QuotientTerm[] | undefined {
-  const powers = monomials(variables.length, kind);
+  const powers = monomials(variables.length, limits);
   // Each row is divided by its value, because the accuracy is relative.
   const columns = [
     ...powers.map((one) => points.map((point, m) => monomial(one, point) / values[m])),
@@ -95,7 +96,7 @@ function shortest(
     return true;
   };
   const sizes = powers.map((one) => Math.max(1, degree(one)));
-  const largest = Math.min(kind.terms, columns.length, points.length - 2);
+  const largest = Math.min(limits.terms, columns.length, points.length - 2);
   for (let count = 2; count <= largest && !best && visited <= MAX_SETS; count++)
     dependent(columns, count, { sizes, most }, accuracy ?? ACCURACY, found);
   return best;
@@ -116,7 +117,7 @@ function dependent(
   found: (chosen: readonly number[]) => boolean,
 ): void {
   const n = columns.length;
-  const kind = sizes.length;
+  const monomialCount = sizes.length;
   const rows = columns[0].length;
   const least = columns.map((column) => (DEPENDENCE_TOLERANCE * accuracy * norm(column)) ** 2);
   /** For each depth, the later columns after Gram-Schmidt orthogonalization against the chosen ones. */
@@ -127,14 +128,14 @@ function dependent(
   columns.forEach((column, c) => {
     lengths[0][c] = dot(column, column);
   });
-  const sizeOfColumn = Int32Array.from(columns, (_, c) => sizes[c % kind]);
+  const sizeOfColumn = Int32Array.from(columns, (_, c) => sizes[c % monomialCount]);
   // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a numerical kernel, with Gram-Schmidt inlined
   const choose = (from: number, budget: number): boolean => {
     const depth = chosen.length;
     const now = left[depth];
     const squares = lengths[depth];
     // The columns of N come first, and the first choice must be one of them.
-    for (let c = from; c < (depth === 0 ? kind : n); c++) {
+    for (let c = from; c < (depth === 0 ? monomialCount : n); c++) {
       const own = c * rows;
       const size = squares[c];
       const rest = budget - sizeOfColumn[c];
@@ -143,7 +144,7 @@ function dependent(
       if (depth === count - 2) {
         const x = now[own];
         const y = now[own + rows - 1];
-        for (let other = Math.max(c + 1, kind); other < n && sizeOfColumn[other] <= rest; other++) {
+        for (let other = Math.max(c + 1, monomialCount); other < n && sizeOfColumn[other] <= rest; other++) {
           // A cheap test on the first and last row rules out most columns that are not parallel.
           const cross = x * now[(other + 1) * rows - 1] - y * now[other * rows];
           if (cross * cross > (x * x + y * y) * least[other]) continue;

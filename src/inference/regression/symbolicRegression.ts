@@ -1,4 +1,10 @@
-/** Symbolic regression: finds the shortest formula that matches some values exactly. */
+/**
+ * Symbolic regression: finds the shortest formula that matches sampled values up to their accuracy.
+ *
+ * It tries sparse rational functions (`quotient.ts`), and combinations of two entries from a table of all short
+ * formulas (`meetInTheMiddle.ts`). Both are also fitted to the squares, roots and k-th roots of the values. The size of
+ * a formula is roughly its number of symbols and numerals.
+ */
 
 import { literal } from '../../language/ir/build.js';
 import { operation, symbolic } from '../../language/ir/formula.js';
@@ -42,12 +48,12 @@ const POWERS: readonly Transform[] = [
   },
 ];
 
-/** The size of a full table, which holds all formulas with up to four symbols and many with five. */
+/** The number of formulas in a full table, which holds all with up to four symbols and many with five. */
 const TABLE_SIZE = 60_000;
 /** The largest formula size. Longer formulas could match by coincidence. */
 export const LONGEST = 12;
 const tableFor = (longest: number): number => Math.round(TABLE_SIZE * (longest / LONGEST) ** 3);
-/** A rational function of this size is accepted without building the table. */
+/** A rational function of at most this size is accepted without building the table. */
 const SHORT = 5;
 
 /** Finds formulas for samples. It is deterministic, and independent of where the values come from. */
@@ -64,7 +70,7 @@ export class FormulaFinder {
     private readonly longest = LONGEST,
   ) {
     const steps = samples.variables.indexOf('k');
-    // If k is 1 at all points, it cannot be told from the number 1.
+    // If k is 1 at all points, it cannot be distinguished from the number 1.
     this.samples = steps >= 0 && samples.points.every((point) => point[steps] === 1) ? without(samples, 'k') : samples;
     this.all = samples.points.map((_, m) => m);
     this.k = this.samples.variables.indexOf('k');
@@ -77,8 +83,9 @@ export class FormulaFinder {
   }
 
   /**
-   * Returns the shortest formula that matches at the points `at`, and does not exceed the values at the others.
+   * Returns the shortest formula that matches the values at some points, and does not exceed the values at the others.
    *
+   * @param at - The indices of the points that must match.
    * @param most - The largest formula size.
    */
   formula(at: readonly number[] = this.all, most = this.longest): Candidate | undefined {

@@ -1,4 +1,7 @@
-/** Simplifies a fitted formula for printing. */
+/**
+ * Simplifies a fitted formula for printing, by expanding it as a rational function and canceling common factors. The
+ * variables of that function, called atoms, are the symbols and subexpressions such as sqrt(k) or rho^k.
+ */
 
 import { literal } from '../../language/ir/build.js';
 import { freeSymbols, numeralValue, operation, withValue } from '../../language/ir/formula.js';

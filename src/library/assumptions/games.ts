@@ -1,4 +1,9 @@
-/** Assumptions on the operators of bilinear games. */
+/**
+ * Assumptions on the operators of bilinear games.
+ *
+ * `axis` is the part of a problem that an assumption is about. The constant b is 'exact' because the equations need its
+ * true value, and not just an upper or a lower bound.
+ */
 
 import { assumption } from '../../problems/assumption.js';
 

@@ -1,4 +1,8 @@
-/** Assumptions on scale-invariant losses, such as those of networks with normalization layers. */
+/**
+ * Assumptions on scale-invariant losses, such as those of networks with normalization layers.
+ *
+ * `axis` is the part of a problem that an assumption is about. A constant is 'upper' if any larger value is valid too.
+ */
 
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';

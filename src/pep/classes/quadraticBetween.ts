@@ -18,6 +18,7 @@ import type { Condition, InterpolationConditions, InterpolationPoint } from './f
  */
 export function quadraticBetween(mu: number, L: number): InterpolationConditions {
   if (!(mu < L)) throw new UnsupportedError(`quadratics with curvatures between ${mu} and ${L} need mu < L`);
+  // For mu near L, subtracting the known part mu/2*|x|^2 from f avoids differences of large numbers.
   if (mu > L / 2) return { ...quadraticBetween(0, L - mu), quadratic: [mu, L], shift: { mu, rest: L - mu } };
   return {
     quadratic: [mu, L],

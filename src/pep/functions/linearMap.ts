@@ -1,4 +1,10 @@
-/** Models an unknown linear map by interpolation conditions on its inputs and outputs. */
+/**
+ * Models an unknown linear map in a performance estimation problem, by interpolation conditions on its inputs and
+ * outputs.
+ *
+ * Vectors are lists of coefficients in the basis of the Gram matrix. A new vector of the space has one more entry in
+ * front, the coefficient of x*, which `slice(1)` removes.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { MapCondition } from '../../problems/conditions/linearMaps.js';
@@ -60,8 +66,8 @@ export class LinearMap {
   /** Returns M'*y. */
   transpose = (y: readonly number[]): GramRow => times(this.sign, this.extended(this.transposed, y));
 
-  /** Sets M'*y for a basis vector y that has no image yet. */
-  transposes(y: number, to: GramRow): void {
+  /** Defines M'*y to be the vector `to`, for the basis vector number y, which must not have an image under M' yet. */
+  setTranspose(y: number, to: GramRow): void {
     this.transposed.set(y, times(this.sign, to));
   }
 

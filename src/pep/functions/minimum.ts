@@ -34,7 +34,7 @@ export function minimize(functions: Functions, space: GramSpace, interpolation: 
       const slope = space.size.basis;
       const g = space.fresh().slice(1);
       part.minimizedAt(g);
-      if (isLast) map.transposes(slope, times(-1 / (weight * g[slope]), opposite));
+      if (isLast) map.setTranspose(slope, times(-1 / (weight * g[slope]), opposite));
       else accumulate(opposite, weight, map.transpose(g));
       return;
     }

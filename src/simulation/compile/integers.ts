@@ -1,4 +1,7 @@
-/** Compiles indices, loops and conditions. Integers are JavaScript numbers in every arithmetic. */
+/**
+ * Compiles indices, loops and conditions to closures over the state of a run. Integers are JavaScript numbers in every
+ * arithmetic.
+ */
 
 import { isIntegerValued } from '../../language/check/integers.js';
 import { COUNTER } from '../../language/ir/build.js';
@@ -32,6 +35,7 @@ export function compileInteger(c: Compiler, expr: Expr): Code<number> {
   if (isApply(expr, 'add')) return (run) => a(run) + b(run);
   if (isApply(expr, 'subtract')) return (run) => a(run) - b(run);
   if (isApply(expr, 'multiply')) return (run) => a(run) * b(run);
+  // The only remaining operation on integers is mod.
   return (run) => a(run) - b(run) * Math.floor(a(run) / b(run));
 }
 
@@ -51,7 +55,7 @@ function integerVariable(c: Compiler, expr: Reference): Code<number> {
   if (variable.role !== 'schedule') return fromScalar(c, expr);
   const time = compileInteger(c, timeOf(expr)!);
   return (run) => {
-    // The length of an epoch may differ between iterations.
+    // An integer parameter of the method, such as the length of an epoch, may be a function of the iteration.
     const value = (run.view?.parameters ?? run.given)[variable.name] as number | ((k: number) => number);
     return typeof value === 'function' ? value(time(run)) : value;
   };
@@ -99,7 +103,7 @@ export function checkedPosition(
   const position = compilePosition(c, expr);
   return (run) => {
     const [i, count] = [position(run), run.oracle[of]];
-    // In a proof the count is a symbol, and an index can only be drawn.
+    // In a symbolic run the count is not a number. There is nothing to check, since every index is then sampled.
     if (typeof count !== 'number' || (i >= 0 && i < count)) return i;
     const hint = 'Write i = 1..n for all, i ~ 1..n for a random one, or i = mod(k, n) + 1 for each in turn.';
     return fail(expr.span, `the subscript is ${i + 1}, but the problem has ${count} ${of}`, hint);

@@ -32,7 +32,10 @@ const { dot, addScaled } = plainKernels;
 const norm = (x: Float64Array): number => Math.sqrt(dot(x, x));
 const drawBatch = (n: number, random: Stream): number[] => Array.from({ length: BATCH_SIZE }, () => random.index(n));
 
-/** The loss is nonnegative, so 0 is used instead of f*. A bound that grows with Delta stays valid. */
+/**
+ * Returns the scenarios for training a model on the data: its loss, and its minibatch noise. The loss is nonnegative,
+ * so 0 is used instead of f*, and a bound that grows with Delta stays valid.
+ */
 export function dataProblem(data: LabeledData, model: ModelName): DataProblem {
   const isLinear = model === 'logistic';
   const classifier = isLinear ? logisticRegression(data) : tanhNetwork(data, HIDDEN_UNITS, stream('initial weights'));
@@ -65,7 +68,10 @@ export function dataProblem(data: LabeledData, model: ModelName): DataProblem {
   return { objective: objective({}), noise: minibatches({}), constants: isLinear ? 'certified' : 'estimated' };
 }
 
-/** It remembers the last gradient, because a measure and the method usually ask for it at the same point. */
+/**
+ * Returns the mean loss over all n examples as an objective. It caches the last gradient, because a measure and the
+ * method usually need it at the same point.
+ */
 function fullLoss(classifier: Classifier, n: number): Objective {
   const dim = classifier.start.length;
   const all = Array.from({ length: n }, (_, i) => i);
@@ -108,7 +114,9 @@ function certify({ rows }: LabeledData): Constants {
 
 const PILOT = { stepSize: 0.5, checkpoints: [0, 100, 1000], batches: 30, curvatureExamples: 1000, powerSteps: 15 };
 
-/** The largest values at three points of a pilot run of SGD. They are not bounds. */
+/**
+ * Estimates the constants by their largest values at three points of a pilot run of SGD. The results are not bounds.
+ */
 function estimate(classifier: Classifier, n: number): Constants {
   const arena = sharedArena();
   return arena.during(() => {

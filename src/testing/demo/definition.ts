@@ -1,4 +1,9 @@
-/** Validates the `demo` field of a theorem, and builds the test cases of its sweep. */
+/**
+ * Validates the `demo` field of a theorem, and builds its test cases.
+ *
+ * A demonstration shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
+ * over several decades, and compares the slope on log-log axes with the expected exponent.
+ */
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import { suggestKnown } from '../../common/suggestions.js';
@@ -90,7 +95,7 @@ export function parseDemo(subject: Subject, index = 0): Demo {
   return withSpec(subject, spec, where);
 }
 
-/** Interprets a specification whose fields have the right types. */
+/** Builds a demonstration from a specification whose fields have already been checked for their types. */
 export function withSpec(subject: Subject, spec: DemoSpec, where: string): Demo {
   const [[swept, [first, last]]] = Object.entries(spec.sweep);
   const reject = (problem: string, advice = ''): never => {
@@ -131,7 +136,10 @@ function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): 
   return claim;
 }
 
-/** Measures of other claims are dropped, because one that evaluates f at every iteration can dominate the cost. */
+/**
+ * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
+ * iteration can dominate the cost.
+ */
 function reduce({ id, theorem, library }: Subject, { experiment }: DemoSpec, claim: Claim): Subject {
   const single: Theorem = {
     ...theorem,

@@ -1,11 +1,16 @@
-/** The statistics of a demonstration: the value at each point, the exponent with its interval, and the test of the bound. */
+/**
+ * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
+ * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
+ */
 import { fitSlope } from '../../simulation/fitRate.js';
 import { clopperPearsonUpper } from '../statistics/limits.js';
 
 /** One run at one point of a sweep. */
 export interface Sample {
   readonly x: number;
-  /** The left side of the claim, or the number of iterations for `stepsTo`. NaN if the target was not reached. */
+  /**
+   * The left side of the claim. With the option `stepsTo`, it is the number of iterations to reach a target, or NaN.
+   */
   readonly value: number;
   readonly bound: number;
   /** The left side minus the right side, at the iteration at which the claim is tested. */

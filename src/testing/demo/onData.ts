@@ -1,4 +1,7 @@
-/** Moves a demonstration to a problem on real data, keeping its method, parameters and claim. */
+/**
+ * Moves a demonstration to a problem on real data, keeping its method, parameters and claim. A demonstration sweeps one
+ * variable, such as the horizon, to show that a theorem's rate occurs (`definition.ts`).
+ */
 import { DefinitionError } from '../../common/errors.js';
 import { dimension, sameDimension } from '../../language/ir/dimension.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
@@ -25,7 +28,12 @@ export const isStochastic = ({ subject, where }: Demo): boolean =>
 
 const ADVICE = 'Choose a theorem on smooth non-convex functions, such as sgd/nonconvex-fixed-step.';
 
-/** @throws {@link DefinitionError} unless the demonstration sweeps the iterations, and the problem satisfies its assumptions. */
+/**
+ * Returns a demonstration that sweeps the iterations on the given problem.
+ *
+ * @throws {@link DefinitionError} unless the original sweeps the iterations too, and the problem satisfies its
+ * assumptions.
+ */
 export function moveToData(demo: Demo, problem: DataProblem): Demo {
   const { subject, spec, swept, where } = demo;
   const parts = partsFor(demo, problem);

@@ -1,4 +1,7 @@
-/** The control of a demonstration: the same method with the direction of its steps reversed. */
+/**
+ * The control experiment for the demonstration of a rate: the same method with its steps reversed must not show that
+ * rate.
+ */
 import { sharedArena } from '../../numerics/arena.js';
 import type { Objective } from '../../problems/problem.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';

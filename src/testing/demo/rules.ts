@@ -1,4 +1,9 @@
-/** The four rules that decide whether a demonstration reproduces its rate. */
+/**
+ * The four rules that decide whether a demonstration, which sweeps one variable, reproduces a theorem's rate.
+ *
+ * The fitted exponent must match the expected one, the sweep must cover enough decades, the bound must hold at every
+ * point, and the method with its steps reversed must fail.
+ */
 import type { Demo } from './definition.js';
 import { exceedsBound, exponentOf, jackknife, type Point, summarize } from './fit.js';
 import { prepareReversed } from './reverse.js';

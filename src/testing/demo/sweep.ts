@@ -1,4 +1,9 @@
-/** Runs a demonstration, and records the measured value and the bound at each point of its sweep. */
+/**
+ * Runs the demonstration of a rate, and records the measured value and the bound at each value of the swept variable.
+ *
+ * Each such value is a point of the sweep. With the option `stepsTo`, the measured value is the number of iterations
+ * until the left side of the claim has fallen by that factor. A scope has the values of all symbols in one iteration.
+ */
 import { DefinitionError } from '../../common/errors.js';
 import { suggestKnown } from '../../common/suggestions.js';
 import { type Streams, seededStreams, watchedStreams } from '../../numerics/random.js';
@@ -105,13 +110,18 @@ export class Sweep {
     return this.trials(this.demo.values.at(-1)!)[0];
   }
 
-  /** The values of the previous iteration are missing at k = 0. */
+  /**
+   * Tests whether a scope has all measured values that the claim uses. Those of the previous iteration are missing at k
+   * = 0.
+   */
   private hasSymbols(scope: Scope): boolean {
     const measured = measuredSymbols(this.demo.subject);
     return [...this.demo.subject.mentioned].every((symbol) => !measured.has(symbol) || symbol in scope);
   }
 
-  /** Equal instances are made identical, so that the simulator builds each problem once. */
+  /**
+   * Returns the test cases at one point. Equal instances are the same object, so that each problem is built only once.
+   */
   private trials(value: number): Trial[] {
     const { subject, spec, swept, where } = this.demo;
     return trialsAt(this.demo, value).map(({ instance, parameters }) => {
@@ -123,7 +133,7 @@ export class Sweep {
           problem: 'the horizon T is missing',
           advice: 'Add { T: 1000 } to on(...).',
         });
-      // This audits the constants of an instance that is larger than its scenario's range.
+      // `exactTrial` validates the constants of an instance that is larger than its scenario's range.
       if (!this.instances.has(key))
         this.instances.set(key, exactTrial(subject, { instance, params, outside: true }).instance);
       const trial = { instance: this.instances.get(key)!, parameters: params };
@@ -138,7 +148,10 @@ export class Sweep {
     return this.options.prepare?.(this.demo.subject, trial) ?? prepare(this.demo.subject, trial, 'float64');
   }
 
-  /** Repeats a measurement that yields one or more points. Of several test cases, each run uses the best at each point. */
+  /**
+   * Repeats a measurement for each run, and returns the samples by point. If a point has several alternative test
+   * cases, such as several step sizes, the best of them counts.
+   */
   private sample(
     value: number,
     position: number,
@@ -185,7 +198,10 @@ export class Sweep {
     return this.worstOf(scope, last, value);
   }
 
-  /** An iteration has several rows if the claim is about each worker or each hypothesis. */
+  /**
+   * Returns the comparison with the largest excess. An iteration has several if the claim is about each worker, for
+   * example.
+   */
   private worstOf(scope: Scope, rows: readonly Readonly<Record<string, number | Scalar>>[], value: number): Sample {
     const scopes = rows.map((row) => rowScope(scope, row, floatField)).filter((all) => this.test.applies(all));
     if (scopes.length === 0) this.rejectInapplicable(value);

@@ -1,6 +1,7 @@
 /**
- * Evaluates the IR node by node with mathjs. It is slow on purpose: it shares nothing with the compilers, and it neither
- * caches subexpressions nor updates anything in place.
+ * Evaluates the formulas of a theorem (its IR) node by node with mathjs, as an independent check of a counterexample.
+ * It is slow on purpose: it shares nothing with the compilers, and it neither caches subexpressions nor updates
+ * anything in place.
  */
 
 import type { BigNumber, MathJsInstance } from 'mathjs';
@@ -34,7 +35,10 @@ export const range = (first: number, last: number): number[] =>
 
 export class ReferenceEvaluator {
   private readonly scalarFunctions: ReturnType<typeof scalarFunctions>;
-  /** The members of the definitions. A recurrence would take exponential time without them. */
+  /**
+   * The values of defined sequences, by variable and index. A recurrence would take exponential time without this
+   * cache.
+   */
   private readonly members = new Map<string, Value>();
   private operations = 0;
 

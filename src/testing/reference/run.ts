@@ -1,4 +1,7 @@
-/** Runs an update rule statement by statement with the reference evaluator, and keeps every value that it has computed. */
+/**
+ * Runs an update rule statement by statement with mathjs, as an independent check of a counterexample. It keeps every
+ * value that it has computed.
+ */
 
 import type { BigNumber, MathJsInstance } from 'mathjs';
 import { UnsupportedError } from '../../common/errors.js';
@@ -24,7 +27,7 @@ export interface RunInputs {
 
 export class ReferenceRun implements Environment {
   private readonly evaluator: ReferenceEvaluator;
-  /** The values of each member of each variable, by iteration. */
+  /** For each variable, and each of its components if it has several: its values by iteration. */
   private readonly values = new Map<string, Value[]>();
   private readonly expressions: Expr[];
   private iterations = 0;
@@ -85,7 +88,7 @@ export class ReferenceRun implements Environment {
       write(out);
       return (out as unknown as Scalar[]).map(this.fromScalar);
     };
-    // Rounds are counted from 0, and components from 1.
+    // The subscripts of online losses are counted from 0, and those of components from 1.
     switch (of ? `${query} of ${of.role === 'objective' && i !== undefined ? 'component' : of.role}` : query) {
       case 'minimizer':
         return problem.minimizer!.map((entry) => this.fromScalar(A.of(entry)));
@@ -141,7 +144,10 @@ export class ReferenceRun implements Environment {
     return this.evaluator.evaluate(expr, new Map([[COUNTER, this.math.bignumber(k)]]));
   }
 
-  /** A state keeps its value until it is assigned, and has its initial value before the start. */
+  /**
+   * Reads a variable of the method. A state variable keeps its value until it is assigned, and has its initial value
+   * before k = 0.
+   */
   private stored(use: Reference, indices: readonly number[]): Value {
     const { role, type, isPosition } = use.variable;
     const history = this.history(use.variable, indices);

@@ -1,6 +1,12 @@
 /**
  * Tests claims with an unspecified constant. `left = O(right)` says that left/right is bounded over all problems and
- * parameters jointly. No finite experiment separates an unbounded ratio from a very large one, so growth is only evidence.
+ * parameters jointly. No finite experiment separates an unbounded ratio from a very large one, so growth is only
+ * evidence.
+ *
+ * The ratio is maximized over larger and larger ranges: at level j, quantities such as T or L/mu go up to the scale
+ * 4^j. A profile is the sequence of these maxima along one direction, such as T -> infinity (`profiles.ts`). The first
+ * five levels, called the box, are searched globally. Beyond them, only the profiles that still rise are continued. A
+ * family is one combination of scenarios whose problems can be scaled (`space.ts`).
  */
 
 import { UnitError } from '../../language/check/units.js';
@@ -35,12 +41,18 @@ export interface AsymptoticFinding {
   readonly violation?: { readonly refuting: Refuting; readonly constant: number; readonly subject: Subject };
 }
 
-/** A rising profile is followed up to the scale 4^10. */
+/** A rising profile is continued up to this level, which is the scale 4^10. */
 const LAST_LEVEL = 10;
+/** The number of test cases for each profile at the levels 1 to 5. */
 const BOX_EVALUATIONS = [150, 150, 120, 90, 60];
+/** The largest work of one run, in iterations of a method with one short vector. */
 const LONGEST_RUN = 5e6;
+/** The limits for one profile at each later level. {@link LevelBudget} describes the fields. */
 const BEYOND_BOX: LevelBudget = { evaluations: 24, work: 1.5e6, longestRun: LONGEST_RUN, remeasuring: 2 ** 20 };
-/** Growth counts only at this multiple of every number in the theorem: a step size of 1e-6/L looks too slow up to T = 500,000. */
+/**
+ * Growth counts only once the scale is this many times the largest number in the theorem (`largestNumber.ts`). A step
+ * size of 1e-6/L, for example, looks too slow up to T = 500,000.
+ */
 const BEYOND_NUMBERS = 64;
 
 /** Returns the theorem reduced to one explicit claim, with its hypotheses in place of its test ranges. */
@@ -51,6 +63,7 @@ export function explicitSubject(subject: Subject, claim: Claim): Subject {
   );
 }
 
+/** Tests one asymptotic claim, and returns whether its constant levels off or grows. */
 export function testAsymptoticClaim(
   runner: TestRunner,
   claim: AsymptoticClaim,
@@ -92,7 +105,11 @@ class AsymptoticTest {
     return { order: this.describe(reason ? 'inconclusive' : 'bounded'), reason };
   }
 
-  /** A bound with the unit of the left side has one constant for all problems. */
+  /**
+   * Tests whether the bound has the unit of the left side. The claim is then read as having one constant for all
+   * problems. Otherwise, and in a theorem about one explicit function (`problem`), the constant may depend on every
+   * symbol that the bound does not name.
+   */
   private hasMatchingUnits(): boolean {
     if (this.runner.subject.theorem.problem) return false;
     try {
@@ -112,13 +129,14 @@ class AsymptoticTest {
     return { reason: decision.outcome === 'unknown' ? decision.reason : undefined };
   }
 
-  /** A bound that is 0 where the left side is positive is false for every constant. */
+  /** Looks for a test case whose bound is 0 but whose left side is positive, which refutes every constant. */
   private zeroBoundViolation(): Omit<AsymptoticFinding, 'order'> | undefined {
     const { space, meter } = this.search;
     const cases: readonly [Scale, string][] = [
       ['distance', 'if the run starts at the minimizer'],
       ['variance', 'without noise'],
     ];
+    // A claim with an `accuracy` bounds a number of iterations, and is not tested in this way.
     for (const family of this.claim.accuracy ? [] : space.families)
       for (const [scale, when] of cases.filter(([one]) => family.scales.has(one))) {
         const point = this.search.unitPoint(family);
@@ -140,14 +158,15 @@ class AsymptoticTest {
     }
   }
 
-  /** Continues the most promising profile first. One that grows settles the claim. */
+  /** Continues the rising profiles beyond the box, and records the trend of each. It stops at the first that grows. */
   private followRisingProfiles(): void {
     const size = largestNumber(this.search.space.subject.theorem);
-    const promise = ({ maxima }: Profile): number =>
+    // The last maximum times its growth over two levels predicts the maximum two levels later.
+    const extrapolated = ({ maxima }: Profile): number =>
       (maxima.at(-1)?.value ?? 0) ** 2 / ((maxima.at(-3)?.value ?? 0) + 1e-300);
     for (const profile of this.search.profiles
       .filter((one) => !this.search.isRedundant(one))
-      .sort((a, b) => promise(b) - promise(a) || 0)) {
+      .sort((a, b) => extrapolated(b) - extrapolated(a) || 0)) {
       const record = this.recordFor(profile);
       const options = { hidesLogarithms: this.claim.notation === 'Õ', isSampled: this.search.meter.isRandom, record };
       const level = (): number => profile.maxima.at(-1)?.point.level ?? 0;
@@ -164,7 +183,8 @@ class AsymptoticTest {
       const isPremature = trend === 'grows' && !isFarEnough() && !(profile.maxima.at(-1)!.low > UNBOUNDED);
       if (isPremature && level() >= BOX_LEVELS + 2)
         this.caveat = `the theorem contains a number of size ${size.toPrecision(1)}, which may delay the bound`;
-      // A slow rise far below the record is in a regime where the bound is loose.
+      // A slow rise is harmless far below `record`, the largest constant seen elsewhere: the bound is merely loose
+      // there.
       const isHarmless = !this.isRising(profile) && profile.maxima.every(({ high }) => high < record / 2);
       this.trends.set(profile, isHarmless ? 'flat' : isPremature ? 'rising' : trend);
     }
@@ -179,7 +199,10 @@ class AsymptoticTest {
     );
   }
 
-  /** Growth must beat every constant of the box and of the profiles that have leveled off. */
+  /**
+   * Returns the constant that a profile must exceed to count as growing. It is a margin above every ratio in the box,
+   * and above those of the profiles that have leveled off.
+   */
   private recordFor({ maxima }: Profile): number {
     const settled = this.search.profiles.flatMap((other) =>
       other.maxima.filter(({ point }) => point.level <= BOX_LEVELS || this.trends.get(other) === 'flat'),
@@ -224,6 +247,7 @@ class AsymptoticTest {
     return undefined;
   }
 
+  /** Returns the smallest constant that all measurements allow, which is their largest ratio. */
   private smallestConstant(): number {
     return this.search.measurements.reduce((most, { overall }) => Math.max(most, overall), 0);
   }

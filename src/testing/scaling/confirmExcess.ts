@@ -1,4 +1,7 @@
-/** Turns a large ratio from the search over scales into a counterexample, by the same rules as every other stage. */
+/**
+ * Decides whether a ratio measured/bound above 1, found on a large problem or in a long run, is a counterexample. As in
+ * every other stage, it must be confirmed in high precision or by a statistical test.
+ */
 import { UnsupportedError } from '../../common/errors.js';
 import { comparedRows } from '../../simulation/comparedRows.js';
 import { buildSetup, scenarioLabel, type Trial } from '../../simulation/experiment.js';
@@ -11,10 +14,15 @@ import { testBySampling } from '../sampled.js';
 
 /** The largest product of iterations and coordinates that is repeated in high precision, or sampled at every iteration. */
 const MAX_SIZE = 300_000;
-/** The moments of a run remember every noise vector, which takes time quadratic in the horizon. */
+/**
+ * The longest horizon for which the expectation of a random run is computed exactly, which takes time quadratic in it.
+ */
 const MAX_EXACT_HORIZON = 64;
 
-/** Tests whether a claim is violated in the last iteration of a test case. A test case that fails its validation is no evidence. */
+/**
+ * Tests whether a claim is violated in the last iteration of a test case. If the problem turns out to lack the
+ * properties that its scenario declares, the result is `holds`.
+ */
 export function confirmExcess({ subject, seed, effort }: TestRunner, claim: Claim, testCase: Trial): Decision {
   const { T } = testCase.parameters;
   const entry: Entry = { trial: testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };

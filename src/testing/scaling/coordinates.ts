@@ -1,18 +1,23 @@
-/** Positive numbers whose range grows with the level of a search. They are stored as logarithms. */
+/**
+ * The coordinates of the search on large problems: positive numbers such as the horizon or the condition number.
+ *
+ * The search proceeds in levels 1, 2, ..., and the range of a coordinate grows with the level, for example as [1,
+ * 4^level]. Values are stored as logarithms.
+ */
 
-/** The logarithm of the factor by which the box grows from one level to the next. */
+/** The logarithm of the factor by which the ranges grow from one level to the next. */
 export const LEVEL_STEP = Math.log(4);
 
 export interface Coordinate {
   readonly key: string;
-  /** Whether it is 1, except in the search along its own direction. */
+  /** Whether it stays at 1, except while the search drives this coordinate itself to its extreme. */
   readonly isOptional: boolean;
   /** The smallest and the largest logarithm at a level. */
   limits(level: number): readonly [number, number];
   readonly directions: readonly Direction[];
 }
 
-/** A coordinate that goes to infinity (sign 1) or to 0 (sign -1). */
+/** A way to make a problem extreme: one coordinate goes to infinity (sign 1) or to 0 (sign -1). */
 export interface Direction {
   readonly key: string;
   readonly sign: 1 | -1;
@@ -23,7 +28,7 @@ export interface Direction {
 interface CoordinateOptions {
   /** The name of the coordinate. One without a name has no directions. */
   readonly label?: string;
-  /** Keeps the range of the first level. */
+  /** Whether the range stays that of the first level, because the constant of an O(...) claim may depend on it. */
   readonly isHidden?: boolean;
   readonly isOptional?: boolean;
 }

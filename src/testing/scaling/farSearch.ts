@@ -1,4 +1,11 @@
-/** Searches for violations of an explicit bound at long horizons, high dimensions, large condition numbers and rare events. */
+/**
+ * Searches for violations of an explicit bound at long horizons, high dimensions, large condition numbers and rare
+ * events.
+ *
+ * The ratio measured/bound is maximized over larger and larger ranges: at level j, a coordinate such as T or L/mu goes
+ * up to 4^j. A profile is the sequence of these maxima along one direction, such as T -> infinity (`profiles.ts`). An
+ * excess is a ratio above 1. Work is counted in iterations of a method with one short vector.
+ */
 import { withOnlyClaim } from '../../simulation/applyMutant.js';
 import { buildSetup } from '../../simulation/experiment.js';
 import { claimedHorizons } from '../../simulation/hypotheses.js';
@@ -17,32 +24,45 @@ export interface FarSearchResult {
   readonly refuting?: Refuting;
   /** Why the claim is inconclusive: an excess was measured that could not be confirmed. */
   readonly whyUndecided?: string;
-  /** The largest ratio at the horizons that are too long for a PEP. */
+  /** The largest ratio at the horizons that are too long for performance estimation (PEP). */
   readonly lateRatio: number;
   readonly evaluations: number;
   readonly sizes: TestedSizes;
 }
 
+/** The number of test cases for each profile at the levels 1 to 5, which are searched globally. */
 const BOX_EVALUATIONS = [40, 36, 32, 24, 16];
 const LAST_LEVEL = 10;
 const LONGEST_PEP = 32;
-/** Sizes other than the horizon are cheap to increase, so these levels are tried even if the ratio does not rise. */
+/**
+ * Sizes other than the horizon are cheap to increase, so the search jumps to these levels even if the ratio does not
+ * rise.
+ */
 const JUMPS = [8, 11];
-/** A jump gets this fraction of the work of a level. It leaves long runs to the search over pairs, which aims them better. */
+/**
+ * A jump gets this fraction of the work of a level, and only short runs at random points. `searchPairs` makes the long
+ * ones.
+ */
 const JUMP = { fraction: 0.75, longestRandomRun: 2 ** 15 };
 const FARTHEST_LEVEL = Math.max(...JUMPS);
-/** The largest work of a run that is made although no ratio has risen towards it. */
+/** The largest work of a blind run: one that is made although the ratio has not risen in its direction. */
 const LONGEST_BLIND_RUN = 2 ** 13;
 const BUDGET = { work: 1e5, longestRun: 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
 /** Rare events need many runs of each test case. */
 const RARE_WORK = 6e5;
-/** The number of excesses that are examined. If they are all rounding or luck, further ones are likely to be so too. */
+/**
+ * The largest number of excesses that are examined. If all of them are rounding or chance, further ones probably are
+ * too.
+ */
 const CONFIRMATIONS = 4;
 /** A run with an excess is shortened to this work, as long as its ratio stays above `CLEAR_EXCESS`. */
 const SHORT_RUN = 256;
 const CLEAR_EXCESS = 1.001;
 
-/** Returns undefined unless the claim is an upper bound on runs of a method, and some scalable family satisfies its assumptions. */
+/**
+ * Searches for a violation of one claim. Returns undefined unless the claim is an upper bound on runs of a method, and
+ * some scenario that can be scaled satisfies its assumptions.
+ */
 export function farSearch(runner: TestRunner, claim: Claim): FarSearchResult | undefined {
   const { theorem } = runner.subject;
   const { kind } = claim.quantifier;
@@ -143,7 +163,7 @@ class FarSearch {
     return isExtended;
   }
 
-  /** Examines the measurements that are new since the last call. */
+  /** Tries to confirm the largest excess among the measurements that are new since the last call. */
   private confirmLargestExcess(): void {
     const latest = this.search.measurements.slice(this.examined);
     this.examined += latest.length;
@@ -187,7 +207,9 @@ class FarSearch {
 
 const withLog = (point: Point, key: string, log: number): Point => ({ ...point, logs: { ...point.logs, [key]: log } });
 
-/** Returns copies of a point with one coordinate at its limits of growing levels, as far as they lie beyond the point. */
+/**
+ * Returns copies of a point that are farther in one direction: its coordinate is at the end of the range of each level.
+ */
 function pointsBeyond(point: Point, { key, sign }: Direction): Point[] {
   const coordinate = point.family.coordinates.find((one) => one.key === key);
   if (!coordinate) return [];
@@ -196,14 +218,16 @@ function pointsBeyond(point: Point, { key, sign }: Direction): Point[] {
     .map((log) => withLog(point, key, log));
 }
 
-/** After one long move, any rise is followed by one more level. From then on the rule of the profiles applies. */
+/**
+ * Tests whether to move one level farther: the ratio must have risen in the last move, and still be able to reach 1.
+ */
 function approachesBound(path: readonly Measurement[]): boolean {
   const [before, last] = path.slice(-2);
   if (!(last.low > 1.001 * before.high) || last.low > 1 + FLOAT_MARGIN) return false;
   return mayReachBound(path);
 }
 
-/** A ratio that rises is followed, unless its increments shrink so fast that it stays well below 1. */
+/** Tests whether the ratio rises, and its increments do not shrink so fast that it will stay well below 1. */
 function mayReachBound(maxima: readonly Measurement[]): boolean {
   if (maxima.length < 3) return maxima.length > 0;
   const [first, second, third] = maxima.slice(-3).map(({ value }) => value);

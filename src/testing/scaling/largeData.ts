@@ -1,4 +1,9 @@
-/** Searches for violations of a theorem about data at sizes beyond its test ranges, such as d = 1000 for `d: '1..inf'`. */
+/**
+ * Searches for violations of a theorem about data at sizes beyond its test ranges, such as d = 1000 for `d: '1..inf'`.
+ *
+ * A theorem about data is an inequality on given arrays, without a method. The random tests use only small arrays. Here
+ * the sizes are doubled, and the arrays are filled with simple patterns, such as all ones or the identity.
+ */
 import { UnsupportedError } from '../../common/errors.js';
 import { hash, type Stream, seededStreams, stream } from '../../numerics/random.js';
 import type { Field } from '../../numerics/spaces/space.js';
@@ -19,7 +24,7 @@ type Sizes = Readonly<Record<string, number>>;
 /** Returns an entry of an array relative to the largest allowed value, from its indices (from 0) and the lengths. */
 type Pattern = (indices: readonly number[], lengths: readonly number[], random: Stream) => number;
 
-/** The points at which inequalities are usually tight. Values outside the range of an array are clipped. */
+/** The patterns at which inequalities are usually tight. Values outside the range of an array are clipped. */
 const PATTERNS: readonly Pattern[] = [
   () => 0,
   () => 1,
@@ -38,17 +43,23 @@ const PATTERNS: readonly Pattern[] = [
 
 /** Limits on one test case: an integer, the entries of all arrays, and the arithmetic operations of one evaluation. */
 const MAX = { integer: 2 ** 16, entries: 2 ** 14, length: 2 ** 12, operations: 2 ** 20 };
-/** At each size: the operations that random choices of patterns and parameters may take, and their largest number. */
+/**
+ * A mixture gives each array a random pattern. At each size, mixtures are limited in their total operations and their
+ * number.
+ */
 const MIXTURES = { operations: 2 ** 19, count: 24 };
 /** The sizes at which the best test case is improved by gradient ascent, and the budget of each ascent. */
 const ASCENT = { sizes: [32, 128], operations: 2 ** 23, evaluations: 1200 };
 /** The work that decides how many excesses are repeated in high precision, and how long a sampled claim is tested. */
 const WORK = 200;
 
-/** A family of test cases, one for each size. */
+/** Returns the test case of one choice of patterns at a given size. */
 type Family = (size: number) => Trial | undefined;
 
-/** Returns undefined unless the hypotheses allow a larger integer than the test ranges do. */
+/**
+ * Searches for a violation of one claim. Returns undefined unless the theorem is claimed for larger integers than its
+ * test ranges have.
+ */
 export function searchLargeData(runner: TestRunner, claim: Claim): FarSearchResult | undefined {
   const { instance } = runner.subject.theorem;
   const [tested, claimed] = [instance?.form, instance?.hypothesis?.().form];
@@ -110,7 +121,7 @@ class LargeDataSearch {
     return this.objective.refuted.size > 0;
   }
 
-  /** Doubles some sizes together, until a test case is too expensive or the hypotheses end. */
+  /** Doubles some sizes together, until a test case is too expensive or the sizes reach the ends of their ranges. */
   private grow(names: readonly string[]): void {
     const largest = Math.min(MAX.integer, Math.max(...names.map((name) => this.hypotheses[name][1])));
     const uniform = PATTERNS.map((pattern) => this.family(names, pattern));

@@ -1,4 +1,4 @@
-/** Finds the number in a theorem that may take the most iterations to have an effect. */
+/** Finds the most extreme number in a theorem. Runs must be much longer than this number to show an asymptotic rate. */
 import { evaluate } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';

@@ -1,4 +1,9 @@
-/** Maps the parameters of a theorem to coordinates that approach the open and infinite ends of their ranges. */
+/**
+ * Maps the parameters of a theorem to coordinates of the search on large problems (`coordinates.ts`).
+ *
+ * A coordinate is a number u > 0 whose range grows with the level of the search, for example as [4^-level, 4^level]. As
+ * u goes to 0 or to infinity, the parameter approaches an open or infinite end of its own range.
+ */
 import { numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Subject } from '../../simulation/experiment.js';
@@ -16,7 +21,11 @@ interface MappedParameter {
   readonly isCount?: boolean;
 }
 
-/** @param isHidden - Whether a parameter keeps the range of the first level. */
+/**
+ * Returns the coordinates of all parameters that are not computed, and the conversion from their logarithms to values.
+ *
+ * @param isHidden - Whether a parameter keeps the range of the first level.
+ */
 export function parameterCoordinates({ theorem }: Subject, isHidden: (name: string) => boolean) {
   const free = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
     rule.kind === 'formula' ? [] : [{ name, ...mapParameter(name, rule, isHidden(name)) }],
@@ -67,7 +76,10 @@ function mapParameter(
   );
 }
 
-/** The coordinate is the ratio of the distances to the two ends. A closed end is reached at the first level. */
+/**
+ * Maps a real interval. Its coordinate is about the ratio of the distances to the lower and to the upper end. A closed
+ * end is reached already at the first level.
+ */
 function mapInterval(
   name: string,
   key: string,

@@ -1,6 +1,10 @@
 /**
- * Searches a growing box for the largest ratio of a claim. The profile of a direction has one maximum for each level: its
- * coordinate is at the end of its range, and all others are free. Fixing them would confuse n + kappa with n*kappa.
+ * Maximizes the ratio measured/bound of a claim over larger and larger problems.
+ *
+ * A point describes a test case by coordinates such as T, n and L/mu, and by its family, which is a combination of
+ * scenarios (`space.ts`). At level j the coordinates range over a box whose sides reach up to about 4^j. A direction
+ * drives one coordinate to infinity or to 0. Its profile has the largest ratio at each level, with that coordinate at
+ * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
 import { type Stream, stream } from '../../numerics/random.js';
 import type { Trial } from '../../simulation/experiment.js';
@@ -12,6 +16,7 @@ import { type Family, HORIZON, type Point, type ScalingSpace } from './space.js'
 /** The last level that is searched globally. Beyond it, a search only continues the maxima that it has found. */
 export const BOX_LEVELS = 5;
 
+/** The ratio on one test case. */
 export interface Measurement extends Ratio {
   readonly point: Point;
   readonly testCase: Trial;
@@ -20,11 +25,12 @@ export interface Measurement extends Ratio {
   readonly term?: number;
 }
 
+/** The largest ratios along one direction. */
 export interface Profile {
   readonly direction: Direction;
   /** Whether the theorem does not mention its coordinate, which then varies in this profile only. */
   readonly isOptional: boolean;
-  /** The term of a sum whose regime is searched. */
+  /** If the bound is a sum: the index of the term that is made to dominate in this profile. */
   readonly term?: number;
   /** The largest ratio at each level that has a test case. */
   readonly maxima: Measurement[];
@@ -38,7 +44,7 @@ export interface LevelBudget {
   readonly work: number;
   /** The largest work of one run. */
   readonly longestRun: number;
-  /** The same for a point that is chosen at random. Default: `longestRun`. */
+  /** The largest work of a run at a point that is chosen at random. Default: `longestRun`. */
   readonly longestRandomRun?: number;
   /** The work of measuring a sampled maximum again on new runs. */
   readonly remeasuring: number;
@@ -64,7 +70,10 @@ type LogChoice = (key: string, low: number, high: number) => number;
 
 export class ProfileSearch {
   readonly profiles: readonly Profile[];
-  /** The measurements that no selection has biased. */
+  /**
+   * All measurements that count as evidence. For a random method, these are only the maxima, measured again on new
+   * runs.
+   */
   readonly measurements: Measurement[] = [];
   evaluations = 0;
   private readonly random: Stream;
@@ -110,7 +119,7 @@ export class ProfileSearch {
       if (measured) found.push(measured);
     };
     for (const point of this.continuations(profile, level)) evaluate(point);
-    // If the continuation is too expensive, a cheaper point would look like a collapse of the ratio.
+    // If the point that continues the profile is too expensive, a cheaper one would look like a collapse of the ratio.
     if (!isGlobal && found.length === 0) return false;
     for (const point of this.warmStarts(profile, level, isGlobal)) evaluate(point);
     for (let i = 0; i < budget.evaluations && spent < budget.work; i++) {
@@ -140,7 +149,10 @@ export class ProfileSearch {
     return unbiased;
   }
 
-  /** Whether an optional coordinate makes no difference: its profile only repeats what the others show. */
+  /**
+   * Tests whether a profile varies a coordinate that the theorem does not mention, and finds nothing larger than the
+   * others.
+   */
   isRedundant({ isOptional, maxima }: Profile): boolean {
     const others = this.profiles.flatMap((other) => (other.isOptional ? [] : other.maxima));
     const inBox = ({ point }: Measurement): boolean => point.level <= BOX_LEVELS;
@@ -211,7 +223,10 @@ export class ProfileSearch {
     return this.pointInBox(profile, point, level, (key) => (point.logs[key] * level) / point.level);
   }
 
-  /** Maximizers tend to follow power laws, so their logarithms are extrapolated linearly. */
+  /**
+   * Predicts the maximizer at the next level. Maximizers tend to follow power laws, so their logarithms are
+   * extrapolated linearly.
+   */
   private continuations(profile: Profile, level: number): Point[] {
     const [last, ...earlier] = profile.maxima
       .slice(-3)
@@ -249,7 +264,7 @@ export class ProfileSearch {
   private randomPoint(profile: Profile, family: Family, level: number): Point {
     const data = this.space.randomData(family, this.random);
     return this.pointInBox(profile, { family, data }, level, (key, low, high) => {
-      // Far outside the box, most horizons are too expensive.
+      // Beyond the levels of the global search, most horizons are too expensive.
       const top = key === HORIZON && level > BOX_LEVELS ? (high * BOX_LEVELS) / level : high;
       return this.random.index(5) < 3 ? this.pick([low, top, 0]) : low + (top - low) * this.random.uniform();
     });
@@ -260,7 +275,8 @@ export class ProfileSearch {
     const { random, space } = this;
     const { family, logs, level } = point;
     const free = family.coordinates.filter(({ key, isOptional }) => key !== profile.direction.key && !isOptional);
-    // Beyond the box the instance of an ordinary scenario stays fixed, since the constant may depend on it.
+    // A scenario that does not scale changes its instance only in the global search, since the constant may depend on
+    // it.
     if (Object.keys(point.data).length > 0 && isGlobal && (free.length === 0 || random.index(2) === 0))
       return { ...point, data: space.randomData(family, random, point.data) };
     if (free.length === 0) return point;

@@ -1,4 +1,9 @@
-/** Measures the ratio of the two sides of a claim in the last iteration of a run. */
+/**
+ * Measures the ratio of the two sides of a claim in the last iteration of a run, for the search on large problems.
+ *
+ * For a random method, several runs are combined into a mean, a quantile or a maximum. For an iteration complexity, the
+ * ratio is the number of iterations over the number that the bound allows for the accuracy that was reached.
+ */
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { type Comparer, comparer, rowScope } from '../../simulation/compare.js';
 import { buildSetup, floatField, prepare, type Subject, type Trial } from '../../simulation/experiment.js';
@@ -26,14 +31,19 @@ export interface RatioDefinition {
 
 type Scope = ReturnType<typeof rowScope>;
 
-/** A smaller left side may be rounding. The problems have constants near 1, and subtract numbers near 1 unless x* = 0 and f* = 0. */
+/**
+ * A left side below this value may be a rounding error. The problems have constants near 1, and cancellation occurs
+ * unless x* = 0 and f* = 0.
+ */
 const FLOOR = { atOrigin: 1e-24, elsewhere: 1e-11 };
 const LARGEST = 1e300;
-/** The weight of the other terms in the search for one term of a sum. */
+/** While the search concentrates on one term of a sum, the other terms are multiplied by this weight. */
 const OTHER_TERMS = 3;
-/** A claim with the failure probability delta is measured by the quantile that this multiple of delta exceeds. */
+/**
+ * A claim with the failure probability delta is measured by the ratio that a fraction `TAIL*delta` of the runs exceeds.
+ */
 const TAIL = 1.5;
-/** The number of runs beyond that quantile. */
+/** The number of runs is chosen so that this many exceed that ratio. */
 const TAIL_RUNS = 6;
 
 export class RatioMeter {
@@ -57,8 +67,9 @@ export class RatioMeter {
    *
    * @param purpose - Names the random numbers. Measurements with the same purpose share them.
    * @param runs - The target number of runs of a random method, and the largest that a quantile may use.
-   * @param term - Replaces a sum by the largest of its terms, with this one weighted least. That changes only the
-   *   constant, but a ratio to a sum converges so slowly that it seems to grow.
+   * @param term - If given, a sum in the bound is replaced by the largest of its terms, where the other terms get more
+   * weight than this one. That changes only the constant. The ratio to the sum itself converges so slowly that it seems
+   * to grow.
    */
   measure(
     testCase: Trial,
@@ -126,7 +137,8 @@ export class RatioMeter {
       floatField.toNumber(this.sides.right({ ...scopes[0], [accuracy!]: floatField.of(eps) }));
     const constant = (value: number, bound: number): number =>
       value > floor ? Math.min(LARGEST, Math.max(0, accuracy ? T / (1 + stepsFor(value)) : value / bound)) || 0 : 0;
-    // A mean that a few runs dominate has a wide band. A complexity depends on its logarithm, so the band is taken there.
+    // A mean that a few runs dominate has a large error. A complexity depends on its logarithm, so the error is applied
+    // to that.
     const least = accuracy ? left / (1 + error / left) ** 2 : left - error;
     return {
       value: constant(left, weighted),

@@ -1,4 +1,12 @@
-/** The space of a search over scales: families of problems, and the numbers that vary in a box of size R = 4^level. */
+/**
+ * The space of the search on large problems: which test cases it can choose, and how they are described.
+ *
+ * A scale is a property of a problem that a scenario lets the search set, such as the dimension or the condition
+ * number. A family is a combination of scenarios for the objective, the noise and so on. A point is a family with
+ * values of its coordinates: the scales, the horizon and the parameters. The search proceeds in levels, and the ranges
+ * of the coordinates are powers of R = 4^level. In an O(...) claim, a symbol is hidden if the unspecified constant may
+ * depend on it, and it then stays small.
+ */
 import { hash, type Stream } from '../../numerics/random.js';
 import type { Axis } from '../../problems/assumption.js';
 import { sample } from '../../problems/generators.js';
@@ -22,7 +30,7 @@ import { measureStepSizes } from './stepSizes.js';
 /** A combination of scenarios. */
 export interface Family {
   readonly parts: ScenarioCombination['parts'];
-  /** The scales that its instances follow. */
+  /** The scales that can be set in its problems. */
   readonly scales: ReadonlySet<Scale>;
   /** Its coordinates, including those of the horizon and the parameters. */
   readonly coordinates: readonly Coordinate[];
@@ -40,7 +48,7 @@ export interface Point {
 export interface SpaceOptions {
   /** The smallest and the largest horizon. */
   readonly horizons: readonly [number, number];
-  /** If the constant of a claim may depend on whatever its bound does not name: the symbols that it names. */
+  /** The symbols that the bound names. If this is given, all other symbols are hidden. */
   readonly named?: ReadonlySet<string>;
   /** Whether noise with rare large values is used instead of Gaussian noise. */
   readonly rareEvents?: boolean;
@@ -61,9 +69,12 @@ const EXPONENTS: Readonly<Record<Exclude<Scale, 'step sizes'>, readonly [number,
 
 /** The condition number of a theorem that assumes no lower bound on the curvature. */
 const ILL_CONDITIONED = 1e16;
-/** The function against this schedule has one coordinate. It stands in while the step sizes are measured. */
+/**
+ * Some scenarios build a worst-case function for the method's step sizes. While these are measured, this schedule
+ * stands in for them.
+ */
 const ONE_SHORT_STEP = [0.01];
-/** A constant that the bound does not name stays below this. */
+/** A hidden constant stays below this value. */
 const MAX_HIDDEN_CONSTANT = 16;
 /** The number of ordinary combinations of scenarios that are used if none scales. */
 const MAX_FIXED_FAMILIES = 6;
@@ -74,7 +85,10 @@ export class ScalingSpace {
   readonly directions: readonly Direction[];
   /** The symbols that stay small, because the constant may depend on them. */
   readonly hidden: readonly string[];
-  /** Whether every part of the problem that could be large follows the scales. */
+  /**
+   * Whether there are scenarios with scales that satisfy the assumptions. Otherwise only small ordinary problems are
+   * used.
+   */
   readonly isScalable: boolean;
   private readonly parameters: ReturnType<typeof parameterCoordinates>;
 
@@ -161,7 +175,10 @@ export class ScalingSpace {
     return parameters && { instance, parameters };
   }
 
-  /** A theorem that measures the start by Delta gets problems with Delta = 1 instead of D = 1. */
+  /**
+   * Builds the instance at a point. If the theorem uses Delta and not D, the scale `distance` sets sqrt(Delta) instead
+   * of D.
+   */
   private normalizedInstance(point: Point, overrides: Partial<Record<Scale, number>>): ComposedInstance {
     const { mentioned } = this.subject;
     const usesGap = mentioned.has('Delta') && !mentioned.has('D') && !this.hidden.includes('Delta');
@@ -282,7 +299,7 @@ function scalableCombinations({ library, theorem, id }: Subject, rareEvents: boo
   const objectives = (axes.find(({ axis }) => axis === 'objective')?.scenarios ?? []).filter(
     ([, one]) => one.scaling && (others.length === 0 || !hasScale(one, 'step sizes')),
   );
-  // A sum is used only if the theorem needs one.
+  // A finite sum is used only if the theorem needs one.
   const single = objectives.filter(([, one]) => !hasScale(one, 'components'));
   const needsSum = single.length === 0 || others.some(([axis, , one]) => axis === 'network' || one.needs.length > 0);
   const chosen = needsSum ? objectives.filter((one) => !single.includes(one)) : single;

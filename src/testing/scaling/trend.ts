@@ -1,4 +1,10 @@
-/** Decides whether the constant of a claim levels off along a profile, and estimates how fast it grows otherwise. */
+/**
+ * Decides whether the constant of an O(...) claim levels off, and estimates how fast it grows otherwise.
+ *
+ * The input is a profile (`profiles.ts`): the largest ratio left/right at each level, as one quantity such as T grows
+ * by a factor of up to 4 per level. The first five levels are searched globally, and later ones only locally. A sampled
+ * ratio has a band of two standard errors.
+ */
 import type { Direction } from './coordinates.js';
 import { BOX_LEVELS, type Measurement, type Profile } from './profiles.js';
 import type { Ratio } from './ratio.js';
@@ -13,19 +19,22 @@ export interface TrendOptions {
   /** Whether powers of logarithms are allowed. */
   readonly hidesLogarithms: boolean;
   readonly isSampled: boolean;
-  /** A profile that climbs out of a regime where the bound is loose is harmless until it exceeds this constant. */
+  /**
+   * A profile counts as growing only once it exceeds this constant. Below it, the bound may merely be getting less
+   * loose.
+   */
   readonly record: number;
 }
 
 type Band = Pick<Ratio, 'value' | 'low' | 'high'>;
 
-/** Classifies the last five constants of a profile, whose levels are a factor 4 apart. */
+/** Classifies a profile by its last five ratios. */
 export function trendOf(maxima: readonly Band[], options: TrendOptions): Trend {
   const values = maxima.map(({ value }) => value);
   const last = maxima.at(-1);
   if (!last) return 'flat';
   if (last.low > UNBOUNDED) return 'grows';
-  // A profile is continued beyond the box only while it rises. If it then collapses, the search has lost its track.
+  // A profile gets later levels only while it rises. If it then collapses, the local search has lost the maximum.
   if (maxima.length > BOX_LEVELS && last.high < maxima.at(-2)!.low / 4) return 'rising';
   if (values.slice(-3).some((value) => !(value > 0))) return 'flat';
   if (maxima.length < 5) return last.low > 1.4 * (maxima.at(-2)?.high ?? last.low) ? 'rising' : 'flat';
@@ -36,13 +45,13 @@ export function trendOf(maxima: readonly Band[], options: TrendOptions): Trend {
   if (growsOn && last.low >= options.record) return 'grows';
   if (options.hidesLogarithms && persistence(exponents) < 0.9 && maxima.length >= BOX_LEVELS + 2) return 'flat';
   if (persistence(increments) < 0.7 && last.value < 1.25 * recent[2].value) return 'flat';
-  // A wide band is no reason to call the constant bounded.
+  // A large rise counts even if it is within the sampling error, which is no reason to call the constant bounded.
   if (last.value > 1.4 * Math.max(...values.slice(0, -2))) return 'rising';
   const isNewRecord = last.low > 1.1 * Math.max(...maxima.slice(0, -2).map(({ high }) => high));
   return isNewRecord && last.value > 1.03 * recent[3].value ? 'rising' : 'flat';
 }
 
-/** The growth in the second half of four steps, relative to that in the first half. */
+/** Returns the growth in the last two of four steps, relative to the growth in the first two. */
 function persistence([a, b, c, d]: readonly number[]): number {
   if (a + b > 0) return (c + d) / (a + b);
   return c + d > 0 ? Number.POSITIVE_INFINITY : 0;
@@ -58,7 +67,7 @@ function growsLikePower(recent: readonly Band[], exponents: readonly number[], o
   );
 }
 
-/** Sampled means are too noisy to show a logarithm. */
+/** Tests for increments that stay about constant. Sampled means are too noisy to show such a slow growth. */
 function growsLikeLogarithm(recent: readonly Band[], increments: readonly number[], options: TrendOptions): boolean {
   const [first, last] = [recent[0].value, recent[4].value];
   return (

@@ -1,4 +1,9 @@
-/** Decides whether a sample is large and precise enough for the verdict `holds`. */
+/**
+ * Decides whether a sample of runs is large and precise enough for the verdict `holds` on a claim about a mean.
+ *
+ * Values are scaled so that the bound is 1. A claim holds to the resolution rho if the confidence limit of the mean is
+ * at most rho beyond the bound, apart from a tolerance for rounding.
+ */
 
 import { moments, tailIndex } from '../../numerics/sampleMoments.js';
 import {
@@ -25,7 +30,7 @@ export interface Assessment {
   /** The amount by which the confidence limit exceeds the bound. It is negative if there is a margin. */
   readonly resolution: number;
   readonly flags: readonly string[];
-  /** Why the claim does not hold yet. It is missing if the claim holds. */
+  /** Why the sample does not yet justify `holds`. It is missing if it does. */
   readonly reason?: string;
   /** Whether the measure stayed far below its upper bound in many runs. Rare large values cannot be excluded. */
   readonly still?: boolean;

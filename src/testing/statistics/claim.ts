@@ -1,4 +1,6 @@
-/** Turns a claim about an expectation into the betting tests that apply to it. */
+/**
+ * Turns a claim about an expectation E[X] into the sequential tests that apply to it (the e-processes of `betting.ts`).
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import { FLOAT_SLACK } from '../../simulation/tolerances.js';

@@ -1,3 +1,5 @@
+/** The sequential test of a claim about a probability, by betting against it (see `betting.ts`). */
+
 import { DefinitionError } from '../../common/errors.js';
 import { ALPHA_LIMIT, MIN_RUNS } from '../../simulation/samplingSchedule.js';
 import { type Assessment, runsToSettle, type SampledClaim, tooFew, tooWide } from './assessment.js';

@@ -1,4 +1,8 @@
-/** The sample of a random variable, with the sequential test of a claim about its mean. */
+/**
+ * The sample of a random variable, with the sequential test of a claim about its mean. The evidence against the claim
+ * is an e-value from betting (`betting.ts`), averaged over the claim's sides: upper bound, lower bound and declared
+ * moments.
+ */
 
 import { BoundlabError } from '../../common/errors.js';
 import { ALPHA_LIMIT, MARGIN_EQUALITY } from '../../simulation/samplingSchedule.js';

@@ -1,4 +1,9 @@
-/** Combines the samples of all test cases and iterations into one verdict. */
+/**
+ * Combines the samples of all test cases and iterations into one verdict on a claim about a mean or a probability.
+ *
+ * A cell is the sample for one test case and one iteration. Its evidence against the claim is an e-value
+ * (`betting.ts`). It holds to the resolution rho if its confidence limit exceeds the bound by at most that fraction.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import { ALPHA_CHECK, RHO, RHO_PROBABILITY } from '../../simulation/samplingSchedule.js';

@@ -18,6 +18,7 @@ export async function worstCase(request: ToolArguments['worst_case'], { onProgre
       worstFunction: worstFunction && { ...worstFunction, trial: undefined, start: undefined },
     };
   } catch (error) {
+    // A theorem without a PEP gets an inconclusive answer with the reason. Other errors are rethrown.
     return withoutPep(error);
   }
 }

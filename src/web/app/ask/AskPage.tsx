@@ -52,7 +52,7 @@ export function AskPage({ data, query }: Props) {
   };
   const text = filter.q;
   const isMath = useMemo(() => isQuery(text), [text]);
-  const now = useQuery(isMath ? text : undefined);
+  const queryResult = useQuery(isMath ? text : undefined);
   const type = (types: string): void => {
     const { selectionStart: from, selectionEnd: to } = field.current!;
     update({ q: text.slice(0, from) + types + text.slice(to) });
@@ -85,7 +85,7 @@ export function AskPage({ data, query }: Props) {
             ))}
           </fieldset>
         </div>
-        {isMath ? <Statement now={now} /> : <Nearest data={data} filter={filter} />}
+        {isMath ? <Statement now={queryResult} /> : <Nearest data={data} filter={filter} />}
       </div>
       <fieldset class="tries">
         <legend class="sr">Examples</legend>
@@ -96,7 +96,7 @@ export function AskPage({ data, query }: Props) {
         ))}
       </fieldset>
       {isMath ? (
-        <Result text={text} now={now} use={(q) => update({ q })} />
+        <Result text={text} now={queryResult} use={(q) => update({ q })} />
       ) : (
         <Find data={data} filter={filter} update={update} />
       )}

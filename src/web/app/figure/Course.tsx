@@ -18,8 +18,8 @@ interface Props {
   readonly y: AxisScale;
   /** The position of the marker as an index into `sides.at`. It is fractional during an animation. */
   readonly ball: number;
-  /** Whether points after the marker are dimmed. They are not in a plot along a slider. */
-  readonly isAhead: boolean;
+  /** Whether to dim the points that the marker has not reached yet. A plot against a parameter dims nothing. */
+  readonly dimsLaterPoints: boolean;
   /** Whether all violations lie outside the theorem's hypotheses. */
   readonly isOutsideOnly?: boolean;
   readonly em: number;
@@ -31,47 +31,54 @@ const MAX_DOTS = 60;
 /** A run that is closer than this many pixels touches its bound. */
 const TOUCHING = 6;
 
-/** Draws the run as dots and the bound as a dashed line. */
-export function Course({ box, sides, x, y, ball, isAhead, isOutsideOnly, em, clip }: Props) {
-  const { at, measured, bound, violated, runs, most, band, never, is } = sides;
+/** Draws the course of a run as dots, and its bound as a dashed line. */
+export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly, em, clip }: Props) {
+  // `quantiles` enclose most of the runs, whereas `band` is the confidence band of their mean.
+  const { at, measured, bound, violated, runs, most: quantiles, band, never: excludedLabel, is: relation } = sides;
   const toPixels = (values: readonly (number | null)[]): PixelPoint[] =>
     at.map((one, i) => [x(one), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
   const [seen, limit] = [toPixels(measured), toPixels(bound)];
   const visible = limit.filter(([, py]) => finite(py));
   // The bound is not smoothed for an equality, or if the run touches it, since the run would seem to cross a curve.
-  const isStraight = is === '=' || seen.some(([, py], i) => i > 0 && Math.abs(py - limit[i][1]) < TOUCHING);
-  const dash = is === '<=>' ? stepsThrough(visible) : isStraight ? lineThrough(visible) : smoothThrough(visible);
+  const isStraight = relation === '=' || seen.some(([, py], i) => i > 0 && Math.abs(py - limit[i][1]) < TOUCHING);
+  const dash = relation === '<=>' ? stepsThrough(visible) : isStraight ? lineThrough(visible) : smoothThrough(visible);
   const here = seen[Math.min(at.length - 1, Math.round(ball))];
   const first = violated.indexOf(true);
   /** A violation by an infinite value is marked at the upper edge. */
   const crossed = ([px, py]: PixelPoint): PixelPoint => [px, finite(py) ? py : box.y];
   const crosses = apart(seen, violated);
-  const free = freeCorner(box, limit, is);
+  const free = freeCorner(box, limit, relation);
   return (
     <g>
-      <Axes box={box} x={x} y={y} index={sides.index} em={em} nameOf={is === '<=>' ? truthText : numberText} />
+      <Axes box={box} x={x} y={y} index={sides.index} em={em} nameOf={relation === '<=>' ? truthText : numberText} />
       <g clip-path={`url(#${clip})`}>
-        {never && visible.length > 1 && (
-          <path class="never" d={`${dash}V${is === '>=' ? box.y + 3 * box.h : box.y - 2 * box.h}H${box.x}Z`} />
+        {excludedLabel && visible.length > 1 && (
+          <path class="never" d={`${dash}V${relation === '>=' ? box.y + 3 * box.h : box.y - 2 * box.h}H${box.x}Z`} />
         )}
-        {most && <path class="band" d={`${lineThrough(toPixels(most[0]))}${closing(toPixels(most[1]))}`} />}
-        {band && <path class="band" d={`${lineThrough(toPixels(band[0]))}${closing(toPixels(band[1]))}`} />}
+        {quantiles && (
+          <path class="band" d={`${lineThrough(toPixels(quantiles[0]))}${returnPath(toPixels(quantiles[1]))}`} />
+        )}
+        {band && <path class="band" d={`${lineThrough(toPixels(band[0]))}${returnPath(toPixels(band[1]))}`} />}
         {runs.map((run, i) => (
           <path key={i} class="faint" d={lineThrough(toPixels(run))} />
         ))}
-        {is !== '<=>' && <path class="run" d={lineThrough(seen)} />}
+        {relation !== '<=>' && <path class="run" d={lineThrough(seen)} />}
         {/* The bound is drawn last, so that it is visible where it is attained. */}
         <path class="bound" d={dash} />
         {seen.map((point, i) =>
           violated[i]
             ? crosses.has(i) && (
-                <path key={i} class={isAhead && i > ball ? 'cross later' : 'cross'} d={crossAt(crossed(point), 5)} />
+                <path
+                  key={i}
+                  class={dimsLaterPoints && i > ball ? 'cross later' : 'cross'}
+                  d={crossAt(crossed(point), 5)}
+                />
               )
             : at.length <= MAX_DOTS &&
               finite(point[1]) && (
                 <circle
                   key={i}
-                  class={isAhead && i > ball ? 'dot later' : 'dot'}
+                  class={dimsLaterPoints && i > ball ? 'dot later' : 'dot'}
                   cx={point[0]}
                   cy={point[1]}
                   r={at.length > 24 ? 3 : 4.5}
@@ -95,17 +102,17 @@ export function Course({ box, sides, x, y, ball, isAhead, isOutsideOnly, em, cli
         >
           {isOutsideOnly
             ? 'outside the theorem'
-            : is === '>='
+            : relation === '>='
               ? 'below the bound'
-              : is === '<='
+              : relation === '<='
                 ? 'above the bound'
                 : 'both sides differ'}
         </text>
       ) : (
-        never &&
+        excludedLabel &&
         free && (
           <text class="strong halo" x={free[0]} y={free[1]} text-anchor={free[2]}>
-            {never}
+            {excludedLabel}
           </text>
         )
       )}
@@ -128,15 +135,16 @@ function apart(points: readonly PixelPoint[], violated: readonly boolean[]): Rea
 function freeCorner(
   { x, y, w, h }: Box,
   limit: readonly PixelPoint[],
-  is: string,
+  relation: string,
 ): [number, number, 'end' | 'start'] | undefined {
   const at = (fraction: number): number => limit[Math.round(fraction * (limit.length - 1))]?.[1] ?? y;
-  if (is === '>=') return at(0.9) < y + h - 40 ? [x + w - 10, y + h - 14, 'end'] : undefined;
+  if (relation === '>=') return at(0.9) < y + h - 40 ? [x + w - 10, y + h - 14, 'end'] : undefined;
   if (at(0.75) > y + 44) return [x + w - 10, y + 26, 'end'];
   return at(0.2) > y + 44 ? [x + 12, y + 26, 'start'] : undefined;
 }
 
-function closing(points: readonly PixelPoint[]): string {
+/** Returns the SVG path that completes a band: it goes back along these points, and closes the shape. */
+function returnPath(points: readonly PixelPoint[]): string {
   const back = lineThrough([...points].reverse().filter(([, y]) => finite(y)));
   return back ? `${back.replace('M', 'L')}Z` : '';
 }

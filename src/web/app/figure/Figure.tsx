@@ -105,7 +105,7 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
               x={x}
               y={y}
               ball={position}
-              isAhead={!isSingle}
+              dimsLaterPoints={!isSingle}
               isOutsideOnly={sweep?.isOutsideOnly}
               em={em}
               clip={`${id}b`}
