@@ -1,5 +1,9 @@
 /**
  * The stage of `check` that compares each claim with its exact worst case, at several horizons and parameter values.
+ *
+ * Each worst case is the value of a performance estimation problem (PEP), a semidefinite program (SDP). A draw is one
+ * choice of values for the constants and parameters (`query/symbols.ts`). Some PEPs are only relaxations, whose value
+ * may exceed the true worst case. A violation counts only with a witness: a function on which a run exceeds the bound.
  */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';

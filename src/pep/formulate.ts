@@ -1,4 +1,10 @@
-/** Formulates the performance estimation problem (PEP) of a claim as a semidefinite program (SDP). */
+/**
+ * Formulates the performance estimation problem (PEP) of a claim as a semidefinite program (SDP).
+ *
+ * The method runs on symbolic vectors, which are lists of coefficients in a basis that gains a vector with each oracle
+ * call. The variables are the Gram matrix of that basis and the function values, and a form is an affine function of
+ * them. The constraints are the interpolation conditions of the function classes and the initial condition.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Problem } from '../problems/problem.js';

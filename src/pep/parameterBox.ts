@@ -1,4 +1,11 @@
-/** Chooses where worst cases are computed: at the corners of the parameter ranges, near the worst one, and at growing horizons. */
+/**
+ * Chooses where worst cases are computed: at the corners of the parameter ranges, near the worst corner, and at growing
+ * horizons.
+ *
+ * Each worst case takes one performance estimation problem (PEP), and its ratio is worst case/bound. A position from 0
+ * to 1 locates a parameter in its range, and a draw is the resulting choice of all constants and parameters. A ray is a
+ * sequence of worst cases for one draw at doubling horizons.
+ */
 import type { Subject } from '../simulation/experiment.js';
 import { claimedHorizons } from '../simulation/hypotheses.js';
 import { readClaim } from './query/readClaim.js';
@@ -30,7 +37,10 @@ export interface BoxSearch {
 /** A ratio above this ends the search. */
 const VIOLATION = 1 + 1e-4;
 const MAX_CONDITIONS = { short: 150, long: 400, last: 1200 };
-/** Above this dimension, only the all-low and all-high corners are tried, and those that differ in one coordinate. */
+/**
+ * With more parameters than this, only the all-low and all-high corners are tried, and those that differ from them in
+ * one.
+ */
 const MAX_CORNER_DIMENSIONS = 4;
 /** The steps of the coordinate search, as fractions of a range. */
 const STEPS = [1 / 4, 1 / 16];

@@ -1,4 +1,7 @@
-/** Computes the worst case of a claim by performance estimation. */
+/**
+ * Computes the worst case of a claim over a class of functions. The performance estimation problem (PEP) for it is a
+ * semidefinite program (SDP), which `formulate.ts` builds. For some classes the PEP is only a relaxation.
+ */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { lowRank } from '../numerics/sdp/lowRank.js';

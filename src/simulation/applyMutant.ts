@@ -1,4 +1,7 @@
-/** Applies a mutant or an ablation to a theorem under test. */
+/**
+ * Applies a change to a theorem under test. A change is a mutant, which is a deliberately false variant of a claim, or
+ * an ablation, which removes an assumption. A measure is a quantity that a run computes, such as the gap.
+ */
 
 import { keysOfMeasure } from '../language/ir/formula.js';
 import { type Subject, underTest } from './experiment.js';

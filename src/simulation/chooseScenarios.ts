@@ -1,4 +1,7 @@
-/** Selects the combinations of scenarios to test, if there are too many. */
+/**
+ * Selects the combinations of scenarios to test, if there are too many. A scenario generates instances of one part
+ * (axis) of a problem, such as the objective or the noise, and a combination has one scenario for each part.
+ */
 
 import { hash } from '../numerics/random.js';
 import type { Scenario } from '../problems/scenario.js';

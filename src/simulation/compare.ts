@@ -1,6 +1,9 @@
 /**
  * Compares the two sides of a claim in one row of a run, taking rounding errors into account. Every verdict rests on
  * this.
+ *
+ * A row has the measured values of one iteration, and a scope adds the constants and parameters to them. `A` is the
+ * arithmetic: float64, or one with more digits.
  */
 
 import { DefinitionError } from '../common/errors.js';
@@ -190,7 +193,7 @@ function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
   // At k = 0, a mean over no iterations is 0/0, and a bound that divides by k is infinite.
   const isAtStart = 'k' in scope && A.toNumber(scope.k) === 0;
   if (isAtStart && isUnbounded && Number.isNaN(ln)) return SKIPPED;
-  // Both sides of an identity between two such bounds are infinite there, or 0/0 at the minimizer.
+  // If an identity has k on its left side, both sides may be infinite or 0/0 at k = 0 in the same way.
   if (isAtStart && claim.is === '=' && Object.is(ln, rn) && freeSymbols(claim.left).includes('k')) return SKIPPED;
   const bounding = freeSymbols(claim.right).filter((symbol) => symbol in scope);
   // The bound has overflowed with the run: 1/A_k is 0 then, and a measured bound is NaN.
@@ -209,8 +212,8 @@ function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
 }
 
 /**
- * Whether an invalid bound is an input error. One that depends on the run is compared like any other, and so is one with a
- * negative constant, which may be a rounded zero: Delta is, if the run starts at the minimizer.
+ * Tests whether an invalid bound would be an error in the theorem. It is not if the bound depends on the run, or has a
+ * negative constant: that may be a rounded zero, as Delta is for a run that starts at the minimizer.
  */
 const isInputBound = ({ claim, A, measured }: Context, scope: Record<string, Scalar>): boolean =>
   freeSymbols(claim.right).every(

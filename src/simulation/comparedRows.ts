@@ -1,4 +1,9 @@
-/** Compares a claim with all rows of one run, or with an exact expectation. */
+/**
+ * Compares a claim with all rows of one run, or with an exact expectation.
+ *
+ * A row has the measured values of one iteration, and a scope adds the constants and parameters to them. An exact
+ * expectation is a weighted mean over sample paths, which are the possible outcomes of a run's random choices.
+ */
 
 import { DefinitionError, UnsupportedError } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
@@ -38,7 +43,7 @@ export function rowIndices(row: ObservedRow, A: Field): Record<string, number> {
   return at;
 }
 
-/** The kinds of claims that can be compared without a statistical test. */
+/** What is compared with the bound if no statistical test is needed: a single run, or an exact expectation. */
 export type Directness = 'every-run' | 'expectation';
 
 /**

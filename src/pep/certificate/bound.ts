@@ -1,4 +1,7 @@
-/** Compares a certified upper bound with the bound of a claim, in exact arithmetic. */
+/**
+ * Compares a certified upper bound on a worst case with the bound of a claim, in exact arithmetic. The worst case is
+ * the value of a semidefinite program (SDP), which `Posed` holds together with the claim's bound.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';

@@ -1,4 +1,7 @@
-/** The JSON format of a dual certificate, and its strict parser. */
+/**
+ * The JSON format of a dual certificate, and its strict parser. A certificate has the semidefinite program (SDP) of a
+ * worst case, over a Gram matrix G and free scalars, and rational multipliers that prove an upper bound on its value.
+ */
 
 import { isZero, type Rational, read, toNumber, written } from '../../numerics/exact/rational.js';
 import type { ExactForm, ExactProgram } from '../../numerics/sdp/exact/exactProgram.js';

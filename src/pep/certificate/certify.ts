@@ -1,4 +1,7 @@
-/** Turns the numerical solution of a PEP into a certificate that is verified in exact arithmetic. */
+/**
+ * Turns the numerical solution of a performance estimation problem (PEP), which is a semidefinite program (SDP), into a
+ * certificate that is verified in exact arithmetic.
+ */
 
 import { toNumber, written } from '../../numerics/exact/rational.js';
 import type { Subject } from '../../simulation/experiment.js';

@@ -1,4 +1,11 @@
-/** Finds strictly feasible dual points, toward which a solution is moved so that it survives rounding. */
+/**
+ * Finds strictly feasible dual points of a semidefinite program (SDP). A dual solution is moved toward such a point, so
+ * that it stays feasible when it is rounded to rational numbers.
+ *
+ * The SDP maximizes <C, G> over Gram matrices G, subject to constraints with the matrices A_k. Multipliers lambda_k
+ * have the slack matrix S = sum lambda_k A_k - C, which must be positive semidefinite. The dual face lists what all
+ * dual points have in common: their equations, and the multipliers and rows of S that are 0.
+ */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { dot } from '../../numerics/dot.js';

@@ -1,4 +1,10 @@
-/** Rounds the solver's dual solution to rational multipliers that are exactly feasible. */
+/**
+ * Rounds the dual solution of a semidefinite program (SDP) to rational multipliers that are exactly feasible, and so
+ * prove an upper bound on its value.
+ *
+ * An optimal dual point lies on the boundary of the cone, where rounding would make it infeasible. It is therefore
+ * first blended with an interior point (`interior.ts`), which raises the bound slightly.
+ */
 
 import { compared, exactly, type Rational, roundedUp, toNumber, ZERO } from '../../numerics/exact/rational.js';
 import { exactProgram } from '../../numerics/sdp/exact/exactData.js';
@@ -31,8 +37,8 @@ const DIGITS = 12;
 /** Multipliers are rounded to multiples of a power of two that changes the value by about this fraction. */
 const GRID = 2 ** -44;
 /**
- * The tolerances to try. The positive ones exceed the rounding of a few float64 steps, and are far below the accuracy
- * of the bound.
+ * The perturbations of the SDP's coefficients that a proof should tolerate, in order of preference. The positive ones
+ * exceed the rounding of a few float64 steps, and are far below the accuracy of the bound.
  */
 const TOLERANCES: readonly Rational[] = [
   { numerator: 1n, denominator: 1n << 44n },
@@ -41,7 +47,9 @@ const TOLERANCES: readonly Rational[] = [
 ];
 /** A constraint whose multiplier contributes less than this fraction of the value is inactive. */
 const IDLE = 1e-8;
-/** A coefficient of a function value with a larger odd numerator has been rounded, unlike 1 or 3/2. */
+/**
+ * A coefficient of a function value counts as exact, like 1 or 3/2, if the odd part of its numerator is at most this.
+ */
 const EXACT_NUMERATOR = 1n << 10n;
 
 /**

@@ -1,4 +1,7 @@
-/** Verifies a certificate file without the solver. */
+/**
+ * Verifies a certificate file without the solver. The file has the semidefinite program (SDP) of a theorem's
+ * performance estimation problem (PEP), and multipliers that prove an upper bound on its value.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { exactProgram } from '../../numerics/sdp/exact/exactData.js';

@@ -1,4 +1,7 @@
-/** Projects float64 multipliers onto the dual equalities before they are rounded. */
+/**
+ * Projects the float64 multipliers of a semidefinite program onto its dual equalities, before they are rounded to
+ * rational numbers for a certificate.
+ */
 
 import { Matrix } from 'ml-matrix';
 import { toNumber } from '../../numerics/exact/rational.js';

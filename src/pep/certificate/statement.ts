@@ -8,7 +8,9 @@ import { readClaim } from '../query/readClaim.js';
 import { STARTS } from '../query/symbols.js';
 import type { CertificateStatement } from './certificate.js';
 
-/** The worst-case function fixes one subgradient for each point in advance. */
+/**
+ * The convention on subgradients that a certificate states: each point has one subgradient, which is fixed in advance.
+ */
 const SUBGRADIENT = 'the same one whenever a point is asked about; after a proximal step, that of the step';
 const CONDITIONS: Readonly<Record<string, string>> = {
   [STARTS[0]]: 'norm(x_0 - x*) <= D',

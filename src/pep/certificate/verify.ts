@@ -1,4 +1,11 @@
-/** The trusted core of certificates: weak duality in exact arithmetic. */
+/**
+ * The trusted core of certificates: verifies an upper bound on a semidefinite program by weak duality, in exact
+ * arithmetic.
+ *
+ * The variables are a positive semidefinite Gram matrix G and free scalars f. A form is an affine function of them, and
+ * each constraint says that a form is 0 or at most 0. In the Lagrangian, S is the matrix of G (the slack matrix) and r
+ * the vector of f, both with a minus sign. c_0 and b_k are the constants of the objective and of constraint k.
+ */
 
 import { indefiniteRow } from '../../numerics/exact/ldl.js';
 import {

@@ -1,4 +1,9 @@
-/** Derives interpolation conditions from the formula of an assumption that no built-in function class covers. */
+/**
+ * Derives interpolation conditions from the formula of an assumption that no built-in function class covers.
+ *
+ * The formula is imposed at every point, or pair of points, at which the method queries f. Each instance is an affine
+ * form in the Gram matrix and the function values, and so a constraint of the performance estimation problem (PEP).
+ */
 
 import { START } from '../../language/check/condition.js';
 import type { Expr, Primitive } from '../../language/ir/nodes.js';
@@ -47,7 +52,7 @@ function isBetweenPoints({ holds, when }: AssumedCondition): boolean {
 }
 
 /**
- * Returns undefined if the assumption cannot be written as constraints of a PEP.
+ * Returns the conditions of an assumption, or undefined if it cannot be written as constraints of a PEP.
  *
  * @param blocks - The number of coordinate blocks, for assumptions about partial gradients.
  */

@@ -1,4 +1,9 @@
-/** Function classes for performance estimation, each given by its interpolation conditions. */
+/**
+ * Function classes for performance estimation, each given by its interpolation conditions.
+ *
+ * The variables of a performance estimation problem are function values, and the Gram matrix of some basis vectors.
+ * Points and gradients are lists of coefficients in that basis. A form is an affine function of the variables.
+ */
 
 import { QuadraticMinorant } from '../functions/quadraticPart.js';
 import type { Affine } from '../gram/affine.js';
@@ -58,7 +63,7 @@ export interface InterpolationConditions {
   pair?(a: InterpolationPoint, b: InterpolationPoint): Affine | undefined;
   /** The conditions on an unordered pair of points. */
   between?(a: InterpolationPoint, b: InterpolationPoint): readonly Affine[];
-  /** Conditions on an ordered pair, to which the shift by `shift` does not apply. */
+  /** Conditions on an ordered pair that are about the function itself, even if the class has a `shift`. */
   unshifted?(a: InterpolationPoint, b: InterpolationPoint): readonly LabeledForm[];
   /** The conditions on a single point. */
   each?(a: InterpolationPoint): readonly LabeledForm[];

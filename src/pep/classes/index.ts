@@ -1,4 +1,7 @@
-/** Selects the smallest function class that covers the assumptions of a theorem. */
+/**
+ * Selects the smallest function class of performance estimation that covers the assumptions of a theorem. A fact is a
+ * property of a function, such as 'smooth', with the values of its constants.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { isCondition } from '../../problems/assumption.js';

@@ -1,4 +1,10 @@
-/** Turns the inequalities of the library, which the proof checker and the export to Lean read too, into constraints. */
+/**
+ * Turns the inequalities of the library into constraints of a performance estimation problem. The proof checker and the
+ * export to Lean read the same inequalities.
+ *
+ * A row is a vector as a list of coefficients in the basis of the Gram matrix. A form is an affine function of that
+ * matrix and the function values.
+ */
 
 import { memoizeByText } from '../../common/lazy.js';
 import { checkCondition } from '../../language/check/condition.js';

@@ -1,4 +1,7 @@
-/** Tests the formulation of a PEP: random runs of the method must be feasible points of its SDP. */
+/**
+ * Tests the formulation of a performance estimation problem (PEP). Every real run of the method must be a feasible
+ * point of its semidefinite program (SDP), so random runs are substituted into the constraints.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';

@@ -1,4 +1,10 @@
-/** Answers the queries of a PEP on a concrete instance. */
+/**
+ * Answers the oracle queries of a performance estimation problem (PEP) on a concrete problem instance. This is part of
+ * the test that real runs satisfy the PEP's constraints (`embed.ts`).
+ *
+ * The instance is translated and rescaled first (`displaced.ts`). A `Real` is a vector given by its coordinates, and a
+ * sample path is one outcome of all the noise in a run.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';

@@ -1,4 +1,7 @@
-/** Translates and rescales an instance, so that a run tests whether a PEP depends on the origin or on units. */
+/**
+ * Translates and rescales a problem instance. Real runs are substituted into a performance estimation problem (PEP) to
+ * test its constraints, and on such an instance they also reveal a wrong dependence on the origin or on units.
+ */
 
 import { plainKernels } from '../../numerics/kernels.js';
 import { stream } from '../../numerics/random.js';
@@ -24,7 +27,7 @@ export interface NoisePath {
   readonly seed: number;
   /** Whether the run's own random streams choose the components. */
   readonly sampled: boolean;
-  /** The random choices of the path are the `calls` digits of this number in base `arity`. */
+  /** The random choices of the path are the digits of this number in base `arity`. There are `calls` of them. */
   readonly path: number;
   readonly arity: number;
   readonly calls: number;

@@ -1,4 +1,7 @@
-/** Substitutes a concrete run into the SDP of its theorem, and checks feasibility and the objective. */
+/**
+ * Tests a performance estimation problem (PEP) by substituting a real run of the method into its semidefinite program
+ * (SDP). The run must satisfy all constraints, and the objective must equal the value that is measured on it.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { dimension, scaleOf } from '../../language/ir/dimension.js';
@@ -78,7 +81,8 @@ function embedIn(
   for (let calls = 1; ; calls++)
     try {
       const plan = { seed, sampled, calls };
-      // One path is enough to find out whether the paths have enough digits.
+      // The number of noisy oracle calls is unknown, and is raised until it suffices. One sample path is enough to test
+      // that.
       if (calls > 2) measuredIn(subject, trial, claim, new ConcreteRun(A, setup, units, plan, true));
       return compared(subject, trial, claim, new ConcreteRun(A, setup, units, plan));
     } catch (error) {

@@ -1,4 +1,9 @@
-/** Evaluates the constraints and the objective of an SDP at a concrete run. */
+/**
+ * Evaluates the constraints and the objective of a worst case's semidefinite program (SDP) at a real run of the method.
+ *
+ * The run gives the Gram matrix and the function values. A form is an affine function of these, and its value is judged
+ * relative to the size of its terms.
+ */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.js';
@@ -10,7 +15,7 @@ export class Evaluation {
   private readonly gram: number[][];
   private readonly reach: number[];
   private readonly values: Map<number, number>;
-  /** The columns that factor an auxiliary matrix, and correspond to no vector of the run. */
+  /** The columns of auxiliary vectors, which express a matrix inequality and correspond to no vector of the run. */
   private readonly roots: readonly number[];
 
   constructor(
@@ -44,8 +49,8 @@ export class Evaluation {
   }
 
   /**
-   * Completes the auxiliary variables: the matrix, which must be positive semidefinite, and the minimum of several
-   * numbers.
+   * Solves for the auxiliary variables, which the run does not give: the Gram matrix of the auxiliary vectors, and a
+   * scalar that stands for a minimum. Returns a violation if that matrix is not positive semidefinite.
    */
   settle(): Infeasibility | undefined {
     const { sdp, scale, heights } = this.posed;

@@ -1,4 +1,7 @@
-/** The signatures of the oracles that return a vector. */
+/**
+ * The signatures of the oracles that return a vector. With this table, one wrapper can intercept the calls of all
+ * oracles.
+ */
 
 /** The positions of an oracle's arguments, and whether it returns a direction or a point. */
 export interface OracleQuestion {

@@ -1,4 +1,9 @@
-/** Repeats each symbolic oracle call of a PEP on a concrete instance. */
+/**
+ * Repeats each symbolic oracle call of a performance estimation problem (PEP) on a concrete instance.
+ *
+ * The symbolic call returns a combination of unknown basis vectors, and the concrete call its actual value. From these
+ * pairs, `unknowns.ts` recovers the basis vectors, so that the PEP's constraints can be tested on a real run.
+ */
 
 import { UnsupportedError, unsupportedOperation } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';

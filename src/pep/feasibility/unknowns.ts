@@ -1,4 +1,9 @@
-/** Recovers the concrete values of a PEP's basis vectors and function values from a run. */
+/**
+ * Recovers the values that the variables of a performance estimation problem (PEP) have in a real run of the method.
+ *
+ * The variables are basis vectors and function values. A row is a vector of the run as a list of coefficients in that
+ * basis, and each row with its concrete value is a linear equation for the basis vectors.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Posed } from '../formulate.js';
@@ -75,8 +80,8 @@ export class RecoveredUnknowns {
   }
 
   /**
-   * Evaluates the gradients at the query points, and solves for what follows. A noisy result alone does not separate
-   * gradient and noise.
+   * Evaluates the exact gradients at the query points, and solves for the basis vectors that these determine. The
+   * result of a noisy oracle alone does not separate gradient and noise.
    */
   separate({ functions }: Pick<Posed, 'functions'>): void {
     const points = allFunctions(functions).flatMap((of) => of.points.map((point) => ({ of, ...point })));

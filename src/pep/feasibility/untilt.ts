@@ -1,4 +1,9 @@
-/** Applies to a concrete run the normalization of `gram/tilt.ts`. */
+/**
+ * Normalizes a real run in the same way as its semidefinite program (SDP), before the run is substituted into it.
+ *
+ * For a sum f + h, the SDP may assume ∇f(x*) = 0, because a linear term (a tilt) can be moved from f to h. See
+ * `gram/tilt.ts`.
+ */
 
 import type { InterpolationPoint } from '../classes/functionClass.js';
 import type { Posed } from '../formulate.js';

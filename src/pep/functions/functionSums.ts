@@ -1,4 +1,7 @@
-/** Expands the functions that a theorem defines into weighted sums of unknown functions. */
+/**
+ * Expands the functions that a theorem defines, such as F = f + 2*p, into weighted sums of unknown functions. In
+ * performance estimation, an unknown function is one of which only the class is known, such as smooth and convex.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Expr } from '../../language/ir/nodes.js';

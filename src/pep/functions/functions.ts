@@ -1,4 +1,9 @@
-/** The unknown functions, operators and noise of a PEP. */
+/**
+ * The unknown functions, operators and noise of a performance estimation problem (PEP).
+ *
+ * A `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
+ * matrix. An `Affine` form is an affine function of that matrix and the function values.
+ */
 
 import type { OperatorName } from '../../problems/problem.js';
 import type { Chosen } from '../classes/index.js';

@@ -1,4 +1,7 @@
-/** Creates the unknown functions of a PEP from the assumptions of a claim. */
+/**
+ * Creates the unknown functions of a performance estimation problem (PEP) from the assumptions of a claim, which
+ * `Premises` holds. Each function gets the class whose interpolation conditions express its assumptions.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Requirement } from '../../problems/assumption.js';

@@ -1,4 +1,9 @@
-/** Models proximal steps, projections and resolvents by the subgradient at their end point. */
+/**
+ * Models proximal steps, projections and resolvents in performance estimation, by the subgradient at their end point.
+ *
+ * A `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
+ * matrix. A function's minorant is its known quadratic part, if that is treated separately (`quadraticPart.ts`).
+ */
 
 import { accumulate, type GramRow, sameVector, sizeOf } from '../gram/gramRow.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
@@ -10,7 +15,10 @@ interface Step {
   readonly to: GramRow;
 }
 
-/** If a step ends this close to x*, in units of length, its subgradient is expressed relative to the one at x*. */
+/**
+ * If a step ends this close to x*, relative to the typical distance, its subgradient is expressed relative to the one
+ * at x*.
+ */
 const CLOSE = 0.1;
 
 /** The implicit steps of a run. A repeated step has the same result. */

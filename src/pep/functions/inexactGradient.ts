@@ -1,4 +1,7 @@
-/** Models a gradient with a bounded error. */
+/**
+ * Models a gradient with a bounded error in performance estimation. Vectors are lists of coefficients in the basis of
+ * the Gram matrix, and the facts are the assumed properties of the oracle with their constants.
+ */
 
 import type { Facts } from '../../problems/facts.js';
 import type { Noise } from '../../problems/problem.js';

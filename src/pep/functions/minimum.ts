@@ -1,4 +1,7 @@
-/** Imposes the optimality conditions at x*. */
+/**
+ * Imposes the optimality conditions at x* in a performance estimation problem. Gradients are lists of coefficients in
+ * the basis of the Gram matrix.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
@@ -8,7 +11,7 @@ import type { GramSpace } from '../gram/gramSpace.js';
 import { type Functions, type Summand, summandsOf } from './functions.js';
 import type { UnknownFunction } from './unknownFunction.js';
 
-/** A function whose gradient at x* is a basis vector, and the function whose gradient cancels it. */
+/** A function `part` whose gradient at x* is the basis vector number `slope`, and the function `by` that cancels it. */
 export interface Balanced {
   readonly part: UnknownFunction;
   readonly by: UnknownFunction;

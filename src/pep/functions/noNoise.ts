@@ -3,12 +3,12 @@
 import type { Noise } from '../../problems/problem.js';
 import type { NamedInstance } from '../../simulation/experiment.js';
 
-/** The scenario without noise. Exact gradients satisfy the assumptions that it does. */
+/** The scenario without noise. Its list of properties says which assumptions exact gradients satisfy. */
 export const NO_NOISE = 'noise/no-noise';
 
 /**
- * The declared bound on noise that is absent: 0, or 1 if the theorem divides by it, as a step size D/(sigma*sqrt(T))
- * does.
+ * The value that the theorem's noise level gets although there is no noise: 0, or 1 if the theorem divides by it, as a
+ * step size D/(sigma*sqrt(T)) does.
  */
 export type Declared = 0 | 1;
 

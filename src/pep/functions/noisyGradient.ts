@@ -1,4 +1,7 @@
-/** Models a stochastic gradient by the first two moments of its noise. */
+/**
+ * Models a stochastic gradient in performance estimation, by the first two moments of its noise. Vectors are lists of
+ * coefficients in the basis of the Gram matrix, and the facts are the assumed properties with their constants.
+ */
 
 import type { Facts } from '../../problems/facts.js';
 import type { Condition } from '../classes/functionClass.js';

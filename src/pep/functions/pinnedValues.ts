@@ -1,4 +1,7 @@
-/** Removes the freedom to add a constant to a function. */
+/**
+ * Removes from a performance estimation problem the freedom to add a constant to a function. A form is an affine
+ * function of the problem's variables, and its `free` part has the coefficients of the scalar ones.
+ */
 
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';

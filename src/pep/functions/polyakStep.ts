@@ -1,4 +1,4 @@
-/** Models one step with the Polyak step size. */
+/** Models one step with the Polyak step size in a performance estimation problem (PEP). */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';

@@ -1,4 +1,7 @@
-/** Imposes the assumptions on a sum of functions that do not follow from those on its terms. */
+/**
+ * Adds to a performance estimation problem the assumptions on a sum of functions that do not follow from those on its
+ * terms, such as the strong convexity of a mean of convex functions.
+ */
 
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
@@ -28,7 +31,7 @@ export function sumConditions(
   const ofClass = functions.sum ? [...conditionsOf(functions.sum.conditions, points, false, fresh)] : [];
   return {
     pairs: points.length ** 2,
-    conditions: [...ofClass, ...(isDifference ? roundingErrors(points, terms) : [])],
+    conditions: [...ofClass, ...(isDifference ? lowerBoundConditions(points, terms) : [])],
   };
 }
 
@@ -48,7 +51,7 @@ function sumsOf([first, ...others]: readonly Summand[]): InterpolationPoint[] {
 }
 
 /** Returns f - |∇f|^2/(2*L) >= f* = 0 at each point, where L is the largest possible curvature of the difference. */
-function roundingErrors(points: readonly InterpolationPoint[], terms: readonly Summand[]): Condition[] {
+function lowerBoundConditions(points: readonly InterpolationPoint[], terms: readonly Summand[]): Condition[] {
   const L = terms.reduce((sum, { part, weight }) => {
     const {
       curvature: [mu, most] = [part.chosen.conditions.below ?? Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY],

@@ -1,4 +1,10 @@
-/** A function of a class, represented by its interpolation points. */
+/**
+ * An unknown function in a performance estimation problem, represented by its interpolation points.
+ *
+ * Each point has a position, a gradient and a value. Vectors are lists of coefficients in the basis of the Gram matrix,
+ * and a new gradient is a new basis vector. For some strongly convex classes a known quadratic part, the minorant, is
+ * split off, and the new variables describe only the remainder (`quadraticPart.ts`).
+ */
 
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import type { Chosen } from '../classes/index.js';
@@ -104,7 +110,7 @@ export class UnknownFunction {
    * Removes the points that nothing depends on, such as an initial value that the claim does not use. If the conditions
    * of the class are sufficient, a function through the other points extends to them.
    *
-   * @param used - The basis vectors and function values that the claim or another function uses.
+   * @param usedSymbols - The basis vectors and function values that the claim or another function uses.
    */
   dropUnused(usedSymbols: { readonly basis: ReadonlySet<number>; readonly values: ReadonlySet<number> }): void {
     if (this.chosen.of.relaxed || this.space.blocks > 1) return;

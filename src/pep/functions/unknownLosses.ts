@@ -1,4 +1,4 @@
-/** Models the losses of online convex optimization. */
+/** Models the losses of online convex optimization in a performance estimation problem. */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Facts } from '../../problems/facts.js';
@@ -13,7 +13,10 @@ import { UnknownFunction } from './unknownFunction.js';
 /** The supported assumptions on the losses and on the feasible set. */
 const SUPPORTED = new Set(['online-losses', 'lipschitz-losses', 'bounded-set']);
 
-/** The comparator takes the role of x*. A row starts with its coefficient of x*, so this is x* plus the zero vector. */
+/**
+ * The comparator is the fixed decision against which regret is measured. It takes the role of x*, so as a symbolic
+ * vector it has the coefficient 1 for x* and no others.
+ */
 export const COMPARATOR: GramRow = [1];
 
 /**

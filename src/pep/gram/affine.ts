@@ -1,4 +1,9 @@
-/** The scalars of a symbolic run: affine forms in the Gram matrix and the function values. */
+/**
+ * The scalars of the symbolic run that formulates a performance estimation problem (PEP).
+ *
+ * The PEP's variables are the function values, and the Gram matrix of the basis vectors in which points and gradients
+ * are expressed. A scalar is a number, an affine form in these variables, or a root or an extremum of such forms.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { float64 } from '../../numerics/arithmetic.js';

@@ -1,4 +1,10 @@
-/** The oracle of a symbolic run, which returns new basis vectors and records the constraints on them. */
+/**
+ * The oracle of the symbolic run that formulates a performance estimation problem.
+ *
+ * Each new gradient is a new basis vector of the Gram matrix, and each new function value a new scalar variable. A
+ * `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in that basis. Steps such as a
+ * line search add constraints of their own.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';

@@ -1,4 +1,7 @@
-/** Converts affine forms to a scaled SDP. */
+/**
+ * Converts the objective and the constraints of a performance estimation problem to a well-scaled semidefinite program
+ * (SDP). They are given as forms, which are affine functions of the Gram matrix and of the function values.
+ */
 
 import { unrounded } from '../../numerics/exact/scaledFraction.js';
 import { type LinearForm, type Sdp, unitOf } from '../../numerics/sdp/sdp.js';
@@ -52,7 +55,8 @@ const rest = ({ constant, gram }: LinearForm): number =>
   gram.reduce((most, entry) => Math.max(most, Math.abs(entry[2])), Math.abs(constant));
 
 /**
- * An estimate above this multiple of the smallest one is ignored. The function value is negligible in that constraint.
+ * An estimate of a function value's scale is ignored if it exceeds this multiple of the smallest estimate. The value is
+ * negligible in the constraint that gave it.
  */
 const FAR = 2 ** 10;
 

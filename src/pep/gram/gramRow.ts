@@ -1,4 +1,6 @@
-/** Vectors as coefficients over the basis of the Gram matrix. */
+/**
+ * The symbolic vectors of performance estimation, called rows: lists of coefficients over the basis of the Gram matrix.
+ */
 
 /** The coefficients of a vector over the basis. Missing ones at the end are 0. */
 export type GramRow = number[];
@@ -34,7 +36,7 @@ export function accumulate(total: GramRow, weight: number, u: readonly number[])
 /** Tests whether two rows are the same vector up to rounding. */
 export const same = (x: readonly number[], y: readonly number[]): boolean => sameAs(x)(y);
 
-/** Returns that test for one row against many. It stops at the first clear difference. */
+/** Returns a function that tests whether a row equals x up to rounding. It stops at the first clear difference. */
 export function sameAs(x: readonly number[]): (y: readonly number[]) => boolean {
   const size = sizeOf(x);
   return (y) => {

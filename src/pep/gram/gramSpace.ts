@@ -1,4 +1,9 @@
-/** The vector space of a symbolic run. */
+/**
+ * The vector space of the symbolic run that formulates a performance estimation problem (PEP).
+ *
+ * A vector is a row of coefficients: first that of x*, and then those of the basis vectors. Inner products are forms,
+ * which are affine functions of the Gram matrix of that basis. Methods run on this space as on any other.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { scalarsOf } from '../../numerics/spaces/float64.js';
@@ -35,7 +40,10 @@ export interface GramSpace extends Space {
   fresh(size?: number): GramRow;
   /** Returns a new displacement. Divided by a step size, it is the gradient that causes the displacement. */
   freshStep(length?: number): GramRow;
-  /** Returns a new point. Forms in it are sparser than forms in a displacement to it. */
+  /**
+   * Returns a new point, which is x* plus a new basis vector. That gives sparser forms than a new step from another
+   * point.
+   */
   freshPoint(): GramRow;
   /** The typical distance between two points. */
   readonly unit: number;

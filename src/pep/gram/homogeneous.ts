@@ -1,4 +1,7 @@
-/** Normalizes a PEP whose right side depends on the run. */
+/**
+ * Normalizes a performance estimation problem (PEP) whose bound depends on the run, as in `|x_{k+1} - x*|^2 <= rho*|x_k
+ * - x*|^2`. Such a problem is often homogeneous: it has no constants, so any run can be scaled up.
+ */
 
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from './affine.js';

@@ -1,4 +1,7 @@
-/** Rejects a PEP that would not fit into memory, before it is built. */
+/**
+ * Rejects a performance estimation problem (PEP) whose semidefinite program (SDP) would not fit into memory, before it
+ * is built. The largest parts are the coefficients, and the Newton matrix of the interior-point solver.
+ */
 
 import { InstanceError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';

@@ -1,4 +1,7 @@
-/** Writes and parses SDPs in the sparse format of SDPA. */
+/**
+ * Writes and parses semidefinite programs (SDPs) in the sparse format of SDPA, which other solvers read. Our SDPs have
+ * one positive semidefinite matrix G, and free scalars for the function values.
+ */
 
 import { BoundlabError } from '../../common/errors.js';
 import type { Constraint, LinearForm, Sdp } from '../../numerics/sdp/sdp.js';

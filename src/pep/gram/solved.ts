@@ -1,11 +1,11 @@
-/** Solves an SDP, with a small cache. */
+/** Solves a semidefinite program (SDP), with a small cache of recent solutions. */
 
 import { type LinearForm, type Sdp, type Solution, unitOf } from '../../numerics/sdp/sdp.js';
 import { type SolverOptions, solveSdp } from '../../numerics/sdp/solve.js';
 
 /** The most recent SDPs, the latest first. */
 let recent: readonly { readonly sdp: Sdp; readonly gap?: number; readonly solution: Solution }[] = [];
-/** One claim needs about this many. */
+/** The number of cached solutions. One claim needs about this many SDPs. */
 const CACHE_SIZE = 8;
 
 /** Solves an SDP. Claims about the same quantity lead to the same SDPs, which are solved only once. */

@@ -1,4 +1,8 @@
-/** Detects whether a linear term can be moved between two functions without changing a PEP. */
+/**
+ * Detects whether a linear term (a tilt) can be moved between two functions without changing a performance estimation
+ * problem. The problem's objective and constraints are forms: affine functions of the Gram matrix and the function
+ * values.
+ */
 
 import type { UnknownFunction } from '../functions/unknownFunction.js';
 import type { Affine } from './affine.js';

@@ -1,4 +1,7 @@
-/** Evaluates both sides of a claim at the horizon, on a symbolic or a concrete run. */
+/**
+ * Evaluates both sides of a claim after the last iteration, on the symbolic run of a performance estimation problem
+ * (PEP) or on a concrete run. D and Delta stand for the initial distance and the initial gap.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { compile, freeSymbols, initialKey } from '../../language/ir/formula.js';

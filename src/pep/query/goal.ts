@@ -1,4 +1,9 @@
-/** Chooses the objective of a PEP from the two sides of a claim. */
+/**
+ * Chooses the objective of a performance estimation problem (PEP) from the two sides of a claim.
+ *
+ * Each side is a number, an `Affine` form in the PEP's variables, the `Root` of such a form (a norm), or an `Extreme`
+ * (a minimum or maximum of these).
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
@@ -20,7 +25,7 @@ export interface Goal {
   readonly squared: boolean;
   /** If the right side depends on the run: whether the ratio or the difference of the sides is maximized. */
   readonly measuredRight: 'none' | 'ratio' | 'difference';
-  /** That right side, or its square, by which the problem is normalized. */
+  /** If the ratio is maximized: the right side, or its square, which is normalized to 1. */
   readonly unit?: Affine;
   /** The constraints that the objective needs. */
   readonly extra: readonly Condition[];

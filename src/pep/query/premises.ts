@@ -1,4 +1,10 @@
-/** Sorts the assumptions of a claim by the function, set or noise that they are about. */
+/**
+ * Sorts the assumptions of a claim by the function, set or noise that they are about, for performance estimation.
+ *
+ * An assumption (a `Requirement`, or need) such as `smooth(L)@each` has the property 'smooth', the constant L, and the
+ * subject 'each', which means every component of a finite sum. The subject '' is the objective. A fact is a property
+ * with its subject.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { numeralValue } from '../../language/ir/formula.js';
@@ -211,8 +217,8 @@ export class Premises {
   }
 
   /**
-   * Tests whether all constants of an assumption are named. With an arbitrary constant it does not restrict a single
-   * function.
+   * Tests whether the theorem names all constants of an assumption. If a constant may have any value, the assumption
+   * does not restrict a single function.
    */
   private bound(need: Requirement): boolean {
     return need.symbols.length === (this.assumption(need).constants ?? []).length;

@@ -1,4 +1,7 @@
-/** Validates a request for a worst case, and gathers what its PEP needs. */
+/**
+ * Validates a request for a worst case, and gathers what its performance estimation problem (PEP) needs. D and Delta
+ * stand for the initial distance and the initial gap.
+ */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';

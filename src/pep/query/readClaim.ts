@@ -1,4 +1,7 @@
-/** Extracts from a claim, once, what all its PEPs need. */
+/**
+ * Extracts from a claim, once, what all its performance estimation problems (PEPs) need: the method, the assumptions
+ * with their constants, and the symbols that it uses.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols, keysOfMeasure, previousKey } from '../../language/ir/formula.js';

@@ -19,7 +19,8 @@ const ANY: Range = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINI
 /** Tests whether a formula is nonnegative for all values of its measures. It may return false if it cannot tell. */
 export function neverNegative(formula: Expr, symbols: Symbols, measures: readonly Measure[]): boolean {
   const scope: Record<string, Range> = Object.fromEntries(STARTS.map((symbol) => [symbol, { ...ANY, low: 0 }]));
-  // The sign of a written-out quantity was inferred for nonnegative constants, but the caller may give others.
+  // A quantity that the claim writes out has a known sign only for nonnegative constants, but the caller may give
+  // others.
   const areSizes = Object.values(symbols).every((value) => value >= 0);
   for (const { symbol, signed, expression } of measures)
     for (const name of keysOfMeasure(symbol))

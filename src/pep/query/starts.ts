@@ -1,4 +1,7 @@
-/** The initial conditions of a PEP. */
+/**
+ * The initial conditions of a performance estimation problem (PEP): bounds D on the initial distance and Delta on the
+ * initial gap. A `GramRow` is a symbolic point, and an `Affine` form is an affine function of the PEP's variables.
+ */
 
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Condition } from '../classes/functionClass.js';

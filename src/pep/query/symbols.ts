@@ -1,4 +1,6 @@
-/** Chooses and validates the values of the constants and parameters of a PEP. */
+/**
+ * Chooses and validates the numerical values of the constants and parameters of a performance estimation problem (PEP).
+ */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
@@ -23,7 +25,10 @@ export const STARTS = ['D', 'Delta'] as const;
 /** The symbol for the number of components, if the theorem does not name it. */
 export const COUNT = 'n';
 
-/** The default values of upper bounds, lower bounds, counts, initial conditions and parameters. */
+/**
+ * One way to choose the values that the caller does not give: for upper bounds such as L, lower bounds such as mu,
+ * counts, initial conditions and parameters.
+ */
 export interface Draw {
   readonly upper: number;
   readonly lower: number;
@@ -42,8 +47,8 @@ export interface Draw {
 /** Upper bounds are 1, lower bounds such as mu and fractions are 0.1, and counts are 2. */
 const DEFAULTS: Draw = { upper: 1, lower: 0.1, exact: 2, start: 1 };
 /**
- * The defaults, then short steps with good conditioning, and long steps with bad conditioning. The last two have no
- * unit equal to 1.
+ * The defaults, then short steps with good conditioning, and long steps with bad conditioning. In the last two, neither
+ * L nor D is 1, so that a wrong power of them shows.
  */
 export const DRAWS: readonly Draw[] = [
   DEFAULTS,

@@ -1,4 +1,7 @@
-/** Factors the optimal Gram matrix into concrete vectors. */
+/**
+ * Factors the optimal Gram matrix of a performance estimation problem (PEP) into concrete points and gradients. In the
+ * PEP, each of these is a row of coefficients over the basis of that matrix.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { dot } from '../../numerics/dot.js';
@@ -12,7 +15,10 @@ import type { UnknownFunction } from '../functions/unknownFunction.js';
 
 /** The relative residual below which a vector lies in the span of others. */
 const ROUNDING = 1e-9;
-/** A homogenizing factor below this fraction of the variables means that the supremum is not attained. */
+/**
+ * If all variables were multiplied by a factor t (`gram/homogeneous.ts`), a t below this fraction of them means that
+ * the supremum is not attained.
+ */
 const FAR = 1e-7;
 
 /** The vectors and function values of a solution, in as many coordinates as its rank. */

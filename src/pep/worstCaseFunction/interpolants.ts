@@ -1,4 +1,10 @@
-/** Constructs a function of a class that interpolates the points of a worst case. */
+/**
+ * Constructs a function of a class that interpolates the points, gradients and values of a worst case.
+ *
+ * The function is returned as an instance of a scenario in `scenarios/worst`, so that a method can run on it. A smooth
+ * interpolant is built from the convex hull of parabolas, each given by its vertex (`anchor`) and its `height`. A
+ * nonsmooth one is a maximum of affine pieces.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { dot } from '../../numerics/dot.js';
@@ -13,8 +19,8 @@ type Vector = readonly number[];
 /** Relative to the largest, a value or a length below this is solver noise. */
 const NOISE = 1e-9;
 /**
- * The margins to try by which each point's own affine piece is the largest there, relative to the largest value and the
- * number of points.
+ * The margins to try, by which each point's own affine piece must exceed the others there. They are relative to the
+ * largest value, and are divided by the number of points.
  */
 const MARGINS = [2e-7, 2e-8, 2e-9];
 

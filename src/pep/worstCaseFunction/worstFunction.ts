@@ -1,4 +1,9 @@
-/** Constructs a function that attains a worst case, simplifies it, and confirms it by running the method. */
+/**
+ * Constructs a function that attains a worst case, simplifies it, and confirms it by running the method.
+ *
+ * The input is a performance estimation problem (PEP, `Posed`) with its optimal Gram matrix. The function interpolates
+ * the points of that solution, and is an instance of a scenario in `scenarios/worst`.
+ */
 
 import { DefinitionError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import { sharedArena } from '../../numerics/arena.js';
@@ -30,7 +35,9 @@ import { coordinatesOf } from './coordinates.js';
 import { interpolantOf } from './interpolants.js';
 import { operatorInterpolantOf } from './operatorInterpolants.js';
 
-/** The fraction of the value that simplification may lose. It is half of what a worst-case function may miss. */
+/**
+ * The fraction of the worst case that simplifying the function may lose. It is half of the tolerance for attaining it.
+ */
 const LOSS = 5e-7;
 /** The largest number of runs that simplification spends on removing pieces. */
 const MAX_RUNS = 200;

@@ -1,4 +1,9 @@
-/** Collects compiled code in nested blocks, hoists what does not change in a loop, and shares repeated subexpressions. */
+/**
+ * Collects compiled code in nested blocks, hoists what does not change in a loop, and shares repeated subexpressions.
+ *
+ * `Code` is a closure that operates on the frame, which is the memory of one run (`frame.ts`). The level of a block is
+ * its depth of nesting.
+ */
 
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, Reference, Variable } from '../../language/ir/nodes.js';

@@ -1,6 +1,6 @@
 /**
  * Compiles an assumption that holds for all points, such as `|∇f(x) - ∇f(y)| <= L*|x - y|`, so that it can be tested at
- * many.
+ * many. The caller writes the points into slots of the frame, which is the memory of the compiled code (`frame.ts`).
  */
 
 import type { CheckedCondition, QuantifiedKind } from '../../language/check/condition.js';
@@ -17,7 +17,9 @@ import { bindIndex, compileCondition, isRelation } from './integers.js';
 import { roundingError } from './rounding.js';
 import { inCase } from './scalars.js';
 
-/** One comparison of a condition. Two vectors are compared by their distance, which is `apart` from 0. */
+/**
+ * One comparison of a condition. An equation of two vectors has the kind `apart`, and compares their distance with 0.
+ */
 export interface ComparedSides {
   readonly is: 'at most' | 'less than' | 'equal to' | 'apart';
   readonly lesser: Code<Scalar>;

@@ -1,4 +1,7 @@
-/** The interface through which the parts of the compiler call each other, and through which it finds variables. */
+/**
+ * The interface through which the parts of the compiler call each other, and through which it finds variables. The
+ * compiler turns the formulas of a theorem (its IR) into `Code`: closures that operate on the memory of one run.
+ */
 
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { fail, spanText } from '../../language/syntax/source.js';
@@ -18,7 +21,7 @@ export interface Compiler {
   readonly environment: Environment;
   /** The indices that have a value here. The code returns the index minus 1. */
   readonly indices: Map<Variable, Code<number>>;
-  /** For the quotient a/b in the factor of a vector u: that vector. The quotient is 0 where b and u are. */
+  /** Maps a quotient a/b that multiplies a vector u to that vector. The quotient counts as 0 if both b and u are 0. */
   readonly guardedQuotients: WeakMap<Expr, Expr>;
   scalar(expr: Expr): Code<Scalar>;
   /** Returns the location of a vector, and emits the code that computes it. */

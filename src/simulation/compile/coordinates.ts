@@ -1,4 +1,7 @@
-/** Evaluates what a `Space` has no operation for, such as entries, matrices and p-norms, on the coordinates of its vectors. */
+/**
+ * Compiles the operations that an abstract vector `Space` lacks, such as entries, matrices and p-norms. They are passed
+ * to the dense evaluator (`../dense`), which works on the coordinates of the vectors.
+ */
 
 import { DIMENSION, reference, variable } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';

@@ -1,4 +1,9 @@
-/** The memory of one run of compiled code, and its layout. */
+/**
+ * The frame, which is the memory of one run of compiled code, and its layout.
+ *
+ * Methods and measured quantities are compiled to closures that read and write slots, the positions in the frame's
+ * arrays. A fused loop executes several entrywise vector operations in one pass (`loops.ts`).
+ */
 
 import { compile } from '../../language/ir/formula.js';
 import type { Expr, Primitive } from '../../language/ir/nodes.js';

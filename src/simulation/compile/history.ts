@@ -1,4 +1,7 @@
-/** Stores earlier values of a method's variables for a quantity that refers to them. */
+/**
+ * Stores earlier values of a method's variables, for a measured quantity that refers to them, such as `|x_k -
+ * x_{k-1}|`.
+ */
 
 import type { Scalar, Space, Vector } from '../../numerics/spaces/space.js';
 import type { Code, RunFrame } from './frame.js';

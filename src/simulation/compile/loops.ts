@@ -1,4 +1,10 @@
-/** Fuses consecutive entrywise statements into loops, which the float64 space compiles to WebAssembly. */
+/**
+ * Fuses consecutive entrywise statements, such as `m = beta*m + g` and `x = x - eta*m`, into one loop over the
+ * coordinates. The float64 space compiles these loops to WebAssembly.
+ *
+ * The vectors and numbers that a loop uses are its operands, and are passed to it by number: once per run if they are
+ * fixed, and otherwise before each execution. `Code` is a closure that operates on the memory of one run (`frame.ts`).
+ */
 
 import type { Primitive } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
@@ -17,7 +23,7 @@ interface LoopInputs {
   each?: Code;
   /** Passes the numbers that depend only on parameters. */
   settings?: Code;
-  /** The vector that `each` passes for reading, if it passes nothing else. */
+  /** The input vector that `each` passes, if it passes nothing else. */
   onlyRead?: Code<Vector>;
 }
 /** The slots of a point and of the gradient there. */
@@ -49,7 +55,7 @@ export class Loops {
     vectors: [],
     numbers: [],
   };
-  /** For each loop, the slot of its parameters among the schedules of a run. */
+  /** For each loop, the position in `run.schedules` at which the values of its parameters are cached. */
   private readonly slots: number[] = [];
   private isFinished = false;
   /** The operand number of the iterate, or -1. */
@@ -92,8 +98,8 @@ export class Loops {
   }
 
   /**
-   * Returns code that runs a block many times at once. There is none unless the block samples a row of the data and then
-   * runs one loop, in which nothing else changes between iterations.
+   * Returns a function that executes a block many times in one call, as for SGD. That is possible only if the block
+   * samples a row of the data and then runs one loop, whose other operands stay the same.
    */
   repeater(block: Code, run: RunFrame): ((count: number) => void) | undefined {
     const found = this.sampledLoops.get(block);

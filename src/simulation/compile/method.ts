@@ -1,4 +1,7 @@
-/** Turns a checked update rule into the `init` and the parameters of a method. */
+/**
+ * Turns a type-checked update rule into a method that can be run: its list of parameters, and its function `init`,
+ * which starts a run and returns the step. The views of a run let measures read the method's variables by name.
+ */
 
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
@@ -58,7 +61,7 @@ export function parametersOf(rule: UpdateRule): MethodParameters {
     ...rule.parameters
       .filter((one) => used.has(one))
       .map((one) => [parameterKey(one), [one.isInteger ? 'integer' : 'schedule', one.symbol] as const]),
-    // Proofs know the counter as a symbol.
+    // The counter is passed like a parameter, because in a symbolic run it is not a number.
     ...(operands.some(countsIterations) ? [['k', ['schedule', 'k'] as const]] : []),
   ]);
 }
