@@ -1,4 +1,9 @@
-/** Prints claims, parameters and mutants as text, in the user's symbols. */
+/**
+ * Prints claims, parameters and mutants (deliberately false variants of a claim) as text, in the user's symbols.
+ *
+ * Internally, the iterate, the counter and the horizon are always x, k and T. These are the engines' symbols. An
+ * auxiliary parameter is one that was generated for a hypothesis such as `|x_0 - x*| <= R`.
+ */
 
 import { COUNTER, NOW } from '../language/ir/build.js';
 import { evaluate, freeSymbols, leavesOf, operation, symbolic, valueKey } from '../language/ir/formula.js';

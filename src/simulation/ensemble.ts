@@ -1,4 +1,7 @@
-/** Samples many runs of one test case for a statistical test. */
+/**
+ * Samples many runs of one test case (a `Trial`) for a statistical test. A row holds the measured values of one
+ * iteration of a run.
+ */
 
 import type { Streams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';

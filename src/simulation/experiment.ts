@@ -1,4 +1,12 @@
-/** Builds the problem and the constants of a test case, and prepares it to run in a given arithmetic. */
+/**
+ * Builds the problem and the constants of a test case, and prepares the test case to run in a given arithmetic.
+ *
+ * A problem has up to four parts, called axes: objective, noise, network and compressor. A scenario generates instances
+ * of one part. A test case (`Trial`) is an instance of each part with values for the parameters, and the setup is the
+ * problem that is built from these instances. The scope holds the values of the constants and parameters, and a row
+ * holds the measured values of one iteration. In a mode with `moments`, a run computes exact expectations instead of
+ * sampling.
+ */
 
 import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';

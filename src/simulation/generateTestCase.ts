@@ -1,4 +1,11 @@
-/** Generates the test cases of a theorem with fast-check: scenarios, instances, parameters and horizons. */
+/**
+ * Generates the test cases of a theorem with fast-check, whose generators are called arbitraries.
+ *
+ * A scenario generates instances of one part of a problem, such as its objective or its noise, and a combination has
+ * one scenario for each part. A test case (`Trial`) consists of such instances, the parameters and the horizon (the
+ * number of iterations). A parameter is drawn as a position in its range, from 0 at the lower end to 1 at the upper
+ * end.
+ */
 
 import * as fc from 'fast-check';
 import { DefinitionError, InstanceError, withoutStackTrace } from '../common/errors.js';

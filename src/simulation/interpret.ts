@@ -1,5 +1,9 @@
 /**
- * Provides a problem setup to a method as a vector space and an oracle: in float64, in high precision, or on moments.
+ * Provides a problem setup (the objective with its noise, network and compressor) to a method as a vector space and an
+ * oracle: in float64, in high precision, or on moments.
+ *
+ * On moments, a run propagates the first two moments of random vectors, which gives exact expectations. An arena is the
+ * WebAssembly memory that holds float64 vectors.
  */
 
 import { UnsupportedError, withoutStackTrace } from '../common/errors.js';

@@ -1,4 +1,7 @@
-/** Rejects simulations that would run out of memory. */
+/**
+ * Rejects simulations that would run out of memory. A simulation stores one row of measured values for each iteration
+ * of each run.
+ */
 
 import { InstanceError } from '../common/errors.js';
 

@@ -1,4 +1,9 @@
-/** Finds out whether a scenario provides all oracles that a method and its measures call. */
+/**
+ * Finds out whether a problem provides all oracles that a method and its measured quantities call.
+ *
+ * A scenario generates one part of a problem, such as its objective or its noise, and a combination has one scenario
+ * for each part. A fact is a property that the problem is known to have, such as smoothness.
+ */
 
 import { BoundlabError, MissingOracleError, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';

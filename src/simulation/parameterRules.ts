@@ -1,4 +1,8 @@
-/** Parses and prints the ranges of parameters. */
+/**
+ * Parses and prints the rules by which parameters are chosen: from a range, from a few values, or by a formula.
+ *
+ * If a rule only says what tests draw, its `hypothesis` is the wider rule for which the theorem is claimed.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import { parseFormula } from '../language/check/formula.js';

@@ -1,4 +1,11 @@
-/** The library of theorems, scenarios and assumptions, and the matching of scenarios to a theorem. */
+/**
+ * The library of theorems, scenarios and assumptions, and the matching of scenarios to a theorem.
+ *
+ * A scenario generates instances of one axis of a problem: its objective, noise, network or compressor. A fact is a
+ * property such as `smooth`, optionally with what it is about, as in `lipschitz@set`. A scenario certifies some facts,
+ * rules derive others from them, and the scenario fits a theorem if it has all facts that the theorem assumes. The
+ * large scenarios (`demoOnly`) are normally left out of tests, except as supplements for the facts that they name.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';

@@ -1,6 +1,6 @@
 /**
- * The levels and sample sizes of the statistical tests. They are fixed in advance, and never depend on the data under
- * test.
+ * The significance levels and sample sizes of the statistical tests. They are fixed in advance, and never depend on the
+ * data under test.
  */
 
 /** The number of checks in the Bonferroni correction, which is valid for any dependence between them. */

@@ -1,4 +1,10 @@
-/** The shrinker of test cases. */
+/**
+ * Proposes simpler versions of a test case (a `Trial`), to shrink a counterexample.
+ *
+ * A test case has parameters, among them the number of iterations T, and an instance for each axis: objective, noise,
+ * network and compressor. `own` is data that the theorem itself generates. `slack` loosens the constants of the
+ * instance.
+ */
 import { AXES } from '../problems/assumption.js';
 import type { Subject, Trial } from './experiment.js';
 import { scenarioNamed } from './registry.js';

@@ -1,4 +1,10 @@
-/** Tests whether a problem satisfies a condition that should hold at all points, by trying random ones. */
+/**
+ * Tests whether a problem satisfies a condition that should hold at all points, by trying random ones.
+ *
+ * The condition is compiled to code that reads its variables from the slots of a frame, the memory of one run
+ * (`compile/frame.ts`). Its quantified variables are points, directions, numbers, indices of components, rounds
+ * (iterations) and draws of the noise.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { sharedArena } from '../numerics/arena.js';

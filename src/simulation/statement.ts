@@ -1,4 +1,9 @@
-/** Converts a theorem to the plain data that `show`, `list` and the page display. */
+/**
+ * Converts a theorem to the plain data that the commands `show` and `list` and the web page display.
+ *
+ * A scenario generates test problems. A tight case is a test case that attains a bound. A mutant is a deliberately
+ * false variant of a claim, and an ablation drops an assumption. Tests must refute both.
+ */
 
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import type { Expr } from '../language/ir/nodes.js';

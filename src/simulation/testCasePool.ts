@@ -1,4 +1,10 @@
-/** The test cases that the stages of one check share. */
+/**
+ * Generates the pool: the test cases that the stages of one check share.
+ *
+ * A scenario generates one part of a problem, such as its objective or its noise, and a combination has one scenario
+ * for each part. The theorem's own examples are its tight cases, which attain its bounds. The effort says how many test
+ * cases to generate.
+ */
 import * as fc from 'fast-check';
 import { hash } from '../numerics/random.js';
 import { requirement } from '../problems/assumption.js';

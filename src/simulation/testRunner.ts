@@ -1,4 +1,9 @@
-/** Runs the test cases of one theorem, and caches the runs. */
+/**
+ * Runs the test cases (`Trial`) of one theorem, and caches the runs.
+ *
+ * A run yields one row of measured values for each iteration. An expectation is computed exactly, by propagating
+ * moments or by enumerating all sample paths, or it is estimated from an ensemble of sampled runs.
+ */
 
 import { UnsupportedError } from '../common/errors.js';
 import { isAffine } from '../language/ir/formula.js';

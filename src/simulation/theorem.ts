@@ -1,4 +1,10 @@
-/** The types of a checked theorem, as all engines see it. `library/theorem` builds it from what the user wrote. */
+/**
+ * The types of a checked theorem, as all engines see it. `library/theorem` builds it from what the user wrote.
+ *
+ * A measure is a quantity of a run that a claim is about, and a row holds the values of the measures in one iteration.
+ * The horizon T is the number of iterations. A scenario generates instances of one part of a problem. A mutant is a
+ * deliberately false variant of a claim, and an ablation drops an assumption. Tests must refute both.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import { operation } from '../language/ir/formula.js';

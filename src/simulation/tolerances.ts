@@ -1,4 +1,9 @@
-/** The numerical tolerances on which a verdict depends. The levels of the statistical tests are in `samplingSchedule.ts`. */
+/**
+ * The numerical tolerances on which a verdict depends. The significance levels of the statistical tests are in
+ * `samplingSchedule.ts`.
+ *
+ * A measure is a quantity of a run that a claim is about. The excess is the amount by which a claim is violated.
+ */
 
 // Comparing the two sides of a claim
 

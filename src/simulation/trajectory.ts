@@ -1,4 +1,9 @@
-/** Runs a method once, and evaluates the measures along its trajectory. */
+/**
+ * Runs a method once, and evaluates the measures (the quantities that claims are about) along its trajectory.
+ *
+ * A row holds the values of the measures in one iteration. If a measure has a value for each component, the iteration
+ * has a row for each. The scope holds the values of the constants and parameters.
+ */
 
 import { DefinitionError, formatValue } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
@@ -34,12 +39,12 @@ export interface Trajectory {
   /** The values measured at k = 0, each under its `initialKey`. */
   readonly initial: ObservedRow;
   readonly rows: readonly ObservedRow[];
-  /** floors[r][symbol]: absolute rounding error of that symbol in row r. */
-  readonly roundingErrors: readonly Floors[];
+  /** The absolute rounding errors of the symbols in each row. */
+  readonly roundingErrors: readonly RoundingErrors[];
 }
 
 /** Absolute rounding errors by symbol, where they are known. */
-type Floors = Readonly<Record<string, number>>;
+type RoundingErrors = Readonly<Record<string, number>>;
 
 /**
  * Evaluates the parameters of a method in an arithmetic.
@@ -139,10 +144,10 @@ export function trajectory(
 
   const { names, first, before } = symbolsFor(plan.measures);
   const rows: ObservedRow[] = [];
-  const roundingErrors: Floors[] = [];
+  const roundingErrors: RoundingErrors[] = [];
   let initial: Record<string, Scalar> = {};
   let valuesBefore: Measured[] = [];
-  let floorsBefore: number[] = [];
+  let errorsBefore: number[] = [];
   const { at, horizon, previous } = plan;
   const evaluated = previous ? withPredecessors(at) : at;
   let next = 0;
@@ -162,13 +167,13 @@ export function trajectory(
     let isStopped = false;
     if (k === 0) initial = numbersIn(first, values);
     if (isEvaluated) {
-      const floor = roundings.map((size) => (size ? roundingAt(size, x, k) : 0));
+      const rowErrors = roundings.map((size) => (size ? roundingAt(size, x, k) : 0));
       if (k === at[next]) {
         next++;
-        emit(k, values, floor);
+        emit(k, values, rowErrors);
         isStopped = plan.until?.(rows.at(-1)!) === true;
       }
-      floorsBefore = floor;
+      errorsBefore = rowErrors;
     }
     valuesBefore = values;
     return isStopped;
@@ -188,15 +193,15 @@ export function trajectory(
     return Number.isFinite(largest) ? MEASURE_ROUNDING * largest : 0;
   }
 
-  function emit(k: number, values: readonly Measured[], floor: readonly number[]): void {
+  function emit(k: number, values: readonly Measured[], rowErrors: readonly number[]): void {
     const shared: Record<string, number | Scalar> = { k };
     numbersIn(names, values, shared);
     if (previous && k > 0) numbersIn(before, valuesBefore, shared);
     const errors: Record<string, number> = {};
-    for (let i = 0; i < floor.length; i++) {
+    for (let i = 0; i < rowErrors.length; i++) {
       if (!roundings[i]) continue;
-      errors[names[i]] = floor[i];
-      if (previous && k > 0) errors[before[i]] = floorsBefore[i];
+      errors[names[i]] = rowErrors[i];
+      if (previous && k > 0) errors[before[i]] = errorsBefore[i];
     }
     const length = values.find(isList)?.length;
     if (length === undefined) {

@@ -1,4 +1,10 @@
-/** Validates and completes a test case that the user gives, and finds the hypotheses that it violates. */
+/**
+ * Validates and completes a test case that the user gives, and finds the hypotheses that it violates.
+ *
+ * A complete test case (`Trial`) has parameters and an instance for each axis that the theorem needs: objective, noise,
+ * network or compressor. Each instance belongs to a scenario, which generates such instances and certifies their
+ * properties (facts). A tight case is a test case that the theorem lists because it attains the bound.
+ */
 
 import { formatValue, InstanceError } from '../common/errors.js';
 import { listed } from '../common/suggestions.js';
@@ -61,7 +67,7 @@ export function exactTrial(subject: Subject, given: UserTestCase): Trial {
       problem: 'the horizon T (the number of iterations) is missing',
       advice: 'Add T to the parameters.',
     });
-  return inRegion(subject, { instance, parameters }, given, ruledOut);
+  return expectHypotheses(subject, { instance, parameters }, given, ruledOut);
 }
 
 /**
@@ -80,11 +86,16 @@ export function completedTrial(subject: Subject, given: UserTestCase, seed: numb
     const overridden = { ...trial, parameters: { ...trial.parameters, ...parameters } };
     // The conditions of the theorem may call for another problem, such as one with more components.
     const isUnfit = !given.outside && why(subject, overridden)?.startsWith('"');
-    return inRegion(subject, (isUnfit && fittingTrial(subject, overridden.parameters, seed)) || overridden, given, why);
+    return expectHypotheses(
+      subject,
+      (isUnfit && fittingTrial(subject, overridden.parameters, seed)) || overridden,
+      given,
+      why,
+    );
   }
   const combination = combinationOf(subject, given, instance);
   const fixed = { instance: { slack: undefined, ...instance }, parameters };
-  return inRegion(subject, drawTrial(subject, combination, seed, 0, undefined, fixed), given, why);
+  return expectHypotheses(subject, drawTrial(subject, combination, seed, 0, undefined, fixed), given, why);
 }
 
 /** Draws from each scenario in the search for a problem that fits given parameters. */
@@ -249,7 +260,7 @@ export function combinationOf(
   return { name: parts.map(([, name]) => name).join(' + '), parts };
 }
 
-function inRegion(subject: Subject, trial: Trial, { outside }: UserTestCase, why = outsideTheorem): Trial {
+function expectHypotheses(subject: Subject, trial: Trial, { outside }: UserTestCase, why = outsideTheorem): Trial {
   const broken = outside ? undefined : why(subject, trial);
   if (broken !== undefined)
     throw new InstanceError({

@@ -1,4 +1,9 @@
-/** Tests whether scenarios really have the properties and constants that they declare. */
+/**
+ * Tests whether scenarios really have the properties and constants that they declare.
+ *
+ * A scenario generates instances of one axis of a problem: its objective, noise, network or compressor. A setup is a
+ * problem that is built from such instances. Its facts are its declared properties with their constants.
+ */
 
 import { DefinitionError, formatValue, ScenarioError, UnsupportedError } from '../common/errors.js';
 import { ownValue, suggestKnown } from '../common/suggestions.js';

@@ -1,4 +1,9 @@
-/** Compiles the calls of oracles that return a vector. */
+/**
+ * Compiles the calls of oracles that return a vector, such as a gradient or a projection.
+ *
+ * `Code` is a closure that operates on the memory of one run (`frame.ts`). A `level` is the nesting depth of the block
+ * to which code is added (`builder.ts`).
+ */
 
 import { apply, literal, oracle, oracleIndices } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';

@@ -1,4 +1,11 @@
-/** Compiles a quantity of a run, such as `|x - x*|^2` or `mean_{j<k} f(x_j)`, to an observer of the run. */
+/**
+ * Compiles a quantity of a run, such as `|x - x*|^2` or `mean_{j<k} f(x_j)`, to an observer, which follows the run and
+ * returns the value at the current iteration.
+ *
+ * The observer reads the variables of the method through views (`methodContext.ts`), and keeps the earlier values that
+ * it needs in a history (`history.ts`). `Code` is a closure that operates on the frame, the memory of one run
+ * (`frame.ts`).
+ */
 
 import { COUNTER, NOW } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';

@@ -1,4 +1,9 @@
-/** Compiles scalar expressions: step sizes, norms, inner products and function values. */
+/**
+ * Compiles scalar expressions: step sizes, norms, inner products and function values.
+ *
+ * `Code` is a closure that operates on the memory of one run (`frame.ts`). A `level` is the nesting depth of the block
+ * to which code is added (`builder.ts`). A proof runs the same code, with symbols in place of numbers.
+ */
 
 import { apply, COUNTER, oracle, oracleIndices, SCALAR } from '../../language/ir/build.js';
 import { isScalarFunction } from '../../language/ir/functions.js';

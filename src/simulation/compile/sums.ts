@@ -1,4 +1,4 @@
-/** Compiles linear combinations of vectors. */
+/** Compiles linear combinations of vectors to `Code`: closures that operate on the memory of one run (`frame.ts`). */
 
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { type Code, inOrder } from './frame.js';

@@ -1,4 +1,11 @@
-/** Compiles an update rule to the code that runs before the first iteration, and the code of one iteration. */
+/**
+ * Compiles an update rule to the code that runs before the first iteration, and the code of one iteration.
+ *
+ * A state is a variable that is carried from one iteration to the next, and a local is computed anew in each. A table
+ * stores a family x_i, with one vector for each component or worker. Measures read these variables through views.
+ * `Code` is a closure that operates on the memory of one run (`frame.ts`). A proof runs the same code, with symbols in
+ * place of numbers.
+ */
 
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Statement, UpdateRule, Variable } from '../../language/ir/nodes.js';

@@ -1,4 +1,10 @@
-/** Compiles vector expressions. Linear combinations and entrywise operations become fused loops. */
+/**
+ * Compiles vector expressions. Linear combinations and entrywise operations become fused loops, which do several
+ * operations in one pass over the coordinates (`loops.ts`).
+ *
+ * `Code` is a closure that operates on the memory of one run (`frame.ts`). A `level` is the nesting depth of the block
+ * to which code is added (`builder.ts`).
+ */
 
 import { apply, literal } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';

@@ -1,4 +1,9 @@
-/** Compiles the IR to closures that compute with coordinates, in any arithmetic. Sums stay loops, so the code is as long as the text. */
+/**
+ * Compiles typed expressions (the IR) to closures that compute with coordinates, in any arithmetic `A`. Sums stay
+ * loops, so the code is as long as the text.
+ *
+ * A definition may have indices, as a sequence has. Its value at given indices is called a member.
+ */
 
 import type { DefinedFunction, Expr, ExprOf, Reference, Type, Variable } from '../../language/ir/nodes.js';
 import { isTrue, scalarOperation } from '../../language/ir/scalarOperations.js';
