@@ -4,10 +4,11 @@ import type { Expr } from '../language/ir/nodes.js';
 import { contains, isApply } from '../language/ir/traverse.js';
 import { latexOf } from '../language/print/latex.js';
 import type { Node } from '../language/syntax/ast.js';
-import type { Multipliers, Proof, ProofCase } from '../simulation/proof.js';
+import { leavesOf, type Multipliers, type Proof, type ProofCase } from '../simulation/proof.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import { attempt } from './attempt.js';
 import type { Condition } from './checker/assumptions.js';
+import { type Goal, goalsOf } from './checker/check.js';
 import { splitName } from './checker/facts.js';
 import { COMPONENT, parseIn, STEP_SIZE } from './checker/obligation.js';
 import { isRandom, readStatement, type Statement } from './checker/statement.js';
@@ -30,8 +31,6 @@ const BUILT_IN: Readonly<Record<string, string>> = {
   'orthogonal-step': 'that the new gradient is orthogonal to the step',
   polyak: "the definition of Polyak's step size",
 };
-
-const leavesOf = (proof: Proof): ProofCase[] => proof.flatMap((part) => (part.cases ? leavesOf(part.cases) : part));
 
 const weightsOf = ({ scale: _, squares: __, ...weights }: Multipliers = {}): [string, string][] =>
   Object.entries(weights).map(([key, weight]) => [key, String(weight)]);
@@ -84,7 +83,7 @@ class ProofPrinter {
     return `${condition ? titleOf(name) : BUILT_IN[name]}${args.length > 0 ? ` ${preposition} ${args.map((one) => this.argument(one)).join(', ')}` : ''}`;
   }
 
-  private obligation(title: string, remainder: string[] | undefined, multipliers: Multipliers = {}): string[] {
+  private obligation(title: string, remainder: string[] | undefined, multipliers: Multipliers): string[] {
     const scale = multipliers.scale ? ` Multiply it by $${this.formula(multipliers.scale)}$.` : '';
     const terms = weightsOf(multipliers).map(
       ([key, weight]) => `${weight === '1' ? '' : `$${this.formula(weight)}$ times `}${this.inequality(key)}`,
@@ -107,57 +106,36 @@ class ProofPrinter {
   }
 
   private caseLines(part: ProofCase): string[] {
-    const { from = 0, state = [], feasible = [], lemmas = {}, invariant, start, step, conclusion, early = [] } = part;
-    const rest = (label: string): string[] | undefined => this.remainders?.(part, label);
-    const labelOf = (name: string): string => (name === 'invariant' ? 'the invariant' : `the lemma ${name}`);
+    const { state = [], feasible = [], early = [] } = part;
     const { counter, first } = this.statement.rule.notation;
-    const inductions = Object.entries({ ...lemmas, ...(invariant && { invariant: { invariant, start, step } }) });
     const sense = this.statement.inExpectation ? ' in expectation' : '';
+    // An early iteration without multipliers is usually one that the claim excludes.
+    const goals = goalsOf(this.statement, part).filter(({ stage }) => stage.kind !== 'early' || stage.k < early.length);
+    const introduction = ({ stage, label, expr }: Goal): string[] => {
+      if (!('k' in stage))
+        return [stage.kind === 'step' ? `For the induction step, take it at $${counter} + 1$.` : 'Now take the claim.'];
+      const k = stage.k + first;
+      if (stage.kind === 'early') return [`Take the claim at $${counter} = ${k}$.`];
+      const title = label.replace('the start of the ', '').replace(/^lemma (.*)/, 'lemma \\emph{$1}');
+      return [
+        `The following ${title} holds${sense} for every $${counter} \\ge ${k}$:`,
+        `\\[${this.latex(expr)}\\]`,
+        `Take it at $${counter} = ${k}$.`,
+      ];
+    };
     return [
       ...state.map((text) => `By induction, $${this.formula(text)}$.`),
       ...feasible.map((text) => `By induction, $${this.formula(text)}$ stays in the feasible set.`),
-      ...inductions.flatMap(([name, induction]) => [
-        `The following ${name === 'invariant' ? 'invariant' : `lemma \\emph{${name}}`} holds${sense} for every $${counter} \\ge ${from + first}$:`,
-        `\\[${this.formula(induction.invariant)}\\]`,
-        ...this.obligation(
-          `Take it at $${counter} = ${from + first}$.`,
-          rest(`the start of ${labelOf(name)}`),
-          induction.start,
-        ),
-        ...this.obligation(
-          `For the induction step, take it at $${counter} + 1$.`,
-          rest(`the step of ${labelOf(name)}`),
-          { [name]: '1', ...induction.step },
-        ),
-      ]),
-      ...this.obligation('Now take the claim.', rest('the conclusion'), {
-        ...(invariant && { invariant: '1' }),
-        ...conclusion,
+      ...goals.flatMap((goal) => {
+        const lines = introduction(goal);
+        return [
+          ...lines.slice(0, -1),
+          ...this.obligation(lines.at(-1)!, this.remainders?.(part, goal.label), goal.multipliers),
+        ];
       }),
-      ...early.flatMap((multipliers, k) =>
-        this.obligation(
-          `Take the claim at $${counter} = ${k + first}$.`,
-          rest(`the claim after ${k} iterations`),
-          multipliers,
-        ),
-      ),
     ];
   }
 }
-
-const multipliersOf = ({
-  start,
-  step,
-  conclusion,
-  lemmas = {},
-  early = [],
-}: ProofCase): (Multipliers | undefined)[] => [
-  step,
-  conclusion,
-  start,
-  ...early,
-  ...Object.values(lemmas).flatMap((lemma) => [lemma.start, lemma.step]),
-];
 
 /**
  * Returns a `proposition` and a `proof` environment. The proof has one sentence or one displayed formula on each line.
@@ -179,7 +157,8 @@ export function proofLatex(
       attempt(() => `$${printer.formula(text.replace('every ', ''))}$`) ??
       `\\texttt{${text.replace(/[{}_]/g, '\\$&')}}`,
   );
-  const conditions = printer.conditionsOf(leavesOf(proof).flatMap(multipliersOf));
+  const goals = leavesOf(proof).flatMap((part) => goalsOf(statement, part));
+  const conditions = printer.conditionsOf(goals.map(({ multipliers }) => multipliers));
   const method = [...statement.definitions].flatMap(([name, value]) =>
     name in theorem.parameters ? `$${printer.formula(name)} = ${printer.latex(value)}$` : [],
   );

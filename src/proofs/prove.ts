@@ -3,7 +3,7 @@
 import { apply, COUNTER, HORIZON } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { constantIndex, isApply, isSame, isVariable, mentions, references } from '../language/ir/traverse.js';
-import type { Proof } from '../simulation/proof.js';
+import { leavesOf, type Proof } from '../simulation/proof.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
 import { canonicalKey } from './checker/evaluator.js';
@@ -73,7 +73,7 @@ function checkedOutcome({ isLemma }: Theorem, statement: Statement, proof: Proof
   const print = printerOf(statement);
   const gaps = verdict.uncovered.map((conditions) => conditions.map(print).join(' and '));
   const found = {
-    region: regionOf(statement, verdict, { isUpToHorizon: usesHorizonBound(proof), isLemma }),
+    region: regionOf(statement, verdict, { isUpToHorizon: leavesOf(proof).some(({ horizon }) => horizon), isLemma }),
     proof,
     invariants: [...new Set(invariantsOf(proof))],
     solves: 0,
@@ -83,14 +83,12 @@ function checkedOutcome({ isLemma }: Theorem, statement: Statement, proof: Proof
     : { status: 'proved in part', ...found, why: `no case covers ${gaps.join(', or ')}` };
 }
 
-const usesHorizonBound = (proof: Proof): boolean =>
-  proof.some(({ horizon, cases = [] }) => horizon || usesHorizonBound(cases));
-
 const invariantsOf = (proof: Proof): string[] =>
-  proof.flatMap(({ cases, state = [], lemmas = {}, invariant }) =>
-    cases
-      ? invariantsOf(cases)
-      : [...state, ...Object.values(lemmas).map((lemma) => lemma.invariant), ...(invariant ? [invariant] : [])],
+  leavesOf(proof).flatMap(({ state = [], lemmas = {}, invariant = [] }) =>
+    state.concat(
+      Object.values(lemmas).map((lemma) => lemma.invariant),
+      invariant,
+    ),
   );
 
 /** Replaces both of `a <= b` and `a >= b` by `a = b`. */

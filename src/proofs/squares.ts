@@ -96,7 +96,8 @@ function blockSquares(obligation: Obligation, { weight, rows, matrix: lines }: S
   let previous = 1n;
   return matrix.flatMap((_, j) => {
     const pivot = matrix[j][j];
-    if (pivot < 0n) reject('a block is not positive semidefinite');
+    if (pivot < 0n || (pivot === 0n && matrix.slice(j).some((row) => row[j] !== 0n)))
+      reject('a block is not positive semidefinite');
     if (pivot === 0n) return [];
     const vector = vectors.reduce<Vector>(
       (sum, u, i) => (i < j ? sum : space.add(sum, u, fraction(matrix[i][j]))),

@@ -108,7 +108,7 @@ export function remaindersOf(statement: Statement, proof: Proof): Remainders {
   const { cases } = casesOf(statement, proof);
   return (part, label) => {
     const [only, other] = cases.filter((one) => one.part === part);
-    const goal = only && !other ? goalsOf(only.setting, part).find((one) => one.label === label) : undefined;
+    const goal = only && !other ? goalsOf(statement, part).find((one) => one.label === label) : undefined;
     return goal && attempt(() => remainderLines(only.setting, goal));
   };
 }

@@ -60,3 +60,7 @@ export interface ProofCase extends Partial<Induction> {
 
 /** The cases of a proof. It is complete if the last case has no `when`. */
 export type Proof = readonly ProofCase[];
+
+/** Lists the cases that have no subcases. */
+export const leavesOf = (proof: Proof): ProofCase[] =>
+  proof.flatMap((part) => (part.cases ? leavesOf(part.cases) : part));

@@ -15,11 +15,12 @@ import * as IR from '../../language/ir/traverse.js';
 import { TooLargeError } from '../../numerics/exact/polynomial.js';
 import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../simulation/proof.js';
 import { symbolNamed } from './assumptions.js';
-import { canonicalKey, type Relation } from './evaluator.js';
-import { Facts, type Invariants } from './facts.js';
+import { canonicalKey } from './evaluator.js';
+import { Facts, type Invariant, type Invariants } from './facts.js';
 import { type Fraction, negate, ONE, reject, ZERO } from './field.js';
-import { MAX_ITERATIONS } from './history.js';
+import { isDeterministic, MAX_ITERATIONS } from './history.js';
 import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type Stage } from './obligation.js';
+import type { SymbolicRun } from './oracles.js';
 import { EmptyRegion } from './region.js';
 import { CONSTANT, type Form, type Vector } from './space.js';
 import type { Statement } from './statement.js';
@@ -62,7 +63,7 @@ export function checkProof(statement: Statement, proof: Proof, hints: Hints): Ve
     let isVacuous = true;
     for (const { setting, part } of cases) {
       explained('the state', () => checkState(setting, hints));
-      for (const goal of goalsOf(setting, part))
+      for (const goal of goalsOf(statement, part))
         explained(goal.label, () => {
           discharge(new Obligation(setting, goal.stage, hints.parametrize), goal, hints);
           if (goal.expr === statement.claim) isVacuous = false;
@@ -179,7 +180,7 @@ function settingOf(
 
 /** Shows the invariants that need no multipliers, by induction. */
 export function checkState(setting: Setting, { parametrize }: Hints): void {
-  const { state, feasible, from, history } = setting;
+  const { statement, state, feasible, from, history } = setting;
   if (state.length + feasible.length === 0) return;
   const stages: Stage[] = [
     { kind: 'start', k: from - history },
@@ -188,93 +189,58 @@ export function checkState(setting: Setting, { parametrize }: Hints): void {
   for (const stage of stages)
     explained(stage.kind === 'start' ? 'at the start' : 'after a step', () => {
       const obligation = new Obligation(setting, stage, parametrize);
-      const { region } = obligation;
+      const { region, space, problem } = obligation;
       const env = obligation.environment(region.add(obligation.k, stage.kind === 'step' ? ONE : ZERO));
-      obligation.withCoins(() => {
-        for (const run of obligation.runs) checkStateIn(run, obligation, env);
-      });
+      const checkIn = (run: SymbolicRun): void => {
+        for (const one of state) {
+          const holds = isVectorEquation(one)
+            ? space.equals(run.vector(one.args[0], env), run.vector(one.args[1], env))
+            : isDeterministic(statement, one) && run.holds(one, env);
+          if (!holds) reject(`${run.text(one)} is not seen to hold`);
+        }
+        for (const one of feasible)
+          if (!problem.isFeasible(run.vector(reference(one, [NOW]), env)))
+            reject(`${one.name} is not seen to be feasible`);
+      };
+      obligation.withCoins(() => obligation.runs.forEach(checkIn));
     });
-}
-
-function checkStateIn(
-  run: Obligation['runs'][number],
-  { setting, space, problem }: Obligation,
-  env: ReturnType<Obligation['environment']>,
-): void {
-  for (const one of setting.state) {
-    const holds = isVectorEquation(one)
-      ? space.equals(run.vector(one.args[0], env), run.vector(one.args[1], env))
-      : run.isDeterministic(one) && run.holds(one, env);
-    if (!holds) reject(`${run.text(one)} is not seen to hold`);
-  }
-  for (const one of setting.feasible)
-    if (!problem.isFeasible(run.vector(reference(one, [NOW]), env))) reject(`${one.name} is not seen to be feasible`);
 }
 
 /** Lists the inequalities that together prove the claim in one case. */
-export function goalsOf({ statement, from, history }: Setting, part: ProofCase): Goal[] {
-  const { invariant, start, step, lemmas = {}, conclusion, early = [] } = part;
-  const inductions: [string, Induction][] = Object.entries(lemmas);
-  if (inductions.some(([name]) => name === 'invariant' || name.endsWith('+'))) reject('a lemma has a reserved name');
-  if (invariant !== undefined) inductions.push(['invariant', { invariant, start, step }]);
+export function goalsOf(statement: Statement, part: ProofCase): Goal[] {
+  const { from = 0, history = 0, invariant, lemmas = {}, conclusion, early = [] } = part;
+  if (Object.keys(lemmas).some((name) => name === 'invariant' || name.endsWith('+')))
+    reject('a lemma has a reserved name');
+  const inductions = Object.entries<Partial<Induction>>(
+    invariant === undefined ? lemmas : { ...lemmas, invariant: part },
+  );
   if ((inductions.length > 0 || from > 1) && statement.isConditional)
     reject('a claim about one step in expectation cannot use invariants or earlier steps');
+  // The invariants that are known so far, at k and at k + 1.
+  const [now, next]: [string, Invariant][][] = [[], []];
   const goals: Goal[] = [];
-  const [now, next] = [
-    new Map() as Map<string, { expr: Expr; isNext: boolean }>,
-    [] as [string, { expr: Expr; isNext: boolean }][],
-  ];
-  for (const [name, induction] of inductions) {
-    const expr = parseIn(statement, induction.invariant ?? reject(`the lemma ${name} has no invariant`));
+  const add = (label: string, stage: Stage, expr: Expr, usable: typeof now, multipliers: Multipliers = {}): unknown =>
+    goals.push({ label, stage, expr, invariants: new Map(usable), multipliers });
+  for (const [name, { invariant: text, start, step }] of inductions) {
+    const expr = parseIn(statement, text ?? reject(`the lemma ${name} has no invariant`));
     const title = name === 'invariant' ? 'the invariant' : `the lemma ${name}`;
-    goals.push({
-      label: `the start of ${title}`,
-      stage: { kind: 'start', k: from },
-      expr,
-      invariants: new Map(now),
-      multipliers: induction.start ?? {},
-    });
-    now.set(name, { expr, isNext: false });
-    const multipliers = { [name]: '1', ...induction.step };
-    goals.push({
-      label: `the step of ${title}`,
-      stage: { kind: 'step', first: from, history },
-      expr,
-      invariants: new Map([...now, ...next]),
-      multipliers,
+    add(`the start of ${title}`, { kind: 'start', k: from }, expr, now, start);
+    now.push([name, { expr, isNext: false }]);
+    add(`the step of ${title}`, { kind: 'step', first: from, history }, expr, [...now, ...next], {
+      [name]: '1',
+      ...step,
     });
     next.push([`${name}+`, { expr, isNext: true }]);
   }
-  const { claim } = statement;
-  const multipliers = { ...(invariant !== undefined && { invariant: '1' }), ...conclusion };
-  goals.push({
-    label: 'the conclusion',
-    stage: { kind: 'conclusion', first: from, history },
-    expr: claim,
-    invariants: now,
-    multipliers,
-  });
+  const multipliers = invariant === undefined ? conclusion : { invariant: '1', ...conclusion };
+  add('the conclusion', { kind: 'conclusion', first: from, history }, statement.claim, now, multipliers);
   for (let k = 0; k < from; k++)
-    goals.push({
-      label: `the claim after ${k} iterations`,
-      stage: { kind: 'early', k },
-      expr: claim,
-      invariants: new Map(),
-      multipliers: early[k] ?? {},
-    });
+    add(`the claim after ${k} iterations`, { kind: 'early', k }, statement.claim, [], early[k]);
   return goals;
 }
 
-/** The terms of the identity that shows a goal. */
-export interface Identity {
-  readonly goal: Relation;
-  readonly scale: Fraction;
-  readonly facts: readonly { readonly key: string; readonly weight: Fraction; readonly relation: Relation }[];
-  /** The scaled goal minus the weighted facts. */
-  readonly remainder: Form;
-}
-
-export function identityOf(obligation: Obligation, { stage, expr, invariants, multipliers }: Goal): Identity {
+/** Returns the terms of the identity that shows a goal. The remainder is the scaled goal minus the weighted facts. */
+export function identityOf(obligation: Obligation, { stage, expr, invariants, multipliers }: Goal) {
   const { space } = obligation;
   const { scale: factor = '1', squares: _, ...weights } = multipliers;
   const available = new Facts(obligation, invariants);

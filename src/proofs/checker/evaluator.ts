@@ -76,15 +76,17 @@ export const canonicalKey = (expr: Expr): string =>
 const isPlain = ({ form, square }: Scalar): boolean => !form && !square;
 
 export abstract class Evaluator {
+  protected readonly statement: Statement;
   protected readonly region: Region;
   protected readonly space: Space;
+  protected readonly problem: Problem;
 
   /** @param origin - The first iteration that is executed: a symbol, or 0. */
   constructor(
-    protected readonly context: Context,
+    context: Context,
     readonly origin: Fraction,
   ) {
-    ({ region: this.region, space: this.space } = context);
+    ({ statement: this.statement, region: this.region, space: this.space, problem: this.problem } = context);
   }
 
   /** Evaluates the variables of the method, oracles, sums and everything else that depends on the run. */
@@ -94,7 +96,7 @@ export abstract class Evaluator {
   protected abstract coin(expr: Expr, env: Environment): boolean | undefined;
 
   text(expr: Expr): string {
-    return `"${new TextPrinter(this.context.statement.rule.notation).expression(expr)}"`;
+    return `"${new TextPrinter(this.statement.rule.notation).expression(expr)}"`;
   }
 
   protected unsupported(expr: Expr): never {
@@ -159,22 +161,20 @@ export abstract class Evaluator {
 
   /** Returns the sign of a number, from its value or from the signs of its terms and factors. */
   signOf(expr: Expr, env: Environment): Sign | undefined {
-    if (IR.isApply(expr, 'add', 'multiply', 'divide', 'power') && expr.args.every(IR.isScalar)) {
-      const a = this.signOf(expr.args[0], env);
-      const exponent = expr.primitive === 'power' ? IR.constantIndex(expr.args[1]) : undefined;
-      const b =
-        expr.primitive === 'power'
-          ? exponent === undefined
-            ? undefined
-            : 'positive'
-          : a && this.signOf(expr.args[1], env);
-      const isPositive =
-        expr.primitive === 'add' ? a === 'positive' || b === 'positive' : a === 'positive' && b === 'positive';
-      if (a && b && isPositive) return 'positive';
-      if ((a && b) || (exponent !== undefined && exponent % 2 === 0))
-        return this.region.sign(this.number(expr, env)) ?? 'nonnegative';
+    const byParts = this.signByParts(expr, env);
+    return byParts === 'positive' ? byParts : (this.region.sign(this.number(expr, env)) ?? byParts);
+  }
+
+  private signByParts(expr: Expr, env: Environment): Sign | undefined {
+    if (!IR.isApply(expr, 'add', 'multiply', 'divide', 'power') || !expr.args.every(IR.isScalar)) return undefined;
+    const a = this.signOf(expr.args[0], env);
+    if (expr.primitive === 'power') {
+      const exponent = IR.constantIndex(expr.args[1]);
+      return exponent === undefined ? undefined : (a ?? (exponent % 2 === 0 ? 'nonnegative' : undefined));
     }
-    return this.region.sign(this.number(expr, env));
+    const b = a && this.signOf(expr.args[1], env);
+    if (!b || a === b) return b;
+    return expr.primitive === 'add' ? 'positive' : 'nonnegative';
   }
 
   scalar(expr: Expr, env: Environment): Scalar {
@@ -187,18 +187,18 @@ export abstract class Evaluator {
       const isInitialDistance = this.hasSymbol('D') && this.space.equals(vector, this.initialOffset);
       return { square: this.space.inner(vector, vector), ...(isInitialDistance && { number: this.initial('D') }) };
     }
-    if (expr.op === 'statistic' && expr.statistic === 'expectation' && this.context.statement.inExpectation)
+    if (expr.op === 'statistic' && expr.statistic === 'expectation' && this.statement.inExpectation)
       return { form: this.form(expr.args[0], env) };
     return expr.op === 'apply' ? this.operation(expr, env) : this.runScalar(expr, env);
   }
 
   /** x_0 - x*. The initial point is feasible, unless it stands for all points. */
   get initialOffset(): Vector {
-    return this.space.vector('x0', [], { isFeasible: !this.context.statement.isAboutAllPoints });
+    return this.space.vector('x0', [], { isFeasible: !this.statement.isAboutAllPoints });
   }
 
   private hasSymbol(name: 'D' | 'Delta'): boolean {
-    const { statement, problem } = this.context;
+    const { statement, problem } = this;
     const exists = name === 'D' ? problem.hasSolution : statement.assumptions.hasMinimum;
     return exists && !statement.symbols.has(name) && !statement.isAboutAllPoints;
   }
@@ -209,7 +209,7 @@ export abstract class Evaluator {
 
   private symbol(expr: Reference, env: Environment): Scalar {
     const { variable } = expr;
-    const { statement, problem } = this.context;
+    const { statement, problem } = this;
     const bound = env.numbers?.get(variable);
     if (bound) return { number: bound };
     const sequence = statement.sequences.find(({ term }) => IR.isVariable(term, variable));
@@ -239,7 +239,7 @@ export abstract class Evaluator {
 
   /** Returns f(x) + h(x) - f*. */
   gap(point: Vector): Form {
-    const { problem, statement } = this.context;
+    const { problem, statement } = this;
     const h = statement.assumptions.has('composite') ? problem.value('h', point) : NOTHING;
     return this.space.subtract(this.space.add(problem.value('f', point), h), problem.minimum);
   }
@@ -413,7 +413,8 @@ const isInteger = (expr: Expr): boolean =>
   (IR.isApply(expr, 'add', 'subtract') && expr.args.every(isInteger));
 
 function numeral(digits: string): Fraction {
-  if (!Number.isFinite(Number(digits))) reject(`the number ${digits} is too large`);
-  if (Math.abs(Number(digits.toLowerCase().split('e')[1] ?? 0)) > 400) reject(`the number ${digits} is too small`);
+  const exponent = Number(digits.toLowerCase().split('e')[1] ?? 0);
+  if (!Number.isFinite(Number(digits)) || Math.abs(exponent) > 400)
+    reject(`${digits} has an exponent that is too large`);
   return fraction(...decimalQuotient(digits));
 }

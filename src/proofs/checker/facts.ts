@@ -9,13 +9,21 @@ import { parseExpression } from '../../language/syntax/parser.js';
 import { type Condition, mentionsStart, symbolNamed } from './assumptions.js';
 import { atIteration, type Environment, type Relation } from './evaluator.js';
 import { type Fraction, ONE, reject } from './field.js';
+import { isDeterministic } from './history.js';
 import { COMPONENT, gapAt, type Obligation } from './obligation.js';
 import type { SymbolicRun } from './oracles.js';
+import type { Iteration } from './run.js';
 import { CONSTANT, type Form, freeIndices, type Index, NOTHING, STORED, single, type Vector } from './space.js';
-import { isRandom } from './statement.js';
+import { isRandom, type Statement } from './statement.js';
 
-/** The invariants that are already known: by name at k, and by name and `+` at k + 1. */
-export type Invariants = ReadonlyMap<string, { readonly expr: Expr; readonly isNext: boolean }>;
+/** An invariant at k, or at k + 1. */
+export interface Invariant {
+  readonly expr: Expr;
+  readonly isNext: boolean;
+}
+
+/** The invariants that are already known. A name that ends in `+` is about k + 1. */
+export type Invariants = ReadonlyMap<string, Invariant>;
 
 /** The inequalities that an iteration of the method records. */
 export const RECORDED = ['condition', 'mixing', 'normalized', 'orthogonal-direction', 'orthogonal-step', 'polyak'];
@@ -87,7 +95,8 @@ export class Facts {
         iteration.facts.flatMap((fact) => (fact.name === name ? fact.relation : [])),
       );
     if (name === 'minimum') return run.minimumBound(this.checked(args[0]), args[1] && this.checked(args[1]), this.env);
-    if (name === 'jensen') return this.jensen(run, this.checked(args[0]));
+    if (name === 'jensen')
+      return run.relation(jensen(setting.statement, run, this.checked(args[0])), atIteration(this.obligation.k));
     if (name === 'logarithm') {
       const [a, b] = [args[0], args[1]].map((node) => this.checked(node));
       const tangent = apply('add', [apply('log', [a]), apply('divide', [apply('subtract', [b, a]), a])]);
@@ -128,12 +137,7 @@ export class Facts {
   }
 
   /** Adds up the inequalities of one kind in an iteration: `name`, `name(k - 1)`, or `name(k, 2)` for only the second. */
-  private total(
-    name: string,
-    run: SymbolicRun,
-    [time, ordinal]: readonly Node[],
-    of: (iteration: ReturnType<SymbolicRun['iteration']>) => Relation[],
-  ): Relation {
+  private total(name: string, run: SymbolicRun, [time, ordinal]: readonly Node[], of: (one: Iteration) => Relation[]) {
     const offset = run.offsetOf(time ? this.checked(time) : NOW, this.env);
     // A run may end because its next iteration cannot satisfy a condition.
     const end = Number(run.offsetOf(NOW, this.env)) + Number(this.obligation.stage.kind === 'step');
@@ -214,19 +218,14 @@ export class Facts {
     if (mentionsStart(condition)) vectors.set(START, this.initialPoint(run));
     const env = { numbers, indices, vectors, subject, anySubgradient: condition.anySubgradient };
     for (const premise of when ? IR.conjuncts(when) : []) {
-      if (!(run.isDeterministic(premise) && run.holds(premise, env)))
+      if (!(isDeterministic(this.obligation.setting.statement, premise) && run.holds(premise, env)))
         this.expectInvariant(run, premise, env, [...vectors.values()]);
     }
     return run.relation(holds, env);
   }
 
   /** A premise that is not deterministic must be an invariant, which holds in every run unless it is about expectations. */
-  private expectInvariant(
-    run: SymbolicRun,
-    premise: Expr,
-    env: Parameters<SymbolicRun['relation']>[1],
-    points: readonly Vector[],
-  ): void {
+  private expectInvariant(run: SymbolicRun, premise: Expr, env: Environment, points: readonly Vector[]): void {
     const { space, setting } = this.obligation;
     const { form } = run.relation(premise, env);
     const isPlain =
@@ -239,25 +238,22 @@ export class Facts {
     );
     if (!isPlain || !(form.size === 0 || isKnown)) reject(`the premise ${run.text(premise)} is not an invariant`);
   }
+}
 
-  /**
-   * Jensen's inequality: the gap at a mean of iterates is at most the mean of their gaps. For `sum_j w_j*x_j`, both means
-   * have the weights w_j.
-   */
-  private jensen(run: SymbolicRun, sum: Expr): Relation {
-    const { statement } = this.obligation.setting;
-    const isWeighted = sum.op === 'reduce' && sum.by === 'sum' && IR.isApply(sum.args[2], 'multiply');
-    if (sum.op !== 'reduce' || sum.index.sort !== 'iteration' || !(isWeighted || sum.by === 'mean'))
-      return reject("Jensen's inequality needs a mean over iterations, or a sum of weights times points");
-    if (!statement.assumptions.has('convex')) reject("Jensen's inequality needs a convex objective");
-    const over = (term: Expr) => ({ ...sum, type: term.type, args: sum.args.with(2, term) });
-    const env = atIteration(this.obligation.k);
-    if (!isWeighted)
-      return run.relation(apply('<=', [gapAt(statement, sum), over(gapAt(statement, sum.args[2]))]), env);
-    const [weight, point] = sum.args[2].args;
-    const total = over(weight);
-    if (!run.signOfTerms(total)) reject(`the weight ${run.text(weight)} may be negative`);
-    const meanGap = apply('divide', [over(apply('multiply', [weight, gapAt(statement, point)])), total]);
-    return run.relation(apply('<=', [gapAt(statement, apply('divide', [sum, total])), meanGap]), env);
-  }
+/**
+ * Returns Jensen's inequality: the gap at a mean of iterates is at most the mean of their gaps. For `sum_j w_j*x_j`, both
+ * means have the weights w_j.
+ */
+export function jensen(statement: Statement, run: SymbolicRun, sum: Expr): Expr {
+  const isWeighted = sum.op === 'reduce' && sum.by === 'sum' && IR.isApply(sum.args[2], 'multiply');
+  if (sum.op !== 'reduce' || sum.index.sort !== 'iteration' || !(isWeighted || sum.by === 'mean'))
+    return reject("Jensen's inequality needs a mean over iterations, or a sum of weights times points");
+  if (!statement.assumptions.has('convex')) reject("Jensen's inequality needs a convex objective");
+  const over = (term: Expr) => ({ ...sum, type: term.type, args: sum.args.with(2, term) });
+  if (!isWeighted) return apply('<=', [gapAt(statement, sum), over(gapAt(statement, sum.args[2]))]);
+  const [weight, point] = sum.args[2].args;
+  const total = over(weight);
+  if (!run.signOfTerms(total)) reject(`the weight ${run.text(weight)} may be negative`);
+  const meanGap = apply('divide', [over(apply('multiply', [weight, gapAt(statement, point)])), total]);
+  return apply('<=', [gapAt(statement, apply('divide', [sum, total])), meanGap]);
 }

@@ -16,7 +16,7 @@ import {
 import { type Fraction, fraction, integerOf, isZero, ONE, reject, ZERO } from './field.js';
 import { intervalOfSign } from './region.js';
 import { type Form, NOTHING, type Vector } from './space.js';
-import { isLongNumeral, isRandom } from './statement.js';
+import { isLongNumeral, isRandom, type Statement } from './statement.js';
 
 type Reduce = ExprOf<'reduce'>;
 
@@ -36,6 +36,18 @@ interface Terms {
 
 export const keyOfTerms = (expr: Reduce): string =>
   canonicalKey({ ...expr, by: 'sum', args: [expr.args[0], expr.args[0], expr.args[2]] });
+
+/** Tests whether a number depends only on the iteration and the parameters. */
+export function isDeterministic(statement: Statement, expr: Expr, visited: readonly Variable[] = []): boolean {
+  if (!IR.isScalar(expr) || expr.op === 'oracle' || expr.op === 'draw' || expr.op === 'minimize') return false;
+  if (expr.op !== 'variable' || !isOfRun(expr))
+    return expr.args.every((arg) => isDeterministic(statement, arg, visited));
+  if (expr.variable.role === 'measure') return statement.recurrenceOf(expr.variable) !== undefined;
+  if (visited.includes(expr.variable)) return true;
+  return IR.allStatements(statement.rule.statements)
+    .filter((line) => IR.targetsOf(line).some(({ variable }) => variable === expr.variable))
+    .every((line) => line.kind === 'assign' && isDeterministic(statement, line.value, [...visited, expr.variable]));
+}
 
 export abstract class History extends Evaluator {
   /** Distinguishes the outcomes of random choices. The unknown part of a sum or a minimum may depend on them. */
@@ -61,21 +73,9 @@ export abstract class History extends Evaluator {
     return this.region.add(this.origin, fraction(offset));
   }
 
-  /** Tests whether a number depends only on the iteration and the parameters. */
-  isDeterministic(expr: Expr, visited: readonly Variable[] = []): boolean {
-    const { rule, recurrenceOf } = this.context.statement;
-    if (!IR.isScalar(expr) || expr.op === 'oracle' || expr.op === 'draw' || expr.op === 'minimize') return false;
-    if (expr.op !== 'variable' || !isOfRun(expr)) return expr.args.every((arg) => this.isDeterministic(arg, visited));
-    if (expr.variable.role === 'measure') return recurrenceOf(expr.variable) !== undefined;
-    if (visited.includes(expr.variable)) return true;
-    return IR.allStatements(rule.statements)
-      .filter((line) => IR.targetsOf(line).some(({ variable }) => variable === expr.variable))
-      .every((line) => line.kind === 'assign' && this.isDeterministic(line.value, [...visited, expr.variable]));
-  }
-
   protected sequence(expr: Reference, env: Environment): Fraction {
     const { boundary, rule } =
-      this.context.statement.recurrenceOf(expr.variable) ?? reject(`${this.text(expr)} is computed by a program`);
+      this.statement.recurrenceOf(expr.variable) ?? reject(`${this.text(expr)} is computed by a program`);
     const offset = this.offsetOf(IR.timeOf(expr)!, env);
     if (offset === 'start' || (offset === 0 && this.isConcrete)) return this.number(boundary, atIteration(ZERO));
     return offset > 0
@@ -127,7 +127,7 @@ export abstract class History extends Evaluator {
     const [terms, body] = [this.terms(expr, env), expr.args[2]];
     if (expr.by === 'min') return { form: this.minimum(expr, terms) };
     if (expr.by !== 'sum' && expr.by !== 'mean' && expr.by !== 'prod') return this.unsupported(expr);
-    if (!this.isDeterministic(body)) {
+    if (!isDeterministic(this.statement, body)) {
       if (expr.by === 'prod') this.unsupported(expr);
       const unknown = (name: string): Form => space.number(`sum ${name} ${terms.key} ${this.branch}`);
       const total = this.fold<Form>(terms, NOTHING, unknown, (sum, at) => space.add(sum, this.form(body, at)));
@@ -164,7 +164,7 @@ export abstract class History extends Evaluator {
     const unknown = (name: string): Vector =>
       space.add(
         space.vector(`sum ${name} ${terms.key} ${this.branch}`, [], { level: Infinity }),
-        this.context.problem.center,
+        this.problem.center,
         this.iterationAt(Number(name)),
       );
     const total = this.fold<Vector>(terms, NOTHING, unknown, (sum, at) =>
@@ -178,7 +178,7 @@ export abstract class History extends Evaluator {
    * a minimum is just as true of a minimum of expectations, unless it is multiplied by the outcome of a coin flip.
    */
   private minimum(expr: Reduce, { key, extra, at }: Terms): Form {
-    if (extra === -Infinity || (this.context.statement.isLeastExpectation && this.branch)) this.unsupported(expr);
+    if (extra === -Infinity || (this.statement.isLeastExpectation && this.branch)) this.unsupported(expr);
     return this.isConcrete && extra <= 1
       ? this.form(expr.args[2], at(0))
       : this.space.number(`min ${extra} ${key} ${this.branch}`);

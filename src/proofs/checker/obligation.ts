@@ -7,7 +7,7 @@ import { parseExpression } from '../../language/syntax/parser.js';
 import { symbolNamed } from './assumptions.js';
 import { atIteration, bind, type Context, canonicalKey, type Environment } from './evaluator.js';
 import { type Fraction, fraction, integerOf, ONE, reject, ZERO } from './field.js';
-import { MAX_ITERATIONS } from './history.js';
+import { isDeterministic, MAX_ITERATIONS } from './history.js';
 import { SymbolicRun } from './oracles.js';
 import { Problem } from './problem.js';
 import { Region } from './region.js';
@@ -190,7 +190,7 @@ export class Obligation {
   multiplier(text: string) {
     const expr = this.parse(text, [STEP_SIZE]);
     const [run] = this.runs;
-    if (!run.isDeterministic(expr)) reject(`the multiplier "${text}" depends on the run`);
+    if (!isDeterministic(this.setting.statement, expr)) reject(`the multiplier "${text}" depends on the run`);
     const stepSize = IR.mentions(expr, STEP_SIZE)
       ? run.iteration(run.offsetOf(NOW, this.environment())).stepSize
       : undefined;

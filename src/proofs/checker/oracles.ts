@@ -24,7 +24,7 @@ type Call = ExprOf<'oracle'>;
 
 export class SymbolicRun extends Run {
   protected runScalar(expr: Expr, env: Environment): Scalar {
-    const { problem } = this.context;
+    const { problem } = this;
     if (expr.op === 'variable') return this.storedScalar(expr, env);
     if (expr.op === 'reduce')
       return expr.index.sort === 'iteration'
@@ -61,8 +61,8 @@ export class SymbolicRun extends Run {
 
   /** Returns the name of the function that a call is about, and the index of its component. */
   private functionOf(expr: Call, env: Environment): [name: string, index?: Index] {
-    const { statement } = this.context;
-    const { role, symbol } = expr.of ?? this.unsupported(expr);
+    const { statement } = this;
+    const { role, symbol } = expr.of!;
     const [subscript, other] = oracleIndices(expr);
     const { subject = '' } = env;
     const isOfOperator = ['A', 'B', 'T'].includes(subject);
@@ -79,7 +79,7 @@ export class SymbolicRun extends Run {
   }
 
   private call(expr: Call, env: Environment): Vector {
-    const { problem } = this.context;
+    const { problem } = this;
     if (expr.query === 'minimizer')
       return problem.hasSolution && !expr.of
         ? problem.center
@@ -103,7 +103,7 @@ export class SymbolicRun extends Run {
   }
 
   private answer(expr: Call, argument: Vector, env: Environment): Vector {
-    const { problem, statement } = this.context;
+    const { problem, statement } = this;
     switch (expr.query) {
       case 'gradient':
       case 'operator': {
@@ -148,8 +148,7 @@ export class SymbolicRun extends Run {
 
   /** The part of the gradient in a random coordinate has 1/n of the gradient as its mean, and 1/n of its squared norm. */
   private partial(expr: Call, point: Vector, env: Environment): Vector {
-    const { space, region } = this;
-    const { problem, statement } = this.context;
+    const { space, region, problem, statement } = this;
     const { level } = this.indexOf(expr.args[1], env, this.count);
     if (!statement.assumptions.has('coordinates') || expr.of?.role !== 'objective' || expr.indexCount > 0 || !level)
       return this.unsupported(expr);
@@ -163,7 +162,7 @@ export class SymbolicRun extends Run {
 
   /** All stochastic gradients of an iteration with the same subscript use one sample. Each round of a loop has its own. */
   private sample(expr: Call, point: Vector, env: Environment): Vector {
-    const { problem, statement } = this.context;
+    const { problem, statement } = this;
     const { inExpectation, assumptions } = statement;
     const { offset, round, calls } = this.within(expr);
     const loops = statement.rule.statements.filter((line) => line.kind === 'repeat');
@@ -188,7 +187,7 @@ export class SymbolicRun extends Run {
 
   /** Evaluates a compressor or an inexact gradient. Two calls at one point must be known to be one draw. */
   private perturbed(expr: Call, point: Vector, env: Environment): Vector {
-    const { problem, statement } = this.context;
+    const { problem, statement } = this;
     const { calls } = this.within(expr);
     const worker = this.workerOf(expr, env);
     const stored = worker ? this.space.reindex(point, worker, STORED) : point;
@@ -211,7 +210,7 @@ export class SymbolicRun extends Run {
   /** Evaluates `sum_j W_ij*v_j`. A doubly stochastic W keeps the mean, and shrinks the deviations by the factor rho. */
   private mixed({ by, index, args: [first, last, body] }: ExprOf<'reduce'>, env: Environment): Vector | undefined {
     const { space, region } = this;
-    const { assumptions } = this.context.statement;
+    const { assumptions } = this.statement;
     const [weight, term] = IR.isApply(body, 'multiply') ? body.args : [];
     if (!weight || !IR.isQuery(weight, 'mixingWeight')) return undefined;
     const isFullSum = by === 'sum' && IR.isLiteral(first, 1) && region.equals(this.number(last, env), this.count);
@@ -242,7 +241,7 @@ export class SymbolicRun extends Run {
   }
 
   protected searchLine(expr: ExprOf<'minimize'>, env: Environment): readonly [Vector, Vector] {
-    const { problem, statement } = this.context;
+    const { problem, statement } = this;
     const [start, direction] = lineSearchOf(expr) ?? this.unsupported(expr);
     if (!problem.isSingleValued('f') || statement.assumptions.has('convex@h'))
       reject('a line search needs a smooth objective');
@@ -255,7 +254,7 @@ export class SymbolicRun extends Run {
     const size = this.special(factor, env);
     if (!size || !('line' in size) || !space.equals(size.line[1], vector)) return undefined;
     const step = space.vector('line search', size.line);
-    const gradient = this.context.problem.gradient('f', space.subtract(size.line[0], step));
+    const gradient = this.problem.gradient('f', space.subtract(size.line[0], step));
     this.record(factor, 'orthogonal-direction', space.inner(gradient, vector), true);
     this.record(factor, 'orthogonal-step', space.inner(gradient, step), true);
     return step;
@@ -266,8 +265,7 @@ export class SymbolicRun extends Run {
    * then so is the gap by convexity, and any t gives the same step. Without smoothness, t can be 0 although g is not.
    */
   private polyakStep(factor: Expr, vector: Vector, env: Environment): Fraction | undefined {
-    const { space, region } = this;
-    const { problem, statement } = this.context;
+    const { space, region, problem, statement } = this;
     const { assumptions, inExpectation } = statement;
     const gradient = IR.isApply(factor, 'divideOrZero') ? IR.squaredNormOf(factor.args[1]) : undefined;
     if (!gradient || !IR.isQuery(gradient, 'gradient') || gradient.of!.role !== 'objective' || gradient.indexCount > 0)

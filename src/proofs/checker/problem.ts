@@ -4,8 +4,7 @@
  */
 
 import type { Assumptions } from './assumptions.js';
-import { type Fraction, MINUS_ONE, ONE, reject, ZERO } from './field.js';
-import type { Region } from './region.js';
+import { type Field, type Fraction, fraction, MINUS_ONE, ONE, reject, ZERO } from './field.js';
 import {
   CONSTANT,
   type Form,
@@ -37,7 +36,7 @@ export class Problem {
   readonly center: Vector;
   readonly hasSolution: boolean;
   readonly subgradients: Subgradient[] = [];
-  private readonly field: Region;
+  private readonly field: Field;
   private readonly has: Assumptions['has'];
 
   /** @param constantOf - Returns the first constant of an assumption. */
@@ -47,7 +46,7 @@ export class Problem {
     private readonly constantOf: (fact: string) => Fraction,
     hasSecondOperator: boolean,
   ) {
-    this.field = space.field as Region;
+    this.field = space.field;
     const has = (this.has = assumptions.has);
     this.hasSolution = assumptions.hasSolution;
     const center = (this.center = this.hasSolution ? space.vector('x*') : NOTHING);
@@ -137,10 +136,8 @@ export class Problem {
         ? NOTHING
         : space.subtract(space.number('f*'), has('composite') ? atCenter('h') : NOTHING);
     const offset = space.subtract(point, center);
-    if (name === 'f' && curvature) {
-      const half = this.field.multiply(curvature, this.field.inverse(this.field.add(ONE, ONE))!);
-      return space.add(base, space.inner(offset, offset), half);
-    }
+    if (name === 'f' && curvature)
+      return space.add(base, space.inner(offset, offset), this.field.multiply(curvature, fraction(1, 2)));
     const isAtCenter = offset.size === 0 && (name === 'f' ? this.assumptions.isAttained : this.hasSolution);
     const isInSet = name === 'h' && has('feasible-set') && this.isFeasible(point);
     // Outside its domain h stands for a large finite number, at which all inequalities about it still hold.
@@ -159,14 +156,9 @@ export class Problem {
       return space.add(this.center, space.subtract(from, this.center), shrink);
     }
     return this.entrywise(from, index, (point, isTable) => {
-      const value = this.unknown(`subgradient of ${name}`, [point, this.asOperand(step)], isTable);
+      const value = this.unknown(`subgradient of ${name}`, [point, single(NUMBER, step)], isTable);
       return this.provide(name, space.subtract(point, space.scale(value, step)), value);
     });
-  }
-
-  /** Encodes a number as an operand of an origin. */
-  private asOperand(value: Fraction): Vector {
-    return single(NUMBER, value);
   }
 
   private provide(name: string, point: Vector, value: Vector): Vector {
@@ -220,7 +212,7 @@ export class Problem {
     if (levelOf(point) >= level) reject('a sample is used at a point that depends on the same sample');
     if (!worker) return space.vector(draw, [point], { level, isNoise, square: variance });
     // The mean of n independent errors has 1/n of their variance, and the deviations from it have the rest.
-    const operands = [point, this.asOperand(worker.count)];
+    const operands = [point, single(NUMBER, worker.count)];
     const inverseCount = field.inverse(worker.count)!;
     const mean = space.vector(`mean of ${draw}`, operands, {
       level,

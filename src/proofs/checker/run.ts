@@ -6,7 +6,7 @@ import type { Expr, ExprOf, Statement as Line, Reference, UpdateRule, Variable }
 import * as IR from '../../language/ir/traverse.js';
 import { atIteration, bind, type Context, type Environment, type Relation, type Scalar } from './evaluator.js';
 import { type Fraction, integerOf, ONE, reject, ZERO } from './field.js';
-import { History } from './history.js';
+import { History, isDeterministic } from './history.js';
 import { type Index, NOTHING, STORED, type Vector } from './space.js';
 
 /** The run needs the outcome of `c = 1` for a random integer c. The caller repeats it for both outcomes. */
@@ -88,7 +88,7 @@ export abstract class Run extends History {
     while (this.iterations.length <= offset) {
       this.current = { offset: this.iterations.length, calls: [], facts: [], round: '' };
       try {
-        const lines = this.context.statement.rule.statements.filter((line) => !IR.isInitial(line));
+        const lines = this.statement.rule.statements.filter((line) => !IR.isInitial(line));
         this.execute(lines, atIteration(this.iterationAt(this.current.offset)));
         this.iterations.push(this.current);
       } finally {
@@ -120,17 +120,19 @@ export abstract class Run extends History {
   private sizeOf({ axes, name }: Variable): Fraction | undefined {
     if (axes.length === 1) return undefined;
     return axes.length === 2 && axes[0].size
-      ? this.rangeOf(this.context.statement.expand(axes[0].size), {})
+      ? this.rangeOf(this.statement.expand(axes[0].size), {})
       : reject(`${name} has too many indices`);
   }
 
   private fixedNumber(expr: Expr, env: Environment): Fraction {
-    return this.isDeterministic(expr) ? this.number(expr, env) : reject(`the count ${this.text(expr)} is random`);
+    return isDeterministic(this.statement, expr)
+      ? this.number(expr, env)
+      : reject(`the count ${this.text(expr)} is random`);
   }
 
   /** Tests for an integer by the hypotheses. The type checker also marks a parameter that is merely used as a count. */
   private isInteger(expr: Expr): boolean {
-    const { definitions, integers } = this.context.statement;
+    const { definitions, integers } = this.statement;
     if (expr.op !== 'variable')
       return IR.constantIndex(expr) !== undefined || !!integerOperands(expr)?.every((one) => this.isInteger(one));
     const { role, symbol } = expr.variable;
@@ -146,7 +148,7 @@ export abstract class Run extends History {
   }
 
   private initialValue(variable: Variable): Value {
-    const { statement, problem } = this.context;
+    const { statement, problem } = this;
     if (!this.isInitialized && variable !== statement.rule.iterate) {
       this.isInitialized = true;
       const interrupted = this.current;
@@ -163,10 +165,10 @@ export abstract class Run extends History {
 
   /** A point is written as the iterate plus an unknown vector, and the iterate as x* plus an unknown vector. */
   private arbitraryValue(variable: Variable, offset: number): Value {
-    const { statement, problem } = this.context;
+    const { statement, problem } = this;
     const name = `state ${variable.id} ${offset}`;
     if (variable.type.kind === 'scalar') {
-      const isKnown = this.isDeterministic(reference(variable));
+      const isKnown = isDeterministic(this.statement, reference(variable));
       return { scalar: isKnown ? { number: this.region.symbol(name) } : { form: this.space.number(name) } };
     }
     const isFeasible = offset === 0 && this.feasible.includes(variable);
@@ -293,7 +295,7 @@ export abstract class Run extends History {
       reject(`the number of rounds ${this.text(count)} must be fixed; use \`each\``);
     const current = this.current && rounds <= 32 ? this.current : reject('a loop has too many rounds');
     const outer = current.round;
-    const loop = IR.allStatements(this.context.statement.rule.statements).findIndex(
+    const loop = IR.allStatements(this.statement.rule.statements).findIndex(
       (line) => line.kind === 'repeat' && line.body === body,
     );
     for (let i = 0; i < rounds; i++) {
@@ -316,13 +318,13 @@ export abstract class Run extends History {
 
   /** Returns a name for one execution of a node of the rule. */
   protected occasion(node: Expr): string {
-    const position = nodesOf(this.context.statement.rule).indexOf(node);
+    const position = nodesOf(this.statement.rule).indexOf(node);
     return `${this.current?.offset ?? 'start'}${this.current?.round ?? ''} node ${position}`;
   }
 
   /** An adversary's choice may depend on everything that has been drawn so far. */
   private chosen(target: Reference): Value {
-    const { statement, problem } = this.context;
+    const { statement, problem } = this;
     const { variable } = target;
     if (variable.type.kind !== 'vector') this.unsupported(target);
     const name = `choice ${this.occasion(target)}`;
@@ -340,12 +342,12 @@ export abstract class Run extends History {
       if (value.op === 'minimize') return { line: this.searchLine(value, env) };
       const scalar = this.scalar(value, env);
       // Comparing squares says nothing about the expectations of the norms.
-      if (scalar.square && !scalar.form && target.variable.role === 'state' && this.context.statement.inExpectation)
+      if (scalar.square && !scalar.form && target.variable.role === 'state' && this.statement.inExpectation)
         reject('the expectation of a norm that is not squared is not modeled');
       return { scalar };
     }
     // What holds for every vector holds in every run with a random one.
-    if (!count && value.op === 'draw' && !this.context.statement.inExpectation) return this.chosen(target);
+    if (!count && value.op === 'draw' && !this.statement.inExpectation) return this.chosen(target);
     if (!count) return { vector: this.vector(value, env) };
     if (each) {
       const index = { count };
@@ -370,7 +372,7 @@ export abstract class Run extends History {
 
   private drawIndex(expr: ExprOf<'draw'>, env: Environment): Index {
     const isUniform = expr.distribution === 'integers' && IR.isLiteral(expr.args[0], 1);
-    if (!isUniform || !this.current || !this.context.statement.inExpectation)
+    if (!isUniform || !this.current || !this.statement.inExpectation)
       return reject(
         `the draw ${this.text(expr)} is only modeled from 1, in an iteration, for a claim about expectations`,
       );

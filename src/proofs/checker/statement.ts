@@ -99,12 +99,11 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   const integers = integerSymbols(parameters);
   hypotheses.push(...bounds.values());
   hypotheses.push(...[...theorem.where, ...(claim.when ? [claim.when] : [])].map(read).flatMap(IR.conjuncts));
-  // A claim about the previous iteration says nothing at the start.
-  if ([claim.left, claim.right].flatMap(previousKeys).length > 0) hypotheses.push(apply('>=', [NOW, literal(1)]));
+  // A claim about the previous iteration says nothing at the start, and neither does one that divides by k.
+  if ([claim.left, claim.right].flatMap(previousKeys).length > 0 || [left, right].some(isUndefinedAtStart))
+    hypotheses.push(apply('>=', [NOW, literal(1)]));
 
   const relation = withComparator(apply(is, [left, right]));
-  // Nor does a claim that divides by k.
-  if ([left, right].some(isUndefinedAtStart)) hypotheses.push(apply('>=', [NOW, literal(1)]));
   const lines = IR.allStatements(rule.statements).flatMap(IR.expressionsOf);
   const recurrenceOf = (sequence: Variable) => {
     const found = checked.recurrenceOf(sequence);
@@ -126,7 +125,7 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   const isConditional =
     quantifier.kind === 'in-expectation' && (quantifier.given !== undefined || availableAfter(right).earliest < 0);
   if (quantifier.kind === 'in-expectation')
-    checkExpectation(quantifier, { relation, right, hypotheses, isConditional }, variesInRun);
+    checkExpectation(quantifier, { claim: relation, hypotheses, isConditional }, right, variesInRun);
   return {
     rule,
     claim: relation,
@@ -158,11 +157,11 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
  * Makes the R of a hypothesis `|x_0 - x*| <= R` a free parameter. All formulas have a multiple of the left side in its
  * place, which is how tests draw it.
  */
-function withFreeBounds({ parameters: drawn, parse }: Theorem, checked: CheckedFormulas, expandTested: Expand) {
+function withFreeBounds({ parameters: rules, parse }: Theorem, checked: CheckedFormulas, expandTested: Expand) {
   const [bounds, symbols] = [new Map<string, Expr>(), new Map<string, Expr>()];
   const expand: Expand = (expr) =>
     IR.rewrite(expandTested(expr), (part) => (symbols.size > 0 ? symbols.get(canonicalKey(part)) : undefined));
-  const parameters = Object.entries(drawn).map(([key, rule]): [string, ParameterRule] => {
+  const parameters = Object.entries(rules).map(([key, rule]): [string, ParameterRule] => {
     const name = checked.upperBounds.find(({ testParameter }) => testParameter === key)?.name;
     if (!name) return [key, rule];
     const [symbol, range] = [symbolFor(name), rule.hypothesis as Extract<ParameterRule, { kind: 'range' }>];
@@ -241,12 +240,8 @@ function readParameters(
 /** Rejects a claim about expectations in which something outside the expectation may be random. */
 function checkExpectation(
   quantifier: Extract<Claim['quantifier'], { kind: 'in-expectation' }>,
-  {
-    relation,
-    right,
-    hypotheses,
-    isConditional,
-  }: { relation: Expr; right: Expr; hypotheses: readonly Expr[]; isConditional: boolean },
+  { claim: relation, hypotheses, isConditional }: Pick<Statement, 'claim' | 'hypotheses' | 'isConditional'>,
+  right: Expr,
   variesInRun: (expr: Expr) => boolean,
 ): void {
   if (hypotheses.some(variesInRun)) reject('a claim about expectations has a condition that may be random');
@@ -304,14 +299,13 @@ const mentionsOptimum = (expr: Expr): boolean =>
     (part) => IR.isQuery(part, 'minimizer', 'minimum') || isSymbol(part, 'D') || isSymbol(part, 'Delta'),
   );
 
-function boundsOf(name: string, range: ParameterRule, read: (formula: Expr) => Expr): Expr[] {
+function boundsOf(name: string, range: Exclude<ParameterRule, { kind: 'formula' }>, read: Expand): Expr[] {
   const symbol = symbolNamed(name);
   if (range.kind === 'choice')
     return [
       apply('<=', [literal(Math.min(...range.values)), symbol]),
       apply('<=', [symbol, literal(Math.max(...range.values))]),
     ];
-  if (range.kind !== 'range') return [];
   const { low, high, open } = range;
   return [
     ...(numeralValue(low) === -Infinity ? [] : [apply(open.low ? '<' : '<=', [read(low), symbol])]),

@@ -12,8 +12,8 @@ import type { Expr, ExprOf, Reference } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { type Condition, symbolNamed } from '../checker/assumptions.js';
-import { type Invariants, RECORDED, splitName } from '../checker/facts.js';
-import { COMPONENT, gapAt } from '../checker/obligation.js';
+import { type Invariants, jensen, RECORDED, splitName } from '../checker/facts.js';
+import { COMPONENT } from '../checker/obligation.js';
 import { single } from '../checker/space.js';
 import { isRandom } from '../checker/statement.js';
 import { has } from './coordinates.js';
@@ -90,11 +90,10 @@ export class Facts {
     }
     if (name !== 'jensen' || expr.op !== 'reduce' || expr.by !== 'mean')
       return decline(`the export does not translate the inequality ${key}`);
-    const gap = gapAt(statement, expr.args[2]);
-    const jensen = apply('<=', [gapAt(statement, expr), { ...expr, type: gap.type, args: expr.args.with(2, gap) }]);
+    const inequality = jensen(statement, numbers.obligation!.runs[0], expr);
     const { terms: points } = printer.summand(expr, scope);
     return [
-      this.comparison(jensen, scope, () => `Convex.jensen ${run.evidence.of('convex')} (${points}) _ (by omega)`),
+      this.comparison(inequality, scope, () => `Convex.jensen ${run.evidence.of('convex')} (${points}) _ (by omega)`),
     ];
   }
 

@@ -313,11 +313,7 @@ export function proveGoal(
       block
         ? `(${multiplier(block.weight)}) / ${block.divisor}`
         : (coordinates.signed(weight)?.text ?? decline('the weight of a square has no sign'));
-    const texts = new Map(
-      identity.squares.toSorted((a, b) => Number(!!a.block) - Number(!!b.block)).map((one) => [one, textOf(one)]),
-    );
-    for (const square of identity.squares) {
-      const [{ weight, vector }, text] = [square, texts.get(square)!];
+    for (const { weight, vector, text } of identity.squares.map((one) => ({ ...one, text: textOf(one) }))) {
       const stored = runs[0].withoutProof(() => translate(vector, runs, obligation));
       const size = [...stored.keys()].find(({ index }) => index === HOLE)?.table?.size;
       const own = size ? terms.reindex(stored, HOLE, terms.slot(size)) : stored;

@@ -10,6 +10,7 @@
 import { apply, COUNT, conditional, HORIZON, literal, NOW, reference, variable } from '../../language/ir/build.js';
 import type { Expr, Statement as Line, Reference, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
+import { isDeterministic } from '../checker/history.js';
 import type { Statement } from '../checker/statement.js';
 import { decline } from './script.js';
 
@@ -134,16 +135,8 @@ export class Model {
   }
 
   /** Tests whether a value depends on the problem or on a draw, and not only on k and the parameters. */
-  dependsOnRun(expr: Expr, visited: readonly Variable[] = []): boolean {
-    if (!IR.isScalar(expr) || ['oracle', 'draw', 'minimize'].includes(expr.op)) return true;
-    if (expr.args.some((arg) => this.dependsOnRun(arg, visited))) return true;
-    if (expr.op !== 'variable' || visited.includes(expr.variable)) return false;
-    return (
-      this.sites.some((site) => site.variable === expr.variable) ||
-      this.equations.some(
-        ({ variable: one, value }) => one === expr.variable && (!value || this.dependsOnRun(value, [...visited, one])),
-      )
-    );
+  dependsOnRun(expr: Expr): boolean {
+    return !isDeterministic(this.statement, expr);
   }
 
   private add(equation: Equation): void {

@@ -144,7 +144,7 @@ class CaseProof {
   write(part: ProofCase): string[] {
     const { setting, printer, k } = this;
     const { from, history, horizon, statement } = setting;
-    const goals = goalsOf(setting, part);
+    const goals = goalsOf(statement, part);
     const names = [...goals.find(({ stage }) => stage.kind === 'conclusion')!.invariants.keys()];
     const nameOf = (name: string): string => `invariant${names.length > 1 ? names.indexOf(name) + 1 : ''}'`;
     const prove = (goal: Goal, own?: string): string[] =>

@@ -261,7 +261,7 @@ export class CertificateWriter {
         ...(of('early').length > 0 && { early }),
       };
     };
-    const goals = goalsOf(forms.setting, assemble());
+    const goals = goalsOf(forms.setting.statement, assemble());
     for (const layout of layouts) {
       const goal = goals.find(
         ({ stage }) => JSON.stringify(stage) === JSON.stringify(layout.part.obligation.stage),
