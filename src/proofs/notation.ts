@@ -4,6 +4,7 @@ import { COUNTER, HORIZON, reference } from '../language/ir/build.js';
 import type { Expr, Notation } from '../language/ir/nodes.js';
 import * as IR from '../language/ir/traverse.js';
 import { TextPrinter } from '../language/print/text.js';
+import { findQuotient } from '../numerics/exact/factoring.js';
 import * as P from '../numerics/exact/polynomial.js';
 import { attempt } from './attempt.js';
 import { canonicalKey } from './checker/evaluator.js';
@@ -72,7 +73,7 @@ export function fractionText({ numerator, integer, factors }: Fraction, nameOf: 
     0n,
   );
   const common = P.term(lowest, P.content(numerator) * ([...numerator.values()].every((c) => c < 0n) ? -1n : 1n));
-  const [front, rest] = [common, P.quotient(numerator, common)!].map((one) => polynomialText(one, nameOf));
+  const [front, rest] = [common, findQuotient(numerator, common)!].map((one) => polynomialText(one, nameOf));
   const below = [
     ...(integer === 1n ? [] : [String(integer)]),
     ...[...factors].map(

@@ -7,6 +7,7 @@ import { UnsupportedError } from '../common/errors.js';
 import { COUNTER } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import * as IR from '../language/ir/traverse.js';
+import { findQuotient } from '../numerics/exact/factoring.js';
 import * as P from '../numerics/exact/polynomial.js';
 import { symbolNamed } from './checker/assumptions.js';
 import { canonicalKey, type Environment } from './checker/evaluator.js';
@@ -161,7 +162,7 @@ export class CoordinateChooser implements Chooser {
 }
 
 function hasOddPower(p: P.Polynomial, factor: P.Polynomial): boolean {
-  const rest = P.quotient(p, factor);
+  const rest = findQuotient(p, factor);
   return rest !== undefined && !hasOddPower(rest, factor);
 }
 

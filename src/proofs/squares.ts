@@ -1,7 +1,7 @@
 /** Completes the square: writes a quadratic form as a sum of squares by symmetric Gaussian elimination. */
 
-import { greatestCommonDivisor } from '../numerics/exact/factoring.js';
-import { quotient, TooLargeError } from '../numerics/exact/polynomial.js';
+import { findQuotient, greatestCommonDivisor } from '../numerics/exact/factoring.js';
+import { TooLargeError } from '../numerics/exact/polynomial.js';
 import type { Squares } from '../simulation/proof.js';
 import type { Square } from './checker/check.js';
 import { type Field, type Fraction, fraction, negate, reject } from './checker/field.js';
@@ -26,7 +26,7 @@ function divide(field: Field, a: Fraction, b: Fraction): Fraction | undefined {
   const inverse = field.inverse(b);
   if (inverse) return field.multiply(a, inverse);
   const common = greatestCommonDivisor(a.numerator, b.numerator);
-  const [top, bottom] = [a, b].map((one) => ({ ...one, numerator: quotient(one.numerator, common)! }));
+  const [top, bottom] = [a, b].map((one) => ({ ...one, numerator: findQuotient(one.numerator, common)! }));
   const reduced = field.inverse(bottom);
   return reduced && field.multiply(top, reduced);
 }

@@ -3,6 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { theorem } from '../../src/library/theorem/theorem.js';
 import type { Rules, TheoremSpec } from '../../src/library/theorem/theoremSpec.js';
+import { checkProof, type Hints } from '../../src/proofs/checker/check.js';
+import { readStatement } from '../../src/proofs/checker/statement.js';
+import { HINTS } from '../../src/proofs/hints.js';
 import { checkClaim, proveClaim } from '../../src/proofs/prove.js';
 import type { ProofCase } from '../../src/simulation/proof.js';
 
@@ -35,6 +38,15 @@ const withProof = (changes: ProofCase): Spec => ({ ...GD, proof: { ...PROOF, ...
 describe('the proof checker', () => {
   it('accepts a proof, and lists its region', () => {
     expect(verdict(GD)).toBe('proved for every k >= 1, L > 0, 0 < h <= 1');
+  });
+
+  it('lets the choice of coordinates use only hypotheses', () => {
+    const defined = theorem(GD);
+    const statement = readStatement(defined, defined.claims[0]);
+    const hints: Hints = { ...HINTS, parametrize: (obligation) => obligation.impose(obligation.parse('h <= 1/2')) };
+    expect(checkProof(statement, [PROOF], hints)).toMatchObject({
+      reason: expect.stringContaining('not a hypothesis'),
+    });
   });
 
   it('reads a claim that divides by k from k = 1 on', () => {

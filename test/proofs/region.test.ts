@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findSquareRoot, greatestCommonDivisor } from '../../src/numerics/exact/factoring.js';
+import { findQuotient, findSquareRoot, greatestCommonDivisor } from '../../src/numerics/exact/factoring.js';
 import * as P from '../../src/numerics/exact/polynomial.js';
 import { coordinate, type Fraction, fraction, polynomial } from '../../src/proofs/checker/field.js';
 import { type Change, EmptyRegion, Region } from '../../src/proofs/checker/region.js';
@@ -29,11 +29,11 @@ describe('polynomials', () => {
     fc.assert(
       fc.property(polynomials(2), polynomials(2), polynomials(2), (a, b, c) => {
         fc.pre([a, b, c].every(({ size }) => size > 0));
-        expect(P.add(P.quotient(P.multiply(a, b), b)!, a, -1n).size).toBe(0);
+        expect(P.add(findQuotient(P.multiply(a, b), b)!, a, -1n).size).toBe(0);
         const root = findSquareRoot(P.multiply(a, a))!;
         expect(P.add(P.multiply(root, root), P.multiply(a, a), -1n).size).toBe(0);
         const common = greatestCommonDivisor(P.multiply(a, b), P.multiply(a, c));
-        expect([b, c].every((one) => P.quotient(P.multiply(a, one), common))).toBe(true);
+        expect([b, c].every((one) => findQuotient(P.multiply(a, one), common))).toBe(true);
       }),
       { seed: 1 },
     );
@@ -99,6 +99,11 @@ describe('a region', () => {
     };
     region.assume(affine(2, -1), sign);
   };
+
+  it('refuses to invert a number that a caller wrongly takes to be positive', () => {
+    expect(() => new Region().inverseOfPositive(fraction(0))).toThrow('a divisor is 0');
+    expect(() => new Region().inverseOfPositive(fraction(-2))).toThrow('a divisor is negative');
+  });
 
   it('accepts changes of coordinates that cover all parameter values', () => {
     for (const change of [{}, { value: affine(2, -2) }, { value: affine(2, -1), interval: RAY }])

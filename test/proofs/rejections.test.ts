@@ -116,6 +116,8 @@ describe('a formula is rejected', () => {
     ['uses f*, but does not assume it exists', { assumes: ['smooth(L)'], proof: { invariant: 'f* <= 0' } }],
     ['does not assume a composite problem', { proof: { invariant: 'h(x) <= 0' } }],
     ['is not near k', { claim: 'f(x_k) <= f(x_3)' }],
+    ['is not near k', using('square(x_T)')],
+    ['do not model "sum', using('square(sum_{j=0}^{T} x_j)')],
     ['too many iterations', using('square(x_{k+13})')],
     ['raise `history`', { method: 'v = ∇f(x); x+ = x - v/L', ...using('square(v_{k-1})') }],
     ['do not model "sum', value('sum_{j=k}^{k+1} f(x_j)')],
@@ -163,6 +165,23 @@ describe('a method is rejected', () => {
     ['do not model "1/|∇f(x_k)|^2"', run('x+ = x - 1/|∇f(x)|^2*∇f(x)')],
     ['do not model "∇²f', run('x+ = x - ∇²f(x)*∇f(x)/L^2')],
     ['must be fixed', run('u = x; m times: u = u - ∇f(u)/L; x+ = u', { parameters: { m: '1..5' } })],
+    [
+      'called twice at one point',
+      randomRun('x+ = x - C(∇f(x))/L + (C(∇f(x))/L if k = 0 else 0*∇f(x))', [...NOISY, 'unbiased-compressor(omega)']),
+    ],
+    ['cannot be a coefficient', run('x+ = x - mean_i ∇f_i(x)/|∇f_i(x)|', { assumes: SUM })],
+    [
+      'do not model "(f(x_k) - f*)/|∇f(x_k)|^2"',
+      run('x+ = x - mean_{i=1}^{n} (f(x) - f*)/|∇f(x)|^2*∇f(x)', { assumes: [...SUM, 'convex'] }),
+    ],
+    [
+      'do not model "min',
+      {
+        method: 'c ~ 1..2; x+ = x if c = 1 else x0',
+        claim: 'min_{j<=k} E[f(x_j)] <= f(x0) when k = 1',
+        ...using('square(x)'),
+      },
+    ],
     ['too many rounds', run('u = x; 33 times: u = u - ∇f(u)/L; x+ = u')],
     ['is only modeled from 1', randomRun('c ~ 2..3; x+ = x if c = 2 else x0')],
     [

@@ -1,4 +1,4 @@
-/** Finds common divisors and square roots of polynomials. The proof checker verifies a result by multiplication. */
+/** Finds quotients, common divisors and square roots of polynomials. The proof checker verifies a result by multiplication. */
 
 import { commonDivisor, magnitude } from './integer.js';
 import * as P from './polynomial.js';
@@ -9,6 +9,26 @@ const height = (p: P.Polynomial): bigint =>
 
 /** Numbers with more bits than this end the attempt. */
 const MAX_BITS = 40000;
+
+/** Returns the quotient of the leading terms, if it is a term. */
+function leadingQuotient(a: P.Polynomial, b: P.Polynomial): [powers: bigint, coefficient: bigint] | undefined {
+  const [m, n] = [P.leading(a), P.leading(b)];
+  // A negative exponent borrows from its neighbor, which sets its guard bit.
+  const divides = m >= n && ((m - n) & P.GUARD) === 0n && a.get(m)! % b.get(n)! === 0n;
+  return divides ? [m - n, a.get(m)! / b.get(n)!] : undefined;
+}
+
+/** Returns a/b if it is a polynomial with integer coefficients. b is not zero. */
+export function findQuotient(a: P.Polynomial, b: P.Polynomial): P.Polynomial | undefined {
+  const [result, rest] = [new Map<bigint, bigint>(), new Map(a)];
+  while (rest.size > 0) {
+    const next = leadingQuotient(rest, b);
+    if (!next || result.size > 8 * a.size + 64) return undefined;
+    result.set(...next);
+    for (const [powers, coefficient] of b) P.accumulate(rest, powers + next[0], -next[1] * coefficient);
+  }
+  return result;
+}
 
 /**
  * Returns a common divisor of two nonzero polynomials, by evaluation at large integers. It is the greatest one unless the heuristic fails.
@@ -27,7 +47,7 @@ export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polyn
     const [u, v] = [p, q].map((one) => P.coefficientsIn(one, variable).reduceRight((sum, c) => P.add(c, sum, point)));
     if (u.size === 0 || v.size === 0) continue;
     const candidate = P.primitive(digitsOf(greatestCommonDivisor(u, v), variable, point));
-    if (P.quotient(p, candidate) && P.quotient(q, candidate)) return P.multiply(integer, candidate);
+    if (findQuotient(p, candidate) && findQuotient(q, candidate)) return P.multiply(integer, candidate);
   }
   return integer;
 }
@@ -56,7 +76,7 @@ export function findSquareRoot(p: P.Polynomial): P.Polynomial | undefined {
   for (let steps = 0; steps <= p.size; steps++) {
     const rest = P.add(p, P.multiply(result, result), -1n);
     if (rest.size === 0) return result;
-    const next = P.leadingQuotient(rest, twiceFirst);
+    const next = leadingQuotient(rest, twiceFirst);
     if (!next) return undefined;
     result = P.add(result, P.term(...next));
   }

@@ -11,7 +11,7 @@ const BITS = 10;
 export const MAX_VARIABLES = 96;
 
 /** The highest bit of every exponent. It stays clear, so that no sum of two exponents overflows. */
-const GUARD = BigInt(`0b${`1${'0'.repeat(BITS - 1)}`.repeat(MAX_VARIABLES)}`);
+export const GUARD = BigInt(`0b${`1${'0'.repeat(BITS - 1)}`.repeat(MAX_VARIABLES)}`);
 
 /** The largest number of pairs of terms in one product. */
 const MAX_WORK = 1e6;
@@ -29,7 +29,7 @@ export const term = (powers: bigint, coefficient = 1n): Polynomial =>
 
 export const constant = (value: bigint): Polynomial => term(0n, value);
 
-function accumulate(sum: Map<bigint, bigint>, powers: bigint, coefficient: bigint): void {
+export function accumulate(sum: Map<bigint, bigint>, powers: bigint, coefficient: bigint): void {
   const total = (sum.get(powers) ?? 0n) + coefficient;
   if (total === 0n) sum.delete(powers);
   else sum.set(powers, total);
@@ -41,6 +41,8 @@ export function add(a: Polynomial, b: Polynomial, weight = 1n): Polynomial {
   for (const [powers, coefficient] of b) accumulate(sum, powers, weight * coefficient);
   return sum;
 }
+
+export const equals = (a: Polynomial, b: Polynomial): boolean => add(a, b, -1n).size === 0;
 
 /** @throws {@link TooLargeError} if the product has too many terms or too high a degree. */
 export function multiply(a: Polynomial, b: Polynomial): Polynomial {
@@ -87,31 +89,14 @@ export function content(p: Polynomial, other = 0n): bigint {
 }
 
 /** Divides a nonzero polynomial by its content. */
-export const primitive = (p: Polynomial): Polynomial => quotient(p, constant(content(p)))!;
+export function primitive(p: Polynomial): Polynomial {
+  const divisor = content(p);
+  return new Map([...p].map(([powers, coefficient]) => [powers, coefficient / divisor]));
+}
 
 /** Returns the largest monomial in the lexicographic order. */
 export function leading(p: Polynomial): bigint {
   let largest = 0n;
   for (const powers of p.keys()) if (powers > largest) largest = powers;
   return largest;
-}
-
-/** Returns the quotient of the leading terms, if it is a term. */
-export function leadingQuotient(a: Polynomial, b: Polynomial): [powers: bigint, coefficient: bigint] | undefined {
-  const [m, n] = [leading(a), leading(b)];
-  // A negative exponent borrows from its neighbor, which sets its guard bit.
-  const divides = m >= n && ((m - n) & GUARD) === 0n && a.get(m)! % b.get(n)! === 0n;
-  return divides ? [m - n, a.get(m)! / b.get(n)!] : undefined;
-}
-
-/** Returns a/b if it is a polynomial with integer coefficients. b is not zero. */
-export function quotient(a: Polynomial, b: Polynomial): Polynomial | undefined {
-  const [result, rest] = [new Map<bigint, bigint>(), new Map(a)];
-  while (rest.size > 0) {
-    const next = leadingQuotient(rest, b);
-    if (!next || result.size > 8 * a.size + 64) return undefined;
-    result.set(...next);
-    for (const [powers, coefficient] of b) accumulate(rest, powers + next[0], -next[1] * coefficient);
-  }
-  return result;
 }

@@ -6,7 +6,7 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
-import { findSquareRoot } from '../../numerics/exact/factoring.js';
+import { findQuotient, findSquareRoot } from '../../numerics/exact/factoring.js';
 import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
 
@@ -60,10 +60,16 @@ export function integerOf({ numerator, integer, factors }: Fraction): number | u
     : undefined;
 }
 
+/** Returns a/b if it is a polynomial. The routine that finds it is not trusted. */
+function quotient(a: P.Polynomial, b: P.Polynomial): P.Polynomial | undefined {
+  const result = findQuotient(a, b);
+  return result && P.equals(P.multiply(result, b), a) ? result : undefined;
+}
+
 /** Returns a polynomial whose square is p. The routine that finds it is not trusted. */
 export function squareRoot(p: P.Polynomial): P.Polynomial | undefined {
   const root = findSquareRoot(p);
-  return root && P.add(P.multiply(root, root), p, -1n).size === 0 ? root : undefined;
+  return root && P.equals(P.multiply(root, root), p) ? root : undefined;
 }
 
 export const coordinatesOf = (a: Fraction): number[] => [a.numerator, ...a.factors.keys()].flatMap(P.variablesOf);
@@ -132,12 +138,12 @@ export class Field {
     for (const i of P.variablesOf(rest)) {
       const [u, { kind }] = [P.term(P.monomial(i)), this.intervals[i]];
       for (const factor of kind === 'real' ? [] : kind === 'ray' ? [u] : [u, P.add(P.constant(1n), u, -1n)])
-        if (P.quotient(rest, factor) && !this.factors.some((existing) => P.add(existing, factor, -1n).size === 0))
+        if (quotient(rest, factor) && !this.factors.some((existing) => P.equals(existing, factor)))
           this.factors.unshift(factor);
     }
     const factors = new Map<P.Polynomial, number>();
     for (const factor of this.factors)
-      for (let next = P.quotient(rest, factor); next; next = P.quotient(rest, factor)) {
+      for (let next = quotient(rest, factor); next; next = quotient(rest, factor)) {
         factors.set(factor, (factors.get(factor) ?? 0) + 1);
         rest = next;
       }
@@ -150,7 +156,7 @@ export class Field {
   sign({ numerator }: Fraction): Sign | undefined {
     let best = this.signOnBox(numerator);
     for (const { value, sign } of best === 'positive' ? [] : this.hypotheses) {
-      const cofactor = P.quotient(numerator, value);
+      const cofactor = quotient(numerator, value);
       const other = cofactor && this.signOnBox(cofactor);
       if (other === 'positive' && sign === 'positive') return 'positive';
       if (other) best = 'nonnegative';
@@ -240,7 +246,7 @@ export class Field {
     if (numerator.size === 0) return ZERO;
     for (const [factor, exponent] of factors) {
       let left = exponent;
-      for (let next: P.Polynomial | undefined; left > 0 && (next = P.quotient(numerator, factor)); left--)
+      for (let next: P.Polynomial | undefined; left > 0 && (next = quotient(numerator, factor)); left--)
         numerator = next;
       if (left > 0) factors.set(factor, left);
       else factors.delete(factor);

@@ -154,8 +154,8 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
 }
 
 /**
- * Makes the R of a hypothesis `|x_0 - x*| <= R` a free parameter. All formulas have a multiple of the left side in its
- * place, which is how tests draw it.
+ * Makes the R of a hypothesis `|x_0 - x*| <= R` a free parameter. Tests draw it as a multiple of the left side, and
+ * the formulas of the theorem contain that product.
  */
 function withFreeBounds({ parameters: rules, parse }: Theorem, checked: CheckedFormulas, expandTested: Expand) {
   const [bounds, symbols] = [new Map<string, Expr>(), new Map<string, Expr>()];
@@ -166,7 +166,7 @@ function withFreeBounds({ parameters: rules, parse }: Theorem, checked: CheckedF
     if (!name) return [key, rule];
     const [symbol, range] = [symbolFor(name), rule.hypothesis as Extract<ParameterRule, { kind: 'range' }>];
     const product = expand(checked.check(parseExpression({ text: name, where: 'where' })));
-    // Ranges and conditions have D in place of |x_0 - x*|, and Delta in place of the initial gap.
+    // Ranges and conditions write D for |x_0 - x*|, and Delta for the initial gap.
     for (const one of [product, expand(unfold(parse(name)))]) symbols.set(canonicalKey(one), symbolNamed(symbol));
     bounds.set(symbol, apply(range.open.low ? '<' : '<=', [product.args[1], symbolNamed(symbol)]));
     return [symbol, { ...range, low: literal(0) }];

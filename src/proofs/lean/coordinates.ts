@@ -8,6 +8,7 @@
  * `Boundlab/`.
  */
 
+import { findQuotient } from '../../numerics/exact/factoring.js';
 import * as P from '../../numerics/exact/polynomial.js';
 import {
   COMPLEMENT,
@@ -262,7 +263,7 @@ export class Coordinates {
       if (best?.isStrict) break;
       const value = this.region.symbol(key);
       const content = value.numerator.size > 0 ? P.content(value.numerator) : 0n;
-      const cofactor = content > 0n && P.quotient(p, P.primitive(value.numerator));
+      const cofactor = content > 0n && findQuotient(p, P.primitive(value.numerator));
       const other = cofactor && !this.pending.has(key) ? this.onBox(cofactor) : undefined;
       if (!other || (best && !(other.isStrict && sign === 'strict'))) continue;
       this.pending.add(key);

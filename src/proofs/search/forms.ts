@@ -9,6 +9,7 @@
  */
 
 import { isApply } from '../../language/ir/traverse.js';
+import { findQuotient } from '../../numerics/exact/factoring.js';
 import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
 import { attempt } from '../attempt.js';
@@ -124,7 +125,7 @@ export class Part {
         );
         const ratio =
           now.numerator.size > 0
-            ? P.quotient(
+            ? findQuotient(
                 P.multiply(extended(next, next.integer, next.factors), extended(ONE, now.integer, now.factors)),
                 now.numerator,
               )
@@ -197,7 +198,7 @@ export class Part {
     const { cleared, factor } = this.clear([original]);
     let [form, powers] = [cleared[0], [...factor.powers]];
     const divided = (divisor: P.Polynomial): PolynomialForm | undefined => {
-      const entries = [...form].map(([key, p]) => [key, P.quotient(p, divisor)!] as const);
+      const entries = [...form].map(([key, p]) => [key, findQuotient(p, divisor)!] as const);
       return entries.length > 0 && entries.every(([, p]) => p) ? new Map(entries) : undefined;
     };
     const [smallest] = [...form.values()].sort((a, b) => a.size - b.size);
@@ -395,8 +396,7 @@ function normalizeTerms(parts: readonly Part[], step: Part, texts: readonly stri
   const terms = texts.flatMap((text, i) => {
     const { form, factor: termFactor } = step.primitive(step.obligation.withCoins(() => step.formOf(text)));
     const isSame = (other: PolynomialForm): boolean =>
-      other.size === form.size &&
-      [...form].every(([key, p]) => other.has(key) && P.add(p, other.get(key)!, -1n).size === 0);
+      other.size === form.size && [...form].every(([key, p]) => other.has(key) && P.equals(p, other.get(key)!));
     if (form.size === 0 || seen.some(isSame)) return [];
     seen.push(form);
     const isConstant = ([p]: Factor['powers'][number]): boolean =>
