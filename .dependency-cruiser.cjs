@@ -34,7 +34,7 @@ const layerOrder = (later, from) =>
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
 
 const CERTIFICATE_CHECKER =
-  '^src/(numerics/exact/(rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
+  '^src/(numerics/exact/(integer|rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
 module.exports = {
   forbidden: [

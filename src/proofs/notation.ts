@@ -7,7 +7,6 @@ import { TextPrinter } from '../language/print/text.js';
 import { findQuotient } from '../numerics/exact/factoring.js';
 import * as P from '../numerics/exact/polynomial.js';
 import { attempt } from './attempt.js';
-import { canonicalKey } from './checker/evaluator.js';
 import {
   coordinate,
   coordinatesOf,
@@ -24,7 +23,7 @@ import {
 import { keyOfTerms } from './checker/history.js';
 import { parseIn, STEP_SIZE } from './checker/obligation.js';
 import type { Region } from './checker/region.js';
-import type { Statement } from './checker/statement.js';
+import { canonicalKey, type Statement } from './checker/statement.js';
 import type { NamedChange } from './parametrization.js';
 
 /** Puts parentheses around a formula unless it is a name or a number. */

@@ -10,13 +10,13 @@ import * as IR from '../language/ir/traverse.js';
 import { findQuotient } from '../numerics/exact/factoring.js';
 import * as P from '../numerics/exact/polynomial.js';
 import { symbolNamed } from './checker/assumptions.js';
-import { canonicalKey, type Environment } from './checker/evaluator.js';
+import type { Environment } from './checker/evaluator.js';
 import { coordinate, coordinatesOf, type Fraction, negate, ONE, polynomial, type Sign } from './checker/field.js';
 import type { Obligation } from './checker/obligation.js';
 import type { SymbolicRun } from './checker/oracles.js';
 import { type Change, type Chooser, CoordinatesChanged, intervalOfSign, type Region } from './checker/region.js';
 import { CoinNeeded } from './checker/run.js';
-import type { Statement } from './checker/statement.js';
+import { canonicalKey, type Statement } from './checker/statement.js';
 
 /** A change with the name of its formula, by which it is inverted and proved in Lean. */
 export interface NamedChange extends Change {

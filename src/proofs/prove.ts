@@ -6,8 +6,7 @@ import { constantIndex, isApply, isSame, isVariable, mentions, references } from
 import { leavesOf, type Proof } from '../simulation/proof.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
-import { canonicalKey } from './checker/evaluator.js';
-import { readStatement, type Statement } from './checker/statement.js';
+import { canonicalKey, readStatement, type Statement } from './checker/statement.js';
 import { HINTS } from './hints.js';
 import { printerOf } from './notation.js';
 import { type FailureKind, type SearchOptions, searchProof } from './search/search.js';

@@ -15,7 +15,6 @@ import * as IR from '../../language/ir/traverse.js';
 import { TooLargeError } from '../../numerics/exact/polynomial.js';
 import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../simulation/proof.js';
 import { symbolNamed } from './assumptions.js';
-import { canonicalKey } from './evaluator.js';
 import { Facts, type Invariant, type Invariants } from './facts.js';
 import { type Fraction, negate, ONE, reject, ZERO } from './field.js';
 import { isDeterministic, MAX_ITERATIONS } from './history.js';
@@ -23,7 +22,7 @@ import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type St
 import type { SymbolicRun } from './oracles.js';
 import { EmptyRegion } from './region.js';
 import { CONSTANT, type Form, type Vector } from './space.js';
-import type { Statement } from './statement.js';
+import { canonicalKey, type Statement } from './statement.js';
 
 export interface Square {
   readonly weight: Fraction;

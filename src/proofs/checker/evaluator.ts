@@ -22,7 +22,7 @@ import {
 import type { Problem } from './problem.js';
 import { intervalOfSign, type Region } from './region.js';
 import { CONSTANT, type Form, type Index, NOTHING, type Space, single, type Vector } from './space.js';
-import type { Statement } from './statement.js';
+import { canonicalKey, type Statement } from './statement.js';
 
 /** What one proof obligation knows. */
 export interface Context {
@@ -68,10 +68,6 @@ export const atIteration = (k: Fraction, env: Environment = {}): Environment => 
   ...env,
   numbers: bind(env.numbers, COUNTER, k),
 });
-
-/** Returns a key that is equal for equal expressions, also if they were checked in different scopes. */
-export const canonicalKey = (expr: Expr): string =>
-  IR.labelledKey(expr, ({ role, id, symbol }) => (role === 'parameter' ? `'${symbol}'` : `#${id}`));
 
 const isPlain = ({ form, square }: Scalar): boolean => !form && !square;
 

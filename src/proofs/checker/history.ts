@@ -4,19 +4,11 @@ import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
-import {
-  atIteration,
-  bind,
-  canonicalKey,
-  type Environment,
-  Evaluator,
-  type Relation,
-  type Scalar,
-} from './evaluator.js';
+import { atIteration, bind, type Environment, Evaluator, type Relation, type Scalar } from './evaluator.js';
 import { type Fraction, fraction, integerOf, isZero, ONE, reject, ZERO } from './field.js';
 import { intervalOfSign } from './region.js';
 import { type Form, NOTHING, type Vector } from './space.js';
-import { isLongNumeral, isRandom, type Statement } from './statement.js';
+import { canonicalKey, isLongNumeral, isRandom, type Statement } from './statement.js';
 
 type Reduce = ExprOf<'reduce'>;
 

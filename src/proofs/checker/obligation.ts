@@ -5,7 +5,7 @@ import type { Expr, Reference, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { symbolNamed } from './assumptions.js';
-import { atIteration, bind, type Context, canonicalKey, type Environment } from './evaluator.js';
+import { atIteration, bind, type Context, type Environment } from './evaluator.js';
 import { type Fraction, fraction, integerOf, ONE, reject, ZERO } from './field.js';
 import { isDeterministic, MAX_ITERATIONS } from './history.js';
 import { SymbolicRun } from './oracles.js';
@@ -13,7 +13,7 @@ import { Problem } from './problem.js';
 import { Region } from './region.js';
 import { CoinNeeded } from './run.js';
 import { type Form, type Index, NOTHING, Space, STORED } from './space.js';
-import type { Statement } from './statement.js';
+import { canonicalKey, type Statement } from './statement.js';
 
 /** A case of a proof, apart from its invariants and multipliers. */
 export interface Setting {

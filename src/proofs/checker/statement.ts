@@ -23,7 +23,6 @@ import { parseExpression } from '../../language/syntax/parser.js';
 import type { Tuned } from '../../simulation/method.js';
 import type { ArbitrarySequence, CheckedFormulas, Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { type Assumptions, readAssumptions, symbolNamed } from './assumptions.js';
-import { canonicalKey } from './evaluator.js';
 import { reject } from './field.js';
 
 export interface Statement {
@@ -66,6 +65,10 @@ export interface Statement {
 
 export const isSymbol = (expr: Expr, symbol: string): boolean =>
   expr.op === 'variable' && expr.variable.role === 'parameter' && expr.variable.symbol === symbol;
+
+/** Returns a key that is equal for equal expressions, also if they were checked in different scopes. */
+export const canonicalKey = (expr: Expr): string =>
+  IR.labelledKey(expr, ({ role, id, symbol }) => (role === 'parameter' ? `'${symbol}'` : `#${id}`));
 
 /** @throws {@link UnsupportedError} if the theorem is of a kind that proofs do not model. */
 export function readStatement(theorem: Theorem, claim: Claim): Statement {
