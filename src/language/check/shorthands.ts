@@ -13,6 +13,7 @@ import {
   replaceNodes,
   type StatementNode,
   structureOf,
+  UNNAMED_SAMPLE,
   ungrouped,
 } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
@@ -42,8 +43,8 @@ export interface ShorthandSetting {
 
 export interface ExplicitRule {
   readonly statements: readonly StatementNode[];
-  /** The line `t = 1, ..., T` or `t >= 1`. */
-  readonly loop?: { readonly first: number; readonly last?: Node; readonly span: Span };
+  /** The line `t = 1, ..., T` or `t >= 1`. With `isOfStart`, it is `x_1 = x_0`, and `first` is the index of the initial point. */
+  readonly loop?: { readonly first: number; readonly last?: Node; readonly isOfStart?: true; readonly span: Span };
   /** How the stochastic gradients were written, if not as g(x): `∇f(x, ξ)`, `∇f_{i_t}(x)` or `∇f(x) + ε_t`. */
   readonly sampling?: 'argument' | 'component' | 'noise';
   /** The n of the line `i_t ~ 1..n`, if i_t selects the component of a stochastic gradient. */
@@ -72,11 +73,12 @@ export function explicitRule(original: readonly StatementNode[], setting: Shorth
   return { statements, loop, sampling, drawnUpTo, noiseTerm };
 }
 
-/** Reads the line `t = 1, ..., T` or `t >= 1`. */
+/** Reads a line that tells where the iterations start: `t = 1, ..., T`, `t >= 1` or `x_1 = x_0`. */
 export function loopOf(statement: StatementNode, counter: string): ExplicitRule['loop'] {
   const { span } = statement;
   if (statement.kind === 'range' && bareName(statement.target) === counter && statement.first.kind === 'number')
     return { first: Number(statement.first.digits), last: statement.last, span };
+  if (equatedIndices(statement) === '0,1') return { first: 1, isOfStart: true, span };
   if (statement.kind !== 'suppose') return undefined;
   const { condition } = statement;
   const isBound =
@@ -86,12 +88,15 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
 }
 
 /** `x_{-1} = x_0` is the convention for every variable. */
-function isPreviousStart(statement: StatementNode): boolean {
-  if (statement.kind !== 'assign') return false;
+const isPreviousStart = (statement: StatementNode): boolean => equatedIndices(statement) === '-1,0';
+
+/** Returns '0,1' for the lines `x_0 = x_1` and `x_1 = x_0`. */
+function equatedIndices(statement: StatementNode): string | undefined {
+  if (statement.kind !== 'assign') return undefined;
   const [a, b] = [statement.target, statement.value].map(scriptsOf);
   const indices = [a, b].map((use) => (use?.scripts.length === 1 ? offsetOf(use.scripts[0]) : undefined));
   const offsets = indices.flatMap((index) => (index && !index.symbol ? index.offset : []));
-  return a?.head.name === b?.head.name && offsets.toSorted().join() === '-1,0';
+  return a?.head.name === b?.head.name ? offsets.toSorted().join() : undefined;
 }
 
 /** `x_0 ∈ X` goes without saying. */
@@ -194,6 +199,8 @@ class Samples {
   private first?: { readonly key: string; readonly name: string };
   /** The name of the function whose gradient is sampled. */
   private sampled?: string;
+  /** The point of a stochastic gradient that is written without its sample. */
+  private point?: string;
   private readonly all: readonly StatementNode[];
   private readonly operands: readonly Node[];
 
@@ -233,9 +240,20 @@ class Samples {
     const sample = this.sampleOf(node);
     if (!sample || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
     if (node.kind === 'derivative') this.expectObjective(node.callee);
+    if (bareName(sample) === UNNAMED_SAMPLE) this.expectOnePoint(node);
     this.sampling = node.args.length === 2 ? 'argument' : 'component';
     return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample));
   };
+
+  private expectOnePoint({ args: [point], span }: NodeOf<'call' | 'derivative'>): void {
+    this.point ??= structureOf(point);
+    if (structureOf(point) !== this.point)
+      fail(
+        span,
+        'it is not clear whether the two stochastic gradients use the same sample',
+        'Write ∇f(x, ξ_t) for one sample, or ξ_{1,t} and ξ_{2,t} for two.',
+      );
+  }
 
   /** The sampled function may have a name of its own, as in `F(x) = E[f(x, ξ)]`, but there is only one. */
   private expectObjective({ name, span }: NameNode): void {

@@ -91,6 +91,21 @@ export function checkUpdateRule(sources: readonly Source[], setting: RuleSetting
   return new RuleChecker(explicit, explicit.sampling ? { ...setting, hasNoise: true } : setting, span).check();
 }
 
+/** Returns the index of the initial point. It is declared, or follows from the range of the counter or from the initial values. */
+function firstIndex(targets: readonly Target[], loop: ExplicitRule['loop'], lead: number, declared?: 0 | 1): 0 | 1 {
+  if (loop) {
+    const first = loop.first - (loop.isOfStart ? 0 : lead);
+    if ((first === 0 || first === 1) && first === (declared ?? first)) return first;
+    fail(
+      loop.span,
+      `this range gives the initial point the index ${first}`,
+      'Its index must be 0 or 1, and the same everywhere.',
+    );
+  }
+  const starts = targets.flatMap(({ start }) => (start !== undefined && Number.isFinite(start) ? start : []));
+  return declared ?? (starts.length > 0 && starts.every((start) => start === 1) ? 1 : 0);
+}
+
 /** The engines know these by name, so a variable with such a name gets another symbol. */
 const ENGINE_NAMES = new Set(['x', 'k', 'n', 'W', 'f', 'pi']);
 
@@ -132,16 +147,7 @@ class RuleChecker {
     )
       fail(span, `${counter} counts the iterations, and is also declared as a parameter`, 'Rename the parameter.');
     this.lead = Number(!targets.some(({ offset = 0 }) => offset > 0) && targets.some(({ offset }) => offset === 0));
-    const starts = targets.flatMap(({ start }) => (start !== undefined && Number.isFinite(start) ? start : []));
-    const ofLoop = loop && loop.first - this.lead;
-    if (loop && ((ofLoop !== 0 && ofLoop !== 1) || ofLoop !== (setting.notation?.first ?? ofLoop)))
-      fail(
-        loop.span,
-        `this range gives the initial point the index ${ofLoop}`,
-        'Its index must be 0 or 1, and the same everywhere.',
-      );
-    const ofStarts = starts.length > 0 && starts.every((start) => start === 1) ? 1 : 0;
-    this.first = setting.notation?.first ?? (ofLoop as 0 | 1 | undefined) ?? ofStarts;
+    this.first = firstIndex(targets, loop, this.lead, setting.notation?.first);
     this.nodes = inDependencyOrder(withRecurrencesAligned(nodes, counter, this.first), counter);
     this.all = flattened(this.nodes);
     this.counting = readTargets(this.all, counter);

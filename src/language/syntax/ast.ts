@@ -94,6 +94,8 @@ export interface Binder {
   readonly upper?: Limit;
   /** The set X of `argmin_{u ∈ X}`, unless it is the whole space. */
   readonly domain?: string;
+  /** Set if the whole space is written as the set. */
+  readonly isOverSpace?: true;
   /** The j of `sum_{i != j}`. */
   readonly except?: Node;
 }
@@ -232,3 +234,6 @@ export function isCondition(original: Node): boolean {
   if (node.kind === 'binary') return node.operator !== '+' && node.operator !== '-';
   return node.kind === 'not' || node.kind === 'member' || (node.kind === 'reduce' && node.operator === 'all');
 }
+
+/** The second argument that the parser gives to `\tilde∇ f(x)`. No formula can contain this name. */
+export const UNNAMED_SAMPLE = "xi'";

@@ -76,7 +76,8 @@ function membership({ element, set, span }: NodeOf<'member'>): Binder {
       'For a mini-batch of b independent samples write 1/b*sum_{j=1}^{b} ∇f(x_t, ξ_{t,j}).',
     );
   expectWholeSet({ element, set, span });
-  if (set.kind === 'named') return set.name === 'Reals' ? { variable } : { variable, domain: set.name };
+  if (set.kind === 'named')
+    return set.name === 'Reals' ? { variable, isOverSpace: true } : { variable, domain: set.name };
   if (set.kind === 'interval' || !set.last) return fail(span, 'this is not the range of an index', HINT);
   return { variable, lower: { value: set.first, isStrict: false }, upper: { value: set.last, isStrict: false } };
 }

@@ -17,6 +17,7 @@ import {
   type Reduction,
   replaceNodes,
   type Syntax,
+  UNNAMED_SAMPLE,
   ungrouped,
 } from './ast.js';
 import { bindersOf } from './binders.js';
@@ -632,7 +633,7 @@ export class ExpressionParser {
     const gradient = this.derivative(from);
     if (gradient.kind !== 'derivative') return { ...gradient, name: 'nablatilde' } as Node;
     const hasSample = gradient.args.length + gradient.callee.subscripts.length > 1;
-    return hasSample ? gradient : { ...gradient, args: [...gradient.args, nameNode("xi'", gradient.span)] };
+    return hasSample ? gradient : { ...gradient, args: [...gradient.args, nameNode(UNNAMED_SAMPLE, gradient.span)] };
   }
 
   private word(): Node {

@@ -457,19 +457,26 @@ class TheoremBuilder {
   private reading(claims: readonly NamedClaim[]): string[] {
     const { runs, spec } = this;
     const { points, stated = [], auxiliary = [] } = spec;
-    if (!runs) return claims.map(({ checked }) => new TextPrinter(DEFAULT_NOTATION).claim(checked));
-    const { lines, printer } = runs.describeMethod(auxiliary);
-    const { counter, first } = runs.notation;
+    const { lines, printer } = runs?.describeMethod(auxiliary) ?? {
+      lines: [],
+      printer: new TextPrinter(DEFAULT_NOTATION),
+    };
+    const { counter, first, horizon } = runs?.notation ?? DEFAULT_NOTATION;
     const method = lines.length > 0 ? [`${lines.join('; ')}, for ${counter} = ${first}, ${first + 1}, ...`] : [];
     const ranges = Object.entries(this.hypotheses).flatMap(([name, range]) =>
       (name === 'T' && points) || auxiliary.includes(name)
         ? []
-        : `${name === 'T' ? runs.notation.horizon : name} ${ruleOf(range, name).kind === 'formula' ? '=' : 'in'} ${range}`,
+        : `${name === 'T' ? horizon : name} ${this.rules[name]?.kind === 'formula' ? '=' : 'in'} ${range}`,
     );
     const conditions = this.conditions.flatMap(({ text, expr, isOfIteration }) =>
       isOfIteration || auxiliary.includes(text) ? [] : printer.expression(expr),
     );
-    const hypotheses = [...stated, ...ranges, ...conditions];
+    const ofData = (this.data ? [spec.when ?? []].flat() : []).map((text) =>
+      printer.expression(checkScalar(this.subject, { text, where: this.at('when') })),
+    );
+    const hypotheses = [...stated, ...ranges, ...conditions, ...ofData];
+    const assuming = hypotheses.length > 0 ? [`assuming ${hypotheses.join(', ')}`] : [];
+    if (!runs) return [...assuming, ...claims.map(({ checked }) => printer.claim(checked))];
     const named = claims.map((claim) => {
       const checked = checkClaim({ text: claim.spec.claim, where: claim.where }, runs.scope, runs.prepareForReading);
       return { ...checked, when: claim.checked.when };
@@ -482,7 +489,7 @@ class TheoremBuilder {
     definitions.unshift(...(this.ownFunction?.describe() ?? []));
     return [
       ...(points ? [`for all ${points.join(', ')}`] : method),
-      ...(hypotheses.length > 0 ? [`assuming ${hypotheses.join(', ')}`] : []),
+      ...assuming,
       ...(definitions.length > 0 ? [`where ${definitions.join('; ')}`] : []),
       ...named.map((claim) => printer.claim(claim)),
     ];

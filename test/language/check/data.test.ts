@@ -73,4 +73,4 @@ describe('with n = 2, c = 3, u = (1, -2), v = (3, 4) and A = [[1, 2], [3, 4]], t
 it.each([
   ['E(z) <= 2', '~ 1..n', 'E[z] <= 2'],
   ['E[sum_i z_i] <= 4', '~ 1..n^n', 'E[sum_{i=1}^{n} z[i]] <= 4'],
-])('reads %s for z %s as %s', (claim, z, reading) => expect(aboutData(claim, { z }).reading()).toEqual([reading]));
+])('reads %s for z %s as %s', (claim, z, reading) => expect(aboutData(claim, { z }).reading().at(-1)).toBe(reading));

@@ -11,6 +11,7 @@ const tex = String.raw;
 const STEPS = tex`x_{k+1} = x_k - \eta_k \nabla f(x_k)`;
 const SCALED = 'x+ = x - h*∇f(x)/L';
 const PROXIMAL = 'x_{k+1} = prox(h/L, x_k - ∇f(x_k)/L)';
+const PROJECTED = 'x_{k+1} = proj(x_k - ∇f(x_k)/L)';
 const SGD = 'x_{k+1} = x_k - g_k/L';
 
 type Spec = Record<string, unknown>;
@@ -110,6 +111,13 @@ it.each<[Spec, string]>([
   [{ method: SCALED, where: ['c < 0', 'h = exp(c)'] }, 'c in (-inf, 0)'],
   [{ method: SCALED, where: ['|c| <= 1', 'h = 1 + c/2'] }, 'c in [-1, 1]'],
   [{ claim: tex`f(x_k) \le \begin{cases} 2 L & |k| \le 1 \\ L & k > 1 \end{cases}` }, '2*L if |k| <= 1 else L'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k)/L + (x_k - x_{k-1})/2; x_0 = x_1', claim: 'gap <= 1' }, 'for k = 1, 2'],
+  [
+    { assumes: ['monotone', 'L-Lipschitz'], method: 'x+ = x - A(x)/L', claim: '|x - x*| <= D' },
+    'lipschitz-operator(L)@A, zero',
+  ],
+  [{ assumes: [], method: "x+ = x - f'(x)/8", where: ['f(x) = x^4', 'x_0 in [-1, 1]'] }, 'assuming x0 in [-1, 1]\n'],
+  [{ method: SCALED, where: ['h^2 = 1/4'] }, 'h = sqrt(1/4)'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -203,6 +211,12 @@ it.each<[Spec, string]>([
   [{ claim: tex`\|x_\infty - x_k\| \le 1` }, 'is not an index'],
   [{ claim: '|x_{1.5}| <= 1' }, 'has no entry 1.5'],
   [{ method: 'x_k = x_{k-1} - ∇f(x_{k-1})/L; S_0 = 0; S_{k+1} = S_k + f(x_k)' }, 'x_0 or x_{-1}'],
+  [{ method: 'x_{k+1} = x_k - (f_{i_k}(x_k) - f_{i_k}*)*∇f_{i_k}(x_k)' }, 'Add a line such as i_k ~ 1..n'],
+  [{ method: SCALED, where: [tex`h \in \mathbb{R}^{d \times d}`] }, 'must be a number'],
+  [{ method: tex`x_{k+1} = x_k - \tilde\nabla f(x_k - \tilde\nabla f(x_k))` }, 'use the same sample'],
+  [{ method: undefined, where: ['∇f(x) = 0'], claim: 'f(x) <= f(y)' }, 'the x of the claim, or about all points'],
+  [{ method: PROJECTED, where: ['|x_k - x_0| <= R'] }, 'only as the size of a feasible set'],
+  [{ method: PROJECTED, claim: 'f(x_k) >= min_{x ∈ ℝ^d} f(x)' }, 'its minimum over the feasible set'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });
@@ -256,4 +270,21 @@ it('reads two initial values of a recurrence in a theorem about data', () => {
   expect(
     run(theorem({ where, parameters: { a: '[9, 10]' }, claim: 's_5 <= a' } as never)).rows[0].claims[0]!.left,
   ).toBe(8);
+});
+
+describe('a theorem about data', () => {
+  const read = (where: string[], claim: string): string => theorem({ where, claim } as never).reading()[0];
+
+  it.each<[string[], string]>([
+    [['x ∈ ℝ^d', 'x_i >= 0'], 'assuming x in [0, inf)^(d), d in 1..inf'],
+    [['x ∈ ℝ^d', 'x_1 >= 0'], 'assuming x in (-inf, inf)^(d), d in 1..inf, x[1] >= 0'],
+  ])('reads %j', (where, reading) => expect(read(where, 'x_1 >= 0')).toBe(reading));
+
+  it.each<[string[], string]>([
+    [['A ∈ ℝ^{d × d}', tex`A \succeq 0`], 'the entries of A or its eigenvalues'],
+    [['A ∈ ℝ^{d × d}', "A'*A = I"], 'defines no new symbol'],
+    [['A ∈ ℝ^{d × d}', tex`A \in \mathbb{S}^d`], 'the set Sbb is not supported'],
+    [['a, b >= 0', 'ab = 1'], 'a product or a new symbol'],
+    [['a ∈ ℝ', 'a^2 = 4'], 'defines no new symbol'],
+  ])('rejects %j', (where, reason) => expect(() => read(where, '0 <= 1')).toThrow(reason));
 });

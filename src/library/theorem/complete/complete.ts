@@ -8,12 +8,12 @@ import { DefinitionError } from '../../../common/errors.js';
 import { proximalFactors } from '../../../language/check/calls.js';
 import { explicitRule } from '../../../language/check/shorthands.js';
 import { flattened, offsetOf, scriptsOf, symbolsOfStatement, targetNodes } from '../../../language/check/targets.js';
+import { oracleIndices } from '../../../language/ir/build.js';
 import type { UpdateRule } from '../../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../../language/ir/rewrites.js';
-import { isQuery } from '../../../language/ir/traverse.js';
 import { allNodes, bareName } from '../../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
-import { fail, wholeSpan } from '../../../language/syntax/source.js';
+import { fail, spanText, wholeSpan } from '../../../language/syntax/source.js';
 import { type Method, methodOf, type Tuned } from '../../../simulation/method.js';
 import { canonicalName } from '../declarations.js';
 import type { FieldName } from '../subject.js';
@@ -245,7 +245,7 @@ class Completion {
   private limitUndeclared(steps: ReadonlyMap<string, string>): string[] {
     const { hypotheses, parsed } = this;
     const counts = this.rule?.parameters.flatMap(({ name, isInteger }) => (isInteger ? name : [])) ?? [];
-    this.expectCoordinatesDefined();
+    this.expectIndicesDefined();
     const isQuestion = parsed.claims.some((claim) => allNodes(claim).some(({ kind }) => kind === 'placeholder'));
     const isSubscripted = (name: string): boolean =>
       this.lines.nodes.some((node) => {
@@ -273,17 +273,21 @@ class Completion {
     return [...added, ...bases.map((name) => `${name} > 0`)];
   }
 
-  /** The subscripts of `∂_ε f` and `∇_y f` would otherwise be read as a coordinate that is a free parameter. */
-  private expectCoordinatesDefined(): void {
-    for (const part of this.rule ? partsOf(this.rule) : []) {
-      const index = isQuery(part, 'partial') ? part.args[1] : undefined;
-      const name = index?.op === 'variable' && index.variable.role === 'schedule' ? index.variable.name : undefined;
-      const limits = name && this.hypotheses.limits.get(name);
-      if (name && (limits ? !limits.isInteger : !this.isDefined(name)))
+  /** The subscripts of `∂_ε f`, `∇_y f` and `f_{i_t}` would otherwise be free parameters that select one coordinate or component. */
+  private expectIndicesDefined(): void {
+    const calls = this.rule ? partsOf(this.rule).filter((part) => part.op === 'oracle') : [];
+    const indices = calls.flatMap((call) =>
+      call.query === 'partial' ? call.args[1] : call.of?.role === 'objective' ? oracleIndices(call) : [],
+    );
+    for (const index of indices) {
+      if (index.op !== 'variable' || index.variable.role !== 'schedule') continue;
+      const { name } = index.variable;
+      const limits = this.hypotheses.limits.get(name);
+      if (limits ? !limits.isInteger : !this.isDefined(name))
         fail(
-          index!.span,
-          `the subscript of a derivative must be a coordinate, and ${name} is none`,
-          'Draw a coordinate with i ~ 1..d. Approximate subgradients are not supported.',
+          index.span,
+          `this subscript must be a coordinate or a component, but nothing chooses ${name}`,
+          `Add a line such as ${spanText(index.span)} ~ 1..n. Approximate subgradients are not supported.`,
         );
     }
   }

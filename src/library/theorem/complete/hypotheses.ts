@@ -1,7 +1,7 @@
 /** Sorts the relations of a theorem into definitions, lines of the method, limits of parameters, and other conditions. */
 
 import { ownValue } from '../../../common/suggestions.js';
-import { isOptimalValue, labelledName, spellings } from '../../../language/check/references.js';
+import { isOptimalValue, labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.js';
 import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import type { Notation } from '../../../language/ir/nodes.js';
@@ -107,6 +107,9 @@ export class Hypotheses {
       if (time && this.limits.get(name)?.isSigned && this.limits.get(name)!.lower.length === 0)
         this.rejectSequence(span, name);
     }
+    for (const { left } of definitions)
+      if (bareName(left)?.length === 2 && [...bareName(left)!].every((letter) => this.limits.has(letter)))
+        fail(left.span, 'it is not clear whether this is a product or a new symbol', 'Write a * between two factors.');
     for (const one of equations) if (!lines.includes(one) && !definitions.includes(one)) this.solve(one);
   }
 
@@ -153,6 +156,8 @@ export class Hypotheses {
     if (left.kind === 'call') return left.args.every(bareName) && !isKnown(left.callee.name);
     const use = scriptsOf(left);
     if (!use || (left.kind === 'power' && !this.inverseOf(left) && !this.hasIndexAbove(left))) return false;
+    // The square of a signed parameter does not determine it.
+    if (this.inverseOf(left) && this.isSigned(use.head.name)) return false;
     const name = labelledName(use.head) ?? use.head.name;
     return name !== notation?.horizon && name !== notation?.counter && !isKnown(name);
   }
@@ -317,8 +322,11 @@ export class Hypotheses {
   private isFree(name: string): boolean {
     const { notation, variables, isKnown, isFunction } = this.setting;
     const isTime = name === notation?.counter || name === notation?.horizon;
+    const base = splitIndexSuffix(name)?.base ?? '';
+    const isEntry = !notation && this.sizesOf(base) !== undefined;
     return (
       !isTime &&
+      !isEntry &&
       !isKnown(name) &&
       !this.defined.has(name) &&
       !variables.has(name) &&
@@ -329,10 +337,47 @@ export class Hypotheses {
   /** Returns the free parameter that a node is, or is a member of, as η_t is. */
   private parameterOf(node: Node): { name: string; time?: Node } | undefined {
     const inner = ungrouped(node);
+    const whole = this.wholeOf(inner);
+    if (whole) return { name: whole };
     const use = inner.kind === 'power' && !this.hasIndexAbove(inner) ? undefined : scriptsOf(inner);
     const time = use?.scripts.length === 1 && this.isTime(use.scripts[0]) ? use.scripts[0] : undefined;
     const name = time ? use!.head.name : symbolOf(inner);
     return name && use && !this.setting.variables.has(use.head.name) && this.isFree(name) ? { name, time } : undefined;
+  }
+
+  /** Returns the parameter whose every entry a node stands for: x for the x_i of data, and x0 for the start of the author's own function. */
+  private wholeOf(node: Node): string | undefined {
+    const { notation, hasOptimum } = this.setting;
+    if (node.kind !== 'name' || node.mark || node.subscripts.length === 0) return undefined;
+    if (!notation)
+      return this.sizesOf(node.name)?.length === node.subscripts.length &&
+        node.subscripts.every((one) => this.isAnyIndex(one))
+        ? node.name
+        : undefined;
+    const [index] = node.subscripts;
+    return !hasOptimum &&
+      node.name === notation.iterate &&
+      index.kind === 'number' &&
+      Number(index.digits) === notation.first
+      ? 'x0'
+      : undefined;
+  }
+
+  private isAnyIndex(script: Node): boolean {
+    const name = bareName(script);
+    return (
+      name !== undefined && !this.setting.isKnown(name) && !this.relations.some(({ left }) => bareName(left) === name)
+    );
+  }
+
+  /** Returns the sizes of a vector or a matrix that a hypothesis such as `x ∈ ℝ^d` introduces. */
+  private sizesOf(name: string): readonly Node[] | undefined {
+    const sizes = this.relations.flatMap((one) =>
+      one.kind === 'member' && bareName(one.left) === name && one.set.kind === 'named' && one.set.sizes.length > 0
+        ? [one.set.sizes]
+        : [],
+    );
+    return sizes[0];
   }
 
   limitsOf(name: string): Limits {
@@ -368,23 +413,52 @@ export class Hypotheses {
     if (subject && !symbolsIn(other).includes(subject.name)) {
       const limits = this.limitsOf(subject.name);
       if (subject.time) limits.sequence ??= 'any';
-      if (
-        this.setting.notation &&
-        side === 'lower' &&
-        !checkNumbers(other, this.setting.isFunction) &&
-        !isNonNegative(other)
-      )
-        fail(
-          other.span,
-          `this limit of ${subject.name} may be negative, which is not supported`,
-          'Bound a distance or a gap, as in f(x_0) - f* <= B.',
-        );
+      this.expectLimit(subject.name, side, other);
+      if (subject.name === 'x0') limits.isSigned = true;
       if (!allNodes(other).every((node) => bareName(node) === 'Infinity' || node.kind === 'negate'))
         addLimit(limits[side], this.limit(other, isStrict));
       else limits.isSigned ||= side === 'lower';
       if (side === 'upper' && isNotPositive(other)) limits.isSigned = true;
       if (lesser && greater && symbolsIn(right).length > 0) this.limitsOf(greater.name);
     } else if (!this.addSolved(inequality)) this.addCondition(inequality, isStrict ? '<' : '<=');
+  }
+
+  /** Rejects a limit that no range can express. */
+  private expectLimit(name: string, side: 'lower' | 'upper', limit: Node): void {
+    const { notation, variables, isFunction } = this.setting;
+    if (!notation) {
+      if (
+        this.sizesOf(name)?.length === 2 &&
+        this.relations.some((one) => one.kind === 'inequality' && sidesOf(one).some((node) => bareName(node) === name))
+      )
+        fail(
+          limit.span,
+          `it is not clear whether this limits the entries of ${name} or its eigenvalues`,
+          `Write ${name}_{i,j} for the entries, or define a positive semidefinite matrix as B'*B.`,
+        );
+      return;
+    }
+    if (checkNumbers(limit, isFunction)) return;
+    if (side === 'lower' && !isNonNegative(limit))
+      fail(
+        limit.span,
+        `this limit of ${name} may be negative, which is not supported`,
+        'Bound a distance or a gap, as in f(x_0) - f* <= B.',
+      );
+    const isCurrent = (node: Node): boolean =>
+      node.kind === 'name' &&
+      variables.has(node.name) &&
+      node.mark !== '*' &&
+      node.subscripts.every((one) => offsetOf(one)?.symbol === notation.counter);
+    const bases = allNodes(limit).flatMap((node) =>
+      node.kind === 'power' && offsetOf(node.exponent)?.symbol === undefined ? node.base : [],
+    );
+    if (allNodes(limit).some((node) => isCurrent(node) && !bases.includes(node)))
+      fail(
+        limit.span,
+        'a bound on all iterates is supported only as the size of a feasible set',
+        'Write |x - y| <= D, or |x_0 - x*| <= R.',
+      );
   }
 
   /** Handles `η_{t+1} <= η_t` and `η_1 <= 1/L`, and rejects other conditions on particular terms of a sequence. */
@@ -528,7 +602,7 @@ export class Hypotheses {
     const [free, second] = this.freeSymbols(left, right);
     const solution =
       a && b && free && !second && !this.isSigned(free) ? (solveFor(free, a, b) ?? solveFor(free, b, a)) : undefined;
-    if (name) this.definitions[name] = excerpt(left.span);
+    if (name && name !== 'I') this.definitions[name] = excerpt(left.span);
     else if (solution && !(symbolsIn(left).includes(free) && symbolsIn(right).includes(free))) {
       this.definitions[free] = printed(solution.value);
       const limits = this.limits.get(free);
@@ -573,7 +647,15 @@ export class Hypotheses {
       this.addDimension(set, span);
       return;
     }
+    if (notation && parameter && set.sizes.length > 0 && this.setting.usedByMethod.has(parameter.name))
+      fail(
+        span,
+        'a parameter of a method must be a number',
+        'To start a vector anywhere, add a line such as "any u0" to the method.',
+      );
     const isOfNumbers = NUMBER_SETS.includes(set.name);
+    if (!notation && !isOfNumbers)
+      fail(span, `the set ${set.name} is not supported`, 'Write ℝ, ℝ^d, ℝ_+^d, ℕ or an interval.');
     // That a point lies in the space or in the feasible set goes without saying.
     if (!parameter || !isOfNumbers || (this.setting.notation && set.sizes.length > 0)) return;
     const limits = this.limitsOf(parameter.name);
@@ -613,7 +695,7 @@ function wrapped(before: string, span: Span, after: string): string {
 }
 
 const INVERSE_POWERS = {
-  2: (span: Span) => wrapped('sqrt{', span, '}'),
+  2: (span: Span) => wrapped('sqrt(', span, ')'),
   '-1': (span: Span) => wrapped('1/(', span, ')'),
 };
 

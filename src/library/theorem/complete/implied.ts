@@ -77,6 +77,8 @@ export interface Usage {
 export function withImplied(given: readonly (Property | string)[], usage: Usage): (Property | string)[] {
   const properties = given.filter((one) => typeof one !== 'string');
   const completed = impliedBy(properties, usage);
+  if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
+    rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
   const position = (one: Property): number => properties.indexOf(one);
   // The online case reorders the assumptions. Otherwise the conditions keep their positions.
   if (usage.isOnline) return [...completed, ...given.filter((one) => typeof one === 'string')];
@@ -132,10 +134,23 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     DEFINE_MINIMIZER.some((name) => facts.has(name)) ||
     (needed === 'value' && facts.has('bounded-below')) ||
     usage.ofClaims.some((one) => one === 'bounded-below' || DEFINE_MINIMIZER.includes(one));
-  if (needed && !isDefined) add('minimizer');
+  if (needed && !isDefined) add(solutionOf(calls));
   // No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set.
   const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
   return all.map((one) => (isOnSet && one.name === 'lipschitz' && !one.subject ? { ...one, subject: 'set' } : one));
+}
+
+/** Returns the assumption that defines x*: it is a minimizer, a fixed point of the map T, or a zero of an operator. */
+function solutionOf(calls: readonly ExprOf<'oracle'>[]): string {
+  const functions = calls.flatMap(({ of }) => of ?? []);
+  if (functions.length === 0 || functions.some(({ role }) => role !== 'operator')) return 'minimizer';
+  return functions.every(({ symbol }) => symbol === 'T') ? 'fixed-point' : 'zero';
+}
+
+function rejectUnconstrainedMinimum(nodes: readonly Node[]): void {
+  const minimum = nodes.find((node) => node.kind === 'reduce' && node.binder.isOverSpace);
+  if (minimum)
+    fail(minimum.span, 'a constrained problem has only its minimum over the feasible set', 'Write X instead of ℝ^d.');
 }
 
 /** Requires the last value of a sampled index to be the number of components. */
@@ -160,7 +175,11 @@ function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'o
       'Call the operator A, B or T, and write its argument in parentheses: T(x).',
     );
   if (subject === undefined || another !== undefined) return [...given];
-  return given.map((one) => (!one.subject && OF_OPERATORS.includes(one.name) ? { ...one, subject } : one));
+  const hasObjective = calls.some(({ of }) => of?.role === 'objective');
+  return given.map((one) => {
+    const name = one.name === 'lipschitz' && !hasObjective ? 'lipschitz-operator' : one.name;
+    return !one.subject && OF_OPERATORS.includes(name) ? { ...one, name, subject } : one;
+  });
 }
 
 /** Adds the properties that provide the projections, proximal steps and linear minimizers of a method. */

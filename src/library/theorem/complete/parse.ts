@@ -67,6 +67,8 @@ export interface ParsedTheorem {
   readonly assumptions: readonly (Property | string)[];
   /** The list `where`, and the assumptions that are formulas in the author's symbols. */
   readonly relations: readonly Relation[];
+  /** The name of the field `where` in the spans of these relations. */
+  readonly whereField: string;
   /** The entries of `parameters` and `where` that need no sorting. */
   readonly parameters: Rules;
   readonly definitions: Readonly<Record<string, string>>;
@@ -207,6 +209,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     points: points.length > 0 ? points : undefined,
     assumptions,
     relations,
+    whereField: at('where'),
     parameters,
     definitions: {
       ...record,

@@ -71,7 +71,7 @@ export interface ExtractedAssumptions {
 
 /** Separates the relations that are about the problem from those about the parameters. */
 export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: string) => boolean): ExtractedAssumptions {
-  const { relations, lines, declared, variables } = parsed;
+  const { relations, declared } = parsed;
   const isDefinition = (one: Relation): boolean =>
     isEquation(one) &&
     (one.left.kind === 'name' || !isExpectation(one.left)) &&
@@ -81,32 +81,13 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     parsed.subject === 'data' ? [] : relations.filter((one) => 'right' in one).filter((one) => !isDefinition(one));
   if (conditions.length === 0)
     return { relations, assumptions: [], hasNoise: false, boundsNoise: false, boundsBias: false };
-  const { counter } = parsed.roles;
   const boundsNoise = conditions.some((one) => sidesOf(one).some((side) => allNodes(side).some(isMoment)));
-  const boundsError = conditions.some((one) => isAboutError(one, parsed));
-  const hasNoise =
-    boundsNoise || boundsError || parsed.assumptions.some((one) => typeof one !== 'string' && mayBeNoise(one));
-  const { noiseTerm, sampling } = explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
-  const named = flattened(lines.statements).flatMap((one) =>
-    one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
-  );
-  const gradients = [...GRADIENT_NAMES.filter((name) => !isFunction(name) && !declared.includes(name)), ...named];
-  const isOtherFunction = (name: string): boolean =>
-    name !== parsed.roles.objective &&
-    (['h', parsed.roles.regularizer, ...parsed.functions].includes(name) || `${name}(u)` in parsed.definitions);
-  const roles = {
-    counter,
-    variables,
-    gradients,
-    indices: lines.nodes
-      .flatMap((one) => scriptsOf(one.kind === 'derivative' || one.kind === 'call' ? one.callee : one)?.scripts ?? [])
-      .flatMap((one) => bareName(one) ?? []),
-    noiseTerm,
-    hasNoise: hasNoise || sampling !== undefined,
+  const hasNoise = boundsNoise || conditions.some((one) => isAboutError(one, parsed));
+  const roles = rolesOf(
+    parsed,
     isFunction,
-    isOtherFunction,
-    isDefinedPoint: (name: string) => declared.includes(name) && !variables.has(name) && !name.endsWith('*'),
-  };
+    hasNoise || parsed.assumptions.some((one) => typeof one !== 'string' && mayBeNoise(one)),
+  );
   // An assumption may use an abbreviation such as `f'_t = f'(x_t)`.
   const abbreviations = new Map(
     relations.flatMap((one) =>
@@ -128,14 +109,10 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     if (lowerBound) added.push(...parseRelations({ ...span.source, text: `${lowerBound} = f*` }));
     const known =
       ofSet ?? curvatureBoundOf(left, right, roles) ?? (lowerBound && { name: 'bounded-below', constants: [] });
+    if (!known && span.source.where === parsed.whereField) expectNoPoint(node, parsed.points);
     const condition = !known && isAboutProblem(node, roles) ? checkWrittenOut(node, roles) : undefined;
     const assumption = known ?? (condition && (gradientBoundOf(condition) ?? byName(printed(condition), span)));
-    if (relation.kind === 'equation' && isNoiseBound(assumption) && !parsed.claims.every(isUpperBound))
-      fail(
-        span,
-        'an equality for the size of the noise is supported only as an upper bound',
-        'State an upper bound as the claim.',
-      );
+    if (relation.kind === 'equation') expectUpperBounds(assumption, parsed.claims, span);
     boundsBias ||= typeof assumption === 'string' && contains(condition!, isMeanGradient);
     if (assumption) found.set(relation, assumption);
   }
@@ -143,17 +120,36 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
   return {
     relations: [...relations.filter((one) => !found.has(one)), ...added],
     assumptions: withSmoothness([...found.values()], parsed.assumptions),
-    hasNoise: boundsNoise || boundsError,
+    hasNoise,
     boundsNoise,
     boundsBias,
     boundsSet,
   };
 }
 
+/** In a lemma, the hypothesis `∇f(x) = 0` may be about the x of the claim, or about all points. */
+function expectNoPoint(condition: Node, points: readonly string[] = []): void {
+  const point = allNodes(condition).find((node) => points.includes(bareName(node) ?? ''));
+  if (point)
+    fail(
+      condition.span,
+      `it is not clear whether this is about the ${bareName(point)} of the claim, or about all points`,
+      'Write it after the claim and "when", or list it among the assumptions.',
+    );
+}
+
 const isMeanGradient = ({ op, type }: Expr): boolean => op === 'statistic' && type.kind === 'vector';
 
-const isNoiseBound = (one: Property | string | undefined): boolean =>
-  typeof one === 'object' && one.constants.length > 0 && mayBeNoise(one);
+/** `E|g|^2 = G^2` is tested as `E|g|^2 <= G^2`, with which a lower bound on an expectation could fail. */
+function expectUpperBounds(assumption: Property | string | undefined, claims: readonly Node[], span: Span): void {
+  const boundsNoise = typeof assumption === 'object' && assumption.constants.length > 0 && mayBeNoise(assumption);
+  if (boundsNoise && !claims.every(isUpperBound))
+    fail(
+      span,
+      'an equality for the size of the noise is supported only as an upper bound',
+      'State an upper bound as the claim.',
+    );
+}
 
 /** Tests whether a formula neither equates an expectation with something, nor bounds it from below. */
 const isUpperBound = (claim: Node): boolean =>
@@ -164,6 +160,29 @@ const isUpperBound = (claim: Node): boolean =>
       (link.kind === 'inequality' ? hasMoment(link.left) || !hasMoment(link.right) : !sidesOf(link).some(hasMoment))
     );
   });
+
+function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, hasNoise: boolean): AssumptionRoles {
+  const { lines, declared, variables } = parsed;
+  const { counter, objective, regularizer } = parsed.roles;
+  const { noiseTerm, sampling } = explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
+  const named = flattened(lines.statements).flatMap((one) =>
+    one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
+  );
+  const scripts = lines.nodes.flatMap((one) => scriptsOf('callee' in one ? one.callee : one)?.scripts ?? []);
+  return {
+    counter,
+    variables,
+    gradients: [...GRADIENT_NAMES.filter((name) => !isFunction(name) && !declared.includes(name)), ...named],
+    indices: scripts.flatMap((one) => bareName(one) ?? []),
+    noiseTerm,
+    hasNoise: hasNoise || sampling !== undefined,
+    isFunction,
+    isOtherFunction: (name) =>
+      name !== objective &&
+      (['h', regularizer, ...parsed.functions].includes(name) || `${name}(u)` in parsed.definitions),
+    isDefinedPoint: (name) => declared.includes(name) && !variables.has(name) && !name.endsWith('*'),
+  };
+}
 
 /** Tests whether a condition compares an undefined g_t with the gradient, or bounds the term ε_t of `∇f(x) + ε_t`. */
 function isAboutError(condition: Relation, { lines, declared, variables, roles: { counter } }: ParsedTheorem): boolean {
@@ -187,7 +206,7 @@ function byName(condition: string, { source }: Span): Property | string {
 /** Reads `|x - y| <= D` and `|x - x*| <= R` for all feasible x and y. */
 function setBoundOf(
   relation: Relation,
-  { roles: { counter, iterate }, variables }: ParsedTheorem,
+  { roles: { counter, iterate }, variables, declared }: ParsedTheorem,
 ): Property | undefined {
   if (!('right' in relation)) return undefined;
   const withoutMax = (node: Node): Node =>
@@ -216,7 +235,7 @@ function setBoundOf(
   const [first, second] = sides.map((use) =>
     use?.head.mark === '*'
       ? 'minimizer'
-      : use?.scripts.every((one) => offsetOf(one)?.symbol === counter)
+      : use?.scripts.every((one) => offsetOf(one)?.symbol === counter) && !declared.includes(use.head.name)
         ? 'any'
         : 'fixed',
   );
