@@ -130,7 +130,7 @@ function compareAt(
         measures.map((measure) => ({
           ...measure,
           start: (view) => observeKnown(measure, view, isKnown),
-          rounding: undefined,
+          startWithRounding: undefined,
         })),
       ),
     );

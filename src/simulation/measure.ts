@@ -35,12 +35,12 @@ export interface Measure {
   readonly is?: string;
   /** Its value in iteration k, if it is part of a theorem's claim. */
   readonly expression?: Expr;
-  /** Computes the size of the terms that cancel in the value. The rounding error is about 64 ulps of this. */
-  rounding?(run: RunView): Read | Observer;
+  /** Like `start`, but the observer also has `rounding`. */
+  startWithRounding?(run: RunView): Read | Observer;
 }
 
 /** A measure that is defined in code. */
-export type ProgramMeasure = Omit<Measure, 'is' | 'expression' | 'rounding'>;
+export type ProgramMeasure = Omit<Measure, 'is' | 'expression' | 'startWithRounding'>;
 
 const FIELDS: Readonly<Record<keyof ProgramMeasure, Check>> = {
   title: text,
@@ -80,7 +80,7 @@ export function measure(definition: ProgramMeasure): Measure;
 export function measure(definition: ProgramMeasure | FormulaMeasure): Measure {
   if (!('start' in definition) && 'is' in definition) return fromFormula(definition);
   // If code extends another measure, the formula of that measure no longer applies.
-  const { is: _text, expression: _expression, rounding: _rounding, ...program } = definition as Measure;
+  const { is: _text, expression: _expression, startWithRounding: _start, ...program } = definition as Measure;
   checkDefinition(program, FIELDS, ['title', 'symbol', 'dimension', 'latex', 'start'], 'measure');
   return program;
 }
@@ -91,18 +91,18 @@ function fromFormula(definition: FormulaMeasure): Measure {
   const { is, title } = definition;
   const where = `measure ${title}`;
   const text = lazyRecord({ node: () => parseExpression({ text: is, where }) });
-  const derived = lazyRecord<Pick<Required<Measure>, 'dimension' | 'latex' | 'start' | 'rounding'>>({
+  const derived = lazyRecord<Pick<Required<Measure>, 'dimension' | 'latex' | 'start' | 'startWithRounding'>>({
     dimension: () => dimensionOf(text.node, is, where),
     latex: () => measureLatex(text.node),
-    start: () => compileForViews({ text: is, where }, (expr) => expr),
-    rounding: () => compileForViews({ text: is, where }, roundingError),
+    start: () => compileForViews({ text: is, where }),
+    startWithRounding: () => compileForViews({ text: is, where }, roundingError),
   });
   // Declared fields override derived ones.
   return Object.assign(derived, definition);
 }
 
 /** Compiles a text once for each combination of variables that the methods it is used with have. */
-function compileForViews(source: Source, derive: (expr: Expr, iterate: Variable) => Expr): Measure['start'] {
+function compileForViews(source: Source, rounding?: (expr: Expr, iterate: Variable) => Expr): Measure['start'] {
   const node = parseExpression(source);
   const names = new Set(
     allNodes(node).flatMap((part) =>
@@ -121,7 +121,7 @@ function compileForViews(source: Source, derive: (expr: Expr, iterate: Variable)
     const key = JSON.stringify(kinds);
     if (!compiled.has(key)) {
       const { expr, iterate } = checkMeasure(node, kinds);
-      compiled.set(key, compileQuantity(derive(expr, iterate)));
+      compiled.set(key, compileQuantity(expr, rounding?.(expr, iterate)));
     }
     return compiled.get(key)!(run);
   };

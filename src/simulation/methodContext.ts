@@ -67,6 +67,8 @@ export interface Observer {
   readonly each?: (x: Vector, k: number) => void;
   /** Called at the iterations where the claim is compared. */
   readonly read: Read;
+  /** Returns the size of the terms that cancel in the value that was just read. Its rounding error is about 64 ulps of this. */
+  readonly rounding?: () => Scalar;
 }
 
 /**

@@ -134,13 +134,11 @@ export function trajectory(
     scope,
     parameters: plan.parameters,
   };
-  const observers = plan.measures.map((measure) => observer(measure.title, measure.start(view)));
-  const roundings = plan.roundingErrors
-    ? plan.measures.map(({ title, rounding }) => rounding && observer(title, rounding(view)))
-    : [];
+  const observers = plan.measures.map((measure) =>
+    observer(measure.title, (plan.roundingErrors && measure.startWithRounding?.(view)) || measure.start(view)),
+  );
   const each: Visit[] = [];
   for (const one of observers) if (one.each) each.push(one.each);
-  for (const one of roundings) if (one?.each) each.push(one.each);
 
   const { names, first, before } = symbolsFor(plan.measures);
   const rows: ObservedRow[] = [];
@@ -167,7 +165,7 @@ export function trajectory(
     let isStopped = false;
     if (k === 0) initial = numbersIn(first, values);
     if (isEvaluated) {
-      const rowErrors = roundings.map((size) => (size ? roundingAt(size, x, k) : 0));
+      const rowErrors = observers.map(roundingErrorOf);
       if (k === at[next]) {
         next++;
         emit(k, values, rowErrors);
@@ -183,14 +181,11 @@ export function trajectory(
     return isList(value) ? value.map(reveal) : reveal(value);
   }
 
-  /** Returns the absolute rounding error of a measure, from the size of its terms. */
-  function roundingAt({ read }: Observer, x: Vector, k: number): number {
-    const size = read(x, k);
-    const largest = isList(size)
-      ? Math.max(...size.map((value) => Math.abs(A.toNumber(value))))
-      : Math.abs(A.toNumber(size));
+  /** Returns the absolute rounding error of the value that was just read, from the size of its terms. */
+  function roundingErrorOf({ rounding }: Observer): number {
+    const size = rounding ? Math.abs(A.toNumber(rounding())) : 0;
     // An overflow means that the run diverged, which is not a rounding error.
-    return Number.isFinite(largest) ? MEASURE_ROUNDING * largest : 0;
+    return Number.isFinite(size) ? MEASURE_ROUNDING * size : 0;
   }
 
   function emit(k: number, values: readonly Measured[], rowErrors: readonly number[]): void {
@@ -199,7 +194,7 @@ export function trajectory(
     if (previous && k > 0) numbersIn(before, valuesBefore, shared);
     const errors: Record<string, number> = {};
     for (let i = 0; i < rowErrors.length; i++) {
-      if (!roundings[i]) continue;
+      if (!observers[i].rounding) continue;
       errors[names[i]] = rowErrors[i];
       if (previous && k > 0) errors[before[i]] = errorsBefore[i];
     }

@@ -199,7 +199,7 @@ export class RunQuantities {
     };
     const derived = lazyRecord({
       latex: () => latexOf(expr, { notation }),
-      ...(!ownFunction && { rounding: () => compileQuantity(roundingError(expr, iterate)) }),
+      ...(!ownFunction && { startWithRounding: () => compileQuantity(expr, roundingError(expr, iterate)) }),
     });
     this.measures.set(
       symbol,

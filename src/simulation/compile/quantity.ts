@@ -35,7 +35,7 @@ import { COUNT_SLOT, type Code, FormulaCache, frameOf, type RunFrame, startOf } 
 import { History, type Retention, type Snapshot } from './history.js';
 import { compileInteger, compilePosition } from './integers.js';
 import { countOf } from './method.js';
-import { COMBINE, NEUTRAL } from './scalars.js';
+import { COMBINE, inCase, NEUTRAL } from './scalars.js';
 import { viewName } from './updateRule.js';
 
 const isOfMethod = ({ role }: Variable): boolean => role === 'state' || role === 'local';
@@ -43,9 +43,13 @@ const isOfMethod = ({ role }: Variable): boolean => role === 'state' || role ===
 /** A local variable of iteration k can be read only after k + 1 iterations. */
 const lagOf = ({ role }: Variable): number => Number(role === 'local');
 
-/** Compiles a scalar expression whose variables exist after k iterations. Returns the `start` of a measure. */
-export function compileQuantity(expr: Expr): (view: RunView) => Read | Observer {
-  const code = new CompiledQuantity(expr);
+/**
+ * Compiles a scalar expression whose variables exist after k iterations. Returns the `start` of a measure.
+ *
+ * @param rounding - The formula of its rounding error, which reuses the function values and sums of the expression.
+ */
+export function compileQuantity(expr: Expr, rounding?: Expr): (view: RunView) => Read | Observer {
+  const code = new CompiledQuantity(expr, rounding);
   const { layout } = code.c.builder;
   const formulaCache = new FormulaCache(layout);
   const uses = references(expr);
@@ -69,7 +73,10 @@ export function compileQuantity(expr: Expr): (view: RunView) => Read | Observer 
         run.k = k;
         return compiled(run) as Scalar;
       };
-    return code.each ? { each: at(code.each), read: at(code.read) } : at(code.read);
+    const read = at(code.read);
+    return code.each || code.rounding
+      ? { each: code.each && at(code.each), read, rounding: code.rounding && (() => code.rounding!(run)) }
+      : read;
   };
 }
 
@@ -105,23 +112,29 @@ class CompiledQuantity {
   /** Runs after every iteration. It is missing if the quantity needs only the newest values. */
   readonly each?: Code;
   readonly read: Code<Scalar>;
+  /** Runs directly after `read`. */
+  rounding?: Code<Scalar>;
   private readonly iterate = this.c.builder.newVector();
   private minimizer?: Code<Vector>;
   private readonly histories = new Map<string, History>();
   /** The sums over iterations that are accumulated as the run proceeds, by key. */
   private readonly running = new Map<string, Code<Scalar> | Code<Vector>>();
 
-  constructor(expr: Expr) {
+  constructor(expr: Expr, rounding?: Expr) {
     const { builder } = this.c;
     this.begin = builder.block(() => {
       if (!contains(expr, (part) => isQuery(part, 'minimizer'))) return;
       const minimizer = (this.minimizer = builder.newVector());
       builder.emit((run) => run.space.copy(minimizer(run), run.view!.minimizer()));
     });
-    const accumulate = builder.block(() => this.accumulateSums(expr));
+    const accumulate = builder.block(() => {
+      this.accumulateSums(expr);
+      if (rounding) this.accumulateSums(rounding);
+    });
     let value: Code<Scalar>;
     const prepare = builder.block(() => {
       value = this.c.scalar(expr);
+      this.rounding = rounding && inCase(this.c, rounding);
     });
     this.read = (run) => {
       prepare(run);
