@@ -19,13 +19,22 @@ interface LinearNetwork {
 
 /** Unflattens a point into the matrices W_1, W_2, ... */
 function layersOf(x: readonly Scalar[], shapes: LinearNetwork['shapes']): Matrix[] {
-  let from = 0;
-  return shapes.map(([rows, columns]) =>
-    Array.from({ length: rows }, () => {
-      from += columns;
-      return Array.from({ length: columns }, (_, j) => x[from - columns + j]);
-    }),
-  );
+  let next = 0;
+  return shapes.map(([rows, columns]) => {
+    const layer: Scalar[][] = [];
+    for (let i = 0; i < rows; i++) {
+      layer.push([]);
+      for (let j = 0; j < columns; j++) layer[i].push(x[next++]);
+    }
+    return layer;
+  });
+}
+
+/** Lists the entries of matrices row by row. `flat` takes longer than the arithmetic of a small network. */
+function entriesOf(layers: readonly Matrix[]): Scalar[] {
+  const entries: Scalar[] = [];
+  for (const layer of layers) for (const row of layer) for (const entry of row) entries.push(entry);
+  return entries;
 }
 
 /** Returns the input of each layer, followed by the output of the network. */
@@ -49,8 +58,9 @@ export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork)
     return {
       value(x) {
         const layers = layersOf(x, shapes);
-        const errors = subtract(activations(A, layers, X)[layers.length], Y).flat();
-        return A.div(A.add(A.div(dot(errors, errors), n), A.mul(lambda, dot(layers.flat(2), layers.flat(2)))), A.of(2));
+        const weights = entriesOf(layers);
+        const errors = entriesOf([subtract(activations(A, layers, X)[layers.length], Y)]);
+        return A.div(A.add(A.div(dot(errors, errors), n), A.mul(lambda, dot(weights, weights))), A.of(2));
       },
       gradient(x, out) {
         const layers = layersOf(x, shapes);
@@ -61,7 +71,7 @@ export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork)
           gradients.unshift(add(multiply(transpose(slopes), layerInputs[l]), scale(lambda, layers[l])));
           slopes = multiply(slopes, layers[l]);
         }
-        gradients.flat(2).forEach((g, i) => (out[i] = g));
+        entriesOf(gradients).forEach((g, i) => (out[i] = g));
       },
     };
   });
@@ -98,6 +108,6 @@ export function linearNetworkStep({ inputs, shapes, ridge }: LinearNetwork): Non
       steps.unshift(multiply(multiply(inverse(slopes, A.mul(total, balance)), G), inverse(C, A.div(total, balance))));
       slopes = multiply(multiply(transpose(layers[l]), slopes), layers[l]);
     }
-    steps.flat(2).forEach((step, i) => (out[i] = step));
+    entriesOf(steps).forEach((step, i) => (out[i] = step));
   };
 }
