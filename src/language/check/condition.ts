@@ -11,7 +11,10 @@ import { otherFunction } from './oracleFunctions.js';
 import { DEFAULT_NOTATION, problemScope } from './prelude.js';
 import type { Binding, Scope } from './scope.js';
 
-/** A round, a component, a point, a direction, or a positive number. */
+/**
+ * What a free variable ranges over: the iterations ('round'), the components of a sum, points, directions or positive
+ * numbers.
+ */
 export type QuantifiedKind = 'round' | 'index' | 'point' | 'direction' | 'number';
 
 export interface CheckedCondition {
@@ -74,6 +77,7 @@ function conditionScope(constants: readonly string[] | undefined, functions: rea
   const context = {
     point: POINT,
     time: { counter: 'k', first: 0, now: NOW },
+    // As in an update rule, 0/0 is 0 if the divisor depends on the run.
     isZeroSafe: true,
     implicitFunction: otherFunction,
     ...(!constants && { implicitValue }),
@@ -98,6 +102,7 @@ const isComparison = (expr: Expr): boolean =>
 export function checkCondition(source: Source, constants?: readonly string[]): CheckedCondition {
   const scope = conditionScope(constants);
   const claim = parseClaim(source);
+  // `withoutRows` rewrites products with row vectors, such as x^T y, as inner products.
   const holds = claim.statement && withoutRows(scope.check(claim.statement));
   if (!holds || !isComparison(holds))
     return fail(wholeSpan(source), 'this is not a condition', 'Write a comparison, such as |∇f(x)| <= G.');

@@ -33,9 +33,10 @@ const times = (a: Expr, b: Expr): Expr =>
 const inner = (a: Expr, b: Expr): Expr => (isZero(a) || isZero(b) ? ZERO : apply('inner', [a, b], SCALAR));
 
 /**
- * Differentiates an expression without definitions with respect to time.
+ * Differentiates an expression with respect to time. The caller must have replaced the names that the theorem defines,
+ * such as V, by their formulas.
  *
- * @param rateOf - Returns the derivative of a variable that changes.
+ * @param rateOf - Returns the derivative of a variable, or undefined if the variable is constant.
  * @throws {@link FormulaError} if the derivative needs more than gradients.
  */
 export function timeDerivative(expr: Expr, rateOf: (of: Variable, use: Expr) => Expr | undefined): Expr {

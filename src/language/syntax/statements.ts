@@ -131,7 +131,8 @@ function distribution(parser: ExpressionParser): DistributionNode {
   }
   const isBracketed = ['(', '{', '['].some((open) => tokens.is(open));
   const { first, last } = integers(parser);
-  // 1..n^d has d entries, like the range of a parameter.
+  // 1..n^d means a vector of d integers from 1..n, and not one integer up to n^d. Ranges of parameters are read in the
+  // same way.
   if (!isBracketed && last.kind === 'power' && bareName(last.exponent))
     return { kind: 'integers', first, last: last.base, sizes: [last.exponent], span: tokens.spanFrom(from) };
   return { kind: 'integers', first, last, sizes: parseSizes(parser), span: tokens.spanFrom(from) };
