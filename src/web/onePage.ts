@@ -14,7 +14,7 @@ export function onePage(
   { engine, script, styles }: BuiltParts,
   gzip: (text: string) => Uint8Array,
 ): string {
-  // Fields that the lists already contain are omitted.
+  // The entry of a theorem omits the fields that its summary in `data.theorems` already has.
   const rest = entries.map((entry, i) =>
     Object.fromEntries(Object.entries(entry).filter(([field]) => !Object.hasOwn(data.theorems[i], field))),
   );
@@ -22,7 +22,7 @@ export function onePage(
     `theorems-${i}`,
     toColumns(rest.slice(i * THEOREMS_PER_BUNDLE, (i + 1) * THEOREMS_PER_BUNDLE)),
   ]);
-  // Only the list for browsers without JavaScript shows formulas as plain text.
+  // The plain-text statements are needed only by the uncompressed list for browsers without JavaScript.
   const theorems = data.theorems.map((theorem) => ({ ...theorem, statement: undefined, falseStatement: undefined }));
   const texts = [
     ['lists', JSON.stringify({ ...data, theorems, front: undefined })],

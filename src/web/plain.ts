@@ -22,13 +22,16 @@ export function summaryOf({ summary, title, state, isProved, breaks }: TheoremSu
     .join(' ');
 }
 
-/** An item of the site's list, with typeset formulas and a link to the theorem's page. */
+/** Renders a list item for the static site, with typeset formulas and a link to the theorem's page. */
 export function linkedItem({ id, title, summary, math, refuted }: TheoremSummary): string {
   const link = `<a href="theorem/${id}.html">${escaped(summary ?? title)}</a>`;
   return `${link} ${escaped(title)}: ${math}${refuted ? ` Known false claim: <s>${refuted}</s>` : ''}`;
 }
 
-/** An item of the single file's list. The list cannot be compressed, and MathML would make it 300 kB larger. */
+/**
+ * Renders a list item for the single-file report. That list cannot be compressed, so it uses plain text: MathML would
+ * add 300 kB.
+ */
 export function textItem({ title, summary, statement, falseStatement }: TheoremSummary): string {
   const refuted = falseStatement ? ` Known false claim: <s>${escaped(falseStatement)}</s>` : '';
   return `<b>${escaped(title)}</b> ${escaped(summary ?? '')}: <code>${escaped(statement)}</code>${refuted}`;
@@ -44,7 +47,7 @@ export function plainList({ areas, theorems }: ReportData, item: (theorem: Theor
     .join('');
 }
 
-/** Renders the claims, symbols, assumptions, ablations and sources of a theorem. */
+/** Renders the claims, symbols, assumptions, counterexamples and sources of a theorem. */
 export function plainTheorem(entry: TheoremEntry): string {
   const { title, summary = '', about, claims, assumptions, counterexamples, sources, state } = entry;
   const isRefuted = (expected: string): boolean => expected === 'violated';

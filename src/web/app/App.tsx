@@ -18,7 +18,10 @@ import { TheoremPage } from './theorem/TheoremPage.js';
 
 interface Props {
   readonly first: FirstData;
-  /** Undefined until the lists have been unpacked. */
+  /**
+   * The lists of theorems, rates and notebooks. They are undefined until they have been decompressed, whereas `first`
+   * has the little that the first screen needs.
+   */
   readonly data?: ReportData;
 }
 

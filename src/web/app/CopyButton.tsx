@@ -9,7 +9,7 @@ interface Props {
   readonly isMain?: boolean;
 }
 
-/** The label changes to "Copied" for a moment. */
+/** After a click, the label changes to "Copied" for a moment. `isMain` styles the button as the primary action. */
 export function CopyButton({ text, children, isMain }: Props) {
   const [isDone, setDone] = useState(false);
   return (

@@ -27,7 +27,7 @@ export function Masthead({ view }: { readonly view: PageName }) {
         </svg>
         boundlab
       </a>
-      <Field isHere={view === 'ask'} />
+      <Field isAskPage={view === 'ask'} />
       <nav aria-label="Pages">
         {PAGES.map(([title, page]) => (
           <a key={page} href={hashOf(page)} aria-current={view === page ? 'page' : undefined}>
@@ -40,18 +40,18 @@ export function Masthead({ view }: { readonly view: PageName }) {
 }
 
 /** The search field, which the / key focuses. The Ask page has a larger field instead. */
-function Field({ isHere }: { readonly isHere: boolean }) {
+function Field({ isAskPage }: { readonly isAskPage: boolean }) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const seek = (event: KeyboardEvent): void => {
+    const focusOnSlash = (event: KeyboardEvent): void => {
       if (event.key !== '/' || (event.target as Element).matches?.('input:not([type=range]), select, textarea')) return;
       event.preventDefault();
       (field.current ?? document.querySelector<HTMLElement>('.write textarea'))?.focus();
     };
-    addEventListener('keydown', seek);
-    return () => removeEventListener('keydown', seek);
+    addEventListener('keydown', focusOnSlash);
+    return () => removeEventListener('keydown', focusOnSlash);
   }, []);
-  if (isHere) return null;
+  if (isAskPage) return null;
   return (
     <search>
       <form

@@ -18,7 +18,7 @@ interface Props {
   readonly zones?: readonly [number, number];
   readonly isViolated?: boolean;
   readonly set: (value: number) => void;
-  /** Called when the user releases the slider. */
+  /** Called when the user releases the slider, whereas `set` is called during the drag. */
   readonly rest?: () => void;
 }
 

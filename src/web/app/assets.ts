@@ -1,5 +1,9 @@
 /**
- * Loads the page's data and worker script: from compressed elements in the single file, or from the server of a site.
+ * Loads the page's data and worker script.
+ *
+ * The report comes in two forms. The single HTML file embeds each asset as a compressed element, and a static site
+ * fetches it from its server. The "lists" are the summaries of all theorems, rates and notebooks, and the "engine" is
+ * the script of the web worker that runs boundlab.
  */
 
 import type { Findable } from '../../api/catalog/findable.js';
@@ -10,7 +14,7 @@ import { decodeBase91, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
 
 /** Decodes and decompresses an embedded asset. */
 
-async function unpacked(text: string): Promise<string> {
+async function decompress(text: string): Promise<string> {
   return new Response(new Blob([decodeBase91(text)]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
 }
 
@@ -23,19 +27,19 @@ const root = document.documentElement.dataset.root;
  */
 function whenRead(name: string): Promise<Element> {
   return new Promise((done) => {
-    const look = (): void => {
+    const resolveIfComplete = (): void => {
       const element = document.getElementById(name);
       if (!element?.nextSibling) return;
       watcher.disconnect();
       done(element);
     };
-    const watcher = new MutationObserver(look);
+    const watcher = new MutationObserver(resolveIfComplete);
     watcher.observe(document.body, { childList: true });
-    look();
+    resolveIfComplete();
   });
 }
 
-async function fetched(file: string): Promise<string> {
+async function fetchText(file: string): Promise<string> {
   const response = await fetch(new URL(file, new URL(root!, document.baseURI)));
   if (!response.ok) throw new Error(`${file} could not be loaded: ${response.status} ${response.statusText}`);
   return response.text();
@@ -43,8 +47,8 @@ async function fetched(file: string): Promise<string> {
 
 const inlineJson = (name: string) => JSON.parse(document.getElementById(name)!.textContent);
 
-async function embedded(name: string): Promise<string> {
-  return unpacked((await whenRead(name)).textContent);
+async function readEmbedded(name: string): Promise<string> {
+  return decompress((await whenRead(name)).textContent);
 }
 
 /** Returns the data of the first screen. A site loads it with the lists instead. */
@@ -54,15 +58,15 @@ export function firstData(): FirstData | undefined {
 
 /** Loads the lists. */
 export async function reportData(): Promise<ReportData> {
-  if (root !== undefined) return JSON.parse(await fetched('data.json'));
-  return { ...inlineJson('first'), ...JSON.parse(await embedded('lists')) };
+  if (root !== undefined) return JSON.parse(await fetchText('data.json'));
+  return { ...inlineJson('first'), ...JSON.parse(await readEmbedded('lists')) };
 }
 
 let finder: Promise<Finder> | undefined;
 
 /** Builds the search index on first use. */
 export function theoremFinder(): Promise<Finder> {
-  finder ??= (root === undefined ? embedded('search') : fetched('search.json')).then(
+  finder ??= (root === undefined ? readEmbedded('search') : fetchText('search.json')).then(
     (text) => new Finder((JSON.parse(text) as Findable[]).map(toIndexEntry)),
   );
   return finder;
@@ -71,7 +75,7 @@ export function theoremFinder(): Promise<Finder> {
 let engine: Promise<string> | undefined;
 
 export function engineScript(): Promise<string> {
-  engine ??= root === undefined ? embedded('engine') : fetched('engine.js');
+  engine ??= root === undefined ? readEmbedded('engine') : fetchText('engine.js');
   return engine;
 }
 
@@ -82,30 +86,31 @@ let notebooks: Promise<Readonly<Record<string, string>>> | undefined;
 
 /** The text of a notebook. */
 export async function notebookHtml(name: string): Promise<string> {
-  notebooks ??= (root === undefined ? embedded('notebooks') : fetched('notebooks.json')).then(JSON.parse);
+  notebooks ??= (root === undefined ? readEmbedded('notebooks') : fetchText('notebooks.json')).then(JSON.parse);
   return (await notebooks)[name];
 }
 
 /** Returns the standalone file that Lean accepted for a claim. */
 export async function leanText(id: string, claim: number): Promise<string> {
-  const files: LeanFiles = JSON.parse(await (root === undefined ? embedded('lean') : fetched('lean.json')));
+  const files: LeanFiles = JSON.parse(await (root === undefined ? readEmbedded('lean') : fetchText('lean.json')));
   return files.prelude + files.proofs[`${id} ${claim}`];
 }
 
 /** Loads the full entry of a theorem. */
 export async function theoremEntry(id: string, data: ReportData): Promise<TheoremEntry> {
   if (!entries.has(id))
-    entries.set(id, root === undefined ? await unbundled(id, data) : JSON.parse(await fetched(`theorem/${id}.json`)));
+    entries.set(id, root === undefined ? await unbundled(id, data) : JSON.parse(await fetchText(`theorem/${id}.json`)));
   return entries.get(id)!;
 }
 
 /** Returns the entry of a theorem if it has been loaded. */
 export const cachedEntry = (id: string): TheoremEntry | undefined => entries.get(id);
 
+/** Reads a theorem of the single file from the group of theorems that was compressed with it. */
 async function unbundled(id: string, { theorems }: ReportData): Promise<TheoremEntry> {
   const index = theorems.findIndex((theorem) => theorem.id === id);
   const number = Math.floor(index / THEOREMS_PER_BUNDLE);
-  const bundle = bundles.get(number) ?? embedded(`theorems-${number}`);
+  const bundle = bundles.get(number) ?? readEmbedded(`theorems-${number}`);
   bundles.set(number, bundle);
   return { ...theorems[index], ...recordAt(await bundle, index % THEOREMS_PER_BUNDLE) } as TheoremEntry;
 }

@@ -9,6 +9,7 @@ import { engineScript } from './assets.js';
 type WorkerRequest = Request | AskRequest;
 type WorkerReply = Reply | AskAnswer;
 type Unnumbered<T> = T extends WorkerRequest ? Omit<T, 'number'> : never;
+/** A request before it is given its serial number, which the reply repeats. */
 type Question = Unnumbered<WorkerRequest>;
 
 /** The milliseconds after which a request fails and the worker is restarted. */
@@ -93,8 +94,8 @@ class Engine {
 }
 
 /**
- * This worker lives as long as the page and keeps its caches. The other one runs slow queries, and is terminated when
- * the query changes.
+ * The quick worker lives as long as the page and keeps its caches. The thorough worker answers and proves queries,
+ * which is slow, and is terminated when the query changes.
  */
 const quick = new Engine();
 const thorough = new Engine();
@@ -141,33 +142,33 @@ export interface QueryState {
 
 /** Runs the stages of a query one after another. A change of the text cancels them. */
 export function useQuery(text: string | undefined): QueryState {
-  const [now, setNow] = useState<QueryState>({});
+  const [state, setState] = useState<QueryState>({});
   const current = useRef(text);
   current.current = text;
   const ask = (stage: AskStage): void =>
     (stage === 'read' ? quick : thorough).ask({ kind: 'ask', stage, text: current.current! });
   useListener(quick, (reply) => {
-    if (reply.kind === 'ask') setNow({ read: reply, busy: reply.error ? undefined : 'answer' });
-    if (reply.kind === 'failure') setNow({ failure: reply.message });
+    if (reply.kind === 'ask') setState({ read: reply, busy: reply.error ? undefined : 'answer' });
+    if (reply.kind === 'failure') setState({ failure: reply.message });
   });
   useListener(thorough, (reply) => {
-    if (reply.kind === 'failure') setNow((old) => ({ ...old, busy: undefined, failure: reply.message }));
+    if (reply.kind === 'failure') setState((old) => ({ ...old, busy: undefined, failure: reply.message }));
     if (reply.kind !== 'ask') return;
-    const isNext = reply.stage === 'answer' && ['bound', 'sharp'].includes(reply.found?.summary ?? '');
-    setNow((old) => ({ ...old, [reply.stage]: reply, busy: isNext ? 'proof' : undefined }));
-    if (isNext) ask('proof');
+    const needsProof = reply.stage === 'answer' && ['bound', 'sharp'].includes(reply.found?.summary ?? '');
+    setState((old) => ({ ...old, [reply.stage]: reply, busy: needsProof ? 'proof' : undefined }));
+    if (needsProof) ask('proof');
   });
   useEffect(() => {
     thorough.stop();
-    setNow({});
+    setState({});
     if (text !== undefined) ask('read');
   }, [text]);
-  const isUnderstood = now.read !== undefined && !now.read.error;
+  const isUnderstood = state.read !== undefined && !state.read.error;
   useEffect(() => {
     if (!isUnderstood) return undefined;
     const timer = setTimeout(() => ask('answer'), DEBOUNCE);
     return () => clearTimeout(timer);
-  }, [now.read?.number]);
+  }, [state.read?.number]);
   useEffect(() => () => thorough.stop(), []);
-  return now;
+  return state;
 }

@@ -2,11 +2,11 @@
 import { inLine } from './inLine.js';
 
 /** A formula is scaled down to this fraction before it is rewritten in inline form. */
-const SMALLER = 0.75;
+const MIN_SCALE_BEFORE_INLINE = 0.75;
 /** The smallest scale of a formula that cannot be broken. */
-const SMALLEST = 0.6;
+const MIN_SCALE = 0.6;
 /** The pixels reserved for punctuation after a formula. */
-const SPARE = 8;
+const PUNCTUATION_WIDTH = 8;
 
 /** The original formulas, by the element that holds their pieces. */
 const uncut = new WeakMap<Element, Node>();
@@ -34,7 +34,7 @@ export function fitFormulas(): void {
     wide = tooWide(pieces.flat());
   }
   const sizes = unbreakable.map(
-    (math) => Number.parseFloat(getComputedStyle(math).fontSize) * Math.max(SMALLEST, fitRatio(math)),
+    (math) => Number.parseFloat(getComputedStyle(math).fontSize) * Math.max(MIN_SCALE, fitRatio(math)),
   );
   for (const [i, math] of unbreakable.entries()) math.style.fontSize = `${sizes[i]}px`;
 }
@@ -69,29 +69,29 @@ function fitRatio(math: MathMLElement, cache = new Map<Element, Edges>()): numbe
   if (math.closest('details:not([open])')) return 1;
   const { width } = math.getBoundingClientRect();
   const [left, right] = edgesOf(math.parentElement!, cache);
-  return width === 0 || width <= right - left + 0.5 ? 1 : (right - left - SPARE) / width;
+  return width === 0 || width <= right - left + 0.5 ? 1 : (right - left - PUNCTUATION_WIDTH) / width;
 }
 
 /** Replaces a formula by pieces, broken at its outermost operators. Returns no pieces if it cannot be broken. */
 function cut(math: MathMLElement): MathMLElement[] {
-  const isFar = fitRatio(math) < SMALLER;
-  const hasBreak = (): boolean => ranksOf([...math.children]).some(Number.isFinite);
+  const isMuchTooWide = fitRatio(math) < MIN_SCALE_BEFORE_INLINE;
+  const hasBreak = (): boolean => breakPenalties([...math.children]).some(Number.isFinite);
   while (!hasBreak()) {
     const all = [...math.children];
     const widths = all.map((part) => part.getBoundingClientRect().width);
     const widest = all[widths.indexOf(Math.max(...widths))];
-    const inner = isRow(widest) ? [...widest.children] : isFar ? inLine(widest) : undefined;
+    const inner = isRow(widest) ? [...widest.children] : isMuchTooWide ? inLine(widest) : undefined;
     if (!inner) return [];
     widest.replaceWith(...inner);
   }
   const parts = [...math.children];
-  const ranks = ranksOf(parts);
-  const best = Math.min(...ranks);
+  const penalties = breakPenalties(parts);
+  const best = Math.min(...penalties);
   const pieces: MathMLElement[] = [];
   for (const [i, part] of parts.entries()) {
-    if (i === 0 || ranks[i] === best) pieces.push(math.cloneNode() as MathMLElement);
+    if (i === 0 || penalties[i] === best) pieces.push(math.cloneNode() as MathMLElement);
     // An operator at the start of a piece would lose its spacing.
-    if (ranks[i] === best && part.localName === 'mo')
+    if (penalties[i] === best && part.localName === 'mo')
       part.setAttribute('form', OPENS.test(part.textContent) ? 'prefix' : 'infix');
     pieces.at(-1)!.append(part);
   }
@@ -101,7 +101,7 @@ function cut(math: MathMLElement): MathMLElement[] {
 
 const isRow = ({ localName }: Element): boolean => localName === 'mrow' || localName === 'mstyle';
 
-/** tr, log */
+/** Tests whether an element is the name of a function, such as tr or log. */
 const isFunction = ({ children, textContent }: Element): boolean =>
   children.length === 0 && /^[a-z]{2,}$/.test(textContent);
 
@@ -113,7 +113,7 @@ const RELATION = /^[=≤≥<>⟺⇔→∈]$/;
  * Returns the penalty for a break before each part. It grows with the depth in brackets, and is higher between factors
  * than between summands.
  */
-function ranksOf(parts: readonly Element[]): number[] {
+function breakPenalties(parts: readonly Element[]): number[] {
   const signOf = (part: Element | undefined): string => (part?.localName === 'mo' ? part.textContent : '');
   let depth = 0;
   return parts.map((part, i) => {
@@ -130,10 +130,10 @@ function ranksOf(parts: readonly Element[]): number[] {
       isFactor,
     ].indexOf(true);
     const isFirst = parts.slice(0, i).every(({ textContent }) => textContent === '');
-    const rank = kind < 0 || isFirst ? Number.POSITIVE_INFINITY : 4 * depth + kind;
+    const penalty = kind < 0 || isFirst ? Number.POSITIVE_INFINITY : 4 * depth + kind;
     if (OPENS.test(sign)) depth++;
     // A closing bracket may have an exponent.
     if (CLOSES.test(sign || signOf(part.localName.startsWith('msu') ? part.children[0] : undefined))) depth--;
-    return rank;
+    return penalty;
   });
 }

@@ -25,7 +25,8 @@ const fonts = Promise.allSettled([...document.fonts].map((font) => font.load()))
 
 async function show(): Promise<void> {
   const { view, id } = here();
-  // The front page shows its first screen before the lists are unpacked. Every other view is rendered once.
+  // The front page is drawn from the small `first` data, before the lists of theorems are decompressed. Every other
+  // view waits for those lists.
   if (first && view === 'front') {
     await fonts;
     render(<App first={first} />, host);

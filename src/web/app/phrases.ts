@@ -5,6 +5,7 @@ import { numberText } from './figure/scale.js';
 
 /** A bound counts as attained from this ratio on. */
 const ATTAINED = 0.999;
+/** Above this ratio, the tightness of a bound is given in percent. */
 const LOOSE = 0.83;
 /** Above this ratio, a phrase gives the remaining distance in percent. */
 const CLOSE = 0.95;

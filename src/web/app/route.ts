@@ -49,7 +49,9 @@ function decoded(text: string): string {
   }
 }
 
-/** Returns the current route. A page of a site has a default route in an attribute. */
+/**
+ * Returns the current route. If the URL has no fragment, a page of the static site takes its route from an attribute.
+ */
 export const here = (): Route => parseRoute(location.hash || (document.documentElement.dataset.route ?? ''));
 
 export function useRoute(): Route {

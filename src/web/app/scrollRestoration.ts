@@ -7,11 +7,11 @@ import type { Route } from './route.js';
 const TIMEOUT = 10_000;
 const USER_EVENTS = ['wheel', 'touchstart', 'pointerdown', 'keydown'] as const;
 
-let isReturning = false;
+let isRestoring = false;
 
 /** Stores the scroll position in the browser's history. */
-function keep(): void {
-  if (!isReturning) history.replaceState({ y: scrollY }, '');
+function savePosition(): void {
+  if (!isRestoring) history.replaceState({ y: scrollY }, '');
 }
 
 /** Scrolls a new view to the top, and a view from the history to its stored position. */
@@ -19,19 +19,19 @@ export function useScrollRestoration({ view, id, query }: Route): void {
   useEffect(() => {
     history.scrollRestoration = 'manual';
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const soon = (): void => {
+    const saveAfterPause = (): void => {
       clearTimeout(timer);
-      timer = setTimeout(keep, 150);
+      timer = setTimeout(savePosition, 150);
     };
-    addEventListener('scroll', soon, { passive: true });
-    const rest = (): void => clearTimeout(timer);
+    addEventListener('scroll', saveAfterPause, { passive: true });
+    const cancelSave = (): void => clearTimeout(timer);
     // The position is stored before a link is followed. A pending timer must not write it to the next entry.
-    addEventListener('click', keep, true);
-    addEventListener('popstate', rest);
+    addEventListener('click', savePosition, true);
+    addEventListener('popstate', cancelSave);
     return () => {
-      removeEventListener('scroll', soon);
-      removeEventListener('click', keep, true);
-      removeEventListener('popstate', rest);
+      removeEventListener('scroll', saveAfterPause);
+      removeEventListener('click', savePosition, true);
+      removeEventListener('popstate', cancelSave);
     };
   }, []);
   useEffect(() => {
@@ -40,16 +40,16 @@ export function useScrollRestoration({ view, id, query }: Route): void {
       if (!(view === 'front' && query.find)) scrollTo(0, 0);
       return;
     }
-    isReturning = true;
+    isRestoring = true;
     const since = performance.now();
     const timer = setInterval(() => {
-      const isLong = document.documentElement.scrollHeight - innerHeight >= y;
-      if (!isLong && performance.now() - since < TIMEOUT) return;
+      const isTallEnough = document.documentElement.scrollHeight - innerHeight >= y;
+      if (!isTallEnough && performance.now() - since < TIMEOUT) return;
       scrollTo(0, y);
       end();
     }, 50);
     const end = (): void => {
-      isReturning = false;
+      isRestoring = false;
       clearInterval(timer);
       for (const name of USER_EVENTS) removeEventListener(name, end);
     };

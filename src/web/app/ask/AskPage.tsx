@@ -53,9 +53,9 @@ export function AskPage({ data, query }: Props) {
   const text = filter.q;
   const isMath = useMemo(() => isQuery(text), [text]);
   const queryResult = useQuery(isMath ? text : undefined);
-  const type = (types: string): void => {
+  const insertAtCursor = (inserted: string): void => {
     const { selectionStart: from, selectionEnd: to } = field.current!;
-    update({ q: text.slice(0, from) + types + text.slice(to) });
+    update({ q: text.slice(0, from) + inserted + text.slice(to) });
     field.current!.focus();
   };
   return (
@@ -78,8 +78,8 @@ export function AskPage({ data, query }: Props) {
           />
           <fieldset class="keys">
             <legend class="sr">Signs</legend>
-            {KEYS.map(([sign, types]) => (
-              <button key={sign} type="button" onClick={() => type(types)}>
+            {KEYS.map(([sign, inserted]) => (
+              <button key={sign} type="button" onClick={() => insertAtCursor(inserted)}>
                 {sign}
               </button>
             ))}

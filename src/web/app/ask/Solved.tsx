@@ -1,4 +1,9 @@
-/** Displays the parsed query and its answer. */
+/**
+ * Displays a query of the Ask page, such as "f(x) - f* <= ?", and its answer.
+ *
+ * The prop `now` has the results that have arrived so far: the parsed query (`read`), the `answer` and the `proof`. In
+ * the answer, `found` is the inferred formula with the worst cases that support it.
+ */
 
 import type { AskAnswer, AskFound } from '../../../api/interactive/askProtocol.js';
 import { CopyButton } from '../CopyButton.js';
@@ -133,6 +138,9 @@ function Evidence({
   );
 }
 
+/**
+ * Returns the list item about the proof. A proof was found if it has a `region`, the parameters for which it is valid.
+ */
 function proofLine(proof: AskAnswer | undefined, isSought: boolean) {
   if (proof?.region)
     return <li>proved for {proof.region.join(', ').replaceAll('>=', '≥').replaceAll('<=', '≤')}, in any dimension</li>;

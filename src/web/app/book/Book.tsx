@@ -1,4 +1,9 @@
-/** The reading orders, with check boxes that select theorems for a handout. */
+/**
+ * Shows the reading orders, with check boxes that select theorems for a printable handout.
+ *
+ * A reading order arranges theorems in chapters, as the handbook or a survey does. A chapter is a list of questions
+ * (`asks`), each with the theorems that answer it and what these leave open (`but`).
+ */
 
 import { useState } from 'preact/hooks';
 import type { AnswerEntry, ReportData, TheoremSummary } from '../../../api/report/data.js';

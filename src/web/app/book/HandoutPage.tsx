@@ -41,6 +41,7 @@ export function HandoutPage({ data, query }: { readonly data: ReportData; readon
   );
 }
 
+/** Shows one theorem. Its `opening` is the precomputed data of its initial figure, or { none } if it has no figure. */
 function Sheet({ theorem }: { readonly theorem: TheoremEntry }) {
   const { opening, claims } = theorem;
   const chosen = firstClaim(claims);

@@ -21,16 +21,19 @@ interface Props {
 
 const [LEFT, RIGHT, FOOT] = [56, 22, 32];
 /** The lower end of the vertical axis. */
-const LEAST = 1e-10;
+const MIN_VALUE = 1e-10;
 /** The smallest distance between labels, in pixels. */
-const APART = 25;
+const LABEL_SPACING = 25;
 
-/** A lower line is a better guarantee. */
+/**
+ * Draws each bound against the iterations on log-log axes, with a letter on its line. A lower line is a better
+ * guarantee.
+ */
 export function Baselines({ steps, baselines, at, summary }: Props) {
   const [host, width] = useWidth();
   const height = Math.min(300, Math.max(220, innerHeight * 0.34));
   const values = baselines.flatMap(({ bounds }) => bounds).filter(finite);
-  const low = Math.max(LEAST, Math.min(...values) / 1.5);
+  const low = Math.max(MIN_VALUE, Math.min(...values) / 1.5);
   const top = Math.min(10, Math.max(...values, low * 10) * 1.3);
   const x = logarithmic({ from: steps[0], to: steps[steps.length - 1], low: LEFT, high: width - RIGHT }, 5);
   const y = logarithmic({ from: low, to: top, low: height - FOOT, high: 12 }, 5);
@@ -38,10 +41,10 @@ export function Baselines({ steps, baselines, at, summary }: Props) {
     bounds.flatMap((value, i): PixelPoint[] => (finite(value) ? [[x(steps[i]), Math.min(y(value), 3 * height)]] : []));
   const tags: { point: PixelPoint; baseline: Baseline }[] = [];
   for (const baseline of baselines) {
-    const seen = pointsOf(baseline).filter(([, py]) => py > 8 && py < height - FOOT - 12);
+    const visiblePoints = pointsOf(baseline).filter(([, py]) => py > 8 && py < height - FOOT - 12);
     const isFree = ([px, py]: PixelPoint): boolean =>
-      tags.every(({ point: [qx, qy] }) => Math.hypot(px - qx, py - qy) > APART);
-    const point = seen.findLast(isFree) ?? seen.at(-1);
+      tags.every(({ point: [qx, qy] }) => Math.hypot(px - qx, py - qy) > LABEL_SPACING);
+    const point = visiblePoints.findLast(isFree) ?? visiblePoints.at(-1);
     if (point) tags.push({ point, baseline });
   }
   return (
@@ -91,5 +94,5 @@ export function boundAt(bounds: readonly (number | null)[], at: number): number 
   return bounds.slice(0, at + 1).findLast(finite) ?? undefined;
 }
 
-/** A, B, C, ... */
+/** Returns the letter that labels a line: A, B, C and so on. */
 export const tagOf = (index: number): string => String.fromCharCode(65 + index);

@@ -1,4 +1,11 @@
-/** The figure of a theorem: a picture of the problem next to the plot of the claim. */
+/**
+ * The figure of a theorem, in two panels. The left one is a picture of the problem, such as the graph of f with the
+ * iterates on it. The right one plots both sides of the claim, the measured quantity and its bound, against the
+ * iterations.
+ *
+ * Some claims compare only one pair of numbers, for example after the last iteration. The right panel then plots that
+ * pair against the parameter of a slider instead.
+ */
 
 import { useId } from 'preact/hooks';
 import type { Picture } from '../../../api/interactive/picture.js';
@@ -12,11 +19,14 @@ import { useWidth } from './useWidth.js';
 interface Props {
   readonly sides: PlottedSides;
   readonly picture?: Picture;
-  /** For a claim with a single comparison: both sides along a slider, and the slider's value. */
+  /**
+   * For a claim that compares only one pair of numbers: both sides for each value of a slider, the slider's current
+   * value, and whether all violations lie outside the hypotheses.
+   */
   readonly along?: { readonly sides: PlottedSides; readonly at: number; readonly isOutsideOnly: boolean };
-  /** Whether the measured quantity is the gap. Both panels then share their vertical axis. */
+  /** Whether the measured quantity is the gap f(x) - f*. Both panels then share their vertical axis. */
   readonly isGap: boolean;
-  /** A position in `sides.at`. */
+  /** The position of the marker, as an index into `sides.at`. `pick` moves the marker to the pointer. */
   readonly ball: number;
   readonly pick?: (position: number) => void;
   /** A description for screen readers. */
@@ -27,12 +37,13 @@ interface Props {
   readonly small?: readonly [left: number, right: number];
 }
 
-const WIDE = 640;
+/** From this width in pixels on, the panels are side by side. */
+const SIDE_BY_SIDE_WIDTH = 640;
 /** A smaller width occurs only while the page is being laid out. */
 const MIN_WIDTH = 160;
 /** The largest height of a panel, as a fraction of the screen. */
 const MAX_SCREEN_FRACTION = 0.42;
-const TALL = 330;
+const PANEL_HEIGHT = 330;
 
 /** Draws the problem on the left, and the measured quantity with its bound on the right. */
 export function Figure({ sides, picture, along, isGap, ball, pick, summary, top, small = [150, 180] }: Props) {
@@ -40,21 +51,21 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
   const id = useId();
   const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
   const isSingle = sides.at.length <= 1;
-  const isWide = width >= WIDE;
-  // A single comparison is shown among those along a slider, if there is one.
+  const isWide = width >= SIDE_BY_SIDE_WIDTH;
+  // A single pair of numbers is plotted against the slider's parameter, if there is a slider.
   const sweep = isSingle ? along : undefined;
   const hasRight = !isSingle || sweep !== undefined;
   // A single number needs no panel of its own, but several runs do, to show their spread.
   const isSpread = isSingle && sides.runs.length > 1;
   const hasLeft = picture !== undefined || isSpread || !hasRight;
-  const isAlone = !hasRight && !picture;
-  const { left, right, height } = layout(width, { isWide, hasLeft, isAlone, em, small });
+  const isLeftOnly = !hasRight && !picture;
+  const { left, right, height } = layout(width, { isWide, hasLeft, isLeftOnly, em, small });
   const plotted = sweep?.sides ?? sides;
   const isShared = isGap && picture?.kind === 'curve' && !isSingle;
   const vertical = verticalOf(sweep ? joined(sides, sweep.sides) : sides, isShared);
   const range = isShared && top !== undefined ? { isLog: false, from: 0, to: top } : vertical;
   const y = scaleOf(range, [right.y + right.h, right.y], isWide ? 4 : 3);
-  const isCommon = isShared && !range.isLog;
+  const isSharedLinear = isShared && !range.isLog;
   // Stacked panels each need their own copy of the axis.
   const leftScale = isWide ? y : scaleOf(range, [left.y + left.h, left.y], 3);
   const { at } = plotted;
@@ -65,8 +76,8 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
   const isViolated = plotted.violated[Math.round(position)] ?? false;
   const ceiling = plotted.bound[row];
   const common = { step, isViolated, em, clip: `${id}a` };
-  const rest =
-    isCommon && picture
+  const markerPosition =
+    isSharedLinear && picture
       ? rolling(picture, step, linear({ from: picture.from, to: picture.to, low: left.x, high: left.x + left.w }, 2), y)
       : undefined;
   const choose = (event: PointerEvent): void => {
@@ -84,8 +95,8 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
         {...common}
         box={left}
         picture={picture}
-        shared={isCommon ? leftScale : undefined}
-        ceiling={isCommon && finite(ceiling) && ceiling < range.to ? ceiling : undefined}
+        shared={isSharedLinear ? leftScale : undefined}
+        ceiling={isSharedLinear && finite(ceiling) && ceiling < range.to ? ceiling : undefined}
       />
     );
   };
@@ -111,8 +122,11 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
               clip={`${id}b`}
             />
           )}
-          {isWide && rest && (
-            <path class={isViolated ? 'leader bad' : 'leader'} d={`M${rest[0]} ${rest[1]}H${x(step)}`} />
+          {isWide && markerPosition && (
+            <path
+              class={isViolated ? 'leader bad' : 'leader'}
+              d={`M${markerPosition[0]} ${markerPosition[1]}H${x(step)}`}
+            />
           )}
         </svg>
       )}
@@ -144,7 +158,7 @@ interface LayoutOptions {
   readonly isWide: boolean;
   readonly hasLeft: boolean;
   /** Whether there is only the left panel, as for a single comparison. */
-  readonly isAlone: boolean;
+  readonly isLeftOnly: boolean;
   readonly em: number;
   readonly small: readonly [number, number];
 }
@@ -152,13 +166,13 @@ interface LayoutOptions {
 /** Lays out the panels side by side, or stacked on a narrow screen. */
 function layout(
   width: number,
-  { isWide, hasLeft, isAlone, em, small }: LayoutOptions,
+  { isWide, hasLeft, isLeftOnly, em, small }: LayoutOptions,
 ): { left: Box; right: Box; height: number } {
   const foot = 46 * em;
   const y = 12;
-  const tall = isWide ? Math.min(TALL * em, innerHeight * MAX_SCREEN_FRACTION) : small[0];
+  const tall = isWide ? Math.min(PANEL_HEIGHT * em, innerHeight * MAX_SCREEN_FRACTION) : small[0];
   const axis = 56 * em;
-  if (isAlone) {
+  if (isLeftOnly) {
     const box = { x: 4, y, w: width - 8, h: small[0] };
     return { left: box, right: box, height: y + box.h + foot };
   }

@@ -1,11 +1,13 @@
-/** Draws a claim that makes a single comparison. */
+/** Draws a claim that compares one measured number with its bound, so that there is no curve to plot. */
 
 import type { Box } from './Course.js';
 import { crossAt } from './paths.js';
 import { type AxisScale, finite, numberText } from './scale.js';
 import type { PlottedSides } from './sides.js';
 
-/** Shows the value of each run and their summary, with the bound as a line. */
+/**
+ * Draws a small dot for each run, a large one for the measured number (such as their mean), and the bound as a line.
+ */
 export function Gauge({
   box,
   sides,

@@ -5,6 +5,9 @@ import { type Box, eased } from './Course.js';
 import { contour, crossAt, lineThrough, type PixelPoint } from './paths.js';
 import { type AxisScale, finite, linear, logarithmic, numberText } from './scale.js';
 
+/**
+ * The props of all pictures. `em` is the font size divided by 16 pixels, and `clip` is the id of the panel's clip path.
+ */
 interface Common {
   readonly box: Box;
   /** The displayed iteration. It is fractional during an animation. */
@@ -22,7 +25,7 @@ interface CurveProps extends Common {
   readonly ceiling?: number;
 }
 
-/** A function of one variable with the steps on it. */
+/** Draws the graph of a function of one variable, with the iterates on it. */
 export function CurvePicture({ box, picture, step, isViolated, em, clip, shared, ceiling }: CurveProps) {
   const { from, to, values, runs, heights, minimizer } = picture;
   const x = linear({ from, to, low: box.x, high: box.x + box.w }, 4);
@@ -35,7 +38,7 @@ export function CurvePicture({ box, picture, step, isViolated, em, clip, shared,
   const points = first.map((value, k): PixelPoint | undefined =>
     finite(value) && finite(heights[k]) ? [x(value), y(heights[k])] : undefined,
   );
-  const ball = rolling(picture, step, x, y);
+  const marker = rolling(picture, step, x, y);
   const passed = Math.floor(step);
   const bottom = box.y + box.h;
   const start = first[0];
@@ -56,8 +59,8 @@ export function CurvePicture({ box, picture, step, isViolated, em, clip, shared,
             <circle key={i} class="one" cx={x(at)} cy={y(height)} r={5.5} />
           );
         })}
-        {runs.length === 1 && ball && (
-          <circle class={isViolated ? 'ball bad' : 'ball'} cx={ball[0]} cy={ball[1]} r={9 * em} />
+        {runs.length === 1 && marker && (
+          <circle class={isViolated ? 'ball bad' : 'ball'} cx={marker[0]} cy={marker[1]} r={9 * em} />
         )}
       </g>
       {ceiling !== undefined && y(ceiling) > box.y + 20 && (
@@ -112,6 +115,7 @@ function heightAt({ from, to, values }: Curve, x: number): number | undefined {
     : undefined;
 }
 
+/** Chooses the vertical axis of a curve that does not share it with the plot of the gap. */
 function ownScale({ heights, values, runs }: Curve, box: Box): AxisScale {
   const ends = [values[0], values[values.length - 1]].filter(finite);
   const start = finite(heights[0]) ? heights[0] : 1;

@@ -4,16 +4,16 @@ import { finite } from './scale.js';
 
 export type PixelPoint = readonly [x: number, y: number];
 
-const short = (x: number): string => String(Math.round(x * 10) / 10);
+const rounded = (x: number): string => String(Math.round(x * 10) / 10);
 
 /** A path through points; it breaks where one is missing. */
 export function lineThrough(points: readonly (PixelPoint | undefined)[]): string {
-  let isDown = false;
+  let isPenDown = false;
   return points
     .map((point) => {
-      const isSeen = point !== undefined && finite(point[0]) && finite(point[1]);
-      const text = isSeen ? `${isDown ? 'L' : 'M'}${short(point[0])} ${short(point[1])}` : '';
-      isDown = isSeen;
+      const isDefined = point !== undefined && finite(point[0]) && finite(point[1]);
+      const text = isDefined ? `${isPenDown ? 'L' : 'M'}${rounded(point[0])} ${rounded(point[1])}` : '';
+      isPenDown = isDefined;
       return text;
     })
     .join('');
@@ -32,11 +32,11 @@ export function smoothThrough(points: readonly PixelPoint[]): string {
   });
   return points
     .map(([x, y], i) => {
-      if (i === 0) return `M${short(x)} ${short(y)}`;
+      if (i === 0) return `M${rounded(x)} ${rounded(y)}`;
       const [fromX, fromY] = points[i - 1];
       const third = (x - fromX) / 3;
       const [first, second] = [fromY + third * tangents[i - 1], y - third * tangents[i]];
-      return `C${short(fromX + third)} ${short(first)} ${short(x - third)} ${short(second)} ${short(x)} ${short(y)}`;
+      return `C${rounded(fromX + third)} ${rounded(first)} ${rounded(x - third)} ${rounded(second)} ${rounded(x)} ${rounded(y)}`;
     })
     .join('');
 }
@@ -45,14 +45,14 @@ export function smoothThrough(points: readonly PixelPoint[]): string {
 export function stepsThrough(points: readonly PixelPoint[]): string {
   return points
     .map(([x, y], i) =>
-      i === 0 ? `M${short(x)} ${short(y)}` : `H${short((points[i - 1][0] + x) / 2)}V${short(y)}H${short(x)}`,
+      i === 0 ? `M${rounded(x)} ${rounded(y)}` : `H${rounded((points[i - 1][0] + x) / 2)}V${rounded(y)}H${rounded(x)}`,
     )
     .join('');
 }
 
 /** Returns a cross, which marks a violation without relying on color. */
 export function crossAt([x, y]: PixelPoint, size = 4.5): string {
-  return `M${short(x - size)} ${short(y - size)}L${short(x + size)} ${short(y + size)}M${short(x - size)} ${short(y + size)}L${short(x + size)} ${short(y - size)}`;
+  return `M${rounded(x - size)} ${rounded(y - size)}L${rounded(x + size)} ${rounded(y + size)}M${rounded(x - size)} ${rounded(y + size)}L${rounded(x + size)} ${rounded(y - size)}`;
 }
 
 /** Computes a contour line on a grid by marching squares. */

@@ -58,7 +58,7 @@ function powers(from: number, to: number, count: number): number[] {
   return between;
 }
 
-const ABOVE = '⁰¹²³⁴⁵⁶⁷⁸⁹';
+const SUPERSCRIPT_DIGITS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
 
 /** Formats a number as 0.0238, 12 or 3 × 10⁻⁷. */
 export function numberText(x: number, digits = 3): string {
@@ -69,7 +69,7 @@ export function numberText(x: number, digits = 3): string {
   if (size >= 1e-4 && size < 1e5) return sign + String(Number(size.toPrecision(digits)));
   const [mantissa, exponent] = size.toExponential(1).split('e');
   const power = Number(exponent);
-  const raised = `10${power < 0 ? '⁻' : ''}${[...String(Math.abs(power))].map((digit) => ABOVE[Number(digit)]).join('')}`;
+  const raised = `10${power < 0 ? '⁻' : ''}${[...String(Math.abs(power))].map((digit) => SUPERSCRIPT_DIGITS[Number(digit)]).join('')}`;
   return sign + (Number(mantissa) === 1 ? raised : `${Number(mantissa)} × ${raised}`);
 }
 

@@ -1,10 +1,13 @@
-/** Prepares both sides of a claim for plotting, and chooses the vertical axis. */
+/** Prepares both sides of a claim, the measured quantity and its bound, for plotting, and chooses the vertical axis. */
 
 import type { LiveAnswer } from '../../../api/interactive/protocol.js';
 import type { Sweep } from '../../../api/interactive/sweep.js';
 import { type AxisScale, finite, linear, logarithmic } from './scale.js';
 
-/** Both sides of a claim along an index, ready to be drawn. */
+/**
+ * Both sides of a claim, ready to be drawn. `at` has the horizontal positions, which are iterations or values of a
+ * parameter. `is` is the relation of the claim, such as '<='.
+ */
 export interface PlottedSides {
   readonly at: readonly number[];
   readonly measured: readonly (number | null)[];
@@ -24,7 +27,8 @@ export interface PlottedSides {
   readonly never?: string;
 }
 
-const LONG = 200;
+/** The horizontal axis is logarithmic if its ends differ by more than this factor. */
+const LOG_AXIS_RATIO = 200;
 
 /** Returns both sides of a claim along the iterations. */
 export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | 'axis' | 'dropped'>): PlottedSides {
@@ -35,24 +39,26 @@ export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | '
     quantifier === 'every-run' && is === '<=' && runs[1]?.some((high, i) => !violated[i] && high > bound[i]);
   return {
     ...{ at, bound, violated, is },
-    // For a single comparison, the runs are shown individually.
+    // If there is only one position, `runs` has each run's value. Otherwise it has the two quantiles of the runs.
     runs: at.length > 1 ? [] : runs,
     ...(at.length > 1 && runs.length === 2 && !hasOwnBounds && { most: [runs[0], runs[1]] as const }),
     measured: measured.values,
     ...(measured.lower && measured.upper && { band: [measured.lower, measured.upper] as const }),
     index: axis,
-    isIndexLog: at.length > 1 && at[0] > 0 && at[at.length - 1] > LONG * at[0],
-    never: isDirected && quantifier !== 'rate' && dropped.length === 0 ? NEVER[quantifier] : undefined,
+    isIndexLog: at.length > 1 && at[0] > 0 && at[at.length - 1] > LOG_AXIS_RATIO * at[0],
+    never: isDirected && quantifier !== 'rate' && dropped.length === 0 ? EXCLUDED_LABELS[quantifier] : undefined,
   };
 }
 
-const NEVER: Readonly<Record<string, string>> = {
+const EXCLUDED_LABELS: Readonly<Record<string, string>> = {
   'every-run': 'excluded by the bound',
   'in-expectation': 'excluded in expectation',
   'with-probability': 'excluded with high probability',
 };
 
-/** A claim along a slider. */
+/**
+ * Returns both sides of a claim against the parameter of a slider. A sweep has one comparison for each of its values.
+ */
 export function sweptSides(
   { at, measured, bound, violated }: Sweep,
   is: string,
@@ -63,15 +69,15 @@ export function sweptSides(
 }
 
 /** A logarithmic axis does not extend to values below this fraction of their bound. */
-const FAR = 1e-3;
+const MIN_FRACTION_OF_BOUND = 1e-3;
 /** Both sides of an equality count as 0 below this. */
 const ROUNDING = 1e-9;
 /** The same threshold, relative to the largest value. */
 const RELATIVE_ROUNDING = 1e-14;
 
 /** The largest ratio of values on a linear axis. It is larger if the axis is shared with the picture of a function. */
-const SPAN = 30;
-const SHARED_SPAN = 300;
+const MAX_LINEAR_RATIO = 30;
+const MAX_SHARED_LINEAR_RATIO = 300;
 
 interface Vertical {
   readonly isLog: boolean;
@@ -88,13 +94,15 @@ export function verticalOf({ measured, bound, runs, at, is }: PlottedSides, isSh
   if (is === '=' && values.every((value) => Math.abs(value) < ROUNDING)) return { isLog: false, from: -1, to: 1 };
   const largest = Math.max(...values);
   const positive = values.filter((value) => value > (is === '=' ? RELATIVE_ROUNDING * largest : 0));
-  const significant = measured.filter((value, i): value is number => finite(value) && value > FAR * (bound[i] ?? 0));
+  const significant = measured.filter(
+    (value, i): value is number => finite(value) && value > MIN_FRACTION_OF_BOUND * (bound[i] ?? 0),
+  );
   const isClose = is === '<=' && significant.length > 0;
   const low = Math.min(...(isClose ? [...significant, ...near].filter((value) => value > 0) : positive));
   const high = Math.max(...required, Math.min(...near), 0);
   const top = high > 0 ? high : Math.max(...values, 0) || -Math.min(...values) / 10 || 1;
   const isPositive = positive.length >= values.length - 1 && positive.length > 1;
-  if (isPositive && top / low > (isShared ? SHARED_SPAN : SPAN))
+  if (isPositive && top / low > (isShared ? MAX_SHARED_LINEAR_RATIO : MAX_LINEAR_RATIO))
     return { isLog: true, from: Math.max(low, top * 1e-14) / 1.5, to: top * 2.5 };
   // The bound may leave the figure, but the measured values may not.
   const least = Math.min(0, ...required, ...near.filter((value) => value > 3 * Math.min(-top, ...required)));

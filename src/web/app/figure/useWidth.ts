@@ -7,14 +7,15 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 export function useWidth(): [RefObject<HTMLDivElement | null>, number] {
   const host = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
-  const [, setTimes] = useState(0);
+  const [, setRedrawCount] = useState(0);
   useLayoutEffect(() => {
     const element = host.current!;
     setWidth(element.clientWidth);
     const observer = new ResizeObserver(() => setWidth(element.clientWidth));
     observer.observe(element);
-    // The lecture mode changes only heights, which the observer does not report as a new width.
-    const redraw = (): void => setTimes((times) => times + 1);
+    // The lecture mode (theorem/lecture.ts) changes the heights of figures but not their width, so a resize must redraw
+    // them too.
+    const redraw = (): void => setRedrawCount((count) => count + 1);
     addEventListener('resize', redraw);
     return () => {
       observer.disconnect();

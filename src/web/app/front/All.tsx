@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { ReportData } from '../../../api/report/data.js';
 import { hashOf } from '../route.js';
 
-/** The list is rendered only when it is opened. */
+/** A collapsible section with a link to every theorem. The links are rendered only when the section is opened. */
 export function All({ data }: { readonly data: ReportData }) {
   const [isOpen, setOpen] = useState(false);
   const { theorems, areas } = data;

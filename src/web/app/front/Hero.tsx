@@ -1,5 +1,8 @@
 /**
  * The interactive figure on the front page, in which the reader increases the step size until the bound is violated.
+ *
+ * A frame is a precomputed run of gradient descent with the step size h/L on its worst-case function. Its `zone` says
+ * whether the bound is proved for that h, still true, or broken. The "ball" is the marker of the displayed iteration.
  */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -15,7 +18,7 @@ import { beyondText, stepsText } from '../phrases.js';
 import { hashOf } from '../route.js';
 import { Slider, thumbAt } from '../Slider.js';
 
-/** The initial step size. The button "Break it" moves the slider to `BREAK`. */
+/** The initial step size. The button "Break it" moves the slider from there to `BREAK`. */
 const START = 1;
 const BREAK = 1.9;
 /** The duration of that move in milliseconds. */
@@ -31,14 +34,14 @@ interface Props {
 export function Hero({ front, h: remembered, keep }: Props) {
   const { frames } = front;
   const nearest = (h: number): Frame => frames.reduce((a, b) => (Math.abs(b.h - h) < Math.abs(a.h - h) ? b : a));
-  const [goal, setGoal] = useState(() => nearest(remembered ?? START));
-  const [displayed, setDisplayed] = useState<Frame>(goal);
-  const [ball, setBall] = useState(() => (isStill() ? worstStep(goal) : 0));
+  const [target, setTarget] = useState(() => nearest(remembered ?? START));
+  const [displayed, setDisplayed] = useState<Frame>(target);
+  const [ball, setBall] = useState(() => (isStill() ? worstStep(target) : 0));
   const motion = useMotion();
   const current = useRef(displayed);
   current.current = displayed;
 
-  const roll = (frame: Frame): void => {
+  const playIterations = (frame: Frame): void => {
     const end = worstStep(frame);
     if (isStill()) {
       setBall(end);
@@ -51,8 +54,8 @@ export function Hero({ front, h: remembered, keep }: Props) {
     });
   };
   /** Morphs the function into the worst-case function for a step size. */
-  const settle = (frame: Frame, then?: () => void): void => {
-    setGoal(frame);
+  const morphTo = (frame: Frame, then?: () => void): void => {
+    setTarget(frame);
     setBall(worstStep(frame));
     if (isStill()) {
       setDisplayed(frame);
@@ -66,27 +69,27 @@ export function Hero({ front, h: remembered, keep }: Props) {
     });
   };
   const slideTo = (h: number): void => {
-    const from = goal.h;
+    const from = target.h;
     const end = nearest(h);
     keep(end.h);
     if (isStill()) {
-      settle(end);
+      morphTo(end);
       return;
     }
     motion.run((elapsed) => {
       const part = Math.min(1, elapsed / SLIDE_TIME);
       const frame = nearest(from + (h - from) * part * part * (3 - 2 * part));
-      setGoal(frame);
+      setTarget(frame);
       setBall(worstStep(frame));
       setDisplayed(blended(current.current, frame, 0.3));
-      if (part === 1) settle(end, () => roll(end));
+      if (part === 1) morphTo(end, () => playIterations(end));
       return part < 1;
     });
   };
-  useEffect(() => roll(goal), []);
+  useEffect(() => playIterations(target), []);
 
-  const isViolated = goal.zone === 'broken';
-  const { word, summary } = reading(goal);
+  const isViolated = target.zone === 'broken';
+  const { word, summary } = verdictOf(target);
   const positionOf = (h: number): number => (h - frames[0].h) / (frames[frames.length - 1].h - frames[0].h);
   const zoneEnd = (zones: readonly string[]): number =>
     positionOf(Math.max(...frames.filter(({ zone }) => zones.includes(zone)).map(({ h }) => h)));
@@ -117,7 +120,7 @@ export function Hero({ front, h: remembered, keep }: Props) {
         ball={ball}
         pick={(k) => {
           motion.stop();
-          setDisplayed(goal);
+          setDisplayed(target);
           setBall(k);
         }}
         summary={summary}
@@ -134,24 +137,24 @@ export function Hero({ front, h: remembered, keep }: Props) {
           </button>
           <Slider
             label="Step size"
-            value={goal.h}
+            value={target.h}
             min={frames[0].h}
             max={frames[frames.length - 1].h}
             step={0.05}
             valueLabel={
               <>
-                <i>h</i> = {goal.h.toFixed(2)}
+                <i>h</i> = {target.h.toFixed(2)}
               </>
             }
-            ariaValue={`h = ${goal.h.toFixed(2)}, ${goal.zone}`}
+            ariaValue={`h = ${target.h.toFixed(2)}, ${target.zone}`}
             zones={zones}
             isViolated={isViolated}
             set={(h) => {
               const frame = nearest(h);
-              settle(frame);
+              morphTo(frame);
               keep(frame.h);
             }}
-            rest={() => settle(goal, () => roll(goal))}
+            rest={() => morphTo(target, () => playIterations(target))}
           />
           <div class="zones" aria-hidden="true">
             <span style={{ left: 0 }}>proved</span>
@@ -187,7 +190,7 @@ function worstStep({ gaps, bounds }: Frame): number {
   return gaps.reduce((best, _, k) => (k > 0 && (best === 0 || ratio(k) > ratio(best) * (1 + 1e-6)) ? k : best), 0);
 }
 
-function reading(frame: Frame): { word: string; summary: string } {
+function verdictOf(frame: Frame): { word: string; summary: string } {
   const { gaps, bounds, zone, h } = frame;
   const k = worstStep(frame);
   if (zone === 'broken')
@@ -208,7 +211,7 @@ function reading(frame: Frame): { word: string; summary: string } {
 
 type Numbers = readonly (number | null)[];
 
-function mixed(a: Numbers, b: Numbers, part: number): number[] {
+function interpolate(a: Numbers, b: Numbers, part: number): number[] {
   return b.map((value, i) => (a[i] ?? value ?? 0) + ((value ?? 0) - (a[i] ?? value ?? 0)) * part);
 }
 
@@ -220,11 +223,11 @@ function blended(a: Frame, b: Frame, part: number): Frame {
     ...other,
     from: between(one.from, other.from),
     to: between(one.to, other.to),
-    values: mixed(one.values, other.values, part),
-    runs: [mixed(one.runs[0], other.runs[0], part)],
-    heights: mixed(one.heights, other.heights, part),
+    values: interpolate(one.values, other.values, part),
+    runs: [interpolate(one.runs[0], other.runs[0], part)],
+    heights: interpolate(one.heights, other.heights, part),
   };
-  return { ...b, picture, gaps: mixed(a.gaps, b.gaps, part), bounds: mixed(a.bounds, b.bounds, part) };
+  return { ...b, picture, gaps: interpolate(a.gaps, b.gaps, part), bounds: interpolate(a.bounds, b.bounds, part) };
 }
 
 function distance(a: Frame, b: Frame): number {

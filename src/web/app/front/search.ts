@@ -61,10 +61,10 @@ export interface FoundTheorems {
 }
 
 /**
- * Returns the matching theorems, best first. Without a query, the textbook results come first, and then the rest of the
- * core.
+ * Returns the matching theorems, best first. Without a query, the textbook results come first, then the other theorems
+ * of the handbook's core, and then its supplement.
  *
- * @param finder - The search index. The query is ignored until it has been built.
+ * @param finder - The search index. The query is ignored until the index has been built.
  */
 export function found(
   theorems: readonly TheoremSummary[],

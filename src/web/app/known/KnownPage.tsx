@@ -10,8 +10,12 @@ import { hashOf, type Query, remember } from '../route.js';
 import { Slider } from '../Slider.js';
 import { bestAt, DEFAULTS, guaranteeText, KINDS, type Selection } from './table.js';
 
-/** The bounds that hold without any iteration. With an initial gap of 1, the squared gradient norm is at most 2. */
+/**
+ * A bound is vacuous from this value on, since it holds without any iteration. The default is the initial gap, 1. For a
+ * smooth function with L = 1, the squared gradient norm is then at most 2.
+ */
 const TRIVIAL: Readonly<Partial<Record<KnownClass, number>>> = { smooth: 2 };
+/** What the mark in a cell says about a lower bound that matches the guarantee. */
 const MARKS: Readonly<Record<KnownLimit[0] | 'open', string>> = {
   exact: 'no method does better',
   constant: 'best up to a constant',
@@ -28,7 +32,7 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
     s: nearestIndex(noises, query.s, DEFAULTS.noise),
   }));
   const { k, c, s } = selection;
-  const go = (some: Partial<Selection>): void => {
+  const select = (some: Partial<Selection>): void => {
     const next = { ...selection, ...some };
     setSelection(next);
     remember('known', '', {
@@ -44,7 +48,7 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
       step={1}
       valueLabel={values[selection[name]].toLocaleString('en')}
       ariaValue={ariaValue}
-      set={(at) => go({ [name]: at })}
+      set={(at) => select({ [name]: at })}
     />
   );
   return (
@@ -133,8 +137,8 @@ interface CellProps {
 
 function Cell({ guarantees: { bounds }, about, title, best }: CellProps) {
   if (!best) return <td data-title={title}>Nothing is known here.</td>;
-  const [which, value, limit] = best;
-  const { id, claim, title: name, math, chosen } = bounds[which];
+  const [boundIndex, value, lowerBound] = best;
+  const { id, claim, title: name, math, chosen } = bounds[boundIndex];
   return (
     <td data-title={title}>
       <a class="promise" href={hashOf('theorem', id, { claim: String(claim) })}>
@@ -142,13 +146,13 @@ function Cell({ guarantees: { bounds }, about, title, best }: CellProps) {
         {value < (TRIVIAL[about] ?? 1) ? <b>{guaranteeText(value)}</b> : <span class="small">still vacuous</span>}
       </a>
       <p class="small">
-        {limit ? (
+        {lowerBound ? (
           <a
-            class={`mark ${limit[0]}`}
-            href={hashOf('theorem', limit[1], { claim: String(limit[2]) })}
-            title={MARKS[limit[0]]}
+            class={`mark ${lowerBound[0]}`}
+            href={hashOf('theorem', lowerBound[1], { claim: String(lowerBound[2]) })}
+            title={MARKS[lowerBound[0]]}
           >
-            <span class="sr">{MARKS[limit[0]]}</span>
+            <span class="sr">{MARKS[lowerBound[0]]}</span>
           </a>
         ) : (
           <span class="mark" title={MARKS.open}>
@@ -168,8 +172,8 @@ function Cell({ guarantees: { bounds }, about, title, best }: CellProps) {
   );
 }
 
-function nearestIndex(values: readonly number[], text: string | undefined, missing: number): number {
-  const target = Number(text) > 0 ? Number(text) : missing;
-  const away = (value: number): number => Math.abs(Math.log(value / target));
-  return values.reduce((best, value, i) => (away(value) < away(values[best]) ? i : best), 0);
+function nearestIndex(values: readonly number[], text: string | undefined, fallback: number): number {
+  const target = Number(text) > 0 ? Number(text) : fallback;
+  const logDistance = (value: number): number => Math.abs(Math.log(value / target));
+  return values.reduce((best, value, i) => (logDistance(value) < logDistance(values[best]) ? i : best), 0);
 }

@@ -25,13 +25,17 @@ export const KINDS: Readonly<Record<KnownClass, readonly [title: ComponentChildr
 /** The initial positions of the sliders. */
 export const DEFAULTS = { steps: 1000, condition: 100, noise: 0.1 };
 
-/** Positions in the lists of steps, condition numbers and noises. */
+/**
+ * The positions of the sliders, as indices into the lists of iteration counts (k), condition numbers (c) and noise
+ * levels (s).
+ */
 export interface Selection {
   readonly k: number;
   readonly c: number;
   readonly s: number;
 }
 
+/** Looks up the best guarantee in a cell of the table, which is a flat array indexed by [c][s][k]. */
 export const bestAt = (cell: KnownCell, { steps, conditions }: Known, { k, c, s }: Selection): KnownCell[number] =>
   cell[(c * (cell.length / steps.length / conditions.length) + s) * steps.length + k];
 

@@ -1,4 +1,7 @@
-/** The editor in which the reader drags the points of a learning-rate schedule. */
+/**
+ * The editor in which the reader shapes a learning-rate schedule by dragging its knots, which are evenly spaced control
+ * points.
+ */
 
 import { useRef } from 'preact/hooks';
 import { lineThrough, type PixelPoint } from '../figure/paths.js';
@@ -13,7 +16,7 @@ interface Props {
 }
 
 const [LEFT, RIGHT, TOP] = [54, 14, 16];
-const STRIDE = 0.05;
+const KEY_STEP = 0.05;
 /** The largest number of points on the curve. */
 const POINTS = 500;
 
@@ -32,7 +35,7 @@ export function Editor({ rates, knots, set }: Props) {
     const value = 1 - (event.clientY - bounds.top - TOP) / (height - 2 * TOP);
     if (dragged.current !== undefined) set(dragged.current, clamped(value));
   };
-  const take = (event: PointerEvent): void => {
+  const startDrag = (event: PointerEvent): void => {
     const bounds = host.current!.getBoundingClientRect();
     const isKnot = (event.target as Element).closest('[data-knot]') !== null;
     // A touch that misses the knots scrolls the page.
@@ -43,8 +46,8 @@ export function Editor({ rates, knots, set }: Props) {
     event.preventDefault();
     move(event);
   };
-  const press = (event: KeyboardEvent, knot: number): void => {
-    const by = { ArrowUp: STRIDE, ArrowDown: -STRIDE, PageUp: 4 * STRIDE, PageDown: -4 * STRIDE }[event.key];
+  const onKey = (event: KeyboardEvent, knot: number): void => {
+    const by = { ArrowUp: KEY_STEP, ArrowDown: -KEY_STEP, PageUp: 4 * KEY_STEP, PageDown: -4 * KEY_STEP }[event.key];
     const next = { ArrowLeft: knot - 1, ArrowRight: knot + 1 }[event.key];
     if (by !== undefined) set(knot, clamped(knots[knot] + by));
     else if (next !== undefined)
@@ -56,7 +59,7 @@ export function Editor({ rates, knots, set }: Props) {
     <div
       ref={host}
       class="editor"
-      onPointerDown={take}
+      onPointerDown={startDrag}
       onPointerMove={move}
       onPointerUp={() => {
         dragged.current = undefined;
@@ -92,7 +95,7 @@ export function Editor({ rates, knots, set }: Props) {
                   aria-valuenow={Math.round(value * 100)}
                   aria-valuetext={`${Math.round(value * 100)} % of the peak`}
                   aria-label={`after ${i * 10} % of the run`}
-                  onKeyDown={(event) => press(event, i)}
+                  onKeyDown={(event) => onKey(event, i)}
                 />
               </g>
             );

@@ -13,7 +13,10 @@ export const [FEWEST_STEPS, MOST_STEPS] = [10, 100_000];
 
 interface Props {
   readonly lengths: RunLengths;
-  /** The preset, which determines the phases. */
+  /**
+   * The name of the schedule, which determines the enabled fields: a drawn schedule ('own') has no warmup, and only
+   * warmup-stable-decay ('wsd') has a cooldown.
+   */
   readonly name: string;
   readonly set: (some: Partial<RunLengths>) => void;
 }

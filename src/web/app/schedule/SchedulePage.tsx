@@ -1,4 +1,9 @@
-/** The page on which the reader draws a learning-rate schedule and sees its exact worst case. */
+/**
+ * The page on which the reader draws a learning-rate schedule and sees its exact worst case.
+ *
+ * The `price` of a schedule is its worst-case gap at the last iterate, divided by that of linear decay, which is
+ * optimal. Its `knots` are the evenly spaced control points that the reader drags.
+ */
 
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ReportData } from '../../../api/report/data.js';
@@ -15,16 +20,17 @@ import { Stopped } from './Stopped.js';
 
 const THEOREM = 'schedule/any-schedule-last-iterate-exact';
 const PRESETS = ['linear', 'cosine', 'wsd', 'constant'];
-const FIRST = 'wsd';
+const DEFAULT_PRESET = 'wsd';
 const NAMES: Readonly<Record<string, string>> = {
   linear: 'linear decay',
   cosine: 'cosine',
   wsd: 'warmup, stable, decay',
   constant: 'constant',
 };
-const BEST = 1 + 5e-4;
+/** A price below this counts as optimal. */
+const OPTIMAL_PRICE = 1 + 5e-4;
 
-const STEPS = 100;
+const DEFAULT_STEPS = 100;
 
 /** Only the warmup-stable-decay preset has a warmup by default. */
 const defaultLengths = (name: string, steps: number): RunLengths => ({
@@ -169,7 +175,12 @@ export function SchedulePage({ data: { theorems }, query }: Props) {
             <button type="button" onClick={() => saveFile('schedule.svg', svgText(figures.current!), 'image/svg+xml')}>
               Save as SVG
             </button>
-            <button type="button" onClick={() => draw({ ...preset(FIRST, defaultLengths(FIRST, STEPS)), height: 0 })}>
+            <button
+              type="button"
+              onClick={() =>
+                draw({ ...preset(DEFAULT_PRESET, defaultLengths(DEFAULT_PRESET, DEFAULT_STEPS)), height: 0 })
+              }
+            >
               Start again
             </button>
             <label class="button">
@@ -211,17 +222,17 @@ export function SchedulePage({ data: { theorems }, query }: Props) {
 }
 
 function scheduleFromQuery(query: Query): Schedule {
-  const within = (text: string | undefined, missing: number, low: number, high: number): number =>
-    text && Number.isFinite(Number(text)) ? Math.max(low, Math.min(high, Number(text))) : missing;
+  const within = (text: string | undefined, fallback: number, low: number, high: number): number =>
+    text && Number.isFinite(Number(text)) ? Math.max(low, Math.min(high, Number(text))) : fallback;
   const height = within(query.lr, 0, -2, 2);
-  const steps = Math.round(within(query.steps, STEPS, FEWEST_STEPS, MOST_STEPS));
+  const steps = Math.round(within(query.steps, DEFAULT_STEPS, FEWEST_STEPS, MOST_STEPS));
   const knots = (query.y ?? '').split('.').map((text) => Number(text) / 100);
   if (knots.length === KNOTS && knots.every((value) => value >= 0 && value <= 1))
     return { name: 'own', lengths: defaultLengths('own', steps), knots, rates: ratesThrough(knots, steps), height };
-  const name = PRESETS.includes(query.p) ? query.p : FIRST;
-  const plain = defaultLengths(name, steps);
-  const warmup = within(query.warmup, plain.warmup, 0, 1 - 1 / steps);
-  const cooldown = within(query.cooldown, plain.cooldown, 1 / steps, 1);
+  const name = PRESETS.includes(query.p) ? query.p : DEFAULT_PRESET;
+  const defaults = defaultLengths(name, steps);
+  const warmup = within(query.warmup, defaults.warmup, 0, 1 - 1 / steps);
+  const cooldown = within(query.cooldown, defaults.cooldown, 1 / steps, 1);
   return { ...preset(name, { steps, warmup, cooldown }), height };
 }
 
@@ -237,20 +248,21 @@ function queryOf(schedule: Schedule): Query {
       : { p: name, ...Object.fromEntries(changedIn(schedule).map((part) => [part, String(lengths[part])])) };
   return {
     ...shape,
-    ...(lengths.steps !== STEPS && { steps: String(lengths.steps) }),
+    ...(lengths.steps !== DEFAULT_STEPS && { steps: String(lengths.steps) }),
     ...(height !== 0 && { lr: numberText(height).replace('−', '-') }),
   };
 }
 
 function priceText(price: number): string {
-  if (price < BEST) return 'the best';
+  if (price < OPTIMAL_PRICE) return 'the best';
   const more = (price - 1) * 100;
   if (price >= 5) return `${numberText(price, 2)}×`;
   return `+${more < 10 ? more.toFixed(1) : Math.round(more)} %`;
 }
 
 function meaning(price: number): string {
-  if (price < BEST) return 'No schedule has a better guarantee. This is linear decay with its best learning rate.';
+  if (price < OPTIMAL_PRICE)
+    return 'No schedule has a better guarantee. This is linear decay with its best learning rate.';
   const steps = price ** 2;
   const more =
     steps < 2 ? `${Math.round((steps - 1) * 100)} % more steps` : `${numberText(steps, 2)} times as many steps`;

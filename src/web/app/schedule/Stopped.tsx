@@ -12,16 +12,17 @@ interface Props {
 }
 
 const [LEFT, RIGHT] = [54, 14];
-const MOST = 3.2;
+/** The upper end of the vertical axis, in multiples of the final worst case of linear decay. */
+const MAX_RATIO = 3.2;
 
-/** Draws the worst case after each step, with that of linear decay for comparison. */
+/** Draws the worst case after each step for the reader's schedule (`own`), and for linear decay (`best`). */
 export function Stopped({ own, best, summary }: Props) {
   const [host, width] = useWidth();
   const height = width < 520 ? 190 : Math.min(280, innerHeight * 0.31);
   const x = linear({ from: 0, to: 100, low: LEFT, high: width - RIGHT }, 4);
-  const y = linear({ from: 0, to: MOST, low: height - 36, high: 14 }, 3);
+  const y = linear({ from: 0, to: MAX_RATIO, low: height - 36, high: 14 }, 3);
   const points = ({ stopped }: ScheduleCurve): (PixelPoint | undefined)[] =>
-    stopped.map(([step, worst]) => (worst > MOST ? undefined : [x(step), y(worst)]));
+    stopped.map(([step, worst]) => (worst > MAX_RATIO ? undefined : [x(step), y(worst)]));
   const end = own?.stopped.at(-1);
   return (
     <div ref={host}>
@@ -44,7 +45,7 @@ export function Stopped({ own, best, summary }: Props) {
           ))}
           <path class="other" d={lineThrough(points(best))} />
           {own && <path class="run" d={lineThrough(points(own))} />}
-          {end && <circle class="ball" cx={x(end[0])} cy={y(Math.min(end[1], MOST))} r={7} />}
+          {end && <circle class="ball" cx={x(end[0])} cy={y(Math.min(end[1], MAX_RATIO))} r={7} />}
           <text class="strong halo" x={width - RIGHT} y={24} text-anchor="end">
             worst loss if you stopped here
           </text>

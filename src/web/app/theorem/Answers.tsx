@@ -1,6 +1,9 @@
 /**
  * The three questions at the top of a theorem's page: whether the claim is true, whether it is tight, and what breaks
  * it.
+ *
+ * An ablation is a counterexample to the claim once one assumption is removed. The ablations are in
+ * `theorem.counterexamples`, and the figure's test case for the i-th has the key `drops i`.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -27,11 +30,11 @@ interface Props {
   readonly show: (testCase: string | undefined) => void;
 }
 
-/** Answers the questions from the verdict. */
+/** Answers the questions from the stored results of testing the theorem. */
 export function Answers({ theorem, claim, without, show, setControls }: Props & Pick<HowLongProps, 'setControls'>) {
   const entry = theorem.claims[claim];
   const dropped = without === undefined ? undefined : theorem.counterexamples[without];
-  const isSwitched = entry.sentence.some((part) => part.without !== undefined);
+  const hasRemovableAssumption = entry.sentence.some((part) => part.without !== undefined);
   return (
     <section class="answers" aria-label="Three answers">
       {dropped && entry.expected === 'holds' ? (
@@ -39,7 +42,7 @@ export function Answers({ theorem, claim, without, show, setControls }: Props & 
           {upper(dropped.breaks)}: {dropped.why}.
         </Answer>
       ) : (
-        <IsTrue theorem={theorem} claim={entry} index={claim} isSwitched={isSwitched} />
+        <IsTrue theorem={theorem} claim={entry} index={claim} hasRemovableAssumption={hasRemovableAssumption} />
       )}
       {entry.expected === 'violated' ? (
         <>
@@ -60,7 +63,7 @@ export function Answers({ theorem, claim, without, show, setControls }: Props & 
   );
 }
 
-/** Returns the test case that attains the bound. The figure may start with another one. */
+/** Returns the key of a test case that attains the bound. The initial figure (`opening`) may show another test case. */
 const closestOf = ({ opening }: TheoremEntry): string | undefined =>
   'none' in opening ? undefined : opening.testCases.find(({ key }) => key.startsWith('attains'))?.key;
 
@@ -112,7 +115,12 @@ interface ClaimProps {
   readonly index: number;
 }
 
-function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly isSwitched: boolean }) {
+function IsTrue({
+  theorem,
+  claim,
+  index,
+  hasRemovableAssumption,
+}: ClaimProps & { readonly hasRemovableAssumption: boolean }) {
   const { verdict, refutation } = theorem;
   if (!verdict) return <Answer question="Is it true?" answer="Not tested" />;
   const comparisons = verdict.scenarios.reduce((sum, report) => sum + report.comparisons, 0);
@@ -122,7 +130,7 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
     return (
       <Answer question={claim.published ? 'Is the crossed-out claim true?' : 'Is it true?'} answer="No" isNo>
         {refutation?.claim === index
-          ? `A run reaches ${apart(refutation).join(' where ')} is claimed, computed with ${refutation.digits} digits.`
+          ? `A run reaches ${distinctTexts(refutation).join(' where ')} is claimed, computed with ${refutation.digits} digits.`
           : claim.reason}
       </Answer>
     );
@@ -146,13 +154,13 @@ function IsTrue({ theorem, claim, index, isSwitched }: ClaimProps & { readonly i
           .
         </>
       )}
-      {isSwitched && <span class="noprint"> Click an assumption to remove it.</span>}
+      {hasRemovableAssumption && <span class="noprint"> Click an assumption to remove it.</span>}
     </Answer>
   );
 }
 
 /** Formats both sides with enough digits to distinguish them. */
-function apart({ measured, bound }: RefutationEntry): string[] {
+function distinctTexts({ measured, bound }: RefutationEntry): string[] {
   const all = [3, 6, 9, 12].map((digits) => [measured, bound].map((side) => numberText(Number(side), digits)));
   return all.find(([a, b]) => a !== b) ?? [measured, bound];
 }
@@ -164,14 +172,14 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
   );
   const isLower = claim.is === '>=';
   const loosest = Math.max(...worst.map(({ boundOverWorst }) => (isLower ? 1 / boundOverWorst : boundOverWorst)));
-  const seen = <ShowLink id={theorem.id} show={show} />;
+  const link = <ShowLink id={theorem.id} show={show} />;
   if (isEquality(claim))
     return (
       <Answer question="Is it tight?" answer="Exact">
         {claim.is === '='
           ? 'It is an equality: both sides are the same.'
           : 'Each side is true if and only if the other is.'}{' '}
-        {seen}
+        {link}
       </Answer>
     );
   if (tightness === null) return <Answer question="Is it tight?" answer="Unknown" />;
@@ -184,7 +192,7 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
         {tightness === 0
           ? 'A small fraction of runs may exceed it, and none did.'
           : `Runs exceed it ${numberText(tightness, 2)} times as often as it allows, at most.`}{' '}
-        {seen}
+        {link}
       </Answer>
     );
   const beyond = isLower ? 'larger' : 'smaller';
@@ -199,12 +207,12 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
         {isLoose
           ? `A run reaches it. Elsewhere the ${exact}`
           : worstCaseText || `A run reaches it: no ${beyond} constant is true.`}{' '}
-        {seen}
+        {link}
       </Answer>
     );
   return (
     <Answer question="Is it tight?" answer={upper(tightText(tightness))}>
-      The closest run {closenessText(tightness, claim.is)}. {worstCaseText} {seen}
+      The closest run {closenessText(tightness, claim.is)}. {worstCaseText} {link}
     </Answer>
   );
 }
@@ -222,7 +230,7 @@ function WhatIsTrue({ theorem }: Pick<ClaimProps, 'theorem'>) {
 }
 
 /** The largest number of ablations that are named. */
-const MOST = 3;
+const MAX_ABLATIONS = 3;
 
 function WhoFoundIt({ theorem: { foundBy, sources } }: Pick<ClaimProps, 'theorem'>) {
   return (
@@ -283,7 +291,7 @@ function WhatBreaks({ theorem, claim, show }: Props) {
     .map((example, i) => ({ ...example, testCase: `drops ${i}` }))
     .filter((example) => example.verdict !== 'holds')
     .sort((a, b) => Number(b.claim === claim) - Number(a.claim === claim))
-    .slice(0, MOST);
+    .slice(0, MAX_ABLATIONS);
   const [first] = examples;
   if (!first)
     return (

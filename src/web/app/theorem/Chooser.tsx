@@ -1,4 +1,9 @@
-/** Lets the reader choose the test case of a figure. */
+/**
+ * Lets the reader choose the test case of a figure.
+ *
+ * The test cases form four groups: they attain the bound ('attains'), satisfy the assumptions ('fits'), refute the
+ * claim once an assumption is removed ('drops', also called an ablation), or just lack an assumption ('lacks').
+ */
 
 import { groupOf, type TestCaseGroup } from '../../../api/interactive/testCaseGroup.js';
 import type { TestCaseOption } from '../../../api/interactive/testCases.js';
@@ -28,21 +33,24 @@ const GROUPS: readonly (readonly [TestCaseGroup, string])[] = [
 ];
 
 /** The description of the test cases of a theorem with a custom experiment. */
-const OWN = 'The experiment of the theorem';
+const EXPERIMENT_DESCRIPTION = 'The experiment of the theorem';
 
 /** Shows a few test cases as buttons, and the others in a list. */
 export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props) {
   const current = testCases.find(({ key }) => key === chosen);
-  const buttons = BUTTON_COUNTS.flatMap(([group, most]) => {
-    const own = testCases.filter((testCase) => groupOf(testCase) === group);
+  const buttons = BUTTON_COUNTS.flatMap(([group, count]) => {
+    const members = testCases.filter((testCase) => groupOf(testCase) === group);
     // One test case that attains the bound is enough. Among the others, a short name indicates a simple problem.
     if (group === 'attains' && current && groupOf(current) === group) return [current];
-    return (group === 'fits' ? own.sort((a, b) => a.description.length - b.description.length) : own).slice(0, most);
+    return (group === 'fits' ? members.sort((a, b) => a.description.length - b.description.length) : members).slice(
+      0,
+      count,
+    );
   });
   const nameOf = (testCase: TestCaseOption): string => {
     const [group, { description, key }] = [groupOf(testCase), testCase];
     if (group === 'attains') return isRefuted ? 'counterexample' : 'tightest instance';
-    if (description === OWN) return 'drawn at random';
+    if (description === EXPERIMENT_DESCRIPTION) return 'drawn at random';
     return group === 'drops' ? (breaks[Number(key.replace('drops ', ''))] ?? description) : description;
   };
   const visible = current && !buttons.includes(current) ? [...buttons, current] : buttons;
@@ -66,12 +74,14 @@ export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props)
         <select aria-label="More test cases" value="" onChange={({ currentTarget }) => choose(currentTarget.value)}>
           <option value="">{testCases.length - visible.length} more</option>
           {GROUPS.map(([group, title]) => {
-            const own = testCases.filter((testCase) => groupOf(testCase) === group && !visible.includes(testCase));
-            return own.length === 0 ? null : (
+            const members = testCases.filter((testCase) => groupOf(testCase) === group && !visible.includes(testCase));
+            return members.length === 0 ? null : (
               <optgroup key={group} label={title}>
-                {own.map((testCase) => (
+                {members.map((testCase) => (
                   <option key={testCase.key} value={testCase.key}>
-                    {group === 'attains' && testCase.description !== OWN ? testCase.description : nameOf(testCase)}
+                    {group === 'attains' && testCase.description !== EXPERIMENT_DESCRIPTION
+                      ? testCase.description
+                      : nameOf(testCase)}
                   </option>
                 ))}
               </optgroup>

@@ -1,4 +1,9 @@
-/** Displays a claim: its hypotheses, its formula, and the explanation of its symbols. */
+/**
+ * Displays a claim: its hypotheses, its formula, and the explanation of its symbols.
+ *
+ * The reader can click on a hypothesis to remove it, if the theorem has an ablation for it: a counterexample to the
+ * claim without that hypothesis.
+ */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ClaimEntry, SymbolEntry } from '../../../api/report/data.js';
@@ -78,7 +83,7 @@ export function Claim({ claim, without, drop }: StatedProps) {
         {claim.symbols.length > 0 && (
           <dl class="symbols">
             {claim.symbols.map((symbol) => (
-              <Key key={symbol.symbol} symbol={symbol} highlighted={highlighted} highlight={highlight} />
+              <SymbolDefinition key={symbol.symbol} symbol={symbol} highlighted={highlighted} highlight={highlight} />
             ))}
           </dl>
         )}
@@ -110,8 +115,8 @@ function Sentence({ claim: { sentence }, without, drop }: StatedProps) {
   if (sentence.length === 0) return null;
   return (
     <p class="sentence">
-      {sentence.map(({ html, without: own }, i) =>
-        own === undefined ? (
+      {sentence.map(({ html, without: ablation }, i) =>
+        ablation === undefined ? (
           <span key={i} dangerouslySetInnerHTML={{ __html: html }} />
         ) : (
           // biome-ignore lint/a11y/useSemanticElements: a button is one box, and can't go on in the next line of its sentence
@@ -120,9 +125,9 @@ function Sentence({ claim: { sentence }, without, drop }: StatedProps) {
             role="button"
             tabIndex={0}
             class="switch"
-            aria-pressed={own !== without}
-            title={own === without ? 'Restore this assumption' : 'Remove this assumption'}
-            onClick={() => drop(own === without ? undefined : own)}
+            aria-pressed={ablation !== without}
+            title={ablation === without ? 'Restore this assumption' : 'Remove this assumption'}
+            onClick={() => drop(ablation === without ? undefined : ablation)}
             onKeyDown={press}
             dangerouslySetInnerHTML={{ __html: html }}
           />
@@ -188,20 +193,20 @@ function Qualified({ claim: { quantifier, when } }: { readonly claim: ClaimEntry
   );
 }
 
-interface KeyProps {
+interface SymbolDefinitionProps {
   readonly symbol: SymbolEntry;
   readonly highlighted: string;
   readonly highlight: (symbol: string) => void;
 }
 
-function Key({ symbol: { math, description, meaning }, highlighted, highlight }: KeyProps) {
+function SymbolDefinition({ symbol: { math, description, meaning }, highlighted, highlight }: SymbolDefinitionProps) {
   const symbol = firstCharacter(math.replace(/<[^>]*>/g, ''));
-  const look = [
+  const classes = [
     highlighted && symbol === highlighted ? 'lit' : '',
     characterCount(math) > LONG_SYMBOL ? 'stacked' : '',
   ];
   return (
-    <div class={look.join(' ')} onPointerEnter={() => highlight(symbol)} onPointerLeave={() => highlight('')}>
+    <div class={classes.join(' ')} onPointerEnter={() => highlight(symbol)} onPointerLeave={() => highlight('')}>
       <dt>
         <Formula text={math} />
       </dt>

@@ -8,7 +8,7 @@ import { hashOf } from '../route.js';
 /** The iteration at which the bounds are printed. */
 const COMPARED_STEP = 100;
 
-/** The theorem's own bound is listed first. */
+/** Lists and plots the bounds of several methods, starting with the theorem's own. */
 export function Compared({ id, compared: { steps, lines, unit } }: { readonly id: string; readonly compared: Data }) {
   const at = steps.indexOf(COMPARED_STEP);
   const baselines = lines.map(({ bounds: [bounds] }, i) => ({ tag: tagOf(i), bounds, isBest: i === 0 }));
@@ -19,14 +19,14 @@ export function Compared({ id, compared: { steps, lines, unit } }: { readonly id
         <p class="small">Bounds on the gap for the same functions. A lower line is a better guarantee.</p>
         <ol class="rank">
           {lines.map((line, i) => {
-            const now = boundAt(line.bounds[0], at);
+            const value = boundAt(line.bounds[0], at);
             return (
               <li key={line.id}>
                 <span class="badge" aria-hidden="true">
                   {tagOf(i)}
                 </span>
                 {line.id === id ? <span>{line.method}</span> : <a href={hashOf('theorem', line.id)}>{line.method}</a>}
-                <span>{now === undefined ? '–' : numberText(now, 2)}</span>
+                <span>{value === undefined ? '–' : numberText(value, 2)}</span>
               </li>
             );
           })}

@@ -1,4 +1,7 @@
-/** Shows the standing and the sources of a claim, with buttons that copy it as LaTeX. */
+/**
+ * Shows the sources of a claim and its standing (published, proved by machine, derived or conjectured), with buttons
+ * that copy the claim as LaTeX.
+ */
 
 import { useState } from 'preact/hooks';
 import type { TheoremEntry } from '../../../api/report/data.js';

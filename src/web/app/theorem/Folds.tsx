@@ -149,7 +149,10 @@ function Assumptions({ theorem: { assumptions, region }, claim }: Pick<Props, 't
   );
 }
 
-/** Removes duplicates. A bound that is attained on several test cases has the same automatic mutant for each. */
+/**
+ * Removes duplicates among the mutants, which are deliberately false variants of a claim. Each test case that attains
+ * the bound generates the same one, a slightly smaller bound.
+ */
 function distinct(mutants: readonly MutantEntry[]): MutantEntry[] {
   const seen = new Map(mutants.map((mutant) => [`${mutant.math} ${mutant.extra} ${mutant.why}`, mutant]));
   return [...seen.values()];

@@ -1,4 +1,10 @@
-/** The interactive figure of a theorem, with its controls. */
+/**
+ * The interactive figure of a theorem, with its controls.
+ *
+ * Each change of a control sends a request to a web worker, whose `answer` has the data of the figure. Until the first
+ * answer arrives, the figure shows the precomputed `theorem.opening`. A "sweep" evaluates the claim for many values of
+ * the main slider, to mark on its track where the claim is violated.
+ */
 
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import {
@@ -34,6 +40,7 @@ export interface FigureState {
   readonly controlValues: Readonly<Record<string, ControlValue>>;
 }
 
+/** The number of runs of a random method. */
 const RUNS = 100;
 /** The milliseconds without a change after which a slider counts as released. */
 const DEBOUNCE = 250;
@@ -47,18 +54,18 @@ interface Props {
 /** Runs the test case in the page's worker, and redraws the figure after every change. */
 export function Stage({ theorem, state, update }: Props) {
   const { opening, id } = theorem;
-  const [isResting, setResting] = useState(false);
+  const [isReleased, setReleased] = useState(false);
   const stateKey = JSON.stringify(state);
   useEffect(() => {
-    setResting(false);
-    const timer = setTimeout(() => setResting(true), DEBOUNCE);
+    setReleased(false);
+    const timer = setTimeout(() => setReleased(true), DEBOUNCE);
     return () => clearTimeout(timer);
   }, [stateKey]);
   const [key, setKey] = useState<string>();
-  const isFirst = isOpening(state, theorem);
-  // The slower parts of a request wait until the slider is released.
-  const question = { theorem: id, runs: RUNS, ...state, ...(isResting ? key && { sweep: key } : { isBrief: true }) };
-  const { answer: newest, failure } = useEngine(isFirst && !isResting ? undefined : question);
+  const isUnchanged = isOpening(state, theorem);
+  // The slower parts of a request, such as the sweep, wait until the slider is released.
+  const question = { theorem: id, runs: RUNS, ...state, ...(isReleased ? key && { sweep: key } : { isBrief: true }) };
+  const { answer: newest, failure } = useEngine(isUnchanged && !isReleased ? undefined : question);
   const answer = newest?.theorem === id ? newest : 'none' in opening ? undefined : opening;
   const main = answer && mainSlider(answer.controls);
   useEffect(() => setKey(main?.key), [main?.key]);
@@ -71,6 +78,7 @@ export function Stage({ theorem, state, update }: Props) {
   return <LiveFigure {...{ theorem, state, update, answer, main }} error={failure?.message} />;
 }
 
+/** Tests whether the reader has changed nothing, so that the precomputed figure applies. */
 const isOpening = ({ testCase, claim, seed, controlValues }: FigureState, { claims }: TheoremEntry): boolean =>
   testCase === undefined && claim === firstClaim(claims) && seed === 1 && Object.keys(controlValues).length === 0;
 
@@ -85,18 +93,18 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
   const sweep = useLatestSweep(answer, state, main);
   const sides = useMemo(() => sidesOf(answer), [answer]);
   const worst = Math.max(0, sides.at.indexOf(answer.reading.worst?.at ?? Number.NaN));
-  const [ball, setBall] = useState(worst);
-  useEffect(() => setBall(worst), [answer, worst]);
+  const [marker, setMarker] = useState(worst);
+  useEffect(() => setMarker(worst), [answer, worst]);
   const motion = useMotion();
   const play = (): void => {
     const end = sides.at.length - 1;
     if (isStill()) {
-      setBall(end);
+      setMarker(end);
       return;
     }
     motion.run((elapsed) => {
       const k = Math.min(end, elapsed / stepTime(end));
-      setBall(k);
+      setMarker(k);
       return k < end;
     });
   };
@@ -121,11 +129,11 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
         sides={sides}
         picture={answer.picture}
         isGap={isGap}
-        ball={ball}
+        ball={marker}
         along={along}
         pick={(k) => {
           motion.stop();
-          setBall(k);
+          setMarker(k);
         }}
         summary={figureName(answer)}
       />

@@ -82,12 +82,15 @@ function Crumbs({ data, listed: { area, tier } }: { readonly data: ReportData; r
   );
 }
 
-/** Reads the state of the figure from the URL: 'on', 'claim', 'seed', and the values of the controls. */
+/**
+ * Reads the state of the figure from the URL: the test case ('on'), the claim, the seed, and the values of the
+ * controls.
+ */
 function stateFromQuery(
   { on, claim = '', seed = '', ...controlValues }: Query,
   claims: readonly ClaimEntry[],
 ): FigureState {
-  const integer = (text: string, missing: number): number => (/^\d+$/.test(text) ? Number(text) : missing);
+  const integer = (text: string, fallback: number): number => (/^\d+$/.test(text) ? Number(text) : fallback);
   const value = (text: string): ControlValue =>
     text !== '' && Number.isFinite(Number(text))
       ? Number(text)
@@ -123,7 +126,7 @@ function Loaded({
   readonly query: Query;
 }) {
   const [state, setState] = useState(() => stateFromQuery(query, theorem.claims));
-  const isSeen = useSeen();
+  const isPainted = useSeen();
   useLectureKeys();
   useOpenInPrint();
   const update = (some: Partial<FigureState>): void => {
@@ -161,7 +164,7 @@ function Loaded({
       />
       <Stage theorem={theorem} state={state} update={update} />
       <FalseClaims claims={theorem.claims} chosen={state.claim} choose={choose} />
-      {isSeen && (
+      {isPainted && (
         <>
           {(why ?? idea) && (
             <section class="near" aria-labelledby="why">
@@ -182,7 +185,7 @@ function Loaded({
   );
 }
 
-/** Bounds on the same quantity of the same method. */
+/** Links to other bounds on the same quantity of the same method. */
 function Related({ data, theorem: { related } }: { readonly data: ReportData; readonly theorem: TheoremEntry }) {
   const others = related.flatMap((id) => data.theorems.find((theorem) => theorem.id === id) ?? []);
   if (others.length === 0) return null;

@@ -5,27 +5,28 @@ import { Formula } from '../Math.js';
 
 interface Props {
   readonly why: WhyEntry;
-  /** The index of the ablation that the figure shows. */
+  /** The index of the counterexample that the figure shows, if the reader has removed an assumption. */
   readonly without?: number;
 }
 
 /** Shows each line with its reason, and marks the lines that use the removed assumption. */
 export function Why({ why: { lines, closing }, without }: Props) {
-  const isGone = ({ fails }: WhyEntry['lines'][number]): boolean => without !== undefined && fails.includes(without);
+  const usesRemoved = ({ fails }: WhyEntry['lines'][number]): boolean =>
+    without !== undefined && fails.includes(without);
   return (
     <>
       <ol class="argument">
         {lines.map((line, i) => (
-          <li key={i} class={isGone(line) ? 'fails' : undefined}>
+          <li key={i} class={usesRemoved(line) ? 'fails' : undefined}>
             <Formula class="line" text={line.math} />
             <span class="by">
-              {isGone(line) && <b>fails: </b>}
+              {usesRemoved(line) && <b>fails: </b>}
               <span dangerouslySetInnerHTML={{ __html: line.by }} />
             </span>
           </li>
         ))}
       </ol>
-      {without !== undefined && !lines.some(isGone) ? (
+      {without !== undefined && !lines.some(usesRemoved) ? (
         <Outside />
       ) : (
         closing && <p class="closing" dangerouslySetInnerHTML={{ __html: closing }} />

@@ -4,32 +4,38 @@ import type { LiveAnswer } from '../../../api/interactive/protocol.js';
 import { finite, numberText } from '../figure/scale.js';
 import { brokenText, closenessText, stepsText } from '../phrases.js';
 
+/** A verdict in a few words, such as 'Attained', and a sentence that explains it. */
 export interface FigureReading {
   readonly word: string;
   readonly summary: string;
   readonly isViolated: boolean;
 }
 
-const sides = (areTrue: boolean): string => (areTrue ? 'Both are true here.' : 'Both are false here: neither happens.');
+const truthText = (areTrue: boolean): string =>
+  areTrue ? 'Both are true here.' : 'Both are false here: neither happens.';
 
 /** A bound counts as attained from this ratio on. */
 const ATTAINED = 1 - 1e-4;
 /** The relative difference below which two sides count as equal. */
 const SAME = 1e-5;
 
-/** Returns a verdict for this run and a sentence about it. It claims nothing beyond the run. */
+/**
+ * Returns a verdict for the displayed run and a sentence about it, which claim nothing beyond that run. In the answer,
+ * `reading.worst` is the iteration with the largest ratio measured/bound, `is` is the claim's relation, and `dropped`
+ * lists the hypotheses that the test case does not satisfy.
+ */
 export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnswer): FigureReading {
   const { worst, violated, unmeetable } = reading;
   const { is, index, quantifier, measured, at } = series;
   const isOutside = dropped.length > 0;
   const isViolated = violated !== undefined;
-  // The removed assumption of an ablation is shown above the figure. The ids of scenarios would mean nothing to a
-  // reader.
+  // If the reader has removed an assumption (a test case 'drops ...'), the page already shows which. The ids of
+  // scenarios are left out, since they would mean nothing to a reader.
   const lacking = dropped.join('; ').replaceAll(/, which \S+ does not satisfy/g, ' is not satisfied');
-  const where = isOutside ? `Nothing is claimed here${testCase.startsWith('drops') ? '' : `: ${lacking}`}.` : '';
+  const outsideNote = isOutside ? `Nothing is claimed here${testCase.startsWith('drops') ? '' : `: ${lacking}`}.` : '';
   const describe = (word: string, summary: string): FigureReading => ({
     word,
-    summary: [summary, where].filter(Boolean).join(' '),
+    summary: [summary, outsideNote].filter(Boolean).join(' '),
     isViolated,
   });
   if (!worst) return describe('Nothing to compare', 'The claim applies to no iteration of this run.');
@@ -42,14 +48,14 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
           ? ''
           : `at ${index} = ${numberText(row)}`;
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
-  const who = SUBJECTS[measured.statistic];
+  const subject = SUBJECTS[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
   if (quantifier === 'rate')
     return isViolated
       ? describe('Violated', 'It falls more slowly than claimed.')
       : describe('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
-    const at = sides(measured.values[measured.values.length - 1] !== 0);
+    const at = truthText(measured.values[measured.values.length - 1] !== 0);
     return isViolated
       ? describe('Violated', `One side is true and the other is not${ending(violated)}.`)
       : describe(holding('Both sides agree'), at);
@@ -60,12 +66,12 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
       : describe(holding('Both sides agree'), agreementText(Boolean(measured.lower), worst.ratio));
   if (isViolated && unmeetable)
     return describe('Violated', `The bound is negative${ending(violated)}, so it cannot hold.`);
-  if (isViolated) return describe('Violated', `${who} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isViolated) return describe('Violated', `${subject} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
-    return describe(holding('Attained'), `${who} reaches exactly the bound${ending(worst.at)}.`);
+    return describe(holding('Attained'), `${subject} reaches exactly the bound${ending(worst.at)}.`);
   return describe(
     holding('Holds on this run'),
-    `${who} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
+    `${subject} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
   );
 }
 
