@@ -1,10 +1,11 @@
 /**
- * Inequalities that follow from several assumptions together, and what else a proof may use about an assumption.
+ * Tables of what a proof may use about the assumptions: inequalities that follow from several of them together,
+ * implications between them, and the ranges of their constants.
  *
- * The definition of an assumption, its `holds`, is available to proofs under the assumption's name and is not repeated
- * here. The PEP, the proof checker, the search and the export to Lean all read these texts.
+ * The defining inequality of an assumption (its field `holds`, in src/library/assumptions) is not repeated here.
+ * Performance estimation, the proof checker, the proof search and the export to Lean all read these tables.
  *
- * In every text, x is the point of the tangent, and t is a number.
+ * In every inequality, x is the point at which the gradient is taken, and t is a number.
  */
 
 export interface DerivedCondition {
@@ -166,7 +167,10 @@ export const CONSTANT_RANGES: Readonly<Record<string, readonly string[]>> = {
   'second-moment-growth': ['c >= 0', 'c >= 0', 'c >= 0'],
 };
 
-/** A lower bound on the curvature is at most an upper bound. A proof may exclude that they are equal. */
+/**
+ * Assumptions whose constant bounds the curvature from below, and from above. A lower bound is at most an upper bound,
+ * as in mu <= L, and a proof may exclude that they are equal.
+ */
 export const LOWER_CURVATURES: readonly string[] = ['strongly-convex', 'pl', 'quadratic-growth', 'strongly-monotone'];
 export const UPPER_CURVATURES: readonly string[] = [
   'smooth',

@@ -1,3 +1,5 @@
+/** The assumption that the objective has a finite infimum. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 

@@ -1,3 +1,5 @@
+/** The assumption that the objective is convex. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 

@@ -1,3 +1,5 @@
+/** The assumption that the gradients of the components f_i stay near their mean. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const dissimilarity = assumption({

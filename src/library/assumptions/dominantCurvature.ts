@@ -1,3 +1,5 @@
+/** The assumption that a quadratic has one eigenvalue well above the others. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
@@ -22,12 +24,12 @@ export const dominantCurvature = assumption({
     const problem = setup.objective;
     if (!problem?.objective || !problem.minimizer) return 'the problem gives no objective or no minimizer';
     const { gradient } = problem.objective.float64(plainKernels);
-    const target = problem.minimizer;
-    /** H v, as the gradient at x* + v. */
+    const xStar = problem.minimizer;
+    /** Returns H v for the Hessian H, computed as the gradient at x* + v. */
     const image = (v: Float64Array): Float64Array => {
       const out = new Float64Array(v.length);
       gradient(
-        v.map((vi, i) => vi + target[i]),
+        v.map((vi, i) => vi + xStar[i]),
         out,
       );
       return out;
@@ -35,19 +37,19 @@ export const dominantCurvature = assumption({
     const inner = (u: ArrayLike<number>, v: ArrayLike<number>): number =>
       plainKernels.dot(Float64Array.from(u), Float64Array.from(v));
     const unit = (v: Float64Array): Float64Array => v.map((vi) => vi / Math.sqrt(inner(v, v)));
-    const without = (v: Float64Array, basis: Float64Array[]): Float64Array =>
+    const orthogonalized = (v: Float64Array, basis: Float64Array[]): Float64Array =>
       basis.reduce((rest, u) => rest.map((ri, i) => ri - inner(rest, u) * u[i]), v);
     // Power iteration with deflation.
     const directions: Float64Array[] = [];
     const values: number[] = [];
     for (let found = 0; found < problem.dim; found++) {
       let v = unit(
-        without(
-          Float64Array.from(target, () => stream.normal()),
+        orthogonalized(
+          Float64Array.from(xStar, () => stream.normal()),
           directions,
         ),
       );
-      for (let n = 0; n < 300; n++) v = unit(without(image(v), directions));
+      for (let n = 0; n < 300; n++) v = unit(orthogonalized(image(v), directions));
       directions.push(v);
       values.push(inner(v, image(v)));
     }
@@ -55,7 +57,7 @@ export const dominantCurvature = assumption({
     if (Math.abs(top - h) > 1e-9 * h) return `the largest curvature is ${top}`;
     const outside = others.find((value) => value < OTHERS[0] * h * (1 - 1e-9) || value > OTHERS[1] * h * (1 + 1e-9));
     if (outside !== undefined) return `another curvature is ${outside}`;
-    const start = problem.start.map((xi, i) => xi - target[i]);
+    const start = problem.start.map((xi, i) => xi - xStar[i]);
     return Math.abs(inner(start, directions[0])) > 1e-3 * Math.sqrt(inner(start, start))
       ? undefined
       : 'the start has no part in the direction of the largest curvature';

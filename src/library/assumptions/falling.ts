@@ -1,3 +1,5 @@
+/** The assumption that f is a concave quadratic, for theorems about the escape from a saddle point. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const falling = assumption({

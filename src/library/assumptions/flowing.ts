@@ -1,3 +1,5 @@
+/** The assumption that a problem can solve its gradient flow exactly. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
@@ -23,24 +25,24 @@ export const flowing = assumption({
     for (const { x, g } of sampledPoints(problem, problem.objective, stream, 20)) {
       const t = 10 ** (2 * stream.uniform() - 1);
       const [once, twice] = [run(x, t), run(run(x, 0.3 * t), 0.7 * t)];
-      const apart = difference(once, twice);
-      if (Math.sqrt(dot(apart, apart)) > 1e-9 * (1 + Math.sqrt(dot(x, x))))
+      const discrepancy = difference(once, twice);
+      if (Math.sqrt(dot(discrepancy, discrepancy)) > 1e-9 * (1 + Math.sqrt(dot(x, x))))
         return `two flows in a row end elsewhere than one`;
-      const short = 1e-4;
-      const near = run(x, short);
-      const there = new Float64Array(x.length);
-      gradient(near, there);
-      const off = near.map((y, i) => (x[i] - y) / short - (g[i] + there[i]) / 2);
-      const gradientChange = difference(there, g);
+      const shortTime = 1e-4;
+      const endPoint = run(x, shortTime);
+      const endGradient = new Float64Array(x.length);
+      gradient(endPoint, endGradient);
+      const residual = endPoint.map((y, i) => (x[i] - y) / shortTime - (g[i] + endGradient[i]) / 2);
+      const gradientChange = difference(endGradient, g);
       // The difference quotient magnifies the rounding of x.
-      const rounding = 1e-9 * (1 + Math.sqrt(dot(g, g))) + (2 * Number.EPSILON * Math.sqrt(dot(x, x))) / short;
+      const rounding = 1e-9 * (1 + Math.sqrt(dot(g, g))) + (2 * Number.EPSILON * Math.sqrt(dot(x, x))) / shortTime;
       const slack = TOLERANCE * Math.sqrt(dot(gradientChange, gradientChange)) + rounding;
       // A large change of the gradient indicates a nonsmooth point, where this test does not apply.
       if (
-        Math.sqrt(dot(off, off)) > slack &&
+        Math.sqrt(dot(residual, residual)) > slack &&
         Math.sqrt(dot(gradientChange, gradientChange)) < 0.1 * Math.sqrt(dot(g, g))
       )
-        return `the flow leaves ${JSON.stringify([...x])} by ${Math.sqrt(dot(off, off))} off the gradient`;
+        return `the flow leaves ${JSON.stringify([...x])} by ${Math.sqrt(dot(residual, residual))} off the gradient`;
     }
     return undefined;
   },

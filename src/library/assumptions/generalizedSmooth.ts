@@ -1,3 +1,5 @@
+/** The assumption of (L0, L1)-smoothness, which lets the curvature grow with the gradient. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 

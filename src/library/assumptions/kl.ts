@@ -1,3 +1,5 @@
+/** The Kurdyka-Lojasiewicz inequality, as an assumption. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const kl = assumption({

@@ -1,3 +1,5 @@
+/** The assumption that the objective has a known minimizer. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';

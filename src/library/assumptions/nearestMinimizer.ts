@@ -1,3 +1,5 @@
+/** The assumption that x* is the minimizer nearest to the initial point, for problems with several minimizers. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import type { Stream } from '../../numerics/random.js';
 import { assumption } from '../../problems/assumption.js';
@@ -5,9 +7,9 @@ import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
 import { difference, dot } from './pairs.js';
 
-/** The number of random directions. */
+/** The number of searches for another minimizer. */
 const TRIES = 8;
-/** The number of gradient steps from each. */
+/** The number of gradient steps in each search. */
 const STEPS = 2000;
 
 /** Runs gradient descent from a random point near x*. It ends at another minimizer if the minimizer is not unique. */
@@ -33,15 +35,15 @@ export const nearestMinimizer = assumption({
     if (!problem?.minimizer || problem.minimum === undefined) return 'the problem gives no minimizer';
     if (!problem.objective || problem.proximal) return undefined;
     const { value } = problem.objective.float64(plainKernels);
-    const least = plainKernels.copyIn(problem.minimizer);
+    const xStar = plainKernels.copyIn(problem.minimizer);
     const start = plainKernels.copyIn(problem.start);
-    const away = difference(start, least);
-    for (let number = 0; number < TRIES; number++) {
-      const direction = difference(otherMinimizer(problem, stream), least);
+    const initialError = difference(start, xStar);
+    for (let attempt = 0; attempt < TRIES; attempt++) {
+      const direction = difference(otherMinimizer(problem, stream), xStar);
       const length = Math.hypot(...direction);
-      const component = dot(away, direction) / length;
-      if (!(Math.abs(component) > 1e-6 * Math.sqrt(dot(away, away)))) continue;
-      const nearer = least.map((xi, i) => xi + (component / length) * direction[i]);
+      const component = dot(initialError, direction) / length;
+      if (!(Math.abs(component) > 1e-6 * Math.sqrt(dot(initialError, initialError)))) continue;
+      const nearer = xStar.map((xi, i) => xi + (component / length) * direction[i]);
       if (value(nearer) <= problem.minimum + 1e-12 * component ** 2)
         return `${JSON.stringify([...nearer])} is a minimizer and nearer to the start`;
     }

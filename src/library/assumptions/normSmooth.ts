@@ -1,3 +1,5 @@
+/** The assumption of smoothness in a norm other than the Euclidean one. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';

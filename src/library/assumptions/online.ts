@@ -100,7 +100,7 @@ export const box = assumption({
     everyPair(setup.objective, stream, (x, y) => {
       const apart = largest(x.map((xi, i) => xi - y[i]));
       if (apart > Dinf * (1 + 1e-12)) return `two feasible points differ by ${apart} in a coordinate`;
-      // A box contains, with two points, the point that takes its coordinates from either.
+      // For two points of a box, any point that takes each coordinate from one of them lies in the box too.
       const mixed = x.map((xi, i) => (i % 2 === 0 ? xi : y[i]));
       const moved = largest(project(setup.objective!, mixed).map((p, i) => p - mixed[i]));
       return moved > 1e-12 * Math.max(1, largest(mixed)) ? 'the feasible set is not a box' : undefined;

@@ -6,7 +6,10 @@ import { implication, type Rule } from '../../problems/facts.js';
 import type { Operator } from '../../problems/problem.js';
 import { difference, scalars } from './pairs.js';
 
-/** The same implication for a bare property and for the operators A and B. */
+/**
+ * Repeats an implication for the assumptions as they are named, and with the suffixes `@A` and `@B`, which apply them
+ * to the operator A or B.
+ */
 function forEachOperator(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule[] {
   return ['', '@A', '@B'].map((subject) =>
     implication(
@@ -62,7 +65,7 @@ export const resolvable = assumption({
   constants: {},
 });
 
-/** The relative tolerance of a zero. */
+/** The relative tolerance within which the value of an operator counts as 0. */
 const SOLVED = 1e-9;
 
 export const zero = assumption({
@@ -92,17 +95,19 @@ function testValue(
   value: Float64Array,
   size: number,
 ): string | undefined {
-  const there = new Float64Array(x.length);
+  const image = new Float64Array(x.length);
   if (apply) {
-    apply(FLOAT, scalars(x), scalars(there));
-    const off = Math.max(...there.map((u, i) => Math.abs(u + value[i])));
-    return off > SOLVED * Math.max(1, ...value.map(Math.abs)) ? `values at x* add up to ${off}, not to 0` : undefined;
+    apply(FLOAT, scalars(x), scalars(image));
+    const residual = Math.max(...image.map((u, i) => Math.abs(u + value[i])));
+    return residual > SOLVED * Math.max(1, ...value.map(Math.abs))
+      ? `values at x* add up to ${residual}, not to 0`
+      : undefined;
   }
   if (!resolvent) return 'the operator has neither values nor a resolvent';
-  there.set(x.map((xi, i) => xi - value[i]));
-  resolvent(FLOAT, scalars(there), FLOAT.of(1), scalars(there));
-  const off = Math.max(...difference(there, x).map(Math.abs));
-  return off > SOLVED * size ? `a resolvent moves x* by ${off}` : undefined;
+  image.set(x.map((xi, i) => xi - value[i]));
+  resolvent(FLOAT, scalars(image), FLOAT.of(1), scalars(image));
+  const residual = Math.max(...difference(image, x).map(Math.abs));
+  return residual > SOLVED * size ? `a resolvent moves x* by ${residual}` : undefined;
 }
 
 export const fixedPoint = assumption({

@@ -1,4 +1,9 @@
-/** Helpers for testing an assumption at random points. */
+/**
+ * Helpers for the `audit` of an assumption, which tests at random points whether a problem really satisfies it.
+ *
+ * An audit returns a description of the violation, or undefined. Its `subject` is the suffix of the assumption: 'each'
+ * for every component of a sum, 'set' for the feasible set only, and '' for the objective.
+ */
 
 import { plainKernels } from '../../numerics/kernels.js';
 import type { Stream } from '../../numerics/random.js';

@@ -1,3 +1,5 @@
+/** The Polyak-Lojasiewicz inequality, as an assumption. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const pl = assumption({

@@ -1,3 +1,5 @@
+/** The assumption that the objective is a quadratic function. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const quadratic = assumption({

@@ -1,3 +1,5 @@
+/** The assumption that the objective grows quadratically with the distance to its minimizers. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 import { difference, dot, sampledPoints } from './pairs.js';
@@ -10,7 +12,10 @@ export const quadraticGrowth = assumption({
   latex: 'f(x) - f^\\star \\ge \\tfrac{\\mu}{2}\\,\\mathrm{dist}(x, X^\\star)^2 \\text{ where } f(x) \\le f(x_0)',
   constants: [{ symbol: 'mu', dimension: 'F/X^2', is: 'lower' }],
   implies: [implication(['pl', 'minimizer'], 'quadratic-growth', ([mu]) => [mu])],
-  /** A problem with several minimizers has quadratic growth by its PL inequality, which is tested separately. */
+  /**
+   * Compares f with the distance to x*, which is valid only for a unique minimizer. A problem that declares the PL
+   * inequality is skipped, since that implies quadratic growth and is tested separately.
+   */
   audit(setup, [mu], stream) {
     const { facts, minimizer, minimum, objective } = setup.objective!;
     if (facts.pl !== undefined && facts.pl[0] >= mu) return undefined;

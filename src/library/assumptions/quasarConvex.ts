@@ -1,3 +1,5 @@
+/** The assumption of quasar convexity, a weakening of convexity toward the minimizer. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 

@@ -1,3 +1,5 @@
+/** The assumption of self-concordance, for Newton's method. */
+
 import { plainKernels } from '../../numerics/kernels.js';
 import { floatField as FLOAT } from '../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
@@ -8,14 +10,17 @@ export const selfConcordant = assumption({
   definition: "Self-concordance of f/s: along every line, |f'''| <= 2/sqrt(s) (f'')^(3/2).",
   latex: "|f'''[h,h,h]| \\le \\tfrac{2}{\\sqrt s}\\, (f''[h,h])^{3/2}",
   constants: [{ symbol: 's', dimension: 'F', is: 'lower' }],
-  /** Then <grad f(y) - grad f(x), y - x> >= r^2/(1 + r/sqrt(s)) with r = ||y - x|| measured by the Hessian at x. */
+  /**
+   * Tests a consequence: <grad f(y) - grad f(x), y - x> >= r^2/(1 + r/sqrt(s)), where r is ||y - x|| in the norm of the
+   * Hessian at x.
+   */
   audit(setup, [s], stream) {
     const problem = setup.objective;
     if (!problem?.objective || !problem.newton) return 'the problem has no Hessian solve';
     const { gradient, value } = problem.objective.float64(plainKernels);
     for (const { x, g, f } of sampledPoints(problem, problem.objective, stream, 40)) {
       if (!Number.isFinite(f)) continue;
-      // A step d = H^-1 u has the squared length <u, d>.
+      // In the norm of the Hessian H, the step d = H^-1 u has the squared length <u, d>.
       const u = g.map(() => stream.normal());
       const d = new Float64Array(problem.dim);
       problem.newton(FLOAT, scalars(x), scalars(u), scalars(d));

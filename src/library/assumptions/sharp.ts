@@ -1,3 +1,5 @@
+/** The assumption that the objective grows linearly with the distance to its minimizer. */
+
 import { assumption } from '../../problems/assumption.js';
 
 export const sharp = assumption({

@@ -1,3 +1,5 @@
+/** The assumption that the Hessians of the components f_i stay near their mean. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 

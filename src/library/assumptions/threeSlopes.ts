@@ -1,3 +1,5 @@
+/** The assumption that f is a given piecewise quadratic function, whose derivative has three linear pieces. */
+
 import { assumption } from '../../problems/assumption.js';
 import { sampledPoints } from './pairs.js';
 

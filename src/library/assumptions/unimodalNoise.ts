@@ -1,8 +1,13 @@
+/** The assumption that the gradient noise is symmetric and unimodal, with a statistical test of both properties. */
+
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 
 const DRAWS = 20000;
-/** Bins of |xi| in which the density is compared, up to four standard deviations. */
+/**
+ * The number of bins in a histogram of the absolute noise, up to four standard deviations. The counts must not rise
+ * significantly from one bin to the next.
+ */
 const BINS = 12;
 
 export const unimodalNoise = assumption({

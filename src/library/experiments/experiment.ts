@@ -1,4 +1,9 @@
-/** Custom experiments: theorems that compute their quantities in code instead of running a method. */
+/**
+ * Custom experiments: theorems that compute their quantities in code instead of running a method.
+ *
+ * An experiment's `instance` is its random input, drawn from given ranges. Its `variant` is a set of options that `but`
+ * changes, to show that the claim fails for a modified experiment.
+ */
 
 import { parseFormula } from '../../language/check/formula.js';
 import { compile } from '../../language/ir/formula.js';
@@ -22,7 +27,7 @@ import { addScaled, product, type Rows, sum } from './vectors.js';
 export interface ExperimentContext<V> extends ObserveContext {
   /** The random stream of this run. */
   readonly random: Stream;
-  /** The options that `but` can change, for mutants and ablations. */
+  /** The options of the experiment, with any changes that `but` has made. */
   readonly variant: V;
   readonly setup: ProblemSetup;
   /** A run may store the absolute rounding errors of its symbols here. */
@@ -209,10 +214,13 @@ class Context<V> implements ExperimentContext<V> {
       };
       const variance = (name: string): number => {
         if (!(rate < 1)) return Number.POSITIVE_INFINITY;
-        // If the coordinates are decoupled, they have the same variance, and the first one suffices.
-        const own = M.map((_, i) => i).filter((i) => i % start.length === 0);
-        const isAlone = own.every((i) => M[i].every((entry, j) => entry === 0 || j % start.length === 0));
-        const coupled = isAlone ? own : M.map((_, i) => i);
+        // The state has one block of coordinates for each variable. If the coordinates are decoupled, they have the
+        // same variance, and the first of each block suffices.
+        const firstCoordinates = M.map((_, i) => i).filter((i) => i % start.length === 0);
+        const isDecoupled = firstCoordinates.every((i) =>
+          M[i].every((entry, j) => entry === 0 || j % start.length === 0),
+        );
+        const coupled = isDecoupled ? firstCoordinates : M.map((_, i) => i);
         const noiseColumns = noise().map((all) => coupled.map((i) => A.toNumber(all[i])));
         const added = coupled.map((_, i) => coupled.map((_, j) => sum(noiseColumns.map((one) => one[i] * one[j]))));
         const at = coupled.indexOf(positionOf(name));

@@ -49,7 +49,10 @@ export function layers(
     });
     return { inputs, sums, output: inputs[weights.length] };
   };
-  /** d<v, output>/d sums of each layer, for a cotangent v, the first layer first. */
+  /**
+   * Backpropagates: returns the gradient of <v, output> with respect to the preactivations of each layer, the first
+   * layer first.
+   */
   const signals = ({ sums }: Pass, v: RealVector): RealVector[] => {
     const found: RealVector[] = [];
     let back = v;

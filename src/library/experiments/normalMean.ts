@@ -1,3 +1,5 @@
+/** Gaussian expectations by numerical integration. */
+
 /** Half the width of the interval, in standard deviations. */
 const REACH = 9;
 

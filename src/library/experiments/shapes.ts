@@ -1,4 +1,7 @@
-/** Builds a generator of instances from ranges that are written as text. */
+/**
+ * Builds a generator of an experiment's random inputs (its instances) from ranges that are written as text, such as
+ * '[-1, 1]^d'. The types below infer the TypeScript type of an instance from the same text.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import {
@@ -13,11 +16,13 @@ import {
 } from '../../problems/generators.js';
 import { endValue, numberOf, splitList, tableOf } from '../../simulation/parameterRules.js';
 
+/** The union of the items in a list such as '1, 2, 3'. */
 type Item<L extends string> = L extends `${infer First}, ${infer Rest}`
   ? Item<First> | Item<Rest>
   : L extends `${infer N extends number}`
     ? N
     : L;
+/** The type of a value in a range: a matrix, a vector, one of several options, or a number. */
 type Datum<T> = T extends `${string}^(${string})`
   ? number[][]
   : T extends `${string}^${string}`
@@ -25,14 +30,15 @@ type Datum<T> = T extends `${string}^(${string})`
     : T extends `{${infer L}}`
       ? Item<L>
       : number;
+/** The names of the sizes in a range, such as m and d in '[0, 1]^(m x d)'. */
 type Size<T> = T extends `${string}^(${infer M} x ${infer N})` ? M | N : T extends `${string}^${infer N}` ? N : never;
 
 /** The ranges of data, written like those of parameters: `{ d: '1..3', x: '[-1, 1]^d', A: '[0, 1]^(m x d)' }`. */
 export type Fields = Readonly<Record<string, string>>;
-/** The type of such data. Sizes are not part of it. */
+/** The type of an instance. It omits the sizes, such as d, which are the lengths of its arrays. */
 export type Instance<F extends Fields> = { -readonly [K in Exclude<keyof F, Size<F[keyof F]>>]: Datum<F[K]> };
 
-/** Returns the generator of such data, restricted by conditions such as `{ 'x is not 0': ({ x }) => ... }`. */
+/** Returns the generator of instances, restricted by conditions such as `{ 'x is not 0': ({ x }) => ... }`. */
 export function shapeOf<F extends Fields>(
   fields: F,
   only: Readonly<Record<string, (instance: Instance<F>) => boolean>> = {},
@@ -57,7 +63,9 @@ export function shapeOf<F extends Fields>(
   return Object.entries(only).reduce((shape, [description, test]) => filter(shape, description, test), unfiltered);
 }
 
-/** The end of a range, which may be infinite in a hypothesis. */
+/**
+ * Parses the end of a range. It may be infinite in a theorem's hypothesis, though not in a range that tests draw from.
+ */
 const endOf = (text: string, name: string): number =>
   endValue(text.trim().replace(/^\+/, '').replace('∞', 'inf'), (formula) => numberOf(formula, `instance.${name}`));
 

@@ -55,8 +55,8 @@ export function runMethod(
     },
   });
   const objective = { dim: start.length, over } as unknown as Objective;
-  const ground = { objective, start: start.map(floatField.of) };
-  return iterates(floatField, method, Object.fromEntries(values), ground, steps).map(numbers);
+  const problem = { objective, start: start.map(floatField.of) };
+  return iterates(floatField, method, Object.fromEntries(values), problem, steps).map(numbers);
 }
 
 /**

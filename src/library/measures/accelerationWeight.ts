@@ -1,3 +1,5 @@
+/** The sequence t_k of Nesterov's accelerated method, as a quantity that claims can use. */
+
 import { measure } from '../../simulation/measure.js';
 import { scalarFunctionOf } from '../../simulation/methodContext.js';
 

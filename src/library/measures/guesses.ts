@@ -1,3 +1,5 @@
+/** Polyak's step size, as a quantity that claims can use. */
+
 import { measure } from '../../simulation/measure.js';
 
 /**

@@ -1,3 +1,5 @@
+/** The smallest eigenvalue of the Hessian, as a quantity that claims can use. */
+
 import { measure } from '../../simulation/measure.js';
 
 /**

@@ -1,3 +1,5 @@
+/** The step size that a method has chosen, as a quantity that claims can use. */
+
 import { DefinitionError } from '../../common/errors.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { measure } from '../../simulation/measure.js';

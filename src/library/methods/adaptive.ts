@@ -67,10 +67,10 @@ const moments = (gradient: string, square = 'v'): string[] => [
   `m+ = beta1*m + (1 - beta1)*${gradient}`,
   `${square}+ = beta2*${square} + (1 - beta2)*${gradient}^2`,
 ];
-/** Of the squares s so far. */
+/** AMSGrad keeps in v the largest second moment s so far. */
 const LARGEST = 'v+ = max(v, s+)';
 const STEP = 'x - alpha*(m+/c1)/(sqrt(v+/c2) + eps)';
-/** Corrections of the start; '1' is none. */
+/** The default bias corrections of the two moments. A theorem sets them to '1' for no correction. */
 const where = { c1: '1 - beta1^(k + 1)', c2: '1 - beta2^(k + 1)' };
 
 /**

@@ -16,7 +16,7 @@ export const anyFirstOrder = method({
     const gradients = Array.from({ length: steps }, () => space.zeros());
     return (x, k) => {
       oracle.gradient(x, gradients[k]);
-      // Mostly down, so that new coordinates are reached.
+      // The weights are arbitrary but mostly positive, so that the method descends and reaches new coordinates.
       for (let i = 0; i <= k; i++) {
         const weight = (1 + 2 * Math.cos((i + 1) * (k + 1) ** 2)) / (4 * (k + 1 - i) ** 2);
         space.subtractScaled(x, space.scalar.of(weight), gradients[i]);

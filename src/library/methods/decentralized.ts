@@ -4,8 +4,8 @@ import { method } from '../../simulation/method.js';
 
 /** The iterate is the mean of the nodes. */
 const MEAN = 'x+ = mean_i x_i+';
-/** What is averaged are the nodes' updates, one gradient step on their own function from the common start. */
-const UPDATES = 'x_i0 = x0 - eta*∇f_i(x0)';
+/** The initial vectors that gossip averages: each node takes one gradient step on its own function from x0. */
+const LOCAL_START = 'x_i0 = x0 - eta*∇f_i(x0)';
 
 /**
  * Gossip averaging with the mixing matrix W. One local gradient step gives the nodes different initial vectors.
@@ -16,7 +16,7 @@ const UPDATES = 'x_i0 = x0 - eta*∇f_i(x0)';
  */
 export const gossipAveraging = method({
   title: 'Gossip averaging',
-  steps: [UPDATES, 'x_i+ = sum_j W_ij*x_j', MEAN],
+  steps: [LOCAL_START, 'x_i+ = sum_j W_ij*x_j', MEAN],
 });
 
 /**
@@ -30,7 +30,7 @@ export const gossipAveraging = method({
 export const chebyshevGossip = method({
   title: 'Chebyshev-accelerated gossip',
   steps: [
-    UPDATES,
+    LOCAL_START,
     'a0 = 1',
     'c = (1 if k = 0 else 2)/rho*a',
     'a+ = c - b',
@@ -113,7 +113,10 @@ export const dSquared = method({
   steps: ['z_i+ = x_i - eta*∇f_i(x_i)', 'x_i+ = sum_j W_ij*(z_j+ + x_j - z_j)', MEAN],
 });
 
-/** Every node sends the compressed difference to what its neighbours already know of it, and moves by a share towards what it knows of them. */
+/**
+ * The lines of compressed gossip. z_i is the public copy of node i's vector `from`, and the node sends the compressed
+ * difference between the two. It then moves toward its neighbors' public copies.
+ */
 const compressed = (from: string): string[] => [
   `z_i+ = z_i + C_i(${from} - z_i)`,
   `x_i+ = ${from} + gamma*sum_j W_ij*(z_j+ - z_i+)`,
@@ -130,7 +133,7 @@ const compressed = (from: string): string[] => [
  */
 export const chocoGossip = method({
   title: 'Gossip with compressed messages',
-  steps: [UPDATES, 'z_i0 = 0', ...compressed('x_i')],
+  steps: [LOCAL_START, 'z_i0 = 0', ...compressed('x_i')],
 });
 
 /**

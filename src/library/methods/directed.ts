@@ -8,7 +8,7 @@ export const directedParameters = {
   eta: ['schedule', 'eta'],
   /** The weight of the old momentum in the moving average. */
   beta: ['scalar', '0'],
-  /** Decoupled weight decay, in 1/X. */
+  /** Decoupled weight decay. Its unit is an inverse distance, since eta is a length. */
   lambda: ['scalar', '0'],
 } as const;
 

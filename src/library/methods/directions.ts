@@ -2,9 +2,9 @@
 
 import { method } from '../../simulation/method.js';
 
-/** Momentum and decoupled weight decay, in 1/X; none where a theorem does not say so. */
+/** By default there is no momentum and no weight decay. The decay lambda has the unit of an inverse distance. */
 const where = { beta: '0', lambda: '0' };
-/** An average that starts as the first gradient. */
+/** The moving average of the gradients, which starts as the first gradient. */
 const AVERAGE = 'm+ = g(x) if k = 0 else beta*m + (1 - beta)*g(x)';
 
 /**

@@ -17,7 +17,7 @@ export const exactBfgs = method({
     const { of, div, sub, compare } = space.scalar;
     const pairs: { s: Vector; y: Vector; sy: Scalar }[] = [];
     const [gradient, direction] = [space.zeros(), space.zeros()];
-    /** direction becomes H direction, with the H of the first `count` pairs. */
+    /** Multiplies `direction` in place by the matrix H that the first `count` pairs define (the two-loop recursion). */
     const timesH = (count: number): void => {
       if (count === 0) {
         space.scale(direction, div(of(1), L));

@@ -2,7 +2,7 @@
 
 import { method } from '../../simulation/method.js';
 
-// d(x) is a vector near the gradient at x: the theorem says how near.
+// d(x) is an approximation of the gradient at x. A theorem bounds its error by an assumption, such as 'relative-error'.
 
 /**
  * Gradient descent with an inexact gradient `d(x)`.

@@ -2,7 +2,7 @@
 
 import { method } from '../../simulation/method.js';
 
-/** How often the workers have met. */
+/** Counts the communication rounds in r. */
 const ROUNDS = 'r+ = r + 1 if mod(k + 1, H) = 0 else r';
 
 /**
@@ -124,6 +124,7 @@ export const elasticGradientDescent = method({
   steps: ['x_i+ = x_i - eta*∇f_i(x_i) - al*(x_i - x)', 'x+ = (1 - be)*x + be*mean_i x_i'],
 });
 
+/** The server applies the gradient of worker m at that worker's old model z_m, and sends it the new model. */
 const ARRIVING = ['x+ = x - eta*g(z_m)', 'z_m+ = x+'];
 
 /**

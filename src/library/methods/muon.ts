@@ -7,7 +7,7 @@ import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { type MethodContext, method } from '../../simulation/method.js';
 import { directedParameters, directionalMethod } from './directed.js';
 
-/** Each matrix of a point becomes minus an orthogonal one near it. */
+/** Returns a function that overwrites each weight matrix M in a vector with -orthogonal(M), the descent direction. */
 function orthogonalized({ space, oracle }: MethodContext, orthogonal: (m: Matrix) => Matrix): (m: Vector) => void {
   const shapes = oracle.matrixShapes;
   const minus = space.scalar.of(-1);

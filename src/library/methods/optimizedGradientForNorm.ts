@@ -3,8 +3,7 @@ import { type MethodContext, method } from '../../simulation/method.js';
 import { scalarFunctionOf } from '../../simulation/methodContext.js';
 
 /**
- * 1, (1 + sqrt(1 + 4 t^2))/2, ..., and a last one with 8 in place of 4: horizon + 1 numbers, for methods whose last step is
- * special.
+ * Returns the horizon + 1 weights t_0 = 1 and t_{k+1} = (1 + sqrt(1 + 4 t_k^2))/2. The last one has 8 in place of 4.
  */
 function weights({ space: { scalar } }: MethodContext, horizon: number): Scalar[] {
   const inner = scalarFunctionOf(scalar, '(1 + sqrt(1 + 4*t^2)) / 2', 't');
@@ -33,17 +32,17 @@ export const optimizedGradientForNorm = method({
     const ratio = scalarFunctionOf(space.scalar, '(2*b - 1) / (2*a - 1)', 'a', 'b');
     const inner = scalarFunctionOf(space.scalar, '(a - 1) * (2*b - 1) / (a * (2*a - 1))', 'a', 'b');
     const grad = space.zeros();
-    const before = space.zeros();
-    const landed = space.zeros();
-    space.copy(before, start);
+    const previousY = space.zeros();
+    const nextY = space.zeros();
+    space.copy(previousY, start);
     return (x, k) => {
       oracle.gradient(x, grad);
-      space.copy(landed, x);
-      space.subtractScaled(landed, stepSize, grad);
+      space.copy(nextY, x);
+      space.subtractScaled(nextY, stepSize, grad);
       const [inertia, correction] = [inner(theta[k], theta[k + 1]), ratio(theta[k], theta[k + 1])];
-      space.mix(x, neg(correction), landed, add(add(of(1), inertia), correction));
-      space.subtractScaled(x, inertia, before);
-      space.copy(before, landed);
+      space.mix(x, neg(correction), nextY, add(add(of(1), inertia), correction));
+      space.subtractScaled(x, inertia, previousY);
+      space.copy(previousY, nextY);
     };
   },
 });

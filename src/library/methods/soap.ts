@@ -51,10 +51,10 @@ export const soap = method({
         of.right = average(of.right, secondDecay, multiply(transpose(G), G));
         of.mean = average(of.mean, firstDecay, G);
         const [left, right] = [basis(of.left), basis(of.right)];
-        const turned = (M: Matrix): Matrix => multiply(multiply(transpose(left), M), right);
-        const squares = turned(G).map((row) => row.map((entry) => A.mul(entry, entry)));
+        const inEigenbasis = (M: Matrix): Matrix => multiply(multiply(transpose(left), M), right);
+        const squares = inEigenbasis(G).map((row) => row.map((entry) => A.mul(entry, entry)));
         of.square = average(of.square, secondDecay, squares);
-        const scaled = turned(of.mean).map((row, r) =>
+        const scaled = inEigenbasis(of.mean).map((row, r) =>
           row.map((m, c) => A.div(A.div(m, first), A.add(A.sqrt(A.div(of.square[r][c], second)), epsilon))),
         );
         return multiply(multiply(left, scaled), transpose(right));

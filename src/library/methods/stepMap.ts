@@ -1,6 +1,9 @@
 /**
  * Linearizes one iteration of a method on a quadratic, for claims about its spectral radius and stationary
  * distribution.
+ *
+ * The state z is the iterate, followed by the other vectors that the method stores, such as its momentum. A running
+ * method exposes those vectors by name as its `views`, where 'x-' is the previous x.
  */
 
 import { DefinitionError } from '../../common/errors.js';
@@ -121,7 +124,7 @@ export function stepMap(
   };
 }
 
-/** Returns the views of the vectors, other than the iterate, that an iteration takes over from earlier ones. */
+/** Returns the names of the vectors, other than the iterate, that an iteration takes over from earlier ones. */
 function stateVariables({ checked }: Method, views: Views): string[] {
   const isVector = (name: string): boolean => name !== 'x' && typeof views[name] !== 'function';
   if (!checked) return Object.keys(views).filter(isVector);

@@ -6,7 +6,7 @@ const SAGA = [
   'i ~ 1..n',
   'x+ = x - eta*(∇f_i(x) - t_i + mean_j t_j)',
   't_i+ = ∇f_i(x)',
-  // Where the entries of the table were computed.
+  // z_i is the point at which the table's entry t_i was computed.
   'z_i+ = x',
 ];
 
@@ -91,7 +91,7 @@ export const sarah = method({
   ],
 });
 
-/** The estimate follows the gradient by its changes on b samples. */
+/** Updates the gradient estimate v by the mean change of b sampled gradients, and stores the result in u. */
 const CHANGES = ['u = v', 'b times: i ~ 1..n, u = u + (∇f_i(x) - ∇f_i(x-))/b'];
 
 /**

@@ -22,7 +22,10 @@ export const varianceOf = ({ expression }: Variable): Variable | undefined =>
     ? references(expression)[0].variable
     : undefined;
 
-/** Describes the rate, and the other long-run quantities among some variables. */
+/**
+ * Returns the description and the unit of the rate, and of each long-run quantity among the variables that the claims
+ * use.
+ */
 export function longRunSymbols(used: readonly Variable[]): Readonly<Record<string, SymbolInfo>> {
   const entries = used.flatMap((one): [string, SymbolInfo][] => {
     if (isConvergence(one)) return [[one.symbol, { description: 'whether runs tend to the minimizer', unit: '1' }]];
@@ -33,7 +36,9 @@ export function longRunSymbols(used: readonly Variable[]): Readonly<Record<strin
   return { [RATE]: rate, ...Object.fromEntries(entries) };
 }
 
-/** Returns an experiment that computes the long-run quantities among some variables from the matrix of one iteration. */
+/**
+ * Returns an experiment that computes the long-run quantities that the claims use, from the matrix of one iteration.
+ */
 export const longRunExperiment = ({ method, with: formulas }: BoundMethod, used: readonly Variable[]) =>
   experiment({
     run(_, { longRun: analyze, roundingErrors }) {

@@ -1,4 +1,10 @@
-/** Converts checked claims to the engines' form. */
+/**
+ * Converts type-checked claims to the form that the engines (testing, performance estimation and proofs) read.
+ *
+ * A checked claim may contain vectors, as in |x - x*|^2 <= D^2. In the engines' form, each side is a scalar formula in
+ * constants and measured quantities, and a quantifier says whether the claim holds in every run, in expectation or with
+ * some probability. The `subject` (subject.ts) converts the formulas.
+ */
 
 import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../../language/check/claim.js';
 import { expectScalar } from '../../language/check/operators.js';
@@ -43,7 +49,7 @@ export const defined = <T extends object>(fields: T): T =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
 
 export class ClaimReader {
-  /** The sides of the claims that were read, by the engines' formula. */
+  /** Maps the engines' formula of each side that was read to its type-checked expression. */
   readonly sides = new Map<Expr, Expr>();
 
   /**
@@ -63,7 +69,9 @@ export class ClaimReader {
     return this.convert({ ...checked, when: conjunction([checked.when, this.iterations]) });
   }
 
-  /** Returns the parts of a claim that a variant changes. */
+  /**
+   * Reads a variant of a claim, such as a deliberately false bound, and returns the parts that differ from the claim.
+   */
   variant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
     const { claim: checked, isComplete } = checkVariant(
       source,
@@ -80,7 +88,10 @@ export class ClaimReader {
     return { ...Object.fromEntries(changes), ...(parts.is !== claim.parts.is && { is: parts.is }) };
   }
 
-  /** Returns what an equality is measured against: a given formula, or the norms of two vectors. */
+  /**
+   * Returns the magnitude to which the rounding error of an equality is relative: a given formula, or the sum of the
+   * norms of its two vectors.
+   */
   scale({ checked, formulas }: ReadClaim, source?: Source): Expr | undefined {
     if (source) return formulas.formula(checkScalar(this.subject, source));
     const norms = checked.vectors
@@ -144,6 +155,7 @@ export class ClaimReader {
     };
   }
 
+  /** Reads min_j E[term_j]: returns the term, the first j, and how far the last j lags behind k. */
   private leastMean(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
     const least = minimumIn(side)!;
     const [first, offset] = [constantIndex(least.args[0]), offsetFrom(least.args[1], COUNTER)];
@@ -169,7 +181,7 @@ export class ClaimReader {
         return { kind: 'limit' };
       case 'expectation': {
         if (sense.isLeast) return { kind: 'in-expectation', least: this.leastMean(formulas.moved(left)) };
-        // E[V+] <= c*V is about the mean of one iteration given the earlier ones. It implies the same for the means of both sides.
+        // E[V+] <= c*V bounds the mean of the next value of V given the past. It implies E[V+] <= c*E[V].
         const isConditional = previousKeys(right).length > 0;
         const given = sense.given ?? (isConditional && !sense.isOfBothSides ? 'other' : undefined);
         return {

@@ -1,4 +1,7 @@
-/** The functions that `where` composes of the problem's functions, as in { 'f(x)': 'p(x) - q(x)' }. */
+/**
+ * Reads the functions that a theorem's `where` builds from other functions, as in { 'f(x)': 'p(x) - q(x)' }. The
+ * theorem makes assumptions about p and q, such as 'convex@p', whose "subject" is the name after the @.
+ */
 
 import { checkComposite } from '../../language/check/condition.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -7,7 +10,10 @@ import { allNodes, bareName } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { requirement } from '../../problems/assumption.js';
 
-/** Returns the bodies of the functions of x that use a function with assumptions, by name. */
+/**
+ * Returns, by name, the formula of each function of x in `where` that calls a function with assumptions or an earlier
+ * such function.
+ */
 export function compositeFunctions(
   where: Readonly<Record<string, unknown>>,
   assumes: readonly string[],

@@ -1,4 +1,10 @@
-/** The one function that a theorem defines itself, as in where: { 'f(x)': 'log(1 + exp(-x))' }, as a scenario. */
+/**
+ * Turns a function that a theorem defines itself, as in where: { 'f(x)': 'log(1 + exp(-x))' }, into a scenario.
+ *
+ * A scenario is a family of test problems. Here one member, an instance, consists of values for the function's
+ * parameters and for x0. A problem's `facts` are the assumptions that it satisfies, with their constants, which are
+ * estimated numerically.
+ */
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
@@ -42,7 +48,7 @@ const ROUNDING = 1e-12;
 type Instance = Readonly<Record<string, number | readonly number[]>>;
 
 export interface FunctionSpec {
-  /** 'f(x)', 'x*' and 'f*'. */
+  /** The formulas of 'f(x)', and of the minimizer 'x*' and the minimum 'f*' if they are given. */
   readonly fields: Readonly<Partial<Record<(typeof FUNCTION_FIELDS)[number], string>>>;
   /** The other entries of `where`. */
   readonly where: Readonly<Record<string, string>>;
@@ -284,7 +290,9 @@ export class OwnFunction {
     };
   }
 
-  /** The assumptions about the objective that its formula does not settle. */
+  /**
+   * The assumptions about the objective, which are tested numerically. 'minimizer' is left out, since 'x*' gives it.
+   */
   private get tested(): Requirement[] {
     return (this.spec.assumes ?? [])
       .map(requirement)

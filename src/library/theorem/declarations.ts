@@ -1,4 +1,7 @@
-/** Checks the names that a theorem declares. */
+/**
+ * Normalizes the spelling of the names that a theorem declares, and rejects those that clash with built-in names. The
+ * argument `at` names a field of the theorem in an error message.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import { spellings } from '../../language/check/references.js';
@@ -48,7 +51,8 @@ export function normalizedNames(spec: CompleteSpec, at: FieldName): CompleteSpec
       entries && { [field]: Object.fromEntries(Object.entries(entries).map(([key, value]) => [nameOf(key), value])) }
     );
   };
-  // `where` also defines functions and families, and `symbols` describes them.
+  // The keys of `where` may also be functions, such as f(x), or indexed families, such as a_i. Those keep their
+  // spelling, and so do their descriptions in `symbols`.
   const where =
     isOfData || Object.keys(spec.where ?? {}).some((key) => /_\{?[a-z]\b/.test(key))
       ? undefined

@@ -21,7 +21,10 @@ export interface ExplicitFunction {
 /** The constants with which no counterexample was found, or the reason why there are none. */
 export type Estimate = { readonly constants: readonly number[] } | { readonly problem: string };
 
-/** How far from the center the points lie, and how close to each other relative to their size. */
+/**
+ * The region of a search: points lie within `radius` of the minimizer (or of 0), and differ by at least `separation`
+ * times their size.
+ */
 interface Region {
   readonly radius: number;
   readonly separation: number;
@@ -33,6 +36,7 @@ const REGIONS: readonly Region[] = [
   { radius: 1e4, separation: 1e-4 },
 ];
 
+/** The search draws SAMPLES random points, and improves the best REFINED of them by MOVES random steps each. */
 const [SAMPLES, REFINED, MOVES] = [150, 3, 120];
 
 /** Differences of function values below this fraction of the values are rounding. */

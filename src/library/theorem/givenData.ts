@@ -1,4 +1,10 @@
-/** A theorem about given numbers, vectors and matrices, such as `|x|_1 <= sqrt(d)*|x|` for every x. */
+/**
+ * A theorem about given numbers, vectors and matrices, such as `|x|_1 <= sqrt(d)*|x|` for every x.
+ *
+ * Such a theorem has no method, and is tested as an experiment. Each test draws an "instance", which consists of the
+ * arrays and the integers, and then the real parameters. Every non-scalar part of a claim, such as |x|_1, becomes a
+ * quantity that the experiment computes.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import { extensibleCopy } from '../../common/records.js';
@@ -122,7 +128,10 @@ export class GivenData implements TheoremSubject {
     );
   }
 
-  /** The dense evaluator computes the definitions. */
+  /**
+   * Leaves definitions unexpanded, because the evaluator of vectors and matrices (`DenseCompiler`) computes them
+   * itself.
+   */
   prepare = (expr: Expr): Expr => expr;
 
   constantFormula = (expr: Expr): Expr => scalarFormula(expr, onlyScalars);
@@ -130,7 +139,7 @@ export class GivenData implements TheoremSubject {
   formula = (expr: Expr): Expr =>
     scalarFormula(expr, (part) => (isScalarOperation(part) ? undefined : this.observe(part)));
 
-  /** @param without - A condition of the theorem that an ablation drops. */
+  /** @param without - A condition of the theorem to leave out, in order to show that the claim needs it. */
   claimFormulas({ when }: CheckedClaim, without?: string): ClaimFormulas {
     const { formula } = this;
     const condition = conjunction([

@@ -1,4 +1,7 @@
-/** Recognizes the quantities of the library where they are written out, because performance estimation and the proofs know them by name. */
+/**
+ * Recognizes the library's named quantities (its "measures") where a theorem writes them out, such as `gap` in `f(x) -
+ * f*`. Performance estimation and the proofs know these quantities by name.
+ */
 
 import { parseFormula } from '../../language/check/formula.js';
 import { checkMeasureAlone } from '../../language/check/measure.js';
@@ -25,7 +28,10 @@ export const LIBRARY_MEASURES: ReadonlyMap<string, Measure> = new Map(
   Object.values(library).map((measure) => [measure.symbol, measure]),
 );
 
-/** The measures in code that are sequences of numbers, as a theorem's `where` would define them. */
+/**
+ * The recurrences of the measures that are computed in code but are just sequences of numbers, in the syntax of a
+ * theorem's `where`.
+ */
 export const RECURRENCES: ReadonlyMap<Measure | undefined, string> = new Map([
   [library.accelerationWeight, 'tk0 = 0, tk+ = (1 + sqrt(1 + 4*tk^2))/2'],
 ]);
@@ -51,11 +57,16 @@ const ALTERNATIVES = {
 
 let table: ReadonlyMap<string, Expr> | undefined;
 
+/**
+ * Maps the shape (`shapeOf`) of each written-out quantity to its name, for the current, the previous and the initial
+ * iterate.
+ */
 function buildTable(): ReadonlyMap<string, Expr> {
   const check = (text: string): Expr => checkMeasureAlone(parseExpression({ text, where: 'measure' })).expr;
   const measures = [...LIBRARY_MEASURES.values()].flatMap(({ is, symbol }) => {
     const definition = is === undefined ? undefined : check(is);
-    // The name of a variable, or its norm, does not identify a measure.
+    // A measure that is just a variable or its norm, such as |e|, is skipped: another method may use that letter for
+    // something else.
     if (
       !definition ||
       (definition.op === 'norm' || isApply(definition, 'abs') ? definition.args[0] : definition).op === 'variable'

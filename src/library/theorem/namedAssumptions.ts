@@ -1,4 +1,10 @@
-/** Recognizes an assumption of the library in a condition that is written out. */
+/**
+ * Recognizes an assumption of the library in a condition that is written out.
+ *
+ * Conditions are compared by the `key` of their canonical form, which does not depend on the arrangement of the terms
+ * or the names of the constants. The `subject` of a condition is the function that it is about: 'each' for every
+ * component f_i, or a name such as T.
+ */
 
 import { memoizeByText } from '../../common/lazy.js';
 import { ownValue } from '../../common/suggestions.js';
@@ -39,7 +45,10 @@ export const namedAssumption = memoizeByText((text): string => {
   return `${found.name}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${subject && !ofComponents ? `@${subject}` : ''}`;
 });
 
-/** An assumption that is defined for the components, as interpolation is, says more than the same condition on f. */
+/**
+ * Some assumptions are defined for the components f_i, such as interpolation, ∇f_i(x*) = 0. They get a separate key,
+ * since the same condition on f means less.
+ */
 const componentKey = (key: string): string => `each ${key}`;
 
 /** Indexes the assumptions that consist of one condition on points. */

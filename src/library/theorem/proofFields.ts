@@ -1,4 +1,9 @@
-/** Validates the `proof` field. Its formulas stay text until the proof is checked. */
+/**
+ * Validates the types in a claim's `proof` field. The formulas stay text until the proof is checked.
+ *
+ * A `Check` returns undefined for a valid value, and otherwise a description of what was expected. So `!text(x)` means
+ * that x is a string.
+ */
 
 import { type Check, checkFields, flag, listOf, record, recordOf, text } from '../../common/validateFields.js';
 import type { Induction, Proof, ProofCase, Squares } from '../../simulation/proof.js';
@@ -7,6 +12,7 @@ const count: Check = (value) => (Number.isInteger(value) && Number(value) >= 0 ?
 const texts = listOf(text, 'a list of strings');
 const isRow = (row: unknown): boolean => Array.isArray(row) && row.length === 2 && !text(row[0]) && !count(row[1]);
 
+/** Checks one sum of squares in a proof, which has a weight, rows and a matrix. */
 const block: Check = (value) => {
   const { weight, rows, matrix } = (record(value) ? {} : value) as Squares;
   const isValid = !text(weight) && Array.isArray(rows) && rows.every(isRow) && !texts(matrix);

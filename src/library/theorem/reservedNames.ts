@@ -1,4 +1,7 @@
-/** Finds a measure of the user's that the engines would mistake for one of the library. */
+/**
+ * Finds a user-defined measure (a named quantity of a run, such as `gap`) whose name would be mistaken for a built-in
+ * one.
+ */
 
 import { checkMeasureAlone } from '../../language/check/measure.js';
 import { splitIndexSuffix } from '../../language/check/references.js';

@@ -1,4 +1,10 @@
-/** Splits the formulas of a theorem about a method into measures of the run, and scalar formulas of those. */
+/**
+ * Splits the formulas of a theorem about a method into measures, and scalar formulas of those.
+ *
+ * A measure is a number that is computed from the run after each iteration. For example, in `|x - y|^2 + 2*(f(x) - f*)`
+ * the second term uses the library's measure `gap`, and `|x - y|^2` gets a new measure. Delta is the initial gap f(x0)
+ * - f*, and a "schedule" is a parameter of the method, which may depend on k.
+ */
 
 import { lazyRecord } from '../../common/lazy.js';
 import type { UnitInference } from '../../language/check/unitInference.js';
@@ -58,8 +64,8 @@ export class RunQuantities {
   constructor(private readonly setting: QuantitySetting) {}
 
   formula = (expr: Expr): Expr => {
-    // Next to the initial values of other variables the initial gap is a measure as well. As the constant Delta, a worst
-    // case would fix it separately from them.
+    // If a formula also uses the initial value of another variable, Delta is replaced by the measure `gap` at iteration
+    // 0. A worst-case computation would otherwise fix the constant Delta separately from that value.
     const hasOtherStart = references(expr).some(
       (use) =>
         use.variable.role === 'state' && use.variable !== this.setting.iterate && constantIndex(timeOf(use)!) === 0,
@@ -91,6 +97,7 @@ export class RunQuantities {
     return isScalarOperation(expr) ? { ...expr, args: expr.args.map((arg) => this.withSchedules(arg)) } : expr;
   }
 
+  /** Returns the measure or constant that replaces an expression, or undefined for a scalar operation that stays. */
   private observe(expr: Expr): Expr | undefined {
     // An absolute value is measured as a whole, so that the tests of its mean know that it is not negative.
     const isMagnitude =
@@ -186,7 +193,8 @@ export class RunQuantities {
   private addMeasure(symbol: string, expr: Expr): void {
     if (this.measures.has(symbol)) return;
     const { ownFunction, signs, iterate, notation } = this.setting;
-    // A quantity whose terms have different units counts as a pure number. The rescaling test then reports it.
+    // A quantity whose terms have different units counts as a pure number. The test that rescales f and x then reports
+    // the mismatch.
     const unit = ownFunction ? { F: 0, X: 0 } : this.setting.units().dimensionOf(expr);
     const fields = {
       title:

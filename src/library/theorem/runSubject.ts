@@ -1,4 +1,13 @@
-/** A theorem about the runs of a method: its scope, its sequences, and the formulas of its method's parameters. */
+/**
+ * Reads the formulas of a theorem about the runs of a method: it declares the names that they may use, and converts
+ * them to scalar formulas for the engines (testing, performance estimation and proofs). subject.ts describes the
+ * interface.
+ *
+ * A "measure" is a named number that is computed from the run after each iteration, such as `gap`. A "schedule" is a
+ * parameter of the method, which may depend on k. A "sequence" is a recurrence that the theorem defines under `where`.
+ * A "flow" is a method in continuous time, such as x' = -∇f(x). D and Delta are the initial distance and the initial
+ * gap.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import type { CheckedClaim } from '../../language/check/claim.js';
@@ -101,7 +110,10 @@ export interface RunSpec {
   /** The entries of `symbols`. One that nothing else declares is a constant of the scenarios. */
   readonly symbols: Readonly<Record<string, SymbolInfo>>;
   readonly measures?: readonly Measure[];
-  /** What the assumptions tell about g(x) and f_t, and the points of a lemma. */
+  /**
+   * Whether the assumptions make g(x) noisy or the problem online, and the points that a lemma without a method is
+   * about.
+   */
   readonly problem: Pick<RuleSetting, 'hasNoise' | 'isOnline' | 'points'>;
   /** Whether the hypotheses may restrict the horizon. */
   readonly hasFixedHorizon: boolean;
@@ -235,7 +247,7 @@ export class RunSubject implements TheoremSubject {
     const formula = (expr: Expr): Expr => this.quantities.formula(move(expr));
     const condition = (sides: readonly Expr[]): Expr | undefined => {
       const own = when && formula(when);
-      // The engines skip the first row by themselves if a formula uses the previous one.
+      // If a formula uses the previous iteration, the engines skip iteration 0 without being told.
       const skipsStart = [...sides, own ?? []].flat().flatMap(previousKeys).length > 0;
       const all = conjunction([
         when && move(when),
@@ -273,7 +285,7 @@ export class RunSubject implements TheoremSubject {
     };
   }
 
-  /** Reads the method of an ablation. */
+  /** Reads a replacement for the method, with which the theorem's claim is expected to fail. */
   tune(text: MethodText, extraParameters: readonly string[] = []): BoundMethod {
     return this.withFormulas(this.read(text), extraParameters);
   }
@@ -339,7 +351,7 @@ export class RunSubject implements TheoremSubject {
   private lookUp(name: string): Variable | undefined {
     const isMeasure = LIBRARY_MEASURES.has(name) || this.spec.measures?.some(({ symbol }) => symbol === name);
     if (!isMeasure && !Object.hasOwn(this.spec.symbols, name) && name !== RATE) return undefined;
-    // A measure has the index of the iterate that it is about.
+    // If the method is written x_k = x_{k-1} - ..., the index of a measure is shifted like that of x.
     const isShifted = this.plainMethod.checked?.iterate.isShifted;
     if (!this.measured.has(name))
       this.measured.set(
@@ -409,7 +421,10 @@ export class RunSubject implements TheoremSubject {
     return sequence?.isForward ? sequence : undefined;
   }
 
-  /** The text of a measure uses the engines' names, and the method's variables win over the theorem's. */
+  /**
+   * Checks the formula that defines a measure. It is written in the default notation (x, k, f), and a name in it means
+   * a variable of the method rather than a symbol of the theorem.
+   */
   private checkMeaning(measure: Variable): Expr | undefined {
     const text = this.measured.get(measure.name) === measure ? this.measureNamed(measure.name)?.is : undefined;
     if (text === undefined) return undefined;
@@ -648,7 +663,7 @@ export class RunSubject implements TheoremSubject {
       : undefined;
   }
 
-  /** Nothing computes the minimizer or the minimum of the user's own function. */
+  /** Rejects x* and f* if the theorem defines f by a formula without giving them, since nothing computes them. */
   private expectKnownOptimum(parts: readonly Expr[]): void {
     const own = this.spec.ownFunction?.checked;
     if (!own) return;
@@ -678,7 +693,10 @@ export class RunSubject implements TheoremSubject {
 
 const asTuned = (text: Method | Tuned): Tuned => ('method' in text ? text : { method: text, with: {} });
 
-/** A theorem about a flow is one about each of its points, so its method stays where it is. */
+/**
+ * Returns an update rule that changes nothing. A claim about a flow concerns the derivatives at an arbitrary point, so
+ * no run is needed.
+ */
 const stationaryLines = (names: readonly string[]): string[] => [
   ...(names.length > 1
     ? [

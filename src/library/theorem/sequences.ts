@@ -1,4 +1,7 @@
-/** Computes the sequences of a theorem's `where` as measures of a run. */
+/**
+ * Computes the recurrences that a theorem defines, such as `S0 = 0, S+ = S + eta^2`. Each becomes a measure: a number
+ * that claims can read at every iteration of a run.
+ */
 
 import { compile } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';

@@ -1,6 +1,9 @@
 /**
- * What a theorem is about: runs of a method, given data, or an experiment in code. Each kind has its own scope, and its
- * own way to split a checked formula into the quantities that are observed and a scalar formula of those.
+ * The subject of a theorem is what it is about: runs of a method, given data, or an experiment in code.
+ *
+ * The engines (testing, performance estimation and proofs) read only scalar formulas. So each kind of subject replaces
+ * the other parts of a formula, such as |x - x*|, by variables whose values are observed in a test. Each kind also has
+ * its own scope of names.
  */
 
 import type { CheckedClaim } from '../../language/check/claim.js';
@@ -22,15 +25,16 @@ import type { DefiningLine, Theorem } from '../../simulation/theorem.js';
 /** Names a field of the theorem in an error: 'theorem "Heavy ball", claims.cycle'. */
 export type FieldName = (field: string) => string;
 
-/** The formulas of one claim. They may be moved in time together. */
+/** Converts the formulas of one claim. Their iteration indices may be shifted, all by the same amount. */
 export interface ClaimFormulas {
-  /** Moves a part of the claim in time, so that all its values exist after k iterations. */
+  /** Shifts the iteration indices in a part of the claim, so that it needs no value from after iteration k. */
   moved(expr: Expr): Expr;
   formula(expr: Expr): Expr;
   /** Returns the condition of the claim, with the conditions under which its values exist. */
   condition(sides: readonly Expr[]): Expr | undefined;
 }
 
+/** The names that a theorem's formulas may use, and the conversion of those formulas for the engines. */
 export interface TheoremSubject {
   readonly scope: Scope;
   readonly definitions: Definitions;

@@ -1,4 +1,10 @@
-/** Checks the `testRanges` of a theorem against the hypotheses in its `parameters`. */
+/**
+ * Checks the `testRanges` of a theorem against the hypotheses in its `parameters`.
+ *
+ * A hypothesis is the range for which the theorem is claimed, and may be unbounded, such as '(0, inf)'. A test range is
+ * the bounded part of it that tests draw from. Both are called rules, as is a formula or a set of choices. The horizon
+ * T is the number of iterations.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
@@ -64,7 +70,10 @@ export function withDefaultRanges(
     : { ...testRanges, ...Object.fromEntries(open.map(([name, range]) => [name, defaultRange(String(range), name)])) };
 }
 
-/** A few integers, four decades of a positive number, or some multiples of the finite end. */
+/**
+ * Returns a bounded part of an unbounded range: four integers, four decades of a positive number, or an interval next
+ * to the finite end.
+ */
 function defaultRange(hypothesis: string, where: string): string {
   const { item, lengths } = tableOf(hypothesis);
   const rule = ruleOf(item, where);

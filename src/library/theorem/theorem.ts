@@ -1,4 +1,12 @@
-/** Defines a theorem: checks its fields and formulas, and assembles what the engines run. */
+/**
+ * Defines a theorem: checks its fields and formulas, and assembles what the engines (testing, performance estimation
+ * and proofs) run. theoremSpec.ts describes the fields.
+ *
+ * A "mutant" is a deliberately false variant of a claim, which the tests must refute. An "ablation" drops a hypothesis
+ * or changes the method, and the claim must then fail. The "subject" (subject.ts) is what the theorem is about: runs of
+ * a method, given data, or an experiment. "Auxiliary" symbols were not written by the author, but added while
+ * completing the definition.
+ */
 
 import { BoundlabError, DefinitionError, formatValue } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
@@ -120,7 +128,10 @@ function define(input: TheoremSpec<Rules>, isVarying = false): Theorem {
   return completed;
 }
 
-/** Returns the alternative to each guess that the text has forced. */
+/**
+ * Returns the other interpretations of an ambiguous text: another index of the initial point, or a step size that
+ * changes with the iteration.
+ */
 function otherReadingsOf(
   input: TheoremSpec<Rules>,
   { isFirstGuessed, tunedToHorizon = [] }: CompleteSpec,
@@ -523,7 +534,10 @@ class TheoremBuilder {
     };
   }
 
-  /** A constant that the theorem gives as a number is only compared with its estimate. */
+  /**
+   * Returns the constants that are estimated numerically for the theorem's own function. One that the theorem gives as
+   * a number is left out, since it is only compared with its estimate.
+   */
   private estimatedConstants(): string[] {
     const pinned = this.conditions.filter(({ text }) => this.spec.auxiliary?.includes(text));
     return this.assumedConstants.filter((name) => !pinned.some(({ expr }) => freeSymbols(expr).includes(name)));
@@ -787,7 +801,10 @@ class TheoremBuilder {
     return caseOf(completeCase, this.parameterNames);
   }
 
-  /** Of a family of test cases, a few members are taken from all over the ranges of the parameters. */
+  /**
+   * Converts test cases. If they are given as a function of the parameters, that is called with a few values from all
+   * over their ranges.
+   */
   private testCases(input: TestCases<Rules> | undefined, where: string): TestCase[] {
     if (input === undefined) return [];
     if (typeof input !== 'function' || isCaseSpec(input) || 'scenario' in input)

@@ -1,4 +1,9 @@
-/** The fields of a theorem: their TypeScript types, and the checks that validate them at run time. */
+/**
+ * The fields of a theorem: their TypeScript types, and the checks that validate them at run time.
+ *
+ * A "mutant" is a deliberately false variant of a claim, which the tests must refute. A `Check` returns undefined for a
+ * valid value, and otherwise a description of what was expected.
+ */
 
 import {
   type Check,
@@ -297,7 +302,10 @@ export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where'> {
   readonly stated?: readonly string[];
   readonly sequences?: readonly ArbitrarySequence<string>[];
   readonly bounds?: readonly UpperBound[];
-  /** The parameters, definitions and conditions that the completion has introduced. The reading leaves them out. */
+  /**
+   * The parameters, definitions and conditions that were added to the author's. They are left out when the theorem is
+   * printed.
+   */
   readonly auxiliary?: readonly string[];
   /** Whether the index of the initial point is a guess. */
   readonly isFirstGuessed?: boolean;
