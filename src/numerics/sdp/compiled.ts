@@ -34,7 +34,7 @@ interface CompiledIterations {
 /** WebAssembly memory cannot shrink, so a larger instance is discarded. */
 const MAX_REUSED_BYTES = 2 ** 26;
 
-let module: object | undefined;
+let wasmModule: object | undefined;
 let instance: CompiledIterations | undefined;
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
@@ -54,9 +54,9 @@ function decodeBase64(base64: string): Uint8Array {
 
 /** Returns the module with empty memory. It holds one program at a time. */
 function resetModule(): CompiledIterations {
-  module ??= new WebAssembly.Module(decodeBase64(iterations));
+  wasmModule ??= new WebAssembly.Module(decodeBase64(iterations));
   if (!instance || instance.memory.buffer.byteLength > MAX_REUSED_BYTES)
-    instance = new WebAssembly.Instance(module, {}).exports as CompiledIterations;
+    instance = new WebAssembly.Instance(wasmModule, {}).exports as CompiledIterations;
   instance.reset();
   return instance;
 }
