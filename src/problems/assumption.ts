@@ -1,4 +1,10 @@
-/** Defines assumptions such as smooth(L), and parses references to them in theorems. */
+/**
+ * Defines assumptions such as smooth(L), and parses references to them in theorems.
+ *
+ * A "fact" is an assumption that a concrete problem satisfies, with the values of its constants. The "subject" of a
+ * reference is the text after the @, which says what the assumption is about: 'each' component, the feasible 'set', or
+ * a named function or operator. Without one, the subject is f.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import type { CheckedCondition } from '../language/check/condition.js';
@@ -197,7 +203,10 @@ export function conditionAssumption(text: string): Assumption {
   return cached;
 }
 
-/** Turns a condition on another function into the same condition on f, with that function as its subject. */
+/**
+ * Parses an assumption that is written as a formula. A condition on another function p is rewritten as the same
+ * condition on f, with the subject p.
+ */
 function conditionRequirement(text: string): Requirement {
   const { constants, holds } = conditionAssumption(text);
   const symbols = constants!.map(({ symbol }) => symbolFor(symbol));

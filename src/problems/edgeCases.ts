@@ -4,7 +4,7 @@ import { InstanceError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
 import type { GeneratorForm, InstanceGenerator } from './generators.js';
 
-/** A value, and whether it is larger than the sizes that the generator produces. */
+/** An instance. `beyond` is set if it exceeds the sizes or ranges that the generator draws from. */
 export interface EdgeCase<T> {
   readonly value: T;
   readonly beyond?: true;

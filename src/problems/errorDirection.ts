@@ -8,11 +8,12 @@ export const ERRORS = ['short', 'long', 'rotated', 'random'] as const;
 export type ErrorKind = (typeof ERRORS)[number];
 
 /**
- * A vector of length at most 1 to add to a gradient, times the size of the error.
+ * Returns a vector of length at most 1. The caller multiplies it by the size of the error and adds it to the gradient
+ * g.
  *
- * - short, long: against and along the gradient; against and along the first coordinate where that is zero
- * - turned: orthogonal to it, in the plane of the first two coordinates; in one dimension like short
- * - random: uniform direction, uniform length
+ * - short, long: against and along g, or the first coordinate axis if g is zero.
+ * - rotated: orthogonal to g, in the plane of the first two coordinates. In one dimension it is the same as short.
+ * - random: a uniformly random direction and length.
  */
 export function errorDirection(A: Field, kind: ErrorKind, g: readonly Scalar[], stream: Stream): Scalar[] {
   const unit = (v: readonly Scalar[], sign = 1): Scalar[] => {

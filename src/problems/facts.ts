@@ -57,15 +57,15 @@ export function closure(
 const ruleCache = new WeakMap<readonly Rule[], Map<string, readonly Rule[]>>();
 
 /** Returns the rules that can add a fact to the given properties. They are cached, since every instance needs them. */
-function usefulFor(certified: readonly string[], rules: readonly Rule[]): readonly Rule[] {
+function usefulFor(declared: readonly string[], rules: readonly Rule[]): readonly Rule[] {
   const cache = ruleCache.get(rules) ?? new Map<string, readonly Rule[]>();
   ruleCache.set(rules, cache);
-  const name = certified.join();
+  const name = declared.join();
   let useful = cache.get(name);
   if (!useful) {
-    const all = closureOfNames(certified, rules);
+    const all = closureOfNames(declared, rules);
     useful = rules.filter(
-      ({ premises, conclusion }) => !certified.includes(conclusion) && premises.every((premise) => all.has(premise)),
+      ({ premises, conclusion }) => !declared.includes(conclusion) && premises.every((premise) => all.has(premise)),
     );
     cache.set(name, useful);
   }

@@ -1,4 +1,7 @@
-/** Generators of instance data: fast-check arbitraries that can also validate, perturb and shrink their values. */
+/**
+ * Generators of the data of test problems. Each wraps an "arbitrary" (a random generator of the library fast-check),
+ * and can also validate, perturb and shrink its values.
+ */
 
 import * as fc from 'fast-check';
 import { DefinitionError, formatValue, InstanceError } from '../common/errors.js';
@@ -23,7 +26,10 @@ export interface InstanceGenerator<T> {
    * @throws InstanceError with the path of the first invalid entry.
    */
   check(value: unknown, path: string, sizes: Record<string, number>, beyond?: boolean): void;
-  /** For data with test ranges: returns the generator of the hypotheses, which is wider and is only used to validate. */
+  /**
+   * If the data are drawn from only a part of the ranges for which a theorem is claimed, this returns the generator of
+   * the full ranges. It is used only to validate.
+   */
   readonly hypothesis?: () => InstanceGenerator<T>;
   /** Returns a random value nearby, for the adversarial search. */
   perturb(value: T, stream: Stream, radius: number): T;
@@ -52,7 +58,8 @@ export type Sizes = Readonly<Record<string, number>>;
 export type Data<S> = S extends InstanceGenerator<infer T> ? T : never;
 
 /**
- * Validates data against the test ranges and, if they lie outside those, against the hypotheses.
+ * Validates data against the ranges that tests draw from and, if they lie outside those, against the full ranges of the
+ * theorem's hypotheses.
  *
  * @throws {@link InstanceError} with the path of the first value that satisfies neither.
  */

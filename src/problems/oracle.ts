@@ -1,4 +1,10 @@
-/** Assembles the oracle that a method calls from the definitions in `oracles/`. */
+/**
+ * Assembles the oracle, the object through which a method queries a problem, from the definitions in `oracles/`.
+ *
+ * There is one oracle for each back end (see oracleDefinition.ts). Its members are functions, such as the gradient, or
+ * values, such as the minimum. Either kind throws an error if the problem lacks it. The construction is unusual in
+ * order to keep calls fast in the JavaScript engine V8.
+ */
 
 import { MissingOracleError, UnsupportedError } from '../common/errors.js';
 import { type Interpretations, implementationOf, type OracleDefinition } from './oracleDefinition.js';
@@ -39,7 +45,7 @@ for (const [name] of values)
 
 /**
  * V8 turns an object into a slow dictionary if it gets many properties one by one, unless an earlier object defined the
- * same ones.
+ * same ones. `Values.first` is that earlier object.
  */
 for (const [name] of functions)
   Object.defineProperty(Values.first, name, {

@@ -1,6 +1,10 @@
 /**
- * Defines an oracle by its implementations for the three back ends: simulation, exact moments and performance
- * estimation.
+ * Defines an oracle, such as the gradient or a projection, by its implementations for the three back ends that can run
+ * a method:
+ *
+ * - `coordinates` simulates it on a concrete problem, in float64 or high precision;
+ * - `moments` computes exact expectations on a quadratic with additive noise;
+ * - `worstCase` runs it symbolically, to build a performance estimation problem.
  */
 
 import type { Stream } from '../numerics/random.js';
@@ -47,7 +51,7 @@ export interface ConcreteProblem extends BackEndProblem {
   readonly A: Field;
   /** Returns the array of a vector's coordinates, which can be changed in place. */
   items(x: Vector): Scalar[];
-  /** Returns an optional part of the problem. */
+  /** Returns an optional field of the problem, such as its proximal term, or undefined if the problem lacks it. */
   part<T>(part: Part<T>): T | undefined;
   readonly problem?: ProblemData;
   readonly noise?: Noise;

@@ -1,4 +1,9 @@
-/** Types for the optional parts of a problem, which say how each part changes under rescaling and translation. */
+/**
+ * Types for the optional parts of a problem, such as its proximal operator.
+ *
+ * Each part lists the "kinds" of its arguments and its result, which say how they change when the problem is rescaled
+ * or translated. A kind is a unit, in terms of F for function values and X for distances.
+ */
 
 import type { Stream } from '../numerics/random.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';

@@ -1,6 +1,8 @@
+/** The type of everything that a method runs on in one test. */
+
 import type { Compressor, Network, Noise, Problem } from './problem.js';
 
-/** The built components of one test case, and the theorem's own instance data. */
+/** The objective, noise, network and compressor of a test case. `own` is the input of a theorem's custom experiment. */
 export interface ProblemSetup {
   readonly objective?: Problem;
   readonly noise?: Noise;

@@ -1,4 +1,8 @@
-/** Transforms the parts of a problem when f and x are rescaled or translated. */
+/**
+ * Transforms the optional parts of a problem, such as its proximal operator, when f and x are rescaled or translated.
+ * The "kind" of an argument is its unit, or a name for one such as 'gradient' (see problemPart.ts). The last kind in a
+ * list is that of the result.
+ */
 
 import { dimension, scaleOf } from '../language/ir/dimension.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';

@@ -1,3 +1,5 @@
+/** Samples the points at which an assumption is tested on a concrete problem. */
+
 import type { Stream } from '../numerics/random.js';
 import type { Problem } from './problem.js';
 

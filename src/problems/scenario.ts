@@ -12,7 +12,10 @@ interface Parts {
   compressor: Compressor;
 }
 
-/** A property of a problem that a search can make as large or as small as it likes. */
+/**
+ * A property of a problem that can be made arbitrarily large or small, to test how a bound of the form O(...) depends
+ * on it.
+ */
 export type Scale =
   | 'condition number'
   | 'dimension'
@@ -22,9 +25,9 @@ export type Scale =
   /** The distance from the initial point to the minimizer. */
   | 'distance'
   | 'variance'
-  /** The number of draws in which the noise is large once. */
+  /** The inverse probability of a rare, large value of the noise. */
   | 'rarity'
-  /** The list of the method's step sizes, for a function that is built against them. */
+  /** The list of the method's step sizes, for a worst-case function that is built from them. */
   | 'step sizes';
 
 /**
@@ -51,13 +54,14 @@ export interface Scenario<I = unknown, X extends Axis = Axis> {
   /** Whether the random tests leave it out, because it is meant for large sizes or is a supplement. */
   readonly demoOnly?: boolean;
   /**
-   * The assumptions for which this objective supplements the ordinary scenarios, such as 'finite-sum'. It is used only for
-   * theorems that assume one of them: in the long search, and in the random tests if the ordinary scenarios are too special.
+   * Marks an extra objective, and lists the assumptions for which it is meant, such as 'finite-sum'. It is used only
+   * for theorems that assume one of them: in the long adversarial search, and in the random tests if the ordinary
+   * scenarios are too special.
    */
   readonly supplements?: string;
   /**
-   * Makes the family available to the searches over scales. Each field of an instance is one of the scales, or a free
-   * number in [R^a, R^b] for the exponents [a, b], where R is the size of the searched box.
+   * Makes the family available to the tests of O(...) claims, which let the problem's scales vary by a growing factor
+   * R. Each field of an instance is a {@link Scale}, or a free number in [R^a, R^b] for the exponents [a, b].
    */
   readonly scaling?: Readonly<Record<string, Scale | readonly [number, number]>>;
   readonly instance: InstanceGenerator<I>;

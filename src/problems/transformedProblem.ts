@@ -1,4 +1,7 @@
-/** Rescales and translates whole problems, for metamorphic tests and for the search over scales. */
+/**
+ * Rescales and translates whole problems. Tests use this to check that a claim does not depend on units or on the
+ * origin, and to try it at very different scales.
+ */
 
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import * as definitions from './oracles/index.generated.js';

@@ -23,13 +23,17 @@ export function directionOf(name: string, conditions: readonly CheckedCondition[
   return trend ? (trend > 0 ? 'upper' : 'lower') : 'exact';
 }
 
+/** Returns how the slack of a comparison, its greater side minus its lesser side, changes when a constant grows. */
 function slackTrend(comparison: Expr, name: string): Trend {
   const [left, right] = comparison.args.map((side) => trendOf(side, name));
   const trend = isApply(comparison, '>', '>=') ? combined(left, opposite(right)) : combined(opposite(left), right);
   return isApply(comparison, '=') && trend !== undefined ? 0 : trend;
 }
 
-/** Assumes that factors, divisors and bases are not negative. */
+/**
+ * Returns how an expression changes when a constant grows. It assumes that factors, divisors and bases are not
+ * negative.
+ */
 function trendOf(expr: Expr, name: string): Trend {
   if (expr.op === 'variable') return expr.variable.role === 'parameter' && expr.variable.name === name ? 1 : undefined;
   const trends = expr.args.map((arg) => trendOf(arg, name));
@@ -44,7 +48,7 @@ function trendOf(expr: Expr, name: string): Trend {
 
 /** Returns the unit that a constant must have, such as F/X^2 for the L of |∇f(x) - ∇f(y)| <= L*|x - y|, if there is exactly one. */
 export function impliedUnit(name: string, conditions: readonly CheckedCondition[]): Dimension | undefined {
-  // Each condition has its own variables.
+  // Each condition has its own variable objects, so constants are unified by name.
   const parts = conditions
     .flatMap(partsOfCondition)
     .map((expr) =>

@@ -1,4 +1,9 @@
-/** Recognizes conditions on a linear map M. The checker takes M for a number, of which these conditions would be pointless. */
+/**
+ * Recognizes conditions on a linear map M, such as `|M*x| <= s*|x|`.
+ *
+ * The type checker reads an unknown name such as M as a number. These conditions would be pointless for a number, so
+ * they show that M is meant as a matrix.
+ */
 
 import type { CheckedCondition } from '../../language/check/condition.js';
 import { mapCondition } from '../../language/check/condition.js';
@@ -45,7 +50,7 @@ export function mapConditionIn({ holds, when }: CheckedCondition): MapCondition 
     : matches('symmetric', isSame(right, apply('inner', [point, apply('multiply', [reference(map), other])])));
 }
 
-/** Removes the linear map from a condition on one, so that only the bounds on it remain as constants. */
+/** Replaces each `M*x` by `x` in a condition on a linear map M, so that only the bounds on M remain as constants. */
 export function withoutMap(condition: CheckedCondition): CheckedCondition {
   const map = mapConditionIn(condition)?.map;
   if (!map) return condition;

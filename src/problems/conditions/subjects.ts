@@ -1,4 +1,8 @@
-/** Moves a condition between the functions that it can be about: f, each component f_i, another function, or an operator. */
+/**
+ * Rewrites a condition for another "subject", which is the function that it is about: f, each component f_i, another
+ * function, or an operator. An assumption names its subject after an @, as in `smooth(L)@each`. An "oracle" is a call
+ * of a function in a formula, such as f(x) or ∇f(x).
+ */
 
 import type { CheckedCondition } from '../../language/check/condition.js';
 import { COMPONENT, mapCondition, partsOfCondition, quantifiedIn } from '../../language/check/condition.js';
@@ -44,7 +48,7 @@ export function aboutSubject(condition: CheckedCondition, subject: string): Chec
   });
 }
 
-/** A condition on f or on the operator A, and what follows the @ to give the original condition. */
+/** A condition rewritten for f or the operator A (`plain`), and the subject of the original condition. */
 export interface PlainCondition {
   readonly subject: string;
   readonly plain: CheckedCondition;

@@ -1,3 +1,5 @@
+/** The constant function, as a building block of test problems. */
+
 import type { Objective } from '../problem.js';
 
 /** Builds the constant function `f(x) = level` on R^dim. */

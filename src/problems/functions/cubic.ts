@@ -64,13 +64,16 @@ export function regularizedStep(
 ): void {
   const [zero, one, two] = [A.of(0), A.of(1), A.of(2)];
   const lowest = smallest(A, hessian);
-  /** s = baseShift + extraShift. Shifting the eigenvalues first avoids cancellation. */
+  /**
+   * The shift s is baseShift + extraShift, where baseShift makes H positive semidefinite. Adding it to the eigenvalues
+   * first avoids cancellation.
+   */
   const baseShift = A.compare(lowest, zero) < 0 ? A.neg(lowest) : zero;
   const isIndefinite = A.compare(baseShift, zero) > 0;
   const curvatures = hessian.map((h) => A.add(h, baseShift));
   const along = isIndefinite ? g.map((gi, i) => (A.compare(hessian[i], lowest) === 0 ? gi : zero)) : g;
   const length = A.sqrt(dot(A, along, along));
-  // This part of g gives a lower bound on ||d(s)||, and so a starting point to the left of the root.
+  // The components of g in `along` give a lower bound on ||d(s)||, and so a starting point to the left of the root.
   const most = isIndefinite ? baseShift : curvatures.reduce((a, b) => (A.compare(b, a) > 0 ? b : a));
   const root = A.sqrt(A.add(A.mul(most, most), A.mul(A.mul(two, M), length)));
   let extraShift = A.compare(length, zero) === 0 ? zero : A.div(A.mul(M, length), A.add(most, root));

@@ -1,3 +1,5 @@
+/** A quadratic with a diagonal Hessian, as a building block of test problems. */
+
 import type { Objective } from '../problem.js';
 
 /**

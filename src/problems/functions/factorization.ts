@@ -1,3 +1,5 @@
+/** The loss of low-rank matrix factorization, a nonconvex test function. */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

@@ -7,9 +7,9 @@ import { shifted } from './shifted.js';
 import { mean, sum } from './sum.js';
 
 /**
- * Builds a finite sum with a planted minimizer: `f(x) = mean_i (piece_i(x - x*) + <tilt_i, x - x*>)`. The pieces must be convex,
- * with the value and gradient 0 at 0. If the linearTerms sum to exactly 0, then x* is a minimizer, the minimum is 0, and the gradient
- * variance there is `mean_i |tilt_i|^2`.
+ * Builds a finite sum with a planted minimizer: `f(x) = mean_i (piece_i(x - x*) + <t_i, x - x*>)`, where the `t_i` are
+ * the `linearTerms`. The pieces must be convex, with the value and gradient 0 at 0. If the `t_i` sum to exactly 0, then
+ * x* is a minimizer, the minimum is 0, and the gradient variance there is `mean_i |t_i|^2`.
  */
 export function planted(
   pieces: readonly Objective[],

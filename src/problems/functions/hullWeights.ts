@@ -27,27 +27,29 @@ export function hullWeights(
   costs: readonly Scalar[],
 ): Scalar[] {
   const weights = points.map(() => A.of(0));
-  const alone = points.map((y, i) => A.add(A.mul(A.div(curvature, A.of(2)), squaredDistance(A, x, y)), costs[i]));
-  const start = argmin(A, alone);
+  const vertexValues = points.map((y, i) =>
+    A.add(A.mul(A.div(curvature, A.of(2)), squaredDistance(A, x, y)), costs[i]),
+  );
+  const start = argmin(A, vertexValues);
   weights[start] = A.of(1);
   if (points.length === 1) return weights;
   const longest = A.sqrt(longestSquare(A, x, points));
   const largestCost = largestSize(A, costs);
-  let active: Active = { support: [start], frame: { q: [], r: [] } };
-  let off = difference(A, x, points[start]);
-  let height = alone[start];
+  let active: Active = { support: [start], qr: { q: [], r: [] } };
+  let residual = difference(A, x, points[start]);
+  let objective = vertexValues[start];
   const reduced = points.map(() => A.of(0));
-  /** Points with a negative reduced cost that did not decrease the objective when they entered. */
+  /** The points that had a negative reduced cost, but did not decrease the objective when they entered the support. */
   const stalled = new Set<number>();
   for (let change = 0; change < MOST_CHANGES * points.length; change++) {
-    for (let i = 0; i < points.length; i++) reduced[i] = A.sub(costs[i], A.mul(curvature, dot(A, off, points[i])));
+    for (let i = 0; i < points.length; i++) reduced[i] = A.sub(costs[i], A.mul(curvature, dot(A, residual, points[i])));
     let level = A.of(0);
     for (const i of active.support) level = A.add(level, A.mul(weights[i], reduced[i]));
     // In exact arithmetic the reduced costs of the support equal `level`. Their rounding errors could hide a better
     // point.
     for (const i of [...active.support, ...stalled]) reduced[i] = level;
     let entering = argmin(A, reduced);
-    const distance = A.sqrt(dot(A, off, off));
+    const distance = A.sqrt(dot(A, residual, residual));
     const slack = A.mul(A.of(ULPS * A.epsilon), A.add(A.mul(A.mul(curvature, distance), longest), largestCost));
     if (A.compare(reduced[entering], A.sub(level, slack)) >= 0) {
       // Close to a degenerate hull the reduced costs are unreliable, so try the remaining points one by one.
@@ -68,15 +70,15 @@ export function hullWeights(
       weights,
     );
     const next = difference(A, x, combination(A, points, weights));
-    const lower = A.add(A.mul(A.div(curvature, A.of(2)), dot(A, next, next)), dot(A, costs, weights));
+    const nextObjective = A.add(A.mul(A.div(curvature, A.of(2)), dot(A, next, next)), dot(A, costs, weights));
     // A step that does not decrease the objective was caused by rounding. Undo it and try another point.
-    if (A.compare(lower, height) >= 0) {
+    if (A.compare(nextObjective, objective) >= 0) {
       before.forEach((weight, i) => void (weights[i] = weight));
       stalled.add(entering);
       continue;
     }
     stalled.clear();
-    [active, off, height] = [grown, next, lower];
+    [active, residual, objective] = [grown, next, nextObjective];
   }
   return weights;
 }
@@ -86,7 +88,7 @@ export function hullWeights(
  */
 interface Active {
   readonly support: readonly number[];
-  readonly frame: QrFactors;
+  readonly qr: QrFactors;
 }
 
 /** The orthonormal columns of Q, and the columns of the upper triangular R. Column k of R has length k + 1. */
@@ -99,25 +101,25 @@ interface QrFactors {
 function addToSupport(
   A: Field,
   points: readonly Point[],
-  { support, frame }: Active,
+  { support, qr }: Active,
   weights: Scalar[],
   entering: number,
 ): Active {
   const base = points[support[0]];
   const towards = difference(A, points[entering], base);
-  const coefficients = frame.q.map((q) => dot(A, q, towards));
+  const coefficients = qr.q.map((q) => dot(A, q, towards));
   const rest = Array.from(towards);
-  frame.q.forEach((q, k) => {
+  qr.q.forEach((q, k) => {
     subtract(A, rest, coefficients[k], q);
   });
   const size = A.add(dot(A, towards, towards), dot(A, base, base));
   const isIndependent = A.compare(dot(A, rest, rest), A.mul(A.of((ULPS * A.epsilon) ** 2), size)) > 0;
-  if (isIndependent) return { support: [...support, entering], frame: appendColumn(A, frame, towards) };
-  const combined = withFirst(A, solveUpper(A, frame.r, coefficients));
-  const { drop, reach } = firstToVanish(A, support, weights, combined);
-  support.forEach((i, k) => (weights[i] = A.sub(weights[i], A.mul(reach, combined[k]))));
+  if (isIndependent) return { support: [...support, entering], qr: appendColumn(A, qr, towards) };
+  const combined = withFirst(A, solveUpper(A, qr.r, coefficients));
+  const { drop, stepLength } = firstToVanish(A, support, weights, combined);
+  support.forEach((i, k) => (weights[i] = A.sub(weights[i], A.mul(stepLength, combined[k]))));
   weights[support[drop]] = A.of(0);
-  weights[entering] = reach;
+  weights[entering] = stepLength;
   return activeOf(A, points, [...support.filter((_, k) => k !== drop), entering]);
 }
 
@@ -135,20 +137,20 @@ function minimizeOverSupport(
 ): Active {
   let active = given;
   for (;;) {
-    const { support, frame } = active;
+    const { support, qr } = active;
     const [first, ...others] = support;
     const extra = others.map((i) => A.div(A.sub(costs[i], costs[first]), curvature));
     const away = difference(A, x, points[first]);
-    const tilt = solveLower(A, frame.r, extra);
-    const right = frame.q.map((q, k) => A.sub(dot(A, q, away), tilt[k]));
-    const target = withFirst(A, solveUpper(A, frame.r, right));
+    const tilt = solveLower(A, qr.r, extra);
+    const right = qr.q.map((q, k) => A.sub(dot(A, q, away), tilt[k]));
+    const target = withFirst(A, solveUpper(A, qr.r, right));
     if (target.every((w) => A.compare(w, A.of(0)) >= 0)) {
       support.forEach((i, k) => (weights[i] = target[k]));
       return active;
     }
-    const fall = support.map((i, k) => A.sub(weights[i], target[k]));
-    const { drop, reach } = firstToVanish(A, support, weights, fall);
-    support.forEach((i, k) => (weights[i] = A.sub(weights[i], A.mul(reach, fall[k]))));
+    const rates = support.map((i, k) => A.sub(weights[i], target[k]));
+    const { drop, stepLength } = firstToVanish(A, support, weights, rates);
+    support.forEach((i, k) => (weights[i] = A.sub(weights[i], A.mul(stepLength, rates[k]))));
     weights[support[drop]] = A.of(0);
     active = activeOf(
       A,
@@ -168,27 +170,24 @@ function firstToVanish(
   A: Field,
   support: readonly number[],
   weights: readonly Scalar[],
-  fall: readonly Scalar[],
-): { drop: number; reach: Scalar } {
-  let found: { drop: number; reach: Scalar } | undefined;
+  rates: readonly Scalar[],
+): { drop: number; stepLength: Scalar } {
+  let found: { drop: number; stepLength: Scalar } | undefined;
   support.forEach((i, drop) => {
-    if (A.compare(fall[drop], A.of(0)) <= 0) return;
-    const reach = A.div(weights[i], fall[drop]);
-    if (!found || A.compare(reach, found.reach) < 0) found = { drop, reach };
+    if (A.compare(rates[drop], A.of(0)) <= 0) return;
+    const stepLength = A.div(weights[i], rates[drop]);
+    if (!found || A.compare(stepLength, found.stepLength) < 0) found = { drop, stepLength };
   });
-  return found ?? { drop: 0, reach: A.of(0) };
+  return found ?? { drop: 0, stepLength: A.of(0) };
 }
 
 function activeOf(A: Field, points: readonly Point[], support: readonly number[]): Active {
   const [first, ...others] = support;
-  const frame = others.reduce<QrFactors>(
-    (built, i) => appendColumn(A, built, difference(A, points[i], points[first])),
-    {
-      q: [],
-      r: [],
-    },
-  );
-  return { support, frame };
+  const qr = others.reduce<QrFactors>((built, i) => appendColumn(A, built, difference(A, points[i], points[first])), {
+    q: [],
+    r: [],
+  });
+  return { support, qr };
 }
 
 /** Appends a column by Gram-Schmidt with reorthogonalization. */
@@ -233,8 +232,8 @@ function subtract(A: Field, x: Scalar[], factor: Scalar, y: Point): void {
 function squaredDistance(A: Field, x: Point, y: Point): Scalar {
   let sum = A.of(0);
   for (let i = 0; i < x.length; i++) {
-    const off = A.sub(x[i], y[i]);
-    sum = A.add(sum, A.mul(off, off));
+    const residual = A.sub(x[i], y[i]);
+    sum = A.add(sum, A.mul(residual, residual));
   }
   return sum;
 }
@@ -249,7 +248,7 @@ function longestSquare(A: Field, x: Point, points: readonly Point[]): Scalar {
   return most;
 }
 
-/** The largest |cost|, or the least positive number where all are 0. */
+/** Returns the largest |cost|, or the smallest positive number if all costs are 0. */
 function largestSize(A: Field, costs: readonly Scalar[]): Scalar {
   let most = A.of(Number.MIN_VALUE);
   for (const cost of costs) {

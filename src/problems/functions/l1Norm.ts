@@ -1,3 +1,5 @@
+/** The l1 regularizer with its proximal operator. */
+
 import type { Proximal } from '../problem.js';
 
 /** Builds `h(x) = weight*|x|_1`, whose proximal step is soft thresholding. */
@@ -11,9 +13,9 @@ export function l1Norm(weight: number): Proximal {
     prox(A, x, step, out) {
       const threshold = A.mul(step, A.of(weight));
       for (let i = 0; i < x.length; i++) {
-        const left = A.sub(A.abs(x[i]), threshold);
+        const shrunk = A.sub(A.abs(x[i]), threshold);
         const sign = A.compare(x[i], A.of(0));
-        out[i] = A.compare(left, A.of(0)) <= 0 ? A.of(0) : sign > 0 ? left : A.neg(left);
+        out[i] = A.compare(shrunk, A.of(0)) <= 0 ? A.of(0) : sign > 0 ? shrunk : A.neg(shrunk);
       }
     },
   };

@@ -1,3 +1,5 @@
+/** The linear function, as a building block of test problems. */
+
 import type { Objective } from '../problem.js';
 import { dot } from './fieldVectors.js';
 

@@ -1,3 +1,5 @@
+/** A periodic sequence of linear losses, for online learning. */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Losses } from '../problem.js';
 

@@ -3,7 +3,7 @@
 import { realEigenvalues } from '../../numerics/spectrum.js';
 import type { Network } from '../problem.js';
 
-/** Weights are multiples of this: sums of a row are exact in float64, and W is doubly stochastic to the last bit. */
+/** All weights are multiples of this, so that row sums are exact in float64 and W is exactly doubly stochastic. */
 const GRAIN = 2 ** -50;
 
 /** Accuracy of the computed eigenvalues of a matrix of norm 1. */

@@ -1,3 +1,5 @@
+/** Extends finitely many pairs (point, image) to a nonexpansive map, to realize worst cases of fixed-point methods. */
+
 import type { Operator } from '../problem.js';
 import { perField } from './buildingBlock.js';
 import { combination, dot } from './fieldVectors.js';

@@ -6,7 +6,10 @@ import { generic } from './buildingBlock.js';
 import { combination, difference, dot } from './fieldVectors.js';
 import { hullWeights } from './hullWeights.js';
 
-/** The result of a query: the point, its offset from its projection onto the hull, and the height of the hull there. */
+/**
+ * A cached evaluation at x. With the optimal weights a of {@link parabolicHull}, `off` is x - sum_i a_i*y_i, and
+ * `height` is sum_i a_i*b_i.
+ */
 interface Nearest {
   readonly x: readonly Scalar[];
   readonly off: readonly Scalar[];

@@ -1,3 +1,7 @@
+/**
+ * A nonconvex function of one variable that satisfies the Polyak-Lojasiewicz (PL) inequality with equality far from 0.
+ */
+
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Link } from './links.js';

@@ -1,3 +1,5 @@
+/** The proximal operators of the quadratic components of a finite sum. */
+
 import { matrices } from '../../numerics/spaces/matrices.js';
 import type { Objective, Problem } from '../problem.js';
 

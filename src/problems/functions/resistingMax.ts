@@ -1,3 +1,5 @@
+/** The worst-case function in the lower bound for nonsmooth convex minimization. */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

@@ -1,4 +1,7 @@
-/** The convex Lipschitz function on which the subgradient method with given step sizes ends highest. */
+/**
+ * Builds the worst-case function of the subgradient method with given step sizes: the convex Lipschitz function with
+ * the largest gap at the last iterate.
+ */
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 
@@ -34,7 +37,7 @@ export function resistingSlopes(steps: readonly number[]): {
     d[k] = steps[k] / s[k];
     S = s[k] + d[k];
   }
-  // Steps that cannot reach the minimizer are as slow on one slope as on many.
+  // If the steps are too short to reach the minimizer, the function max(0, x) of one variable is already a worst case.
   if (S <= 1) return { objective: maxOfStaircase({ a: [0], b: [1] }), start: [1], lipschitz: 1 };
 
   const [a, b, weights]: number[][] = [[], [], []];
@@ -55,7 +58,10 @@ export function resistingSlopes(steps: readonly number[]): {
   return { objective: maxOfStaircase({ a, b }), start, lipschitz: Math.sqrt(largest) * (1 + n * Number.EPSILON) };
 }
 
-/** Ties go to the lowest index, and the flat piece comes last. */
+/**
+ * Builds the maximum of the affine pieces and 0. At a tie, the subgradient is that of the lowest index, and 0 comes
+ * last.
+ */
 function maxOfStaircase({ a, b }: Staircase): Objective {
   const dim = b.length;
   return {

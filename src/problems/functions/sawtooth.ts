@@ -1,3 +1,5 @@
+/** The worst-case function of gradient descent on smooth nonconvex problems. */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
@@ -15,9 +17,9 @@ export function sawtooth(L: number, u: number, period: number, teeth: number): O
     const half = A.div(p, A.of(2));
     const square = (t: Scalar): Scalar => A.div(A.mul(curvature, A.mul(t, t)), A.of(2));
     const zero = A.of(0);
-    /** Rise over one tooth: g p - L p^2 / 4. */
+    /** The increase of f over one tooth: L u p - L p^2 / 4. */
     const rise = A.sub(A.mul(slope, p), A.div(A.mul(curvature, A.mul(p, p)), A.of(4)));
-    /** The tooth that x > 0 lies on, and how far into it. */
+    /** Returns the index of the tooth that x > 0 lies on, and the distance of x from the start of that tooth. */
     const locate = (x: Scalar): { tooth: Scalar; into: Scalar } => {
       const passed = A.floor(A.div(x, p));
       const tooth = A.compare(passed, A.of(teeth)) > 0 ? A.of(teeth) : passed;

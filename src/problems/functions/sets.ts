@@ -42,7 +42,10 @@ export const simplexSet: Proximal = {
   },
 };
 
-/** The theta of the largest k for which the k largest coordinates stay positive. */
+/**
+ * Returns the theta of the projection: (sum of the k largest coordinates - 1)/k, for the largest k at which the k-th
+ * largest coordinate exceeds it.
+ */
 function threshold(A: Field, x: readonly Scalar[]): Scalar {
   const falling = Array.from(x).sort((a, b) => A.compare(b, a));
   let total = A.of(-1);

@@ -26,7 +26,10 @@ export function spiral(weight: number): Objective {
         const at = polar(x);
         return at ? A.mul(w, A.mul(at.r, A.add(at.r, A.mul(a, at.u)))) : A.of(0);
       },
-      /** w ((2 + a (u - b v)/r) x + a r (c, -s)) */
+      /**
+       * The gradient is w ((2 + a (u - b v)/r) x + a r (c, -s)), where (u, v) is x rotated by the angle b log(r), whose
+       * cosine and sine are c and s.
+       */
       gradient(x, out) {
         const at = polar(x);
         const along = at ? A.add(two, A.div(A.mul(a, A.sub(at.u, A.mul(b, at.v))), at.r)) : one;

@@ -1,3 +1,5 @@
+/** A piecewise quadratic function of one variable, whose derivative has three linear pieces. */
+
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
@@ -10,7 +12,7 @@ export function threeSlopes(steep: number, flat: number, kink: number): Objectiv
   return generic(1, (A) => {
     const [first, second] = [A.of(kink), A.of(2 * kink)];
     const [L, mu] = [A.of(steep), A.of(flat)];
-    /** Length of [from, to] up to x. */
+    /** Returns the length of the part of [from, to] that lies below x. */
     const covered = (x: Scalar, from: Scalar, to?: Scalar): Scalar => {
       const end = to !== undefined && A.compare(x, to) > 0 ? to : x;
       return A.compare(end, from) > 0 ? A.sub(end, from) : A.of(0);

@@ -5,10 +5,10 @@ import { diagonalQuadratic } from './diagonalQuadratic.js';
 import { cancelling, meanSquare, planted } from './finiteSum.js';
 import { roundedDown, roundedUp } from './noiseFacts.js';
 
-/** Data of f_i(x) = 1/2 sum_j curvatures_ij (x_j - x*_j)^2 + <tilt_i, x - x*>. */
+/** The data of the components f_i(x) = 1/2 sum_j curvatures_ij (x_j - x*_j)^2 + <t_i, x - x*>. */
 export interface TiltedSum {
   readonly curvatures: readonly (readonly number[])[];
-  /** Integers. Their cyclic differences, which sum to zero, are the linear terms. */
+  /** Integer vectors. The t_i are their cyclic differences, and so sum to exactly zero. */
   readonly linearTerms: readonly (readonly number[])[];
   readonly minimizer: readonly number[];
   readonly start: readonly number[];
@@ -16,34 +16,34 @@ export interface TiltedSum {
 
 /** Builds a mean of strongly convex diagonal quadratics whose gradients at the common `minimizer` differ by the `linearTerms`. */
 export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedSum): Problem {
-  const apart = cancelling(linearTerms);
+  const tilts = cancelling(linearTerms);
   const means = start.map((_, j) => curvatures.reduce((sum, row) => sum + row[j], 0) / curvatures.length);
-  const fall = apart.map((linearTerm, i) =>
+  const depths = tilts.map((linearTerm, i) =>
     linearTerm.reduce((sum, t, j) => sum + (t * t) / (2 * curvatures[i][j]), 0),
   );
   const problem = planted(
     curvatures.map((spectrum) => diagonalQuadratic(spectrum)),
-    { minimizer, start, linearTerms: apart },
+    { minimizer, start, linearTerms: tilts },
     {
-      'component-minima': [roundedUp(fall.reduce((sum, depth) => sum + depth, 0) / fall.length)],
+      'component-minima': [roundedUp(depths.reduce((sum, depth) => sum + depth, 0) / depths.length)],
       'finite-sum': [curvatures.length],
       'strongly-convex@each': [Math.min(...curvatures.flat())],
       'smooth@each': [Math.max(...curvatures.flat())],
       'strongly-convex': [roundedDown(Math.min(...means))],
       smooth: [roundedUp(Math.max(...means))],
       minimizer: [],
-      'variance-at-minimizer': [roundedUp(meanSquare(apart))],
+      'variance-at-minimizer': [roundedUp(meanSquare(tilts))],
     },
   );
   return {
     ...problem,
     componentProx(A, i, x, step, out) {
       minimizer.forEach((center, j) => {
-        const away = A.sub(A.sub(x[j], A.of(center)), A.mul(step, A.of(apart[i][j])));
+        const away = A.sub(A.sub(x[j], A.of(center)), A.mul(step, A.of(tilts[i][j])));
         out[j] = A.add(A.of(center), A.div(away, A.add(A.of(1), A.mul(step, A.of(curvatures[i][j])))));
       });
     },
     componentMinimum: (A, i) =>
-      apart[i].reduce((sum, t, j) => A.sub(sum, A.div(A.of(t * t), A.of(2 * curvatures[i][j]))), A.of(0)),
+      tilts[i].reduce((sum, t, j) => A.sub(sum, A.div(A.of(t * t), A.of(2 * curvatures[i][j]))), A.of(0)),
   };
 }

@@ -15,7 +15,7 @@ function meanMatrix(all: readonly Matrix[]): number[][] {
   return all[0].map((row, i) => row.map((_, j) => all.reduce((sum, matrix) => sum + matrix[i][j] / all.length, 0)));
 }
 
-/** The best Lt of mean_m ||A_m v||^2 <= Lt^2 ||v||^2. */
+/** Returns the smallest constant Lt with mean_m ||A_m v||^2 <= Lt^2 ||v||^2 for all v, rounded up. */
 function meanSquareSmoothness(all: readonly Matrix[]): number {
   const squares = all.map((matrix) =>
     matrix.map((row) => matrix.map((other) => row.reduce((sum, a, k) => sum + a * other[k], 0))),
@@ -24,14 +24,14 @@ function meanSquareSmoothness(all: readonly Matrix[]): number {
 }
 
 // The mean of several matrices has a rounding error even in dimension 1, where the eigenvalue routine adds no margin.
-const up = (all: readonly Matrix[]): number => (all.length > 1 ? 1 + 16 * Number.EPSILON : 1);
+const safetyFactor = (all: readonly Matrix[]): number => (all.length > 1 ? 1 + 16 * Number.EPSILON : 1);
 
 /** Returns the smoothness constants of the quadratics with these Hessians and of their mean, rounded up. */
 export function smoothness(all: readonly Matrix[]): Facts {
   return {
     'smooth@each': [Math.max(...all.map(largestEigenvalue))],
-    smooth: [largestEigenvalue(meanMatrix(all)) * up(all)],
-    'mean-squared-smooth': [meanSquareSmoothness(all) * up(all)],
+    smooth: [largestEigenvalue(meanMatrix(all)) * safetyFactor(all)],
+    'mean-squared-smooth': [meanSquareSmoothness(all) * safetyFactor(all)],
   };
 }
 
@@ -46,7 +46,7 @@ export function similarity(all: readonly Matrix[]): Facts {
 export function convexity(all: readonly Matrix[]): Facts {
   return {
     'strongly-convex@each': [Math.min(...all.map(smallestEigenvalue))],
-    'strongly-convex': [smallestEigenvalue(meanMatrix(all)) / up(all)],
+    'strongly-convex': [smallestEigenvalue(meanMatrix(all)) / safetyFactor(all)],
   };
 }
 

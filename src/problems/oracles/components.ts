@@ -1,4 +1,7 @@
-/** The oracles of a finite sum. */
+/**
+ * The oracles of a finite sum. The fields `coordinates`, `worstCase` and `everywhere` implement an oracle for simulated
+ * runs, for performance estimation, and for all back ends; see ../oracleDefinition.ts.
+ */
 
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { defineOracle, defineOracleValue } from '../oracleDefinition.js';

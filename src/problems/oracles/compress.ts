@@ -1,3 +1,9 @@
+/**
+ * The oracle that applies the problem's compressor.
+ *
+ * `coordinates` is its implementation on concrete problems; see ../oracleDefinition.ts.
+ */
+
 import { defineOracle, type Sampler } from '../oracleDefinition.js';
 
 /** out = C(x), the compressed vector; `out` may alias `x`. */

@@ -1,4 +1,7 @@
-/** The oracles of coordinate descent. */
+/**
+ * The oracles of coordinate descent. The fields `coordinates` and `worstCase` implement an oracle for simulated runs
+ * and for performance estimation; see ../oracleDefinition.ts.
+ */
 
 import type { Vector } from '../../numerics/spaces/space.js';
 import { defineOracle, defineOracleValue } from '../oracleDefinition.js';

@@ -1,3 +1,9 @@
+/**
+ * The oracle for methods that evaluate one random sample at several points, such as STORM.
+ *
+ * `coordinates` implements it for simulated runs, and `moments` for exact expectations; see ../oracleDefinition.ts.
+ */
+
 import type { Stream } from '../../numerics/random.js';
 import type { Space } from '../../numerics/spaces/space.js';
 import { defineOracle, type Evaluated, type Sampler } from '../oracleDefinition.js';

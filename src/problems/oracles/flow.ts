@@ -1,3 +1,9 @@
+/**
+ * The oracle that follows the gradient flow for a given time.
+ *
+ * `kinds` gives the units of the arguments, for rescaling (see ../problemPart.ts).
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

@@ -6,12 +6,12 @@ import { type BackEndProblem, defineProvidedOracle } from '../oracleDefinition.j
 /** Computes H v for a quadratic as (grad f(stretch v) - grad f(0)) / stretch. */
 function ofGradients({ objective: f, quadratic, space }: BackEndProblem, stretch = 1) {
   if (!f || !quadratic) return undefined;
-  const [far, origin, atOrigin] = [space.zeros(), space.zeros(), space.zeros()];
+  const [stretched, origin, atOrigin] = [space.zeros(), space.zeros(), space.zeros()];
   return (v: Vector, out: Vector): void => {
-    space.copy(far, v);
-    space.scale(far, space.scalar.of(stretch));
+    space.copy(stretched, v);
+    space.scale(stretched, space.scalar.of(stretch));
     f.gradient(origin, atOrigin);
-    f.gradient(far, out);
+    f.gradient(stretched, out);
     space.subtractScaled(out, space.scalar.of(1), atOrigin);
     // Divide in the arithmetic of the run: the float64 value of 1/stretch, read as a decimal, is only accurate to 16
     // digits.

@@ -1,4 +1,7 @@
-/** The oracles for gradients with a bounded deterministic error. */
+/**
+ * The oracles for gradients with a bounded deterministic error. The fields `coordinates` and `worstCase` implement an
+ * oracle for simulated runs and for performance estimation; see ../oracleDefinition.ts.
+ */
 
 import { unsupportedOperation } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';
@@ -21,30 +24,30 @@ export const inexactGradient = defineOracle<Sampler>({
 });
 
 /**
- * out = any vector within the distance `most` of g. A run samples one kind of error in its first iteration and keeps
- * it.
+ * out = any vector within the distance `radius` of g. A simulated run samples one kind of error in its first iteration,
+ * and keeps that kind.
  */
-export const within = defineOracle<(g: Vector, most: Scalar, out: Vector, stream: Stream, k: number) => void>({
+export const within = defineOracle<(g: Vector, radius: Scalar, out: Vector, stream: Stream, k: number) => void>({
   title: 'arbitrary vector near another',
   coordinates({ A, space: { coordinates } }) {
     const kinds = new WeakMap<Stream, ErrorKind>();
-    return (g, most, out, stream, k) => {
+    return (g, radius, out, stream, k) => {
       if (k === 0 || !kinds.has(stream)) kinds.set(stream, ERRORS[stream.index(ERRORS.length)]);
       const exact = coordinates.read(g);
       const error = errorDirection(A, kinds.get(stream)!, exact, stream);
       coordinates.write(
         out,
-        exact.map((gi, i) => A.add(gi, A.mul(most, error[i]))),
+        exact.map((gi, i) => A.add(gi, A.mul(radius, error[i]))),
       );
     };
   },
   worstCase:
     ({ space, any, suppose }) =>
-    (g, most, out) => {
+    (g, radius, out) => {
       const error = space.zeros();
       any('direction', out);
       space.copy(error, out);
       space.subtractScaled(error, space.scalar.of(1), g);
-      suppose(space.scalar.sqrt(space.dot(error, error)), '<=', most);
+      suppose(space.scalar.sqrt(space.dot(error, error)), '<=', radius);
     },
 });

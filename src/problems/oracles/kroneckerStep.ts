@@ -1,3 +1,9 @@
+/**
+ * The oracle for the step of K-FAC.
+ *
+ * `kinds` gives the units of the arguments, for rescaling (see ../problemPart.ts).
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

@@ -1,3 +1,9 @@
+/**
+ * The oracle for the smallest eigenvalue of the Hessian.
+ *
+ * `kinds` gives the units of the argument and the result, for rescaling (see ../problemPart.ts).
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

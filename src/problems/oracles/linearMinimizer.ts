@@ -1,3 +1,10 @@
+/**
+ * The linear minimization oracle of the Frank-Wolfe method.
+ *
+ * `kinds` gives the units of the arguments, for rescaling. `worstCase` is the symbolic implementation for performance
+ * estimation. See ../oracleDefinition.ts.
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

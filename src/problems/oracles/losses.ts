@@ -1,4 +1,7 @@
-/** The oracles of online learning. */
+/**
+ * The oracles of online learning. The fields `coordinates` and `worstCase` implement an oracle for simulated runs and
+ * for performance estimation; see ../oracleDefinition.ts.
+ */
 
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { defineOracle } from '../oracleDefinition.js';
@@ -12,6 +15,7 @@ export interface Losses {
   best(A: Field, rounds: number): Scalar;
 }
 
+/** Declares the problem's optional field `losses`, with the units of each function's arguments and result. */
 export const losses = part<Losses>({
   value: ['fixed', 'point', 'F'],
   gradient: ['fixed', 'point', 'gradient'],

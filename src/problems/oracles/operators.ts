@@ -1,4 +1,8 @@
-/** The oracles of monotone inclusions and fixed-point problems. */
+/**
+ * The oracles of monotone inclusions and fixed-point problems. `part` declares an optional field of a problem with the
+ * units of its arguments. The fields `coordinates` and `worstCase` implement an oracle for simulated runs and for
+ * performance estimation; see ../oracleDefinition.ts.
+ */
 
 import { unsupportedOperation } from '../../common/errors.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
@@ -21,7 +25,7 @@ export interface Operator {
 
 /** The operations that a method can call on an operator. */
 export interface OperatorOracle {
-  /** out = A x; of T, the point T x. `out` does not alias `x`. */
+  /** out = A x, or the point T x for the map T. `out` does not alias `x`. */
   apply(x: Vector, out: Vector): void;
   /** out = (I + step A)^-1 x; `out` may alias `x`. */
   resolvent(x: Vector, step: Scalar, out: Vector): void;

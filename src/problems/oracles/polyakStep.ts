@@ -1,7 +1,14 @@
+/**
+ * The oracle for Polyak's step size.
+ *
+ * `worstCase` is its symbolic implementation for performance estimation, and `everywhere` serves the other back ends;
+ * see ../oracleDefinition.ts.
+ */
+
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { defineOracle } from '../oracleDefinition.js';
 
-/** factor (f(x) - f*) / ||g||^2 for a (sub)gradient g at x; 0 where g is 0. */
+/** Returns factor * (f(x) - f*) / ||g||^2 for a (sub)gradient g at x, or 0 if g is 0. */
 export const polyakStep = defineOracle<(x: Vector, g: Vector, factor: Scalar) => Scalar>({
   title: 'known minimum',
   everywhere({ objective: f, minimum, space: { scalar, dot } }) {

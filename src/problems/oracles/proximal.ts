@@ -1,4 +1,8 @@
-/** The oracles of composite and constrained problems. */
+/**
+ * The oracles of composite and constrained problems. `part` declares an optional field of a problem with the units of
+ * its arguments. The fields `coordinates`, `moments` and `worstCase` implement an oracle for simulated runs, exact
+ * expectations and performance estimation; see ../oracleDefinition.ts.
+ */
 
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { defineOracle } from '../oracleDefinition.js';

@@ -1,3 +1,10 @@
+/**
+ * The oracle for a proximal step on the whole objective.
+ *
+ * `kinds` gives the units of the arguments, for rescaling. `moments` and `worstCase` implement it for exact
+ * expectations and for performance estimation. See ../oracleDefinition.ts.
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

@@ -6,14 +6,17 @@ import { defineOracle, type Sampler } from '../oracleDefinition.js';
 
 const sampledRows = new WeakMap<Sampler, SampledRows>();
 
-/** Returns the rows that a sampler draws from, if it does nothing else. A wrapper around it has none. */
+/**
+ * Returns the data matrix from which a sampler draws a row, if it does nothing else. Compiled loops can then draw the
+ * rows themselves.
+ */
 export const rowsOf = (sampler: Sampler): SampledRows | undefined => sampledRows.get(sampler);
 
 /**
- * out = an unbiased stochastic gradient.
+ * out = an unbiased stochastic gradient. `stacked` is a faster sampler for components that are stored as one matrix.
  *
- * One function serves all back ends and tests for stacked components first. This keeps float64 fast after the same
- * method has run in high precision or on moments.
+ * One function serves all back ends (see ../oracleDefinition.ts). This keeps float64 runs fast after the same method
+ * has run in another back end.
  */
 export const sample = defineOracle<Sampler>({
   title: 'stochastic gradient',

@@ -1,3 +1,9 @@
+/**
+ * The oracle for the weights of importance sampling.
+ *
+ * The `kinds` 'fixed' say that the argument and the result do not change when the problem is rescaled.
+ */
+
 import type { Field } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

@@ -1,3 +1,9 @@
+/**
+ * The oracle for the steepest descent direction in the problem's norm.
+ *
+ * `kinds` gives the units of the arguments, for rescaling (see ../problemPart.ts).
+ */
+
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 

@@ -1,3 +1,10 @@
+/**
+ * The oracle for exact minimization over a subspace.
+ *
+ * `coordinates` implements it for simulated runs, and `worstCase` for performance estimation; see
+ * ../oracleDefinition.ts.
+ */
+
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { defineOracle, implementationOf } from '../oracleDefinition.js';
 import { hessian } from './hessian.js';

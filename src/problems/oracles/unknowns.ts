@@ -1,4 +1,7 @@
-/** The oracles that leave a choice to an adversary. Most of them exist only in performance estimation. */
+/**
+ * The oracles that leave a choice to an adversary. Most of them exist only in performance estimation (`worstCase`), and
+ * not in simulated runs (`coordinates`); see ../oracleDefinition.ts.
+ */
 
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
