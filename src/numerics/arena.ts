@@ -36,6 +36,10 @@ const PAGE = 65536;
  */
 const ALIGNMENT = 16;
 
+/**
+ * The compiled loops of a program (see loops.ts). Each takes the address of its arguments and the length of the
+ * vectors.
+ */
 type LinkedLoops = readonly ((block: number, length: number) => void)[];
 
 /**

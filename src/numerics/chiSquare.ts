@@ -11,7 +11,10 @@ const EULER = 0.5772156649015329;
  * chiSquare(2).atLeast(2); // 0.367879
  */
 export function chiSquare(k: number) {
-  /** The terms k/2 - 1, k/2 - 2, ... of the recurrences over k, down to 1/2 or 1. */
+  /**
+   * The numbers k/2 - 1, k/2 - 2, ..., down to 1/2 or 1. Each stands for one step of the recurrences from k - 2 to k
+   * degrees of freedom.
+   */
   const halfDegrees = Array.from({ length: Math.ceil(k / 2) - 1 }, (_, i) => k / 2 - 1 - i);
   const even = k % 2 === 0;
   return {

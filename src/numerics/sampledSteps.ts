@@ -1,4 +1,9 @@
-/** Runs many iterations of a stochastic method in one WebAssembly loop, with the same bits as single iterations give. */
+/**
+ * Runs many iterations of a stochastic method in one WebAssembly loop, with the same bits as single iterations give.
+ *
+ * All addresses are byte offsets in the `Arena`, the WebAssembly memory. The method's update is a loop that loops.ts
+ * has compiled, and that reads its arguments from a "block" in this memory.
+ */
 
 import type { Arena } from './arena.js';
 import type { Stream } from './random.js';
@@ -34,7 +39,7 @@ export class SampledSteps {
   private readonly batch: (...args: number[]) => void;
   private slope: SampledRows['slope'];
 
-  /** @param update - A loop that is linked to the arena. */
+  /** @param update - The compiled update of the method, which works on the memory of `arena`. */
   constructor(
     private readonly arena: Arena,
     update: (block: number, length: number) => void,

@@ -1,4 +1,9 @@
-/** Estimates the error in the value of an SDP from the residuals of a primal-dual pair. */
+/**
+ * Estimates the error in the value of an SDP from the residuals of a primal-dual pair.
+ *
+ * As in sdp.ts, the unknowns u are a positive semidefinite matrix G (`gram`) and free scalars f. The constraints A u <=
+ * b have the multipliers y. S is the dual slack matrix, and r is the dual residual for the free scalars.
+ */
 
 import { smallestEigenvalue } from './compiled.js';
 import { range } from './row.js';
@@ -15,8 +20,9 @@ interface Pair {
 /** The relative error of a term, which is rounded in the solution and in both residuals. */
 const ROUNDING = 2 ** -50;
 /**
- * If the dual optimum is not attained, the multipliers y grow as the residual r shrinks. The minimum of v + a/y + r y
- * is then v + 2 sqrt(a r), which is off by twice the estimate r y.
+ * A safety factor for the case that the dual optimum v is not attained. The multipliers y then grow as the residual r
+ * shrinks, and the dual objective behaves like v + a/y + r y for some a. Its minimum v + 2 sqrt(a r) is off by twice
+ * the estimate r y.
  */
 const UNATTAINED = 2;
 
@@ -52,7 +58,8 @@ export function estimateError(sdp: Sdp, { gram, free, multipliers }: Pair): Erro
     if (is === '<=' && multipliers[k] < 0) uncertainty += Math.abs(multipliers[k] * excess);
     addScalars(dualResidual, form, multipliers[k]);
   }
-  // G = D C D with ones on the diagonal of C: scaled so, the estimate does not depend on the lengths of the vectors.
+  // Write G = D C D, where C has ones on its diagonal. Using D S D makes the estimate independent of the scale of each
+  // row of G.
   const length = range(order).map((i) => Math.sqrt(Math.max(0, gram[i * order + i])));
   for (let i = 0; i < order; i++) for (let j = 0; j < order; j++) slack[i * order + j] *= length[i] * length[j];
   const negative = order > 0 ? Math.max(0, -smallestEigenvalue(slack, order)) : 0;

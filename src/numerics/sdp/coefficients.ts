@@ -1,7 +1,8 @@
 /** Sparse vectors that track their rounding errors, so that cancellation gives exact zeros. */
 
 /**
- * The unit of error. It exceeds the unit roundoff because the data, such as computed step sizes, are already rounded.
+ * Error bounds are stored as multiples of this number. It exceeds the unit roundoff because the data, such as computed
+ * step sizes, are already rounded.
  */
 const ROUNDING = 2 ** -43;
 
@@ -20,13 +21,14 @@ export interface Multiple {
  * @see Higham, Accuracy and Stability of Numerical Algorithms (2002), Section 3.3.
  */
 export class Coefficients extends Map<number, number> {
-  /** The error bounds that exceed the magnitude of their coefficient. */
+  /** The error bound of each coefficient. The default, which is not stored, is the magnitude of the coefficient. */
   private errors?: Map<number, number>;
 
   errorOf(key: number): number {
     return this.errors?.get(key) ?? Math.abs(this.get(key) ?? 0);
   }
 
+  /** Adds a term to a coefficient, and deletes the coefficient if the sum is within its rounding error. */
   gather(key: number, term: number, error = Math.abs(term)): void {
     const before = this.get(key);
     const sum = (before ?? 0) + term;

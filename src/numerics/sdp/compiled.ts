@@ -1,4 +1,9 @@
-/** Calls the WebAssembly module that is compiled from `iterations/`. */
+/**
+ * Calls the inner loops of the interior-point method, which are compiled to WebAssembly from `iterations/`.
+ *
+ * The method works on the self-dual embedding of a program in the form of program.ts. An iterate has the unknowns u,
+ * the multipliers y, the homogenizing scalars tau and kappa, and the barrier parameter mu.
+ */
 
 import { iterations } from './iterations.generated.js';
 import type { SparseProgram } from './program.js';
@@ -114,7 +119,10 @@ export interface IterateMetrics {
   readonly mu: number;
   /** The relative uncertainty of the value: the duality gap plus the effect of the residuals. */
   readonly uncertainty: number;
-  /** The largest violation of a row, and the smallest violation that would exceed the uncertainty. */
+  /**
+   * The largest violation of a constraint, and the violation from which a constraint would change the value by more
+   * than `uncertainty`.
+   */
   readonly residual: number;
   readonly significantViolation: number;
 }

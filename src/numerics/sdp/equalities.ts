@@ -1,9 +1,13 @@
-/** Presolves equality constraints: eliminates free scalars, and drops dependent rows. */
+/**
+ * Presolves the equality constraints of an SDP: eliminates free scalars, and drops dependent rows.
+ *
+ * A row (row.ts) is a constraint with coefficients for the matrix unknown (`gram`) and for the free scalars (`free`).
+ */
 
 import { addMultiple, type ConstraintRow, contradicts, label } from './row.js';
 import type { Sdp } from './sdp.js';
 
-/** f_index was expressed by the other unknowns of an equality. */
+/** The record that the free scalar `index` was eliminated by solving the equality `row` for it. */
 export interface Elimination {
   readonly index: number;
   readonly row: ConstraintRow;

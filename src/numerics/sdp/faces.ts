@@ -1,4 +1,9 @@
-/** Facial reduction in the presolver: eliminates vectors that single constraints force to be linearly dependent. */
+/**
+ * Facial reduction in the presolver: eliminates vectors that single constraints force to be linearly dependent.
+ *
+ * The unknown G is the Gram matrix of vectors g_i. A constraint such as |g_1 - g_2|^2 <= 0 forces g_1 = g_2, so that no
+ * feasible G is positive definite, which an interior-point method needs.
+ */
 
 import { Coefficients } from './coefficients.js';
 import { hasCholesky } from './compiled.js';
@@ -37,8 +42,9 @@ interface Faces {
 }
 
 /**
- * Finds constraints <A, G> <= 0 with A >= 0 and nothing else, which force A G = 0, and substitutes what follows in the
- * objective and the other rows, until there are none. Rows that are left without terms are dropped.
+ * Finds constraints <A, G> <= 0 with a positive semidefinite A and no free scalars, which force A G = 0. The resulting
+ * relations between the vectors are substituted in the objective and the other rows, until no such constraint is left.
+ * Rows without any remaining terms are dropped.
  */
 export function findFaces(sdp: Sdp, objective: ConstraintRow, all: readonly ConstraintRow[]): Faces {
   const { order } = sdp;
@@ -132,7 +138,7 @@ function semidefinitePivots(gram: Coefficients, order: number, sign: number): Ve
   return relations;
 }
 
-/** Replaces g_pivot in a form. */
+/** Replaces the vector g_pivot by its combination of other vectors in the coefficients of a row. */
 function substitute(gram: Coefficients, { pivot, by }: VectorRelation, order: number): void {
   for (const [key, value] of [...gram]) {
     const i = Math.floor(key / order);

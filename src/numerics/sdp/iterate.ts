@@ -1,4 +1,9 @@
-/** The main loop of the interior-point method, and its stopping rules. */
+/**
+ * The main loop of the interior-point method, and its stopping rules.
+ *
+ * The method works on the self-dual embedding of a program in the form of program.ts. It has the unknowns u, the
+ * multipliers y and a homogenizing scalar tau, so that u/tau and y/tau approach a solution.
+ */
 
 import { CompiledIterate, type IterateMetrics } from './compiled.js';
 import type { SparseProgram } from './program.js';
@@ -11,7 +16,10 @@ export interface End {
   readonly u: Float64Array;
   readonly y: Float64Array;
   readonly iterations: number;
-  /** True if omitted rows are violated, so that only the dual bound is valid. */
+  /**
+   * True if the program was solved on a subset of its rows (workingSet.ts) and other rows are violated, so that only
+   * the dual bound is valid.
+   */
   readonly partial?: boolean;
   /** The largest violation of a row, and the smallest significant one (see `Watch`). Both are 0 for a ray. */
   readonly residual: number;
@@ -22,7 +30,10 @@ export interface End {
 }
 
 export interface Stopping {
-  /** Relative to the value, or to `floor` times the scale of the problem where the value is smaller. */
+  /**
+   * The target for the error of the value. It is relative to the value, or to `floor` times the scale of the problem if
+   * that is larger.
+   */
   readonly gap: number;
   readonly floor: number;
   readonly iterations: number;
@@ -33,8 +44,9 @@ export interface Stopping {
 }
 
 /**
- * Called at each milestone with the point u/tau. It returns false to stop. `tolerance` is the violation of a
- * constraint that, with an average multiplier, would shift the value by its current error estimate.
+ * A callback that can stop the iterations by returning false. It is called with the point u/tau whenever the error
+ * estimate passes one of the `MILESTONES`. `tolerance` is the violation of a constraint that, with an average
+ * multiplier, would shift the value by that estimate.
  */
 export type Watch = (u: Float64Array, tau: number, tolerance: number) => boolean;
 

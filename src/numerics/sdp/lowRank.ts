@@ -7,11 +7,14 @@ import { type SolverOptions, solveSdp } from './solve.js';
 
 /** Eigenvalues below this fraction of the largest one count as 0. */
 const RANK = 1e-7;
-/** The fraction of the value that may be lost: a fifth of the tolerance for a worst-case function. */
+/**
+ * The fraction of the optimal value that may be lost. It is a fifth of the tolerance within which a worst-case function
+ * must attain the value.
+ */
 const LOSS = 2e-7;
 /** The allowed violation of a constraint, relative to its terms. */
 const MAX_VIOLATION = 1e-7;
-/** The delta of each round, relative to the trace. */
+/** The delta in log det(G + delta I) for each round, relative to the trace of G. */
 const REGULARIZERS = [1, 1e-1, 1e-2, 1e-3, 1e-4];
 
 /** Returns vectors with the given Gram matrix. Their dimension is its numerical rank. */
@@ -59,7 +62,9 @@ export function lowRank(sdp: Sdp, solution: Solution, options: SolverOptions = {
   return best.solution;
 }
 
-/** -<(G + delta I)^-1, .>, times delta */
+/**
+ * Returns the objective X -> -<(G + delta I)^-1, X> up to a positive factor, where delta is relative to the trace of G.
+ */
 function linearizedLogDet(gram: Float64Array, order: number, delta: number): LinearForm {
   const matrix = Matrix.from1DArray(order, order, Array.from(gram));
   const weights = inverse(matrix.div(delta * matrix.trace()).add(Matrix.eye(order)));

@@ -1,4 +1,8 @@
-/** Simplifies and scales an SDP for the interior-point method, and maps its results back. */
+/**
+ * Simplifies and scales an SDP for the interior-point method, and maps its results back.
+ *
+ * As in sdp.ts, the unknowns are the Gram matrix G of some vectors g_i, and free scalars f.
+ */
 
 import { eliminateScalars, independentEqualities, restoreMultipliers } from './equalities.js';
 import { findFaces, restoreFaceMultipliers } from './faces.js';
@@ -20,7 +24,7 @@ export interface Presolved {
   readonly infeasible?: string;
   /** A direction of the free scalars that changes no constraint and increases the objective. */
   readonly growing?: SolverPoint;
-  /** Objective value of scaled value v: offset + factor * v. */
+  /** If the scaled program has the value v, the original one has the value offset + factor * v. */
   readonly offset: number;
   readonly factor: number;
   /** A point of the original problem from scaled unknowns. */

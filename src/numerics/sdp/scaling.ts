@@ -6,7 +6,13 @@ import type { ConstraintRow } from './row.js';
 
 const ascending = (i: number, j: number): number => i - j;
 
-/** Returns a program whose largest entries are near 1, and the factors of its columns, rows and value. */
+/**
+ * Returns a program whose largest entries are near 1, and the factors of its columns, rows and value.
+ *
+ * @param vectors - The indices of the rows of the Gram matrix that the presolver has kept.
+ * @param scalars - The indices of the free scalars that it has kept.
+ * @param order - The size of the original Gram matrix.
+ */
 export function scale(
   objective: ConstraintRow,
   rows: readonly ConstraintRow[],

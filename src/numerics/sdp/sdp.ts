@@ -42,12 +42,18 @@ export interface Constraint {
   readonly name?: string;
 }
 
-/** The result of the solver. Claims must rest on the bracket [lower, upper], and not on the status. */
+/**
+ * The result of the solver. Conclusions must rest on the "bracket" [lower, upper] around the value, and not on the
+ * status.
+ */
 export interface Solution {
-  /** `solved` only when the bracket has closed; `infeasible` and `unbounded` only with a ray that proves it numerically. */
+  /**
+   * `solved` means that the bracket is as narrow as requested. `infeasible` and `unbounded` need a numerical
+   * certificate.
+   */
   readonly status: 'solved' | 'inconclusive' | 'infeasible' | 'unbounded';
   readonly value: number;
-  /** The worst case lies in [lower, upper]; either may be infinite. */
+  /** The optimal value lies in [lower, upper]; either may be infinite. */
   readonly lower: number;
   readonly upper: number;
   /** The best G found, row by row, order * order. */

@@ -1,4 +1,9 @@
-/** Solves a semidefinite program with one matrix block: presolve, interior-point iterations, and an error estimate. */
+/**
+ * Solves a semidefinite program with one matrix block: presolve, interior-point iterations, and an error estimate.
+ *
+ * The result has a "bracket" [lower, upper] around the optimal value. A "ray" is a direction that shows the program to
+ * be unbounded or infeasible. A large program is solved on a "working set" of its constraints (workingSet.ts).
+ */
 
 import { estimateError } from './bracket.js';
 import { growsForever } from './exact/unboundedness.js';
@@ -22,7 +27,8 @@ const ITERATIONS = 150;
 /** The gap is relative to the value, or to this fraction of the scale of the problem if that is larger. */
 const FLOOR = 1e-9;
 /**
- * The iterations aim at a fraction of the gap, since unscaling adds residuals. The second is used if the first fails.
+ * The iterations aim at a fraction of the requested gap, since undoing the scaling adds residuals. The second fraction
+ * is tried if the first leaves the bracket too wide.
  */
 const TARGET_FRACTIONS = [0.2, 0.002];
 /** The accuracy of a ray, relative to its largest entry. */

@@ -1,4 +1,7 @@
-/** Constraint generation: solves a large SDP on a growing subset of its rows. */
+/**
+ * Constraint generation: solves a large SDP on a growing subset of its constraints (rows), the working set. program.ts
+ * describes the form of the program, and iterate.ts the result.
+ */
 
 import { type End, iterate, type Stopping, type Watch } from './iterate.js';
 import { restrict, type SparseProgram, triangle } from './program.js';
@@ -11,7 +14,8 @@ const MAX_ROUNDS = 12;
 /** The working set does not grow beyond this size, at which the Newton matrix takes 600 MB. */
 const MAX_ROWS = 5000;
 /**
- * A row is added if its violation exceeds the significant one by this factor: during the iterations, and at their end.
+ * A row is added if its violation is this many times larger than one that would noticeably change the value. The first
+ * factor applies during the iterations, and the second at their end.
  */
 const EARLY_FACTOR = 30;
 const FINAL_FACTOR = 10;

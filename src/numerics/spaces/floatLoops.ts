@@ -1,4 +1,9 @@
-/** Passes the vectors and scalars of the float64 space to the compiled loops of `../loops.ts`, and runs them. */
+/**
+ * Passes the vectors and scalars of the float64 space to the compiled loops of `../loops.ts`, and runs them.
+ *
+ * A loop reads its arguments from a "block" in WebAssembly memory. The block has 16 bytes for each vector (its address
+ * and a factor that multiplies it), and then 8 bytes for each scalar.
+ */
 
 import type { Arena } from '../arena.js';
 import type { Program } from '../loops.js';

@@ -43,22 +43,22 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
   const zero = A.of(0);
   const one = A.of(1);
   const reveal = (a: Scalar): Scalar => (a instanceof Expectation ? (a as Expectation).value : a);
-  const isUnknown = (a: Scalar): boolean => (a as unknown) instanceof Expectation;
-  const wrap = (a: Scalar, unknown: boolean): Scalar => (unknown ? (new Expectation(a) as unknown as Scalar) : a);
+  const isExpectation = (a: Scalar): boolean => (a as unknown) instanceof Expectation;
+  const wrap = (a: Scalar, isRandom: boolean): Scalar => (isRandom ? (new Expectation(a) as unknown as Scalar) : a);
   const constant = (a: Scalar, use: string): Scalar => {
-    if (isUnknown(a)) throw new UnsupportedError(`${use} a number that depends on the noise`);
+    if (isExpectation(a)) throw new UnsupportedError(`${use} a number that depends on the noise`);
     return a;
   };
   const scalar: Scalars = {
     of: A.of,
-    add: (a, b) => wrap(A.add(reveal(a), reveal(b)), isUnknown(a) || isUnknown(b)),
-    sub: (a, b) => wrap(A.sub(reveal(a), reveal(b)), isUnknown(a) || isUnknown(b)),
+    add: (a, b) => wrap(A.add(reveal(a), reveal(b)), isExpectation(a) || isExpectation(b)),
+    sub: (a, b) => wrap(A.sub(reveal(a), reveal(b)), isExpectation(a) || isExpectation(b)),
     mul: (a, b) => {
-      if (isUnknown(a)) constant(b, 'a product with');
-      return wrap(A.mul(reveal(a), reveal(b)), isUnknown(a) || isUnknown(b));
+      if (isExpectation(a)) constant(b, 'a product with');
+      return wrap(A.mul(reveal(a), reveal(b)), isExpectation(a) || isExpectation(b));
     },
-    div: (a, b) => wrap(A.div(reveal(a), constant(b, 'a division by')), isUnknown(a)),
-    neg: (a) => wrap(A.neg(reveal(a)), isUnknown(a)),
+    div: (a, b) => wrap(A.div(reveal(a), constant(b, 'a division by')), isExpectation(a)),
+    neg: (a) => wrap(A.neg(reveal(a)), isExpectation(a)),
     sqrt: (a) => A.sqrt(constant(a, 'the square root of')),
     min: (a, b) => (A.compare(constant(b, 'a minimum with'), constant(a, 'a minimum with')) < 0 ? b : a),
     compare: (a, b) => A.compare(constant(a, 'a branch on'), constant(b, 'a branch on')),

@@ -4,7 +4,7 @@ import { isZero, minus, negated, over, plus, type Rational, times, ZERO } from '
 
 export type ExactRow = Map<number, Rational>;
 
-/** A row that determines the variable `pivot` from those that later rows determine, or that are free. */
+/** An equation that gives the variable `pivot` in terms of the free variables and the pivots of later equations. */
 export interface Pivot {
   readonly pivot: number;
   readonly row: ExactRow;
@@ -36,7 +36,7 @@ export function triangularize(
   let left = rows.filter((row) => row.size > 0);
   while (left.length > 0) {
     tick();
-    // Markowitz's rule, applied to a batch of rows at a time.
+    // Markowitz's rule: eliminate first with the rows that cause the least fill-in, here a batch of them at a time.
     const ranked = left.map((row) => ({ row, cost: fill(row) })).sort((a, b) => a.cost - b.cost);
     const count = Math.max(ranked.filter(({ cost }) => cost === 0).length, Math.ceil(ranked.length / 12));
     for (const { row } of ranked.slice(0, count)) {

@@ -13,9 +13,13 @@ import { backSubstitute, type ExactRow, triangularize } from './elimination.js';
 import { type Kernel, rationalKernel } from './kernel.js';
 import { lowerTriangle, type MarginProblem, type MarginSolution, maximizeMargin, type SparseColumn } from './margin.js';
 
+/** The coefficients of one unknown, by the index of the equation. The vectors of a basis have the same sparse form. */
 export type Column = ReadonlyMap<number, Q.Rational>;
 
-/** 'face': no rational kernel was recognized. 'rounding': no rounded solution was positive semidefinite. */
+/**
+ * 'face': the solutions are singular, and their common kernel was not recognized as rational. 'rounding': no rounded
+ * solution was positive semidefinite.
+ */
 export type Failure = 'infeasible' | 'face' | 'rounding';
 
 function accumulate(sum: Map<number, Q.Rational>, column: Column, weight: Q.Rational): Map<number, Q.Rational> {
@@ -32,12 +36,12 @@ const TWO = Q.ratio(2n, 1n);
 /** A matrix variable W*X*W' with X positive semidefinite. The vectors of `basis` are the columns of W. */
 export class Block {
   basis: readonly Column[] = [];
-  /** The columns of the lower triangle of X, by rows. */
+  /** The coefficients in the equations of each entry in the lower triangle of X, row by row. */
   columns: Column[][] = [];
   /** The lower triangle of X in the solution. */
   solution: Q.Rational[][] = [];
 
-  /** @param entry - Returns the column of one entry of the symmetric matrix. */
+  /** @param entry - Returns the coefficients in the equations of the entry (p, q) of the symmetric matrix. */
   constructor(
     order: number,
     private readonly entry: (p: number, q: number) => Column,
@@ -153,8 +157,9 @@ export class ConeProblem {
   }
 
   /**
-   * Solves the problem exactly on the face that was found for another one with the same blocks. Without facial reduction
-   * to decide, much smaller margins can be trusted.
+   * Solves the problem exactly, with each block restricted to the subspace that facial reduction has found for another
+   * problem with the same blocks. As no further reduction is decided, a much smaller least eigenvalue (margin) can be
+   * trusted.
    */
   solveOnFaceOf(solved: ConeProblem): Failure | undefined {
     for (const [i, block] of this.blocks.entries()) block.rebase(solved.blocks[i].basis);
@@ -167,12 +172,15 @@ export class ConeProblem {
     return { rowCount: this.rowScales.length, free: this.free.map(this.float), blocks };
   }
 
-  /** The columns of the entries that have no sign. */
+  /** The columns of the unknowns that can have either sign: the free variables and the off-diagonal entries. */
   private get unsigned(): Column[] {
     return [...this.free, ...this.active.flatMap(({ columns }) => columns.flatMap((row) => row.slice(0, -1)))];
   }
 
-  /** Removes the diagonal entries that a test finds to be 0, with their rows. The test gets a running number. */
+  /**
+   * Removes the diagonal entries that a test finds to be 0, with their rows and columns. The test also gets the entry's
+   * index among all diagonal entries.
+   */
   private removeDiagonal(isZero: (column: Column, position: number) => boolean): boolean {
     let [position, hasChanged] = [0, false];
     for (const block of this.active) {
@@ -185,6 +193,7 @@ export class ConeProblem {
 
   /** If an equation has only diagonal entries, all with the same sign, then they are 0. */
   private removeBySigns(): boolean {
+    // For each equation, bit 1 means that a term can be positive, and bit 2 that one can be negative.
     const signs = new Uint8Array(this.rowScales.length);
     for (const column of this.unsigned) for (const row of column.keys()) signs[row] = 3;
     for (const { columns } of this.active)

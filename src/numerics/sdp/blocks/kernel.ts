@@ -29,7 +29,10 @@ function simplestFraction(x: number, tolerance: number): [number, number] {
   return [p, q];
 }
 
-/** Returns the echelon form of some vectors, if it consists of fractions too simple to be an accident. */
+/**
+ * Returns the reduced echelon form of some vectors, if its entries are so close to simple fractions that this cannot be
+ * an accident.
+ */
 function rationalSpan(vectors: readonly (readonly number[])[]): Kernel | undefined {
   const [rows, pivots] = [vectors.map((vector) => [...vector]), [] as number[]];
   for (const [i, row] of rows.entries()) {
@@ -56,9 +59,9 @@ export function rationalKernel(primal: Float64Array, dual: Float64Array, n: numb
   const along = (v: readonly number[]): number =>
     primal.reduce((sum, entry, i) => sum + entry * v[Math.floor(i / n)] * v[i % n], 0);
   const ratios = range.map(({ value, vector }) => value / Math.max(along(vector), 1e-300));
-  const [most, least] = [1e2, 1e7].map((threshold) => ratios.filter((one) => one > threshold).length);
-  const nullSpace = most > 0 ? eigenpairs(primal, n) : [];
-  for (let rank = most; rank >= Math.max(1, least); rank--) {
+  const [maxRank, minRank] = [1e2, 1e7].map((threshold) => ratios.filter((one) => one > threshold).length);
+  const nullSpace = maxRank > 0 ? eigenpairs(primal, n) : [];
+  for (let rank = maxRank; rank >= Math.max(1, minRank); rank--) {
     const found =
       rationalSpan(range.slice(0, rank).map(({ vector }) => vector)) ??
       rationalSpan(nullSpace.slice(0, rank).map(({ vector }) => vector));

@@ -1,6 +1,9 @@
 /**
- * Maximizes the least eigenvalue t of a solution of homogeneous linear equations in many semidefinite blocks, at a
- * fixed trace. It is a primal-dual interior-point method with HKM directions and Mehrotra's corrector.
+ * Finds a solution of homogeneous linear equations in free variables and many semidefinite blocks that is as far inside
+ * the cone as possible. It maximizes the "margin" t, the least eigenvalue of all blocks, at a fixed trace.
+ *
+ * It is a primal-dual interior-point method with HKM directions and Mehrotra's corrector. A "column" holds the
+ * coefficients of one unknown, by the index of the equation.
  */
 
 import { cholesky, dot, inverse, plus, product, solveFactored } from './dense.js';
@@ -220,6 +223,8 @@ class Equations {
 }
 
 /**
+ * Solves the problem, and reports whether the margin is positive, zero or negative.
+ *
  * @param tick - Called in every iteration. It may throw to end the computation.
  * @param isEager - Whether to work harder for a tiny margin, and to report it although it may be a rounding error.
  */
