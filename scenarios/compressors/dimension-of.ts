@@ -1,4 +1,4 @@
-/** What the compressors have in common. */
+/** Helpers that the compressors share. */
 
 import { InstanceError } from '../../src/common/errors.js';
 import { generatedAs, integer } from '../../src/problems/generators.js';

@@ -1,7 +1,10 @@
 import { record } from '../../src/problems/generators.js';
 import { compressor } from '../../src/problems/scenario.js';
 
-/** No compression: delta = 1 and omega = 0. */
+/**
+ * No compression: a contraction with delta = 1, and unbiased with the relative variance omega = 0. `idle` marks it as
+ * the trivial compressor, which is combined with every objective.
+ */
 export const identity = compressor({
   title: 'No compression',
   idle: true,

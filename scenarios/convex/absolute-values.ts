@@ -31,9 +31,9 @@ export const absoluteValues = scenario({
       objective: shifted(separable(absolute(), weights), center),
       proximalPoint: (A, x, step, out) =>
         weights.forEach((weight, i) => {
-          const [away, most] = [A.sub(x[i], A.of(center[i])), A.mul(step, A.of(weight))];
-          if (A.compare(A.abs(away), most) <= 0) out[i] = A.of(center[i]);
-          else out[i] = A.compare(away, A.of(0)) > 0 ? A.sub(x[i], most) : A.add(x[i], most);
+          const [offset, threshold] = [A.sub(x[i], A.of(center[i])), A.mul(step, A.of(weight))];
+          if (A.compare(A.abs(offset), threshold) <= 0) out[i] = A.of(center[i]);
+          else out[i] = A.compare(offset, A.of(0)) > 0 ? A.sub(x[i], threshold) : A.add(x[i], threshold);
         }),
       flow: separableFlow(weights.map((weight, i) => slide(weight, center[i]))),
       facts: {

@@ -15,6 +15,7 @@ export const againstSchedule = scenario({
     record({ steps: list('n', positive(0.01, 10)) }, { n: [1, 8] }),
     record({ steps: list('n', positive(1e-6, 1e6)) }, { n: [1, 200] }),
   ),
+  // Tests of O(...) claims fill `steps` with the step sizes of the method under test.
   scaling: { steps: 'step sizes' },
 
   build({ steps }) {

@@ -29,7 +29,9 @@ export const logSumExp = scenario({
 
   build({ rows, temperature, center, start }) {
     const all = withBalancingRow(rows);
-    const apart = Math.max(...all.flatMap((a) => all.map((b) => a.reduce((sum, ai, j) => sum + (ai - b[j]) ** 2, 0))));
+    const squaredDiameter = Math.max(
+      ...all.flatMap((a) => all.map((b) => a.reduce((sum, ai, j) => sum + (ai - b[j]) ** 2, 0))),
+    );
     return {
       dim: center.length,
       start,
@@ -38,7 +40,7 @@ export const logSumExp = scenario({
       objective: shifted(piece(all, temperature), center),
       facts: {
         convex: [],
-        smooth: [roundedUp(apart / (4 * temperature))],
+        smooth: [roundedUp(squaredDiameter / (4 * temperature))],
         lipschitz: [Math.max(...all.map(lengthOf))],
         minimizer: [],
       },

@@ -1,6 +1,8 @@
 /**
- * Fits the small models of the handbook's scenarios in twice the working precision, because `check` compares tight bounds at their minimizers.
- * `src/diagnostics/data` fits large and sparse data in float64 and bounds the error instead. A test compares the two.
+ * Fits least-squares and logistic models to small real data sets, to get test problems with a known minimizer.
+ *
+ * Sums are computed in twice the working precision, because tight bounds are compared at these minimizers.
+ * `src/diagnostics/data` instead fits large, sparse data in float64 and bounds the error. A test compares the two.
  */
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
 import { InstanceError } from '../../src/common/errors.js';

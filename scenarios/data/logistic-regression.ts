@@ -22,7 +22,7 @@ export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
   satisfies:
     'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer',
-  // The search also tests twice the largest dimension, which some data sets do not have.
+  // The adversarial search also tries twice the largest dimension, for which some data sets have too few columns.
   instance: filter(
     record(
       {

@@ -10,13 +10,13 @@ import { scenario } from '../../src/problems/scenario.js';
 
 const ROWS = table('n', 'd', real(-2, 2));
 const SIZES = { n: [1, 4], d: [1, 3] } as const;
-const proper = ({ rows }: { rows: number[][] }): boolean => Math.max(...rows.flat().map(Math.abs)) > 1e-3;
+const hasNonzeroRow = ({ rows }: { rows: number[][] }): boolean => Math.max(...rows.flat().map(Math.abs)) > 1e-3;
 
 function pieces(rows: readonly (readonly number[])[]) {
   return rows.map((row) => ridges(absolute(), [row]));
 }
 
-/** The length of the longest row, exactly where it has one entry. */
+/** Returns the largest norm of a row. It is rounded up, unless the rows have one entry. */
 function longest(rows: readonly (readonly number[])[]): number {
   return Math.max(...rows.map((row) => (row.length === 1 ? Math.abs(row[0]) : roundedUp(Math.hypot(...row)))));
 }
@@ -28,7 +28,7 @@ export const absoluteDeviations = scenario({
   instance: filter(
     record({ rows: ROWS, minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) }, SIZES),
     'a row that is not 0',
-    proper,
+    hasNonzeroRow,
   ),
 
   build({ rows, minimizer, start }) {
@@ -58,7 +58,7 @@ export const absoluteDeviationsOnBox = scenario({
   instance: filter(
     record({ rows: ROWS, below: positive(0.1, 10), above: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),
     'a row that is not 0',
-    proper,
+    hasNonzeroRow,
   ),
 
   build({ rows, below, above, start }) {

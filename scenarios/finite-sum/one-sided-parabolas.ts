@@ -6,9 +6,9 @@ import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
- * Two components that are curved on opposite sides of the minimizer 0, with opposite linear terms `linearTerm`. Both add
- * up, so the second moment of the gradient exceeds the sum of their separate contributions. It starts near the minimizer, where
- * the noise dominates.
+ * Two components that are curved on opposite sides of the minimizer 0, with the opposite linear terms ±`linearTerm`. A
+ * component's curvature and its linear term push in the same direction, so the second moment of the gradient exceeds
+ * the sum of their separate contributions. The initial point is near the minimizer, where the noise dominates.
  */
 export const oneSidedParabolas = scenario({
   title: 'Two components curved on opposite sides',

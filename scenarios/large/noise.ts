@@ -1,4 +1,9 @@
-/** Gradient noise for large problems and for the searches over scales. */
+/**
+ * Gradient noise for large problems, and for tests of O(...) claims.
+ *
+ * `demoOnly` keeps a scenario out of the ordinary random tests. `scaling` names the fields that tests of O(...) claims
+ * make very large or very small.
+ */
 import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
 import { generatedAs, positive, real, record } from '../../src/problems/generators.js';
 import { noise } from '../../src/problems/scenario.js';
@@ -6,7 +11,7 @@ import { coordinateBound } from '../noise/coordinate-bound.js';
 import { rademacher } from '../noise/rademacher.js';
 import { spike } from '../noise/spike.js';
 
-/** Signs that are taken from one random number. */
+/** The number of random signs that are taken from one random integer. */
 const BITS = 30;
 
 /** Adds `size` with an independent random sign to each coordinate. The noise is bounded, with the variance `d*size^2`. */

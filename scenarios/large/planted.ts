@@ -1,4 +1,7 @@
-/** The planted family: linear models on n random rows of unit length, with labels that come from a random weight vector. */
+/**
+ * Large linear models on n random rows of unit length, with labels that come from a "planted" random weight vector.
+ * They serve to measure rates at a realistic size, and `demoOnly` keeps them out of the ordinary random tests.
+ */
 import { Matrix, solve } from 'ml-matrix';
 import { dot } from '../../src/numerics/dot.js';
 import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
@@ -23,7 +26,10 @@ interface Table {
   readonly offsets: readonly number[];
 }
 
-/** The data depend only on the arguments, so all methods and seeds get the same problem. */
+/**
+ * Draws the weights and the rows. `ratio` is the squared ratio of the largest to the smallest scale of a feature. The
+ * data depend only on the arguments, so all methods and seeds get the same problem.
+ */
 function plant(n: number, d: number, ratio = 1) {
   const random = stream('planted', d);
   const scales = scalesOf(d, ratio);

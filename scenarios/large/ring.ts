@@ -1,4 +1,10 @@
-/** The ring family: a cycle of workers, one half of which is pulled one way and the other half the opposite way. */
+/**
+ * Large decentralized problems: a ring of workers, in which a linear term pulls one half one way and the other half the
+ * opposite way.
+ *
+ * `demoOnly` keeps a scenario out of the ordinary random tests. `scaling` says how tests of O(...) claims vary each
+ * field; see src/problems/scenario.ts.
+ */
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { type Data, record } from '../../src/problems/generators.js';

@@ -1,7 +1,11 @@
-/** The one-dimensional functions phi of the spectral family, each with its minimum 0 at 0. */
+/**
+ * The functions phi of one variable from which spectral.ts builds f(x) = sum_i phi(s_i (x_i - 1)), for scales s_i. Each
+ * has its minimum 0 at 0.
+ */
 import { absolute, type Link, saturating, square, wavySquare } from '../../src/problems/functions/links.js';
 import type { Objective } from '../../src/problems/problem.js';
 
+/** A function phi (`link`), with a fast float64 loop for the gradient of f. */
 export interface Shape {
   readonly link: Link;
   /** Writes s_i phi'(s_i (x_i - 1)). Each shape has its own loop, because a shared one cannot inline phi'. */

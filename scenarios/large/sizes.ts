@@ -1,4 +1,7 @@
-/** Instance fields of the large scenarios: they accept realistic sizes, but are drawn small, which keeps their audits fast. */
+/**
+ * Generators for the fields of the large scenarios. `generatedAs(a, b)` draws from the small range a, which keeps the
+ * tests of the scenarios fast, and accepts the realistic sizes in b.
+ */
 import { generatedAs, integer, positive, real } from '../../src/problems/generators.js';
 
 export const dimension = generatedAs(integer(2, 4), integer(2, 100_000));

@@ -1,4 +1,9 @@
-/** Small families on which first-order methods are slow at every horizon, condition number and size. */
+/**
+ * Simple families of functions that can make first-order methods slow at every horizon, condition number and size.
+ *
+ * They serve the tests of O(...) claims, and `demoOnly` keeps them out of the ordinary random tests. `scaling` says how
+ * those tests vary each field: as a named scale, or within [R^a, R^b] for exponents [a, b] and a growing R.
+ */
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
@@ -155,8 +160,8 @@ export const twoSlopes = scenario({
 });
 
 /**
- * Nonconvex well with flat shoulders: `f(x) = scale*sum_i phi(x_i)`, whose slope rises to width*D and then falls to the fraction
- * rest of that. Far from the minimizer the gap stays large while the gradient is as small as one likes.
+ * Nonconvex well with flat shoulders: `f(x) = scale*sum_i phi(x_i)`, whose slope rises to width*D and then falls to the
+ * fraction `tailSlope` of that. Far from the minimizer the gap stays large while the gradient is as small as one likes.
  */
 export const flatShoulder = scenario({
   title: 'Non-convex well with flat shoulders',

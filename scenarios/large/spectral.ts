@@ -1,4 +1,7 @@
-/** The spectral family: separable functions whose Hessian eigenvalues are spread over many orders of magnitude. */
+/**
+ * Large separable functions whose Hessian eigenvalues are spread over many orders of magnitude. They serve to measure
+ * rates at a realistic size, and `demoOnly` keeps them out of the ordinary random tests.
+ */
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { boxSet } from '../../src/problems/functions/sets.js';
@@ -133,7 +136,7 @@ export const spectralDented = scenario({
       spectralProblem(DENTED, given, { smooth: [3], lipschitz: [DENTED_SLOPE * normOfScales(given)] }),
       given,
     ),
-    // The largest scale is 1.
+    // A bound on every partial derivative. It is that of phi', since the largest scale s_i is 1.
     constants: { largestPartial: DENTED_SLOPE },
   }),
 });

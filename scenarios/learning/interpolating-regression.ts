@@ -7,7 +7,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** The data are multiples of 1/4, so that the initial point minus the minimizer lies exactly in the row space. */
 const quarters = (values: readonly number[]): number[] => values.map((value) => value / 4);
 
-/** A certified lower bound. */
+/** Returns a lower bound on the smallest squared singular value, with rounding errors included. */
 const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
   roundedDown(smallestCurvature(transposed(rows)));
 

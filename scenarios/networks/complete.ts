@@ -8,6 +8,7 @@ import { network } from '../../src/problems/scenario.js';
  */
 export const complete = network({
   title: 'Complete graph',
+  // This marks the trivial network, which is combined with every objective.
   idle: true,
   satisfies: 'doubly-stochastic mixing',
   instance: record({ nodes: integer(2, 9), self: real(0.05, 0.95) }),

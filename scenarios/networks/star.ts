@@ -2,7 +2,10 @@ import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
 import { integer, real, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
-/** A star of n `nodes` with the Metropolis weights 1/n. Without `laziness`, `rho = 1 - 1/n`. */
+/**
+ * A star of n `nodes` with the Metropolis weights 1/n. Without `laziness`, the mixing rate (the second largest
+ * eigenvalue of the weight matrix) is `rho = 1 - 1/n`.
+ */
 export const star = network({
   title: 'Star',
   satisfies: 'doubly-stochastic mixing',

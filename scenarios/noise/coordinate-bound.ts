@@ -1,4 +1,7 @@
-/** The constant Ginf of the theorems on Adam and AdaGrad, which bound stochastic gradients in the maximum norm. */
+/**
+ * Computes the constant Ginf, a bound on the maximum norm of the stochastic gradients, which theorems on Adam and
+ * AdaGrad use.
+ */
 import { lipschitzOf, roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import type { Problem } from '../../src/problems/problem.js';
 

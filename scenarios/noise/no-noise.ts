@@ -6,6 +6,7 @@ import { coordinateBound } from './coordinate-bound.js';
 /** The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance. */
 export const noNoise = noise({
   title: 'No noise',
+  // This marks the trivial noise, which is combined with every objective.
   idle: true,
   satisfies:
     'unbiased bounded-variance bounded-second-moment symmetric-noise unimodal-noise bounded-noise surely-bounded-gradient',

@@ -17,7 +17,7 @@ export const reddiLosses = scenario({
 
   build({ C, slope, radius }) {
     const side = 2 * radius;
-    const reach = slope * C * (1 + 2 * Number.EPSILON);
+    const gradientBound = slope * C * (1 + 2 * Number.EPSILON);
     return {
       dim: 1,
       start: [radius],
@@ -27,8 +27,8 @@ export const reddiLosses = scenario({
         'online-losses': [],
         box: [side],
         'bounded-set': [side],
-        'lipschitz-losses': [reach],
-        'coordinate-lipschitz-losses': [reach],
+        'lipschitz-losses': [gradientBound],
+        'coordinate-lipschitz-losses': [gradientBound],
         'rare-large-gradient': [C, slope, radius],
       },
     };

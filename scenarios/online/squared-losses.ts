@@ -40,7 +40,7 @@ export const squaredOnInterval = scenario({
   ),
 
   build({ mu, radius, targets, start }) {
-    const reach = mu * 2 * radius * (1 + 2 * Number.EPSILON);
+    const gradientBound = mu * 2 * radius * (1 + 2 * Number.EPSILON);
     return {
       dim: 1,
       start: [radius * start],
@@ -54,8 +54,8 @@ export const squaredOnInterval = scenario({
         'strongly-convex-losses': [mu],
         box: [2 * radius],
         'bounded-set': [2 * radius],
-        'lipschitz-losses': [reach],
-        'coordinate-lipschitz-losses': [reach],
+        'lipschitz-losses': [gradientBound],
+        'coordinate-lipschitz-losses': [gradientBound],
       },
     };
   },

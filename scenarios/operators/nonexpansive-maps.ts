@@ -62,7 +62,10 @@ export const reflectedAbsoluteValues = scenario({
   },
 });
 
-/** `T(x) = factor*x`, with the fixed point 0, for ablations of nonexpansiveness. */
+/**
+ * `T(x) = factor*x`, with the fixed point 0. It gives counterexamples to theorems from which nonexpansiveness is
+ * dropped.
+ */
 export const expansion = scenario({
   title: 'Multiplication by a number',
   satisfies: 'fixed-point',

@@ -135,7 +135,10 @@ export const gamePair = scenario({
   },
 });
 
-/** A linear operator that multiplies each of the `planes` by any complex number, for ablations of monotonicity. */
+/**
+ * A linear operator that multiplies each of the `planes` by any complex number. It gives counterexamples to theorems
+ * from which monotonicity is dropped.
+ */
 export const linearField = scenario({
   title: 'Expansion and rotation, plane by plane',
   satisfies: 'lipschitz-operator@A resolvable@A zero',

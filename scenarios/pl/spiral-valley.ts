@@ -5,8 +5,8 @@ import { positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
- * Curvature and PL constant of the spiral with weight 1: 35.709... and 0.015889... by their formulas in the angle, certified
- * in test/scenarios/pl.test.ts.
+ * The smoothness and Polyak-Lojasiewicz (PL) constants of `spiral(1)`. The true values are 35.709... and 0.015889...,
+ * and test/scenarios/pl.test.ts certifies these bounds.
  */
 export const SPIRAL_L = 35.71;
 export const SPIRAL_MU = 0.0158;

@@ -24,7 +24,10 @@ const data: InstanceGenerator<Data> = filter(
   ({ slopes, start }) => Math.hypot(...start) > 0.1 && Math.hypot(...slopes.flat()) > 0.1,
 );
 
-/** f_i(w) = -b_i.w / sqrt(w' S w + epsilon), S diagonal; |f_i| <= spread. */
+/**
+ * Builds the components f_i(w) = -<b_i, w> / sqrt(w' S w + epsilon), for the `slopes` b_i and S = diag(variances).
+ * Theorems can use the constants `spread`, which bounds every |f_i|, and `size`, the norm of the initial point.
+ */
 function units({ slopes, variances, start }: Data, epsilon: number) {
   const components = slopes.map((b) => normalizedLinear(b, variances, epsilon));
   return {

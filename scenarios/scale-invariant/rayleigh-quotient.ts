@@ -21,23 +21,23 @@ export const rayleighQuotient = scenario({
       objective: generic(start.length, (A) => {
         const curvatures = spectrum.map(A.of);
         const quotient = (w: Parameters<typeof dot>[1]) => {
-          const norm = dot(A, w, w);
-          const bent = Array.from(curvatures, (h, i) => A.mul(h, w[i]));
-          return { norm, bent, value: A.div(dot(A, bent, w), norm) };
+          const squaredNorm = dot(A, w, w);
+          const Hw = Array.from(curvatures, (h, i) => A.mul(h, w[i]));
+          return { squaredNorm, Hw, value: A.div(dot(A, Hw, w), squaredNorm) };
         };
         return {
           value: (w) => quotient(w).value,
-          /** 2 (H w - f(w) w) / ||w||^2 */
+          /** The gradient is 2 (H w - f(w) w) / ||w||^2, with H = diag(spectrum). */
           gradient(w, out) {
-            const { norm, bent, value } = quotient(w);
-            const off = bent.map((b, i) => A.sub(b, A.mul(value, w[i])));
-            for (const [i, o] of off.entries()) out[i] = A.div(A.mul(A.of(2), o), norm);
+            const { squaredNorm, Hw, value } = quotient(w);
+            const residual = Hw.map((b, i) => A.sub(b, A.mul(value, w[i])));
+            for (const [i, o] of residual.entries()) out[i] = A.div(A.mul(A.of(2), o), squaredNorm);
           },
         };
       }),
       constants: { size: Math.hypot(...start) },
-      // In each plane, f is a constant plus a cos(2 angle), with a at most half the range of the spectrum. Its
-      // curvature is at most 4 a.
+      // On a great circle of the unit sphere, f is a constant plus a*cos(2*angle), where a is at most half the range of
+      // the spectrum. Its curvature is then at most 4*a.
       facts: {
         'scale-invariant': [],
         'sphere-smooth': [roundedUp(2 * (Math.max(...spectrum) - Math.min(...spectrum)))],

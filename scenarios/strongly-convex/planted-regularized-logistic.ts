@@ -27,7 +27,7 @@ export const plantedRegularizedLogistic = scenario({
   build({ rows, margins, ridge, center, start }) {
     const share = rows.map(() => 0.25 / rows.length);
     const loss = logisticDivergence(rows, margins);
-    // The ridge minus its tangent at c is a ridge around c.
+    // The ridge term minus its tangent at the center is ridge/2*|x - center|^2.
     const penalty = diagonalQuadratic(center.map(() => ridge));
     return {
       dim: center.length,

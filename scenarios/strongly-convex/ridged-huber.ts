@@ -14,7 +14,7 @@ export const ridgedHuber = scenario({
   satisfies: 'strongly-convex smooth minimizer',
   instance: record({ L: positive(1, 10), mu: positive(0.05, 1), kink: positive(0.01, 10), start: real(-10, 10) }),
 
-  // L - mu may be rounded up, but the certified constant is L.
+  // The weight L - mu is decreased slightly, so that its rounding cannot make the curvature exceed L.
   build: ({ L, mu, kink, start }) => ({
     dim: 1,
     start: [start],

@@ -28,7 +28,7 @@ export const rotatedQuadratic = scenario({
   ),
 
   build({ spectrum, first, second, center, start }) {
-    const between =
+    const inEigenbasis =
       (factor: (A: Field, lambda: Scalar, y: Scalar) => Scalar) => (A: Field, v: readonly Scalar[], out: Scalar[]) => {
         const [p, q] = [first.map(A.of), second.map(A.of)];
         const y = Array.from(v);
@@ -39,14 +39,14 @@ export const rotatedQuadratic = scenario({
         reflect(A, q, y);
         y.forEach((yi, i) => (out[i] = yi));
       };
-    const inverse = between((A, lambda, y) => A.div(y, lambda));
+    const inverse = inEigenbasis((A, lambda, y) => A.div(y, lambda));
     return {
       dim: spectrum.length,
       start,
       minimizer: center,
       minimum: 0,
       objective: shifted(rotated(rotated(diagonalQuadratic(spectrum), first), second), center),
-      hessian: between((A, lambda, y) => A.mul(lambda, y)),
+      hessian: inEigenbasis((A, lambda, y) => A.mul(lambda, y)),
       newton: (A, _x, g, out) => inverse(A, g, out),
       facts: {
         'strongly-convex': [Math.min(...spectrum)],

@@ -1,4 +1,9 @@
-/** Finite sums of up to 100 components, in which one component has most of the curvature, the slope or the noise. */
+/**
+ * Finite sums of up to 100 components, in which one component has most of the curvature, the slope or the noise.
+ *
+ * These scenarios are used only for theorems that make one of the assumptions in their field `supplements`. A property
+ * with `@each` holds for every component, and one without it for their mean.
+ */
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { linear } from '../../src/problems/functions/linear.js';

@@ -1,4 +1,7 @@
-/** Smooth, strongly convex functions that are not quadratic, for projected and proximal methods. */
+/**
+ * Smooth, strongly convex functions that are not quadratic, for projected and proximal methods. Each is used only for
+ * theorems that make the assumption in its field `supplements`.
+ */
 import { roundedUp } from '../../src/numerics/gram.js';
 import { linear } from '../../src/problems/functions/linear.js';
 import { huberLink } from '../../src/problems/functions/links.js';
@@ -67,7 +70,8 @@ export const proximableHuber = scenario({
     proximalPoint(A, x, step, out) {
       const ridge = A.add(A.of(1), A.mul(step, A.of(mu)));
       const { slope } = huberLink(kink).over(A);
-      // The slope at the result is that at the solution for the quadratic part, clipped at the kink.
+      // The Huber function's slope at the result equals its slope at entry/(ridge + step), which would be the result
+      // without a kink.
       for (const [i, entry] of Array.from(x).entries())
         out[i] = A.div(A.sub(entry, A.mul(step, slope(A.div(entry, A.add(ridge, step))))), ridge);
     },

@@ -1,4 +1,7 @@
-/** Non-quadratic functions with known constants along the coordinates, for theorems about coordinate descent. */
+/**
+ * Non-quadratic functions with known constants along the coordinates, for theorems about coordinate descent. Each is
+ * used only for theorems that make one of the assumptions in its field `supplements`.
+ */
 import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { huberLink, square, wavySquare } from '../../src/problems/functions/links.js';
@@ -27,7 +30,10 @@ const REFLECTION = 'y = x reflected along normal';
 export const twoCurvatures = (weights: readonly number[], mu: number, kink: number): Objective =>
   sum([separable(square, weights), separable(huberLink(kink), weights)], [mu, 1]);
 
-/** @param low - With `high`: low*t^2/2 <= phi(t) <= high*t^2/2 and |phi''| <= high for the function phi of each coordinate. */
+/**
+ * Composes f(x) = sum_i weights_i*phi(x_i) with the reflection along `normal`, and derives its constants. phi must
+ * satisfy low*t^2/2 <= phi(t) <= high*t^2/2 and |phi''| <= high.
+ */
 function reflected(
   f: Objective,
   { weights, normal, start }: Instance,

@@ -51,8 +51,9 @@ export const absoluteQuadratic = scenario({
 });
 
 /**
- * argmin over |y| <= side of |y^2 - root^2| + (y - x)^2 / s: the stationary point outside +-root, or inside, or the kink
- * between them; then the nearest point of the interval, for the sum is convex (s < 1).
+ * Minimizes |y^2 - root^2| + (y - x)^2 / s over |y| <= side, for s < 1. Without the constraint, the minimizer is the
+ * stationary point with |y| > root, the one with |y| < root, or the kink between them. The objective is convex, so
+ * clipping that point to the interval gives the result.
  */
 function proximal(A: Field, x: Scalar, s: Scalar, root: Scalar, side: Scalar): Scalar {
   const outside = A.div(x, A.add(A.of(1), s));

@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over convex composite problems.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
@@ -15,8 +23,8 @@ export const compositeConvexInterpolant = scenario({
   satisfies: 'convex smooth composite',
   instance: wide(shape),
 
-  build({ L, anchors, heights, ...kinked }) {
-    const f = parabolicHull(kinked.start.length, [0, L], anchors, heights);
-    return { ...withKink(f, kinked), facts: { convex: [], smooth: [L], composite: [] } };
+  build({ L, anchors, heights, ...nonsmoothPart }) {
+    const f = parabolicHull(nonsmoothPart.start.length, [0, L], anchors, heights);
+    return { ...withKink(f, nonsmoothPart), facts: { convex: [], smooth: [L], composite: [] } };
   },
 });

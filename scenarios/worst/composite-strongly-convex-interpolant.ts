@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over strongly convex composite problems.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
@@ -23,8 +31,8 @@ export const compositeStronglyConvexInterpolant = scenario({
   satisfies: 'strongly-convex smooth composite',
   instance: wide(shape),
 
-  build({ mu, L, anchors, heights, ...kinked }) {
-    const f = parabolicHull(kinked.start.length, [mu, L], anchors, heights);
-    return { ...withKink(f, kinked), facts: { 'strongly-convex': [mu], smooth: [L], composite: [] } };
+  build({ mu, L, anchors, heights, ...nonsmoothPart }) {
+    const f = parabolicHull(nonsmoothPart.start.length, [mu, L], anchors, heights);
+    return { ...withKink(f, nonsmoothPart), facts: { 'strongly-convex': [mu], smooth: [L], composite: [] } };
   },
 });

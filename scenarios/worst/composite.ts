@@ -1,4 +1,7 @@
-/** Turns an interpolant into a composite or a constrained problem with the minimizer 0. */
+/**
+ * Adds a nonsmooth term or a feasible set to a function that is stationary at 0, so that 0 solves the resulting
+ * composite or constrained problem.
+ */
 
 import { InstanceError } from '../../src/common/errors.js';
 import { dot } from '../../src/numerics/dot.js';
@@ -11,27 +14,28 @@ import { floats } from './sums.js';
 type Rows = readonly (readonly number[])[];
 type Planted = Omit<Problem, 'facts'>;
 
-/** f tilted so that its gradient at 0 is `linearTerm`. */
+/** Returns f(x) + <linearTerm, x>, whose gradient at 0 is `linearTerm`. */
 function tilted(f: Objective, linearTerm: readonly number[]): Objective {
   return sum([f, linear(linearTerm)]);
 }
 
 /**
- * f(x) + linearTerm.x + max(-linearTerm.x, max_i a_i.x - b_i) for f stationary at 0 and b_i >= 0: minimizer 0, minimum 0.
+ * Builds the composite problem f(x) + <t, x> + max(-<t, x>, max_i (<a_i, x> - b_i)), for the `linearTerm` t, the
+ * `slopes` a_i and the `offsets` b_i >= 0. It has the minimum 0 at 0.
  */
-export function withKink(f: Objective, { linearTerm, slopes, offsets, start }: Kinked): Planted {
-  const flat = start.map(() => 0);
+export function withKink(f: Objective, { linearTerm, slopes, offsets, start }: MaxOfAffineData): Planted {
+  const origin = start.map(() => 0);
   return {
     dim: start.length,
     start,
-    minimizer: flat,
+    minimizer: origin,
     minimum: 0,
     objective: tilted(f, linearTerm),
     proximal: maxOfAffineProximal([linearTerm.map((t) => -t), ...slopes], [0, ...offsets]),
   };
 }
 
-interface Kinked {
+interface MaxOfAffineData {
   readonly linearTerm: readonly number[];
   readonly slopes: Rows;
   readonly offsets: readonly number[];
@@ -42,12 +46,13 @@ interface Kinked {
 const ROUNDING = 1e-9;
 
 /**
- * f(x) + linearTerm.x on the convex hull of 0, the initial point and the vertices. f must be stationary at 0, and linearTerm.v >= 0
- * must hold at all these points up to rounding. Then the minimizer and the minimum are 0, to float64 accuracy.
+ * Builds the problem of minimizing f(x) + <t, x> over the convex hull of 0, the initial point and the vertices. The
+ * `linearTerm` t must satisfy <t, v> >= 0 at all these points, up to rounding. The minimum is then 0 at 0, to float64
+ * accuracy.
  */
-export function onPolytope(f: Objective, { linearTerm, vertices, start }: Bounded): Planted {
-  const flat = start.map(() => 0);
-  const corners = [flat, start, ...vertices];
+export function onPolytope(f: Objective, { linearTerm, vertices, start }: PolytopeData): Planted {
+  const origin = start.map(() => 0);
+  const corners = [origin, start, ...vertices];
   const wrong = corners.find((v) => dot(v, linearTerm) < -ROUNDING * size(linearTerm, v));
   if (wrong)
     throw new InstanceError({
@@ -56,10 +61,10 @@ export function onPolytope(f: Objective, { linearTerm, vertices, start }: Bounde
       received: JSON.stringify(wrong),
     });
   const objective = floats(tilted(f, linearTerm));
-  return { dim: f.dim, start, minimizer: flat, minimum: 0, objective, proximal: polytope(corners) };
+  return { dim: f.dim, start, minimizer: origin, minimum: 0, objective, proximal: polytope(corners) };
 }
 
-interface Bounded {
+interface PolytopeData {
   readonly linearTerm: readonly number[];
   readonly vertices: Rows;
   readonly start: readonly number[];

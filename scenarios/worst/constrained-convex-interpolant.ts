@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over constrained nonsmooth convex problems.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { lengthOf } from '../../src/numerics/gram.js';
 import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
 import { generatedAs, list, real, record, table } from '../../src/problems/generators.js';
@@ -20,12 +28,12 @@ export const constrainedConvexInterpolant = scenario({
     shape(accepted, accepted.points, accepted.vector, MANY),
   ),
 
-  build({ slopes, offsets, ...bounded }) {
-    const { linearTerm } = bounded;
+  build({ slopes, offsets, ...polytopeData }) {
+    const { linearTerm } = polytopeData;
     const flat = linearTerm.map(() => 0);
     const steepest = Math.max(...[...slopes, flat].map((a) => lengthOf(a.map((x, j) => x + linearTerm[j]))));
     return {
-      ...onPolytope(maxOfAffine([...slopes, flat], [...offsets, 0]), bounded),
+      ...onPolytope(maxOfAffine([...slopes, flat], [...offsets, 0]), polytopeData),
       facts: { convex: [], lipschitz: [steepest || 1], constrained: [] },
     };
   },

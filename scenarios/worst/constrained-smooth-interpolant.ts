@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over constrained smooth convex problems.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { generatedAs, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
@@ -21,8 +29,8 @@ export const constrainedSmoothInterpolant = scenario({
     shape(accepted, accepted.slopes, accepted.vector, MANY),
   ),
 
-  build({ L, anchors, heights, ...bounded }) {
-    const f = parabolicHull(bounded.start.length, [0, L], anchors, heights);
-    return { ...onPolytope(f, bounded), facts: { convex: [], smooth: [L], constrained: [] } };
+  build({ L, anchors, heights, ...polytopeData }) {
+    const f = parabolicHull(polytopeData.start.length, [0, L], anchors, heights);
+    return { ...onPolytope(f, polytopeData), facts: { convex: [], smooth: [L], constrained: [] } };
   },
 });

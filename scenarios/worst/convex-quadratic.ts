@@ -1,11 +1,18 @@
+/**
+ * Test problems that realize the worst cases over convex quadratics.
+ *
+ * `shape` lists the fields of an instance. Random instances are small (`generated`, `FEW`), but the large ones that a
+ * worst-case computation constructs are accepted too (`accepted`, `MANY`); see wide.ts.
+ */
+
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { filter, generatedAs, list, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY, MAX_MAGNITUDE } from './wide.js';
 
-const shape = ({ constant, vector }: Fields, most: number, { d }: Lengths) =>
+const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Lengths) =>
   filter(
-    record({ L: constant, spectrum: list('d', real(0, most)), start: vector }, { d }),
+    record({ L: constant, spectrum: list('d', real(0, maxCurvature)), start: vector }, { d }),
     'curvatures of at most L',
     ({ L, spectrum }) => spectrum.every((lambda) => lambda <= L),
   );

@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over finite sums of smooth convex functions with a common minimizer.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { planted } from '../../src/problems/functions/finiteSum.js';
 import { record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';

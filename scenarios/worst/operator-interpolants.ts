@@ -1,4 +1,7 @@
-/** Operators that interpolate given points and images. The worst cases of PEPs over operators are instances of them. */
+/**
+ * Operators that interpolate given points and images. The worst cases that performance estimation problems (PEPs) find
+ * over operators are instances of them. `wide` draws small random instances, but accepts large ones too.
+ */
 
 import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
 import type { Facts } from '../../src/problems/facts.js';
@@ -41,11 +44,11 @@ export const lipschitzInterpolant = scenario({
 
   build({ constant: L, points, images, start }) {
     const N = nonexpansiveInterpolant(start.length, points, images);
-    const longer: Change = (A) => {
+    const scaleImage: CoordinateMap = (A) => {
       const factor = A.of(L);
       return (_xi, image) => A.mul(factor, image);
     };
-    return planted(start, N, longer, { 'lipschitz-operator@A': [L], zero: [] });
+    return planted(start, N, scaleImage, { 'lipschitz-operator@A': [L], zero: [] });
   },
 });
 
@@ -57,16 +60,16 @@ export const cocoerciveInterpolant = scenario({
 
   build({ constant: beta, points, images, start }) {
     const N = nonexpansiveInterpolant(start.length, points, images);
-    const halved: Change = (A) => {
+    const scaleResidual: CoordinateMap = (A) => {
       const scale = A.mul(A.of(2), A.of(beta));
       return (xi, image) => A.div(A.sub(xi, image), scale);
     };
-    return planted(start, N, halved, { 'cocoercive@A': [beta], zero: [] });
+    return planted(start, N, scaleResidual, { 'cocoercive@A': [beta], zero: [] });
   },
 });
 
-/** A coordinate of A x from those of x and N x. */
-type Change = (field: Field) => (xi: Scalar, image: Scalar) => Scalar;
+/** Computes a coordinate of A x from the same coordinate of x and of N x. */
+type CoordinateMap = (field: Field) => (xi: Scalar, image: Scalar) => Scalar;
 
 /**
  * Builds the problem of an operator that is computed coordinate by coordinate from a nonexpansive map N. Its zero is 0.
@@ -74,7 +77,7 @@ type Change = (field: Field) => (xi: Scalar, image: Scalar) => Scalar;
 function planted(
   start: readonly number[],
   { apply }: ReturnType<typeof nonexpansiveInterpolant>,
-  change: Change,
+  change: CoordinateMap,
   facts: Facts,
 ): Problem {
   const A: Operator = {

@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over nonsmooth strongly convex functions.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
 import { sum } from '../../src/problems/functions/sum.js';

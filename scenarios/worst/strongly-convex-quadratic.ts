@@ -1,3 +1,10 @@
+/**
+ * Test problems that realize the worst cases over strongly convex quadratics.
+ *
+ * `shape` lists the fields of an instance. Random instances are small (`generated`, `FEW`), but the large ones that a
+ * worst-case computation constructs are accepted too (`accepted`, `MANY`); see wide.ts.
+ */
+
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { filter, generatedAs, list, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';

@@ -1,3 +1,11 @@
+/**
+ * Test problems that realize the worst cases over finite sums of smooth strongly convex functions.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
 import { roundedUp } from '../../src/numerics/gram.js';
 import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
 import { filter, list, record } from '../../src/problems/generators.js';

@@ -1,4 +1,7 @@
-/** Helpers for finite sums of interpolants. */
+/**
+ * Helpers for the scenarios of finite sums that realize worst cases. Each component is a `parabolicHull`: the convex
+ * envelope of quadratics that are centered at the `anchors` and raised by the `heights`.
+ */
 
 import { InstanceError } from '../../src/common/errors.js';
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
@@ -6,22 +9,22 @@ import { list, record } from '../../src/problems/generators.js';
 import type { Objective, Problem } from '../../src/problems/problem.js';
 import type { Fields, Lengths } from './wide.js';
 
-/** Anchors and heights of each component. */
+/** Generates the anchors and the heights of each component. */
 export const parts = ({ points, heights }: Fields, { n }: Lengths) =>
   list('c', record({ anchors: points, heights }, { n }));
 
-/** Interpolants with curvatures in [mu, L], one for each component, stationary at 0. */
+/** Builds the components. Each has its curvature in [mu, L], and is stationary at 0. */
 export function hulls(
   dim: number,
   curvature: readonly [number, number],
   components: readonly { readonly anchors: readonly (readonly number[])[]; readonly heights: readonly number[] }[],
 ): Objective[] {
-  const odd = components.flatMap(({ anchors }) => anchors).find((anchor) => anchor.length !== dim);
-  if (odd)
+  const wrongLength = components.flatMap(({ anchors }) => anchors).find((anchor) => anchor.length !== dim);
+  if (wrongLength)
     throw new InstanceError({
       where: 'instance',
       expected: `anchors of the start's dimension ${dim}`,
-      received: JSON.stringify(odd),
+      received: JSON.stringify(wrongLength),
     });
   return components.map(({ anchors, heights }) => parabolicHull(dim, curvature, anchors, heights));
 }

@@ -1,5 +1,6 @@
 /**
- * Generators for interpolants. They produce small random instances, but accept the large ones that a PEP constructs.
+ * Generators for the scenarios that realize worst cases. They draw small random instances, but also accept the large
+ * ones that are constructed from the solution of a performance estimation problem.
  */
 
 import { generatedAs, type InstanceGenerator, list, positive, real, table } from '../../src/problems/generators.js';
@@ -33,7 +34,10 @@ export const accepted: Fields = {
   vector: list('d', real(-MAX_MAGNITUDE, MAX_MAGNITUDE)),
 };
 
-/** Builds a generator from the shape of an instance. */
+/**
+ * Builds a generator that draws from the narrow ranges and accepts the wide ones. `shape` assembles an instance from
+ * either set of fields.
+ */
 export function wide<T>(shape: (fields: Fields, sizes: Lengths) => InstanceGenerator<T>): InstanceGenerator<T> {
   return generatedAs(shape(generated, FEW), shape(accepted, MANY));
 }
