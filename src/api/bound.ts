@@ -187,7 +187,10 @@ const missingSymbols = ({ id, theorem }: Subject, claim: Claim, symbols: readonl
     source: formulaText(claim.right, claim.notation),
   });
 
-/** Evaluates a measure that does not depend on the iterates, such as Nesterov's t_k or a sum of step sizes. */
+/**
+ * Evaluates a quantity of the run that does not depend on the iterates, such as Nesterov's t_k or a sum of step sizes.
+ * Everything about the problem is `WITHHELD`: a placeholder that throws if the quantity uses it after all.
+ */
 function sequenceOf(
   about: Subject,
   claim: Claim,
@@ -218,7 +221,7 @@ function sequenceOf(
   };
   return (k) => {
     try {
-      // Doubling keeps the cost of a list of iterations linear.
+      // The table is filled up to 2k, so that evaluating many iterations in turn takes linear time.
       if (k >= table.length) sharedArena().during(() => fill(Math.min(2 * k, Number(constants.T ?? Infinity))));
     } catch (error) {
       if (error instanceof Withheld) reject(measure.symbol);

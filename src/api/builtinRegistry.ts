@@ -5,5 +5,5 @@ import { theorems } from '../../theorems/index.generated.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import type { Library } from '../simulation/registry.js';
 
-/** It omits the bibliography, so that the page's worker does not bundle a second copy of it. */
+/** The bibliography (`works`) is left empty, so that the page's web worker does not bundle a second copy of it. */
 export const builtinRegistry: Library = { theorems, scenarios, assumptions, works: {} };

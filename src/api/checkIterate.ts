@@ -1,4 +1,9 @@
-/** The use case `checkIterate`: tests whether a point that the user's own solver computed satisfies a theorem's bound. */
+/**
+ * The use case `checkIterate`: tests whether a point that the user's own solver computed satisfies a theorem's bound.
+ *
+ * The theorem's method is replaced by one that replays the user's iterates. Everything that the user did not supply,
+ * such as a momentum vector, is "withheld": a placeholder throws `Withheld` if a claim reads it.
+ */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formatOf } from '../diagnostics/optimizers/floatPrecision.js';
@@ -97,7 +102,11 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
   };
 }
 
-/** @throws UnsupportedError if the claim cannot be evaluated from these iterates */
+/**
+ * Compares both sides of one claim at iteration k.
+ *
+ * @throws {@link UnsupportedError} if the claim cannot be evaluated from these iterates.
+ */
 function compareAt(
   { id, theorem, library }: Subject,
   claim: Claim,
@@ -154,7 +163,8 @@ function compareAt(
 /** A method that visits the given iterates from iteration `first` on, and withholds the other variables of the original. */
 function recordedMethod(original: Method, first: number, iterates: CheckIterateOptions['iterates']): Method {
   const { title, latex, parameters } = original;
-  // A float64 solver can return round numbers too, so no format coarser than float32 is assumed.
+  // `spacing` is the relative rounding error of the iterates. If they all fit a shorter format than float64, that of
+  // float32 is assumed. A coarser one is not, since a float64 solver can return round numbers too.
   const spacing = formatOf(iterates.flat()) ? 2 ** -23 : Number.EPSILON;
   return {
     ...{ title, latex, parameters },

@@ -1,4 +1,9 @@
-/** The use cases `cluster submit` and `cluster merge`: which command the shards run, and how their results combine. */
+/**
+ * The use cases `cluster submit` and `cluster merge`, which spread a command over the jobs of a cluster.
+ *
+ * The work is a list of tasks, such as checking one theorem with one seed. A "shard" is the part of that list which one
+ * job runs. This file determines the command that the shards run, and combines their results.
+ */
 
 import { InstanceError } from '../common/errors.js';
 import type { Level } from '../simulation/effort.js';

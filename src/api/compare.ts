@@ -170,7 +170,10 @@ function simulateAll(
   return toComparison(curves);
 }
 
-/** A random network may have the wrong number of nodes. */
+/**
+ * The number of draws of the other components, since a random network may have the wrong number of nodes for the
+ * problem.
+ */
 const ATTEMPTS = 200;
 
 /** Adds the noise, network and compressor that a theorem needs. The same scenario gives every theorem the same instance. */
@@ -224,7 +227,8 @@ function chooseParameter(about: Subject, given: ComposedInstance, set: Values, c
   const [name] = names;
   const claim = claimNumber(about, claimIndex);
   if (names.length > 1 || claim.is !== '<=') throw unsetParametersError(about, names);
-  // This reports a problem that violates the assumptions, which would otherwise look like a missing parameter.
+  // A test case without parameters is built first. It throws if the problem violates the assumptions, which would
+  // otherwise look like a missing parameter.
   const unparameterized = { ...about, theorem: { ...about.theorem, parameters: {}, where: [], method: undefined } };
   const { instance } = completedTrial(unparameterized, { instance: given, horizon: set.T }, 1);
   const constants = Object.entries(constantsOf(about, instance, buildSetup(about, instance), floatField));

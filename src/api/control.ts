@@ -27,7 +27,8 @@ export function reporter({
   return (message, solver, fraction) => {
     signal?.throwIfAborted();
     onProgress?.({ message, ...(solver && { solver }), ...(fraction !== undefined && { fraction }) });
-    // The callback is the only code of the caller that runs during a synchronous use case, and this report may be the last.
+    // The caller can cancel only from within `onProgress`, since the use case is synchronous. The signal is tested
+    // again because this report may be the last.
     signal?.throwIfAborted();
   };
 }

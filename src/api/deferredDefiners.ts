@@ -1,7 +1,8 @@
 /**
- * The module that `import ... from 'boundlab'` means in the handbook's own files (see theorems/tsconfig.json).
+ * The module that the handbook's own theorem files get when they import 'boundlab' (see theorems/tsconfig.json).
  *
- * Its `theorem` postpones parsing until the theorem is first used, so that a command on one theorem does not parse all of them.
+ * Its `theorem` postpones parsing until the theorem is first used, so that a command on one theorem does not parse all
+ * of them.
  */
 
 import type { DeferredTheorem } from '../library/loadTheorem.js';

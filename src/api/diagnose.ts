@@ -1,4 +1,10 @@
-/** The use case `diagnose`: what measurements along a training run refute about a loss function. The model stays with the caller. */
+/**
+ * The use case `diagnose`: tests which assumptions about a loss function are refuted by measurements along a training
+ * run.
+ *
+ * The caller evaluates the model and sends only numbers, such as losses and gradient norms. It measures the iterates
+ * and some extra points near them, the "probes". A "witness" lists the points that show a finding.
+ */
 
 import { InstanceError } from '../common/errors.js';
 import { bound } from './bound.js';
@@ -170,7 +176,10 @@ function roundingErrors({ epsilon, points }: Measurements): Errors {
   }));
 }
 
-/** Chords need no gradient, so this is sound even where automatic differentiation returns no subgradient. */
+/**
+ * Finds the midpoints at which f lies above its chord by more than rounding. This needs no gradient, so it is sound
+ * even where automatic differentiation returns no subgradient.
+ */
 function convexityViolations({ points, chords }: Measurements, errors: Errors) {
   return chords
     .map((witness) => {
@@ -187,7 +196,10 @@ function smoothnessBound({ points: witness, distance, gradientDistance }: Measur
   return { witness, value: (gradientDistance - a.gradient - b.gradient) / (distance + a.point + b.point) };
 }
 
-/** f* is at most the lowest value seen. Using 0 instead would be unsound. */
+/**
+ * Returns upper bounds |∇f|^2/(2 (f - f*)) on the PL constant. They use that f* is at most the lowest value seen;
+ * assuming f* = 0 would be unsound.
+ */
 function plBounds({ points, saved }: Measurements, errors: Errors): Evidence[] {
   const upper = (index: number): number => points[index].value + errors[index].value;
   const lowest = saved.reduce((best, index) => (upper(index) < upper(best) ? index : best), 0);
@@ -197,7 +209,10 @@ function plBounds({ points, saved }: Measurements, errors: Errors): Evidence[] {
   });
 }
 
-/** A loss that is not the mean over its rows, such as a sum, has no such variance. */
+/**
+ * Returns lower bounds on the variance of one row's gradient. Points at which the rows' gradients do not average to ∇f
+ * are skipped, as happens if the loss is a sum and not a mean.
+ */
 function varianceBounds({ rows, epsilon }: Measurements, errors: Errors): Evidence[] {
   const unit = ALLOWANCE * epsilon;
   return rows
@@ -208,6 +223,9 @@ function varianceBounds({ rows, epsilon }: Measurements, errors: Errors): Eviden
     }));
 }
 
+/**
+ * Builds the finding on a constant from the strongest of its one-sided bounds, and compares it with the declared value.
+ */
 function bounding(
   assumption: Finding['assumption'],
   symbol: string,

@@ -5,7 +5,10 @@ import { checkClaim, proveClaim } from '../proofs/prove.js';
 import type { DeterministicEngines } from '../testing/deterministicStages.js';
 import type { ProofFinder } from '../testing/proofStage.js';
 
-/** The estimated cost ends this search, so that the verdict is the same on every machine. The time limit is a safeguard. */
+/**
+ * The limits of the quick proof search within `check`. It stops at an estimated cost and not at a time, so that the
+ * verdict is the same on every machine. The time limit is only a safeguard.
+ */
 const SHORT_SEARCH = { maxCost: 1, seconds: 60, simplify: false, partial: false };
 
 const findProof: ProofFinder = (theorem, claim) => {

@@ -1,10 +1,19 @@
-/** Full-text search over the handbook, built on MiniSearch. */
+/**
+ * Full-text search over the handbook, built on MiniSearch.
+ *
+ * A query is split into phrases (terms.ts), each with its word `stems` and its `meanings`, which identify a group of
+ * synonyms or the form of a formula. Each theorem has a rarity score in `bits` (rarityScore.ts), which is low for basic
+ * results and high for specialized ones.
+ */
 
 import MiniSearch from 'minisearch';
 import { type Indexed, WEIGHTS } from './indexed.js';
 import { type Phrase, pairsOf, phrasesIn } from './terms.js';
 
-/** A rarity score that is higher by this much halves the rank. The effect is small, so it mainly breaks ties. */
+/**
+ * A rarity score that is higher by this much halves the score of a match. The effect is small, so it mainly breaks
+ * ties.
+ */
 const BITS_PER_HALVING = 40;
 /** The weight of a word within a known phrase. It is low because the phrase's group of synonyms already counts. */
 const SYNONYM_WORD_WEIGHT = 0.2;

@@ -21,8 +21,8 @@ const SECONDARY_FIELDS: readonly TextField[] = ['summary', 'about'];
 export type Indexed = Readonly<Partial<Record<TextField, string>>> & { readonly id: string; readonly bits: number };
 
 /**
- * Almost every theorem mentions convergence, so these terms are indexed only in `kinds`, where they mean a decreasing
- * bound.
+ * Almost every theorem mentions convergence, so the terms for "converge" are indexed only in the field `kinds`. There
+ * they mean that the bound decreases with k.
  */
 const COMMON = new Set(phrasesIn('converge').flatMap(({ stems, meanings }) => [...stems, ...meanings]));
 

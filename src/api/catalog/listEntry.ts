@@ -77,7 +77,10 @@ export function listEntry(id: string, library: Library): ListEntry {
   };
 }
 
-/** Uses the author's notation unless it contains abbreviations, which a list does not define. */
+/**
+ * Returns a claim as the author wrote it, unless that uses the theorem's own abbreviations, which a list does not
+ * define. Those are then expanded.
+ */
 export function selfContainedStatement(claim: Claim, { symbolInfo, measures }: Theorem): string {
   const names = (text: string): string[] => text.match(/\p{L}[\p{L}\d_]*/gu) ?? [];
   const expanded = { ...claim, original: undefined };

@@ -8,7 +8,7 @@ import type { Theorem } from '../../simulation/theorem.js';
 
 /** A theorem that is older by this many years gets one bit less. */
 const YEARS_PER_BIT = 15;
-/** The difference between the first and the last theorem of a chapter. */
+/** The last theorem of a chapter gets about this many bits more than the first. */
 const CHAPTER_BITS = 20;
 /** Bits that rank a theorem of the supplement behind one of the core that matches a query about as well. */
 const SUPPLEMENT_BITS = 20;
@@ -35,8 +35,8 @@ export function rarityScores(library: Library): (id: string) => number {
         Object.values(scenarios).filter((scenario) => scenario.axis === axis && !scenario.demoOnly).length,
       ),
     );
-    // A custom experiment has a unique problem, method and measure. A theorem about one function has a unique problem
-    // and measure.
+    // A theorem without a method counts as having a problem, a method and a measured quantity that no other theorem
+    // shares. One about a single function counts as having its own problem and quantity.
     const uniqueFeatures = theorem.method ? (theorem.problem ? [1, 1] : []) : [1, 1, 1];
     const featureBits = featuresOf(theorem).map((feature) => bits(uses.get(feature)!, all));
     const year = citation(theorem.sources[0] ?? '', works).work?.year ?? newest;

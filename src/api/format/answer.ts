@@ -1,4 +1,9 @@
-/** Formats a result of `ask` as text: the formula, then the evidence for it. */
+/**
+ * Formats a result of `ask` as text: the inferred formula, then the evidence for it.
+ *
+ * The formula is fitted to exact worst cases, which are the values of performance estimation problems (PEPs). The field
+ * `published` compares it with the bound that the theorem itself claims.
+ */
 
 import type { BestSchedule } from '../../inference/bestSchedule.js';
 import { rangeText } from '../../inference/validity.js';

@@ -34,7 +34,7 @@ const recomputationRow = ({ recomputed, notRecomputedBecause }: Counterexample):
   recomputed ? 'an independent evaluation gives the same values' : `not recomputed: ${notRecomputedBecause}`,
 ];
 
-/** ' at k = 3', or nothing for a claim without an index. */
+/** Returns ' at k = 3', or '' for a claim that is not about an iteration. */
 export const atText = (at: Counterexample['at'], notation?: Notation): string =>
   Object.keys(at).length > 0 ? ` at ${formatValues(inUserSymbols(at, notation))}` : '';
 

@@ -1,4 +1,10 @@
-/** Describes the evidence behind a verdict that found no counterexample, one labeled row for each stage. */
+/**
+ * Describes the evidence behind a verdict that found no counterexample, one labeled row for each stage.
+ *
+ * A "mutant" is a deliberately false variant of a claim, which the tests "kill" by refuting it. An "ablation" is the
+ * claim with one assumption removed. A PEP (performance estimation problem) computes the exact worst case. A claim with
+ * `order` has an unspecified constant, as in O(1/k).
+ */
 
 import { inUserSymbols, iterationText } from '../../language/print/notation.js';
 import type { Stage } from '../../simulation/theorem.js';
@@ -58,7 +64,7 @@ export const stageResult = (stage: Stage, outcome: StageOutcome): string =>
   `${STAGE_NAMES[stage]}: ${{ holds: 'passed', violated: 'failed' }[outcome as string] ?? outcome}`;
 
 export function evidenceRows(verdict: Verdict): LabeledRow[] {
-  // Only the mutants are evidence for asymptotic claims, besides their own rows.
+  // Claims with an unspecified constant get their rows from order.ts, so only the mutants are listed here.
   if (verdict.claims.every(({ order }) => order)) return [['Mutants', ...mutantLines(verdict)]];
   return [
     ['Tests', ...testLines(verdict)],
@@ -116,7 +122,7 @@ function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]
 
 function worstCaseLines(verdict: Verdict): string[] {
   const { stages, stageReasons, worstCases } = verdict;
-  // A PEP that contradicts a run is reported as the reason of the verdict.
+  // A worst case that contradicts a run is already printed as the reason for the verdict.
   if (stages.worstCase === 'violated') return [];
   const lines = assertedClaims(verdict).flatMap(({ index }) => {
     const records = worstCases.filter(({ claim }) => claim === index);

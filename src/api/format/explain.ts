@@ -1,4 +1,10 @@
-/** Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command. */
+/**
+ * Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command.
+ *
+ * A "mutant" is a deliberately false variant of a claim, and an "ablation" is the claim with one assumption removed.
+ * The tests must refute both, and one that they do not refute has "survived". A claim with `order` has an unspecified
+ * constant, as in O(1/k).
+ */
 
 import { shellWord } from '../../common/shell.js';
 import { STAGES } from '../../simulation/theorem.js';
@@ -111,7 +117,8 @@ export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {
   const header = [
     ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
     ...claimLines(verdict),
-    // Only a user's theorem has `argument`. Its author should see how the formulas were parsed.
+    // `argument`, the name of the theorem on the command line, is set only for a user's own theorem. Its author should
+    // see how the formulas were parsed.
     ...formatRows(verdict.argument === undefined ? [] : [['Read as:', ...verdict.reading]], 2),
     ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
     ...formatRows([['Unused:', ...unused.map((one) => `no formula has the constant of ${one}`)]], 2),
@@ -154,7 +161,10 @@ function claimResult(verdict: Verdict, claim: ClaimVerdict): string {
   return [result, ratioText(claim) ?? []].flat().join('; ');
 }
 
-/** Stages whose results have rows of their own, or are repeated in the reason of a claim. */
+/**
+ * The stages whose reasons are not printed again: the first have rows of their own, and the second appear in the reason
+ * of a claim.
+ */
 const STAGES_WITH_ROWS: readonly string[] = ['mutation', 'certificate', 'proof'];
 const STAGES_OF_CLAIMS: readonly string[] = ['search', 'worstCase'];
 

@@ -1,4 +1,9 @@
-/** Formats the result of testing an optimizer as text. */
+/**
+ * Formats the result of testing a user's optimizer as text: which known optimizer it matches, or how it differs.
+ *
+ * In the verdict, `changes` are the lines of the update rule that differ from the paper's, `diagnostics` are the other
+ * checks that failed, and `matrix` is set for an optimizer that works on whole matrices, such as Muon.
+ */
 
 import type { LineChange } from '../../diagnostics/optimizers/changes.js';
 import type { OptimizerVerdict } from '../../diagnostics/optimizers/examine.js';

@@ -1,4 +1,9 @@
-/** Describes the result for a claim with an unspecified constant. */
+/**
+ * Describes the result for a claim with an unspecified constant C, such as `gap = O(L*D^2/k)`.
+ *
+ * A "profile" lists the smallest C that the runs allow, while one quantity such as k or the dimension grows. The claim
+ * is supported if C levels off in every profile.
+ */
 import type { OrderProfile, OrderResult } from '../../testing/verdict.js';
 import { COLUMNS, formatCount, formatNumber, type LabeledRow } from './layout.js';
 

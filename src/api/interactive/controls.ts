@@ -1,4 +1,8 @@
-/** Builds the controls of a test case, and applies the user's settings to it. */
+/**
+ * Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. A test
+ * case, of type `Trial`, is a problem instance together with values for the theorem's parameters. A `Subject` is the
+ * theorem under test.
+ */
 
 import { compile } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';

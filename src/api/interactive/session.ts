@@ -1,4 +1,8 @@
-/** Runs the test cases of the page's interactive figures. */
+/**
+ * Runs the test cases of the page's interactive figures. A test case is a problem instance with values for the
+ * theorem's parameters; testCaseGroup.ts lists their kinds. A control is a slider for one of these numbers, and a sweep
+ * repeats the test case along the range of one control.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { buildSetup, type Subject, underTest } from '../../simulation/experiment.js';
@@ -28,7 +32,7 @@ const BAND_RUNS = 40;
 const SINGLE_RUNS = 12;
 
 /** The key of a test case that attains the bound, with its initial point moved away. */
-const FAR = 'fits from afar' as const;
+const DISTANT_START_KEY = 'fits from afar' as const;
 
 /** How well a test case illustrates a claim. */
 interface Candidate {
@@ -84,7 +88,7 @@ export class Session {
   }: Request): Omit<LiveAnswer, 'seconds'> {
     const testCases = this.testCasesOf(theorem);
     const opened =
-      testCase === undefined || testCase === FAR
+      testCase === undefined || testCase === DISTANT_START_KEY
         ? this.openedFirst(theorem, testCases, { claim, seed })
         : testCases.open(testCase, seed, claim);
     const { about } = opened;
@@ -112,7 +116,7 @@ export class Session {
       number,
       theorem,
       testCase: opened.testCase.key,
-      testCases: [...(opened.testCase.key === FAR ? [opened.testCase] : []), ...testCases.list(isBrief)],
+      testCases: [...(opened.testCase.key === DISTANT_START_KEY ? [opened.testCase] : []), ...testCases.list(isBrief)],
       claim: claimIndex,
       controls,
       computed: computedOf(about, trial),
@@ -127,7 +131,7 @@ export class Session {
         ...Array.from(violatedHypotheses(about, trial), ({ text }) => text),
       ].map(sentenceText),
       reading: readingOf(series),
-      isSampled: opened.testCase.key !== FAR && ['fits', 'lacks'].includes(groupOf(opened.testCase)),
+      isSampled: opened.testCase.key !== DISTANT_START_KEY && ['fits', 'lacks'].includes(groupOf(opened.testCase)),
       random: isRandom,
     };
   }
@@ -145,7 +149,7 @@ export class Session {
     const trial = withDistantStart(opened.about, opened.trial, claim, seed);
     // With another initial point, the test case no longer attains the bound.
     const testCase =
-      trial === opened.trial ? opened.testCase : { key: FAR, description: `${opened.testCase.description}, from afar` };
+      trial === opened.trial ? opened.testCase : { key: DISTANT_START_KEY, description: `${opened.testCase.description}, from afar` };
     const found = { ...opened, trial, testCase };
     this.first.set(name, found);
     return found;

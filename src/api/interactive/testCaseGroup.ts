@@ -1,8 +1,8 @@
 /** The kinds of test cases that the page offers for a theorem. */
 
 /**
- * A test case satisfies the assumptions, attains the bound, is the counterexample of an ablation, or lacks an
- * assumption.
+ * The kind of a test case: it satisfies the assumptions ('fits'), attains the bound ('attains'), is a counterexample to
+ * the theorem with one assumption removed ('drops'), or is a problem that lacks an assumption ('lacks').
  */
 export type TestCaseGroup = 'fits' | 'attains' | 'drops' | 'lacks';
 

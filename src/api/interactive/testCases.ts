@@ -1,4 +1,8 @@
-/** Lists the test cases that the page offers for a theorem. */
+/**
+ * Lists the test cases that the page offers for a theorem. A test case is a problem instance, drawn from a family of
+ * problems (a scenario), with values for the theorem's parameters. An ablation is the theorem with one assumption
+ * removed. testCaseGroup.ts explains the kinds 'fits', 'attains', 'drops' and 'lacks'.
+ */
 
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import { AXES } from '../../problems/assumption.js';

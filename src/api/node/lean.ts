@@ -1,4 +1,7 @@
-/** Runs Lean on exported proofs, and keeps the compiled prelude in the user's cache folder. */
+/**
+ * Runs Lean on exported proofs. The prelude is the Lean file of shared definitions and lemmas that these proofs import.
+ * It is compiled once and kept in the user's cache folder.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';

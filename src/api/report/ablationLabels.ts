@@ -1,4 +1,7 @@
-/** Names what goes wrong in an ablation, in a few words. */
+/**
+ * Names what goes wrong in an ablation, in a few words. An ablation removes one assumption or condition from a theorem,
+ * and shows with a counterexample that the claim then fails.
+ */
 
 import { numeralValue } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';

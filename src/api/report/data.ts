@@ -1,4 +1,8 @@
-/** The JSON data of the report, which the page reads. */
+/**
+ * The types of the JSON data that the report's web page reads. An ablation is a theorem with one assumption removed, a
+ * mutant is a deliberately wrong variant of a theorem that the tests should refute, and a demonstration is an
+ * experiment that measures a theorem's rate.
+ */
 
 import type { Stage } from '../../simulation/theorem.js';
 import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';

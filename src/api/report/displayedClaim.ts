@@ -1,4 +1,7 @@
-/** Typesets a claim for the report. Measures are written out, and so is a definition that is used only once. */
+/**
+ * Typesets a claim for the report. A measure is a symbol for a quantity observed in a run, such as `gap` for f(x_k) -
+ * f*. Each measure is replaced by its formula, and so is a defined symbol that is used only once.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import { valueAt } from '../../language/ir/expand.js';

@@ -5,8 +5,8 @@ import { GREEK } from '../../common/greek.js';
 /** Names that stand for one symbol. */
 const SIGNS: Readonly<Record<string, string>> = { ...GREEK, sigma2: 'σ²', grad: '∇' };
 
-const BELOW: Readonly<Record<string, string>> = { i: 'ᵢ', j: 'ⱼ', k: 'ₖ', t: 'ₜ', 0: '₀', 1: '₁', 2: '₂' };
-const ABOVE: Readonly<Record<string, string>> = {
+const SUBSCRIPTS: Readonly<Record<string, string>> = { i: 'ᵢ', j: 'ⱼ', k: 'ₖ', t: 'ₜ', 0: '₀', 1: '₁', 2: '₂' };
+const SUPERSCRIPTS: Readonly<Record<string, string>> = {
   ...{ 0: '⁰', 1: '¹', 2: '²', 3: '³', 4: '⁴', 5: '⁵', 6: '⁶', 7: '⁷', 8: '⁸', 9: '⁹' },
   ...{ '-': '⁻', '.': '·', k: 'ᵏ', n: 'ⁿ' },
 };
@@ -24,9 +24,9 @@ export function prose(text: string): string {
     .replace(/\bsqrt\((\w)\)/g, '√$1')
     .replace(/\bsqrt\(/g, '√(')
     .replace(/(?<![\w-])([A-Za-z]+?)([0-2]?)(?![\w-])/g, greek)
-    .replace(/_([ijkt012])(?![\w{])/g, (_, index: string) => BELOW[index])
+    .replace(/_([ijkt012])(?![\w{])/g, (_, index: string) => SUBSCRIPTS[index])
     .replace(/\^([kn]|-?\d+(?:\.\d+)?)(?!\w|\.\d)/g, (_, exponent: string) =>
-      exponent.replace(/./g, (sign) => ABOVE[sign]),
+      exponent.replace(/./g, (sign) => SUPERSCRIPTS[sign]),
     )
     .replace(/∇ (?=[a-z])/g, '∇')
     .replace(/\d+\.\d{8,}(?:e[+-]?\d+)?/g, (digits) => String(Number(Number(digits).toPrecision(6))));
@@ -35,5 +35,5 @@ export function prose(text: string): string {
 /** 'eta' is η, 'sigma2' σ², 'beta1' β₁; other words stay. */
 function greek(text: string, word: string, digit: string): string {
   if (Object.hasOwn(SIGNS, text)) return SIGNS[text];
-  return Object.hasOwn(GREEK, word) && digit in BELOW ? `${GREEK[word]}${BELOW[digit]}` : text;
+  return Object.hasOwn(GREEK, word) && digit in SUBSCRIPTS ? `${GREEK[word]}${SUBSCRIPTS[digit]}` : text;
 }

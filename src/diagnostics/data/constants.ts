@@ -1,4 +1,7 @@
-/** Certifies the constants of a linear model: each is a bound that holds for every x, with rounding errors included. */
+/**
+ * Certifies the constants of a linear model f = mean_i f_i, which has one component f_i for each row of the data (see
+ * model.ts). Each constant is a bound that holds for every x, with rounding errors included.
+ */
 
 import { plainKernels } from '../../numerics/kernels.js';
 import {
@@ -15,7 +18,10 @@ import { certifyMinimizer, type Minimizer } from './minimizer.js';
 import type { LinearModel } from './model.js';
 import { evaluateAt } from './objective.js';
 
-/** `mu` is a lower bound, and the other constants are upper bounds. All runs start at 0. */
+/**
+ * `L` is the smoothness constant of f, and `mu` its constant of strong convexity. `mu` is a lower bound, and the other
+ * constants are upper bounds. All runs start at x_0 = 0.
+ */
 export interface ModelConstants {
   readonly L: number;
   readonly mu: number;
@@ -33,6 +39,7 @@ export interface ModelConstants {
   readonly Delta: number;
 }
 
+/** A model with its certified constants, and what is known about its minimizer. */
 export interface CertifiedModel {
   readonly model: LinearModel;
   readonly constants: ModelConstants;

@@ -11,6 +11,9 @@ import type { Claim, ParameterRule } from '../../simulation/theorem.js';
 
 type Parameters = Readonly<Record<string, number>>;
 
+/**
+ * A number of iterations after which a theorem's bound is at most the target, with the parameters that achieve this.
+ */
 export interface Guarantee {
   readonly iterations: number;
   /** The chosen values of the free parameters. */

@@ -1,4 +1,7 @@
-/** Compares a few standard methods on a data set: the best guarantee of each, and a run with its parameters. */
+/**
+ * Compares a few standard methods on a data set. The guarantee of a method is the smallest number of iterations after
+ * which one of its theorems promises a target accuracy. Each method is then run with the parameters of that guarantee.
+ */
 
 import { soleSymbol } from '../../language/ir/formula.js';
 import { distanceSquared } from '../../library/measures/distances.js';
@@ -46,6 +49,7 @@ export interface Curve {
   readonly values: readonly number[];
 }
 
+/** A method that takes part in the comparison. */
 interface Candidate {
   readonly method: string;
   /** The method is shown with the best guarantee among the first claims of these theorems. */
@@ -73,7 +77,10 @@ const CANDIDATES: Readonly<Record<Quantity, readonly Candidate[]>> = {
   ],
 };
 
-/** Returns the measure to compare with the target. It is at most `factor` times the left side of the claim. */
+/**
+ * Returns the measure, that is, the observed quantity to compare with the target. It is at most `factor` times the left
+ * side of the claim.
+ */
 function boundedMeasure({ measures }: Theorem, { left }: Claim, L: number): { measure: Measure; factor: number } {
   const own = measures.find(({ symbol }) => symbol === soleSymbol(left))!;
   // By Jensen's inequality, and by smoothness.
@@ -92,6 +99,7 @@ export interface ComparisonSetting {
   readonly report: (message: string) => void;
 }
 
+/** The guarantee that the theorem `id` gives. `measure` is at most `factor` times the left side of `claim`. */
 interface Prescription {
   readonly id: string;
   readonly claim: Claim;

@@ -1,4 +1,8 @@
-/** Presents a certified model as two scenarios: its objective, and the noise of sampling its rows. */
+/**
+ * Lets the simulator run on a user's data. A scenario is a family of test problems, or of noise models, that declares
+ * which assumptions it satisfies (its `facts`). A linear model with certified constants becomes two scenarios: its
+ * objective, and the noise of sampling its rows.
+ */
 
 import { requirement } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';

@@ -1,4 +1,8 @@
-/** Starts an optimizer from any kind of source, tests it, and stops it. */
+/**
+ * Starts a user's optimizer, tests which published update rule it implements (see examine.ts), and stops it. The source
+ * of the optimizer is a Python expression, a program, or a JavaScript function or module. Its settings are its
+ * hyperparameters, such as `lr`.
+ */
 
 import { type Examination, examine } from './examine.js';
 import { type JavaScriptSource, loadJavaScript } from './module.js';

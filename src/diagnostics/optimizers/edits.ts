@@ -1,4 +1,8 @@
-/** Generates the small changes to one line of an update rule that implementations make by mistake or by choice. */
+/**
+ * Generates the small changes to one line of an update rule that implementations make by mistake or by choice. A line
+ * is an assignment such as `m+ = beta*m + g(x)`. Each variable in it has a time: NOW for `m`, NEXT for `m+`, and
+ * INITIAL for `m0`.
+ */
 
 import { COUNTER, conditional, literal, NOW } from '../../language/ir/build.js';
 import { operation, symbolic } from '../../language/ir/formula.js';

@@ -1,4 +1,8 @@
-/** Runs the tests of an optimizer: collects its weights on the probes, identifies its rule, and checks its robustness. */
+/**
+ * Tests the implementation of an optimizer. It is run on the probes, which are fixed sequences of gradients
+ * (probes.ts). The weights that it returns identify its update rule, and further runs check its robustness. In the
+ * question that a caller asks, `as` names the optimizer that the implementation is expected to be.
+ */
 
 import { isApply } from '../../language/ir/traverse.js';
 import { ExternalError } from './error.js';

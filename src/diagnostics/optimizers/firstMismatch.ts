@@ -1,4 +1,8 @@
-/** Compares the weights of an update rule with those of an implementation, allowing for rounding. */
+/**
+ * Compares the weights that an update rule predicts with those that an implementation returned for the same gradients,
+ * allowing for rounding. The spacing of the weights is the relative distance between neighboring numbers in their
+ * floating-point format.
+ */
 
 import { type OpenRun, type OptimizerRule, openRun, type RunWeights } from './openRun.js';
 

@@ -1,4 +1,8 @@
-/** Identifies the update rule and the hyperparameters that reproduce the observed runs of an optimizer on vectors. */
+/**
+ * Identifies the update rule and the hyperparameters (`settings`) that reproduce the observed runs of an optimizer on
+ * vectors. The published rules (`paper`) are tried first. Then come variants of them: with a known programming error (a
+ * bug), with transformed gradients, or with small changes to single lines (edits).
+ */
 
 import { changesOf } from './changes.js';
 import { type ObservedRun, ROUNDING, reproduces, SINGLE } from './firstMismatch.js';
@@ -12,6 +16,7 @@ import { recoverRule } from './recover.js';
 import { paperOf, withNames } from './referenceUpdateRules.js';
 import { stateBugs } from './stateBugs.js';
 
+/** The result of the identification. */
 export interface Identity {
   /** The name of the optimizer. It is missing if no known optimizer is close. */
   readonly id?: string;

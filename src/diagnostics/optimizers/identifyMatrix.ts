@@ -1,4 +1,8 @@
-/** Identifies an optimizer on matrices by fitting the variants of the known ones to its updates. */
+/**
+ * Identifies an optimizer on matrices, such as Muon. Each known optimizer has several variants, which differ in choices
+ * such as the kind of momentum (matrixOptimizers.ts). Their hyperparameters are fitted to the updates that the
+ * implementation makes on the probes, which are fixed sequences of gradients.
+ */
 
 import { seededStreams } from '../../numerics/random.js';
 import type { MatrixShape } from '../../numerics/spaces/blocks.js';
@@ -37,6 +41,7 @@ export const MATRIX_PROBES: readonly MatrixRun[] = [
   // The momentum determines how fast a large gradient fades.
   randomRun([6, 4], 0.1, [20, ...new Array<number>(13).fill(1)]),
 ];
+/** The index of the probe whose initial weights are zero. */
 const FROM_ZERO = 2;
 
 /** Runs a variant of an optimizer with the library's method, and returns the weights after each step. */

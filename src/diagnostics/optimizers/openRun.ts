@@ -1,4 +1,8 @@
-/** Interprets the update rule of an optimizer in an open loop, that is, on gradients that are fixed in advance. */
+/**
+ * Interprets the update rule of an optimizer in an open loop, that is, on gradients that are fixed in advance. A rule
+ * is a list of assignments such as `m+ = beta*m + g(x)`. Each variable has a time: `m` is its current value, `m+` the
+ * next, `m-` the previous, and `m0` the initial one.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import type { Expr, Primitive, Reference } from '../../language/ir/nodes.js';

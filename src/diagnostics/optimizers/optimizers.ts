@@ -1,4 +1,8 @@
-/** The known optimizers on vectors, each with its published update rule. */
+/**
+ * The known optimizers on vectors, each with its published update rule. In a rule, x is the weights, g(x) the gradient,
+ * k the iteration counted from 0, `m+` the next value of `m`, and `m0` its initial value. Operations on vectors act
+ * entry by entry, so `x0^0` is a vector of ones.
+ */
 
 import { parseFormula } from '../../language/check/formula.js';
 import { freeSymbols } from '../../language/ir/formula.js';

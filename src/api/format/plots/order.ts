@@ -1,4 +1,9 @@
-/** The figure of a claim with an unspecified constant. */
+/**
+ * The figure of a claim with an unspecified constant C, such as `gap = O(L*D^2/k)`.
+ *
+ * Each line is a "profile": the smallest C that the runs allow, while one quantity such as k or the dimension grows.
+ * The "box" is the range of problem sizes within which the search varied all quantities together.
+ */
 import type { OrderProfile, OrderResult } from '../../../testing/verdict.js';
 import type { Figure, ScatterTrace } from './figure.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';

@@ -1,4 +1,7 @@
-/** Draws both sides of a claim along a run. */
+/**
+ * Draws both sides of a claim along a run. A "row" of a series is one comparison of the two sides, usually at one
+ * iteration.
+ */
 
 import type { Series } from '../../seriesData.js';
 import type { Coordinate, ErrorBars, Figure, FigureAxis, Marker, ScatterTrace } from './figure.js';
@@ -56,7 +59,10 @@ export function seriesFigure(series: Series | readonly Series[], options: Series
   };
 }
 
-/** Steps in full; the only step where there is one, and nothing where rows have no index. */
+/**
+ * Returns the ticks of the horizontal axis: iteration counts written out in full, a single tick for a single row, and
+ * none if the rows are not iterations.
+ */
 function xTicks(all: readonly Series[], { logX, x }: PlotWindow): FigureAxis {
   const at = [...new Set(all.flatMap(({ at }) => at))];
   if (all[0].index === 'row') return { tickvals: [], ticktext: [] };
