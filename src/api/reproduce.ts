@@ -1,4 +1,11 @@
-/** The use case `reproduce`: measures a theorem's rate on a problem of realistic size. */
+/**
+ * The use case `reproduce`: measures a theorem's rate on a problem of realistic size.
+ *
+ * A demonstration (`Demo`) is such an experiment, declared in the theorem's field `demo`. It sweeps one variable, such
+ * as the number of iterations, and predicts the exponent of the resulting power law. A rule is one of the conditions
+ * that the measurements must meet; see {@link reproduce}. As a control, the method is also run with its step reversed,
+ * which must not show the rate.
+ */
 
 import { DefinitionError } from '../common/errors.js';
 import { type CertifiedModel, withConditionNumber } from '../diagnostics/data/constants.js';

@@ -1,4 +1,11 @@
-/** Chooses the test case of `run` when the caller gives no instance. */
+/**
+ * Chooses the test case of the command `run` when the caller gives no instance. A test case (`Trial`) is a problem
+ * instance with values for the parameters of the theorem (`about`).
+ *
+ * There are three sources: the theorem's demonstration, which is an experiment that sweeps one variable to measure the
+ * rate; its tight cases, which attain the bound; and a typical case, which is drawn from scenarios. A scenario is a
+ * family of objectives, noises, networks or compressors, and these four kinds are the axes.
+ */
 
 import { InstanceError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';

@@ -1,4 +1,8 @@
-/** The summary of `check --seeds`: the unexpected results of theorems that were checked with many seeds. */
+/**
+ * The summary of `check --seeds`: the unexpected results of theorems that were checked with many seeds. A check must
+ * also refute deliberately wrong variants of a theorem: its mutants, which change a claim, and its ablations, which
+ * remove an assumption. A variant that is not refuted has survived.
+ */
 
 import type { Verdict } from '../testing/verdict.js';
 import { type Standing, verdictStatus } from './format/explain.js';

@@ -1,4 +1,10 @@
-/** Computes the plot data of a claim in any library, so that the page's worker can use it without the bibliography. */
+/**
+ * Computes the plot data of a claim: both of its sides along a run. A row is one point of a run at which the claim is
+ * compared, usually an iteration. A `Trial` is a test case, and an ablation is a counterexample to the theorem with one
+ * assumption removed.
+ *
+ * The library of theorems is a parameter, so that the page's worker can use this file without loading the bibliography.
+ */
 
 import { InstanceError } from '../common/errors.js';
 import { changedSubject, perClaimChanges } from '../simulation/applyMutant.js';

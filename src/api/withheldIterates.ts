@@ -1,4 +1,7 @@
-/** Finds out which measures can be computed without some iterates of a run, by giving them a vector that throws when it is read. */
+/**
+ * Finds out which measures can be computed without some iterates of a run. A measure is a quantity observed in a run,
+ * such as the optimality gap. In place of each withheld iterate, it is given a vector that throws when it is read.
+ */
 
 import { freeSymbols, keysOfMeasure } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';

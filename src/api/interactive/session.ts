@@ -149,7 +149,9 @@ export class Session {
     const trial = withDistantStart(opened.about, opened.trial, claim, seed);
     // With another initial point, the test case no longer attains the bound.
     const testCase =
-      trial === opened.trial ? opened.testCase : { key: DISTANT_START_KEY, description: `${opened.testCase.description}, from afar` };
+      trial === opened.trial
+        ? opened.testCase
+        : { key: DISTANT_START_KEY, description: `${opened.testCase.description}, from afar` };
     const found = { ...opened, trial, testCase };
     this.first.set(name, found);
     return found;

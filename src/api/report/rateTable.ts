@@ -1,4 +1,12 @@
-/** Builds the table of the best known guarantee for each function class, horizon, condition number and noise level. */
+/**
+ * Builds the report's table of the best known guarantee for each function class, horizon (number of iterations),
+ * condition number kappa and noise level sigma.
+ *
+ * A candidate, of type `BoundOfClass`, is a claim that bounds the optimality gap or the gradient norm, together with
+ * the assumptions that it needs. It is evaluated with normalized constants (`units`), and tuned: its free parameters
+ * are chosen to minimize the bound. Each cell shows the smallest tuned value, and a lower bound that matches it, if
+ * there is one.
+ */
 
 import { freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -24,8 +32,8 @@ import { tunedBound } from './tuned.js';
 import { isOfRounding } from './typeset.js';
 
 /**
- * The horizons of the table. The constants are L = G = Delta = 1, and D = sqrt(2), the smallest distance that allows
- * this gap.
+ * The horizons of the table. The constants are L = G = 1, the initial gap Delta = 1, and the initial distance D =
+ * sqrt(2), which is the smallest that allows this gap.
  */
 const STEPS: readonly number[] = [10, 30, 100, 300, 1000, 3000, 10_000];
 const CONDITIONS: readonly number[] = [10, 100, 1000, 10_000];
@@ -34,6 +42,10 @@ const NOISES: readonly number[] = [0.01, 0.1, 1];
 const GAPS: readonly string[] = ['gap', 'bestGap', 'avgGap', 'meanGap', 'weightedGap'];
 const GRADIENT_NORMS: readonly string[] = ['gradSquared', 'leastGradSquared', 'meanGradSquared'];
 
+/**
+ * A function class: the assumptions on f (`facts`), those on stochastic gradients (`noise`), and the symbols of the
+ * quantities whose bounds are compared (`measures`).
+ */
 interface Row {
   readonly facts: readonly string[];
   readonly noise: readonly string[];
@@ -66,14 +78,19 @@ const unitsAt = (kappa: number, sigma: number): UnitValues => ({
  */
 function candidatesOf({ ids, library, verdicts }: ReportInput): BoundOfClass[] {
   const units = new Set([...Object.keys(unitsAt(1, 1)), 'k', 'T', 'tk']);
-  const ofMany = new Set(areasOf(ids).flatMap(({ key, part }) => (part === DISTRIBUTED ? [key] : [])));
+  const distributedFamilies = new Set(areasOf(ids).flatMap(({ key, part }) => (part === DISTRIBUTED ? [key] : [])));
   return ids.flatMap((id) => {
     const theorem = library.theorems[id];
     const { parameters, where, claims, method, assumptions } = theorem;
     const rules = Object.values(parameters);
     const isNumeric = (formula: Expr): boolean =>
       freeSymbols(formula).every((name) => units.has(name) || Object.hasOwn(parameters, name));
-    if (!method || ofMany.has(familyOf(id)) || rules.some((rule) => rule.kind === 'range' && rule.isInteger)) return [];
+    if (
+      !method ||
+      distributedFamilies.has(familyOf(id)) ||
+      rules.some((rule) => rule.kind === 'range' && rule.isInteger)
+    )
+      return [];
     if (![...rules.flatMap(formulasIn), ...where].every(isNumeric)) return [];
     return claims.flatMap((claim, i): BoundOfClass[] => {
       const { left, is, right, when, expected, quantifier, assumes } = claim;

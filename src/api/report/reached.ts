@@ -1,4 +1,7 @@
-/** Computes how many iterations a bound needs to reach several accuracies. */
+/**
+ * Computes how many iterations a theorem's bound needs to guarantee several accuracies, on the test case that its
+ * interactive figure shows first.
+ */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
@@ -9,7 +12,7 @@ import type { Session } from '../interactive/session.js';
 import type { IterationCountEntry } from './data.js';
 import { rounded } from './rounded.js';
 
-/** The descriptions of the measures that should become small. */
+/** Descriptions of the quantities that should become small, by the symbol that a claim uses for them. */
 const MEASURE_NAMES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(['gap', 'bestGap', 'avgGap', 'meanGap'].map((name) => [name, 'a gap'])),
   dist: 'a distance',

@@ -1,4 +1,8 @@
-/** Builds the English sentence that states the hypotheses and the method before the formula of a claim. */
+/**
+ * Builds the English sentence that states the hypotheses and the method before the formula of a claim. An ablation is a
+ * counterexample to the theorem with one hypothesis removed. Each piece of the sentence records in `drops` which
+ * hypothesis it states, so that the page can link the piece to its ablation.
+ */
 
 import { unfold } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -86,6 +90,7 @@ function assumedIn(theorem: Theorem, claim: Claim, library: Library, dropped: re
   });
 }
 
+/** What one assumption says about its subject, such as 'convex' with the verb 'be'. */
 interface Clause extends SentencePart {
   /** The subject of its sentence: '$f$', 'each $f_i$'. */
   readonly about: string;

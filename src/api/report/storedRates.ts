@@ -1,4 +1,7 @@
-/** The stored results of the handbook's demonstrations, from which the page draws its rate figures. */
+/**
+ * The stored results of the handbook's demonstrations, from which the page draws its rate figures. A demonstration is
+ * an experiment that measures a theorem's rate of convergence; `reproduce` runs it and returns a `Reproduction`.
+ */
 
 import stored from '../../../theorems/rates.json' with { type: 'json' };
 import { idOf } from '../../library/loadTheorem.js';

@@ -1,4 +1,7 @@
-/** Explains the symbols of a claim that its sentence does not introduce. */
+/**
+ * Explains the symbols of a claim that the sentence before its formula (sentence.ts) does not introduce. A measure is a
+ * symbol for a quantity observed in a run, such as `gap`.
+ */
 
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';

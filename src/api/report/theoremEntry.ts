@@ -1,4 +1,8 @@
-/** Builds everything that the page shows about one theorem. */
+/**
+ * Builds everything that the report's page shows about one theorem; data.ts describes the fields. The verdict is the
+ * result of checking the theorem. A mutant is a deliberately wrong variant that the check should refute. An ablation is
+ * a counterexample to the theorem without the hypothesis `drops`. An extreme is a claim about the exact worst case.
+ */
 
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { conjuncts } from '../../language/ir/traverse.js';

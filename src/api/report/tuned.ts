@@ -1,4 +1,7 @@
-/** Typesets a bound with its best parameters substituted. */
+/**
+ * Typesets a theorem's bound for the table of guarantees (rateTable.ts), with the parameter values that minimize it
+ * substituted. The symbol `tk` is the sequence t_k of accelerated methods.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import { literal, NOW } from '../../language/ir/build.js';

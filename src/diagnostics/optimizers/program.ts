@@ -1,4 +1,8 @@
-/** Starts an optimizer in another process, as a Python expression or as a program, and exchanges gradients and weights with it. */
+/**
+ * Starts an optimizer in another process, and exchanges gradients and weights with it. A Python expression is run by
+ * `adapter.py`, which reads requests in JSON. A program in any other language reads plain lines of numbers. A run is a
+ * sequence of steps from some initial weights, and its settings are the hyperparameters.
+ */
 
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,8 @@
-/** Recovers the update rule of an implementation, by searching among edits of a published rule. */
+/**
+ * Recovers the update rule of an optimizer's implementation, by searching among edits of a published rule. An edit is
+ * one small change, such as another hyperparameter or a missing factor (singleEdits.ts). A rule matches if it gives the
+ * observed weights on the same gradients, within the tolerance SINGLE (single precision) or ROUNDING (float64).
+ */
 
 import { changesOf } from './changes.js';
 import { firstMismatch, type Mismatch, type ObservedRun, ROUNDING, reproduces, SINGLE } from './firstMismatch.js';
@@ -33,21 +37,22 @@ export function* recoverRule(
   yield search.best();
 }
 
+/** Tests edited rules. It keeps those that match, and scores the others by how close they come. */
 class Search {
   private readonly matches: OptimizerRule[] = [];
-  private candidates: { readonly text: OptimizerRule; readonly score: number }[] = [];
+  private candidates: { readonly rule: OptimizerRule; readonly score: number }[] = [];
 
   constructor(
     private readonly paper: OptimizerRule,
-    private readonly seen: readonly ObservedRun[],
+    private readonly observed: readonly ObservedRun[],
   ) {}
 
   test(rules: Iterable<OptimizerRule>): void {
-    const [first, ...others] = this.seen;
+    const [first, ...others] = this.observed;
     for (const rule of rules) {
       const mismatch = firstMismatch(rule, first, SINGLE);
       if (!mismatch && reproduces(rule, others, SINGLE)) this.matches.push(rule);
-      else this.candidates.push({ text: rule, score: mismatch ? agreement(mismatch) : Infinity });
+      else this.candidates.push({ rule, score: mismatch ? agreement(mismatch) : Infinity });
     }
   }
 
@@ -66,11 +71,11 @@ class Search {
   takeClosest(limit?: number): OptimizerRule[] {
     const all = this.candidates.toSorted((a, b) => b.score - a.score).slice(0, limit);
     this.candidates = [];
-    return all.map(({ text: rule }) => rule);
+    return all.map(({ rule }) => rule);
   }
 
   best(): OptimizerRule | undefined {
-    const exact = this.matches.filter((rule) => reproduces(rule, this.seen, ROUNDING));
+    const exact = this.matches.filter((rule) => reproduces(rule, this.observed, ROUNDING));
     const length = (rule: OptimizerRule): number =>
       changesOf(this.paper, rule).reduce(
         (sum, { paper, implementation }) => sum + Math.max(implementation.length - paper.length, 0) + 1,

@@ -1,4 +1,7 @@
-/** The update rule of an optimizer as a list of assignments that can be edited and printed. */
+/**
+ * The update rule of an optimizer as a list of assignments that can be edited and printed. Each use of a variable has a
+ * time, which is its first argument: NOW for `m`, NEXT for `m+`, PREVIOUS for `m-`, and INITIAL for `m0`.
+ */
 
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { checkUpdateRule } from '../../language/check/updateRule.js';
@@ -17,7 +20,9 @@ export interface RuleLine {
   readonly cause?: string;
 }
 
-/** Every variable of a line has one of these nodes as its iteration, so that iterations can be compared by identity. */
+/**
+ * The time of every variable in a line is NOW or one of these three nodes, so that times can be compared with `===`.
+ */
 export const NEXT = plus(NOW, 1);
 export const PREVIOUS = plus(NOW, -1);
 export const INITIAL = literal(0);
@@ -50,7 +55,10 @@ export function mapNodes(expr: Expr, replace: (part: Expr) => Expr | undefined):
   return replace(updated) ?? updated;
 }
 
-/** Gives the variables of a checked expression the shared iterations, and makes its parameters plain numbers. */
+/**
+ * Prepares a checked expression for editing: each time becomes the shared node NOW, NEXT, PREVIOUS or INITIAL, and each
+ * parameter becomes a plain scalar symbol.
+ */
 export const editable = (expr: Expr): Expr =>
   mapNodes(expr, (part) => {
     if (part.op === 'fill') return part.args[0];

@@ -1,4 +1,8 @@
-/** Enumerates the update rules that differ from a given one by a single edit. */
+/**
+ * Enumerates the update rules of an optimizer that differ from a given one by a single edit. A rule consists of
+ * hyperparameters (`settings`) and of lines such as `m+ = beta*m + g(x)`; see ruleLines.ts. A state is a variable such
+ * as `m` that is kept from one step to the next.
+ */
 
 import { literal } from '../../language/ir/build.js';
 import { operation, symbolic } from '../../language/ir/formula.js';

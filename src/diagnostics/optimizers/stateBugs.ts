@@ -1,4 +1,8 @@
-/** Edits of an update rule that describe errors in handling state: a wrong order of statements, or an in-place operation. */
+/**
+ * Edits of an optimizer's update rule that describe errors in handling state: a wrong order of statements, or an
+ * in-place operation. A state is a variable that is kept between steps, such as `m` in the line `m+ = beta*m + g(x)`.
+ * There `m` has the time NOW, and `m+` the time NEXT.
+ */
 
 import { NOW } from '../../language/ir/build.js';
 import type { Expr, Reference } from '../../language/ir/nodes.js';

@@ -1,4 +1,8 @@
-/** The result of testing an optimizer, and how it follows from the observed weights. */
+/**
+ * The result of testing an optimizer's implementation against the published update rules, and how it follows from the
+ * rule that was identified (identify.ts, identifyMatrix.ts). There, `paper` is the published rule, and `changed` is the
+ * edited rule that reproduces the observed weights.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import { changesOf, type LineChange } from './changes.js';
@@ -14,6 +18,7 @@ import { type SmallestRun, smallestRun } from './shrink.js';
 
 type Settings = Readonly<Record<string, number>>;
 
+/** What the user asks: which implementation is tested, and what it is expected to do. */
 export interface OptimizerQuestion {
   /** The expression, command or module path. */
   readonly optimizer: string;

@@ -13,6 +13,9 @@ export interface LogEntry {
   readonly fields: LogFields;
 }
 
+/**
+ * The column of a log that holds the learning rates, with all training records and the metadata of the run (`about`).
+ */
 export interface LogColumn {
   readonly name: string;
   /** The names of other columns that could be the learning rate. */
