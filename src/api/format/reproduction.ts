@@ -1,4 +1,8 @@
-/** Formats the result of `reproduce` as text. */
+/**
+ * Formats the result of `reproduce` as text. That command measures a theorem's rate: it sweeps one variable, and fits
+ * an exponent on log-log axes, to all points and to each half of them. As a control, it also runs the method with its
+ * step reversed, which must fail to show the rate.
+ */
 
 import type { Reproduction } from '../reproduce.js';
 import { formatNumber, formatRows, type LabeledRow, plural } from './layout.js';
@@ -82,7 +86,7 @@ function dataText({ data }: Reproduction): string[] {
   ];
 }
 
-/** The scenarios with their sizes. What the sweep changes is shown at its last point. */
+/** Describes each part of the problem with its sizes. A size that the sweep changes is shown with its last value. */
 export function problemParts({ problem }: Reproduction): string[] {
   return problem.map(({ title, instance }) => {
     const sizes = Object.entries(Object(instance)).flatMap(([name, value]) =>

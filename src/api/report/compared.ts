@@ -1,4 +1,8 @@
-/** Compares the bounds of different methods for the same function class. */
+/**
+ * Compares the bounds of different methods on the optimality gap, for the same function class. The bounds are evaluated
+ * as numbers, with normalized constants (`units`). A parameter of a theorem is free if it has a range or a list of
+ * values, and not a formula.
+ */
 
 import { compile, freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -10,8 +14,8 @@ import type { Compared } from './data.js';
 import type { ReportInput } from './input.js';
 
 /**
- * Normalized constants: L = D = G = 1, mu = 1/kappa, and the largest possible initial gap, Delta = L D^2/2. A free
- * parameter is set to minimize the bound at `COMPARED_STEP`.
+ * The values of symbols by name. They start from the normalized constants: L = D = G = 1, mu = 1/kappa, and the largest
+ * possible initial gap, Delta = L D^2/2. A free parameter is set to minimize the bound at `COMPARED_STEP`.
  */
 export type UnitValues = Record<string, number>;
 
@@ -86,7 +90,10 @@ function boundsOf(theorem: Theorem, { right, when }: Claim, units: UnitValues): 
   return values.some((value) => value !== null) ? values : undefined;
 }
 
-/** The scope is not copied: the table of known rates evaluates formulas millions of times. */
+/**
+ * Compiles a formula into a function of the values of its symbols. These values are not copied, because the table of
+ * known rates evaluates formulas millions of times.
+ */
 export const numberOf = (formula: Expr): ((scope: UnitValues) => number) => compile(formula, float64);
 
 /** Returns the values of all symbols for a run of k iterations, or undefined if the parameters are inadmissible. */

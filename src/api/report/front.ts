@@ -31,8 +31,8 @@ export function frontOf(library: Library): Front | undefined {
 }
 
 /**
- * The worst-case function is either a nearly flat Huber function or a quadratic. This takes the one with the larger
- * ratio.
+ * Computes the figure for the step size h/L. The worst-case function is either a nearly flat Huber function or a
+ * quadratic. Both are simulated, and the one with the larger ratio measured/bound is shown.
  */
 function frameOf(h: number, library: Library): Frame {
   const about = underTest(THEOREM, library.theorems[THEOREM], library);
@@ -42,8 +42,8 @@ function frameOf(h: number, library: Library): Frame {
   }));
   const seriesAt = (id: string, { instance, parameters }: (typeof trials)[number]): Series =>
     seriesOf(id, library.theorems[id], library, { instance, params: parameters, outside: true });
-  const closest = (trial: (typeof trials)[number]): number => Math.max(...seriesAt(THEOREM, trial).ratio);
-  const trial = trials.reduce((a, b) => (closest(b) > closest(a) * (1 + 1e-9) ? b : a));
+  const largestRatio = (trial: (typeof trials)[number]): number => Math.max(...seriesAt(THEOREM, trial).ratio);
+  const trial = trials.reduce((a, b) => (largestRatio(b) > largestRatio(a) * (1 + 1e-9) ? b : a));
   const { outside, bound, measured } = seriesAt(THEOREM, trial);
   const worst = seriesAt(EXACT, trial).bound;
   const picture = pictureOf(about, trial, 1, false);
@@ -52,12 +52,12 @@ function frameOf(h: number, library: Library): Frame {
       where: THEOREM,
       problem: 'the figure on the front page requires a function of one variable',
     });
-  const survives = worst.every((value, k) => value <= bound[k] * (1 + 1e-9));
+  const isBoundStillTrue = worst.every((value, k) => value <= bound[k] * (1 + 1e-9));
   return {
     h,
     picture: roundedPicture(picture),
     gaps: measured.values.map(rounded),
     bounds: bound.map(rounded),
-    zone: outside === undefined ? 'proved' : survives ? 'still true' : 'broken',
+    zone: outside === undefined ? 'proved' : isBoundStillTrue ? 'still true' : 'broken',
   };
 }

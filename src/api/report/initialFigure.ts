@@ -1,4 +1,8 @@
-/** Precomputes the figure that a theorem's page shows before its worker has started. */
+/**
+ * Precomputes the figure that a theorem's page shows before its worker has started. The figure is the answer of a
+ * `Session`, which runs the test cases of interactive figures, reduced in size. Its `series` has both sides of the
+ * claim at each iteration, and its `picture` shows the iterates on the objective.
+ */
 
 import { mainSlider } from '../interactive/control.js';
 import type { LiveAnswer } from '../interactive/protocol.js';
@@ -9,7 +13,9 @@ import { rounded, roundedPicture } from './rounded.js';
 
 /** The number of rows of the stored figure. The worker computes more. */
 const ROWS = 60;
+/** The number of single runs that are kept. */
 const RUNS = 6;
+/** The number of iterates that are kept of each run in a picture with several runs. */
 const POINTS = 41;
 
 /** Returns the initial figure of a claim, or the reason why there is none. */
@@ -35,22 +41,22 @@ export function initialFigure(
     series: { ...downsample(few, ROWS), ratio: [] },
     sweep: sweep && { ...sweep, measured: sweep.measured.map(rounded), bound: sweep.bound.map(rounded) },
     computed: reply.computed.map((one) => ({ ...one, value: rounded(one.value) })),
-    reading: { ...reply.reading, worst: reply.reading.worst && mappedWorst(reply.reading.worst) },
+    reading: { ...reply.reading, worst: reply.reading.worst && roundedWorst(reply.reading.worst) },
     picture: picture && roundedPicture(shortened(picture)),
   };
 }
 
 /** The largest number of test cases that merely satisfy the assumptions. */
-const FITTING = 3;
+const MAX_FITTING_CASES = 3;
 
 /** Keeps the test cases that attain or violate the bound, and a few others. */
 function fewTestCases({ testCases, testCase }: LiveAnswer): LiveAnswer['testCases'] {
   const fitting = testCases.filter((one) => groupOf(one) === 'fits');
-  const offered = new Set(fitting.slice(0, FITTING));
+  const offered = new Set(fitting.slice(0, MAX_FITTING_CASES));
   return testCases.filter((one) => one.key === testCase || groupOf(one) !== 'fits' || offered.has(one));
 }
 
-const mappedWorst = ({ ratio, at }: { ratio: number; at: number }): { ratio: number; at: number } => ({
+const roundedWorst = ({ ratio, at }: { ratio: number; at: number }): { ratio: number; at: number } => ({
   ratio: rounded(ratio),
   at,
 });

@@ -12,7 +12,10 @@ import type { ReportInput } from './input.js';
 export interface LowerBound {
   readonly id: string;
   readonly claim: number;
-  /** The properties of its hard functions. The bound applies to every class that requires no more. */
+  /**
+   * The properties, such as 'convex', of the functions on which the lower bound holds. It applies to every function
+   * class that requires no other properties.
+   */
   readonly facts: ReadonlySet<string>;
   /** Returns the lower bound after k iterations in the best dimension, or 0 if it does not apply. */
   after(k: number, units: UnitValues): number;

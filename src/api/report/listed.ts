@@ -31,7 +31,7 @@ export function listed(id: string, { library, verdicts }: ReportInput): TheoremS
       ? []
       : [tightness],
   );
-  const erratum = claims.find(({ expected }) => expected === 'violated');
+  const falseClaim = claims.find(({ expected }) => expected === 'violated');
   const math = (claim: Claim): string => mathml(displayedClaim(theorem, claim).latex);
   return {
     id,
@@ -41,13 +41,13 @@ export function listed(id: string, { library, verdicts }: ReportInput): TheoremS
     tier: tierOf(theorem),
     by,
     math: math(claims[firstClaim(claims)]),
-    refuted: erratum && math(erratum),
+    refuted: falseClaim && math(falseClaim),
     statement: selfContainedStatement(claims[firstClaim(claims)], theorem),
-    falseStatement: erratum && selfContainedStatement(erratum, theorem),
-    claimed: erratum && publishedOf(erratum, library)?.quote,
-    falseClaim: erratum && claims.indexOf(erratum),
-    claimedIn: erratum && workOf(erratum, library),
-    foundBy: erratum && isRefutedInPrint(theorem, library) ? by : undefined,
+    falseStatement: falseClaim && selfContainedStatement(falseClaim, theorem),
+    claimed: falseClaim && publishedOf(falseClaim, library)?.quote,
+    falseClaim: falseClaim && claims.indexOf(falseClaim),
+    claimedIn: falseClaim && workOf(falseClaim, library),
+    foundBy: falseClaim && isRefutedInPrint(theorem, library) ? by : undefined,
     state: stateOf(verdict),
     isProved: verdict !== undefined && isProved(verdict),
     tight: ratios.length > 0 ? rounded(Math.max(...ratios)) : null,
@@ -63,7 +63,10 @@ function workOf({ summary = '' }: Claim, { works }: Library): string | undefined
   return work && prose(short);
 }
 
-/** Whether the true claim is published, or the theorem cites a numbered part of its first source. */
+/**
+ * Tests whether a publication has already refuted the theorem's false claim. This is assumed if the corrected claim is
+ * marked as published, or if the theorem cites a numbered part of its first source.
+ */
 function isRefutedInPrint({ claims, sources: [first = ''] }: Theorem, { works }: Library): boolean {
   return claims[firstClaim(claims)].standing?.kind === 'published' || /\d/.test(citation(first, works).at ?? '');
 }
@@ -81,7 +84,10 @@ function stateOf(verdict: Verdict | undefined): State {
   return verdict.expected === 'violated' ? 'refuted' : 'holds';
 }
 
-/** 'Drori, Teboulle 2014' of the first source; a text such as 'folklore' stays as it is. */
+/**
+ * Returns the authors and the year of the first source, as in 'Drori, Teboulle 2014'. A text such as 'folklore' stays
+ * as it is.
+ */
 function authors({ sources }: Theorem, { works }: Library): string {
   const [first] = sources;
   if (first === undefined) return '';

@@ -23,7 +23,10 @@ import { parameterLatex } from './typeset.js';
 export interface StatedMethod {
   /** The LaTeX of one iteration, line by line. */
   readonly lines: readonly string[];
-  /** The values and ranges of the parameters, each with its name if an ablation can drop it. */
+  /**
+   * The values and ranges of the parameters. `name` is set for a parameter of the theorem, so that the page can link it
+   * to a counterexample outside its range.
+   */
   readonly chosen: readonly { readonly latex: string; readonly name?: string }[];
 }
 
