@@ -90,6 +90,8 @@ const DOUBLE_HORIZON = 0.1;
 const TIE = 1e-9;
 /** The cost of a move that gives no admissible test case. */
 const REJECTED_COST = 0.2;
+/** Scenarios that the theorem's conditions have excluded this often, and always, are given up. Each draw builds up to 200 problems. */
+const MAX_FAILED_DRAWS = 2;
 /** The number of test cases between two progress reports. */
 const PROGRESS_INTERVAL = 1000;
 
@@ -163,6 +165,8 @@ class Search {
   private readonly seed: number;
   private readonly niches: Niche[] = [];
   private readonly climbers: Climber[] = [];
+  /** For each combination of scenarios and range of horizons: the number of failed draws, or -Infinity after a success. */
+  private readonly failedDraws = new Map<string, number>();
   private generatedCount = 0;
   private trials = 0;
   private readonly sizes = { maxIterations: 0, maxDimension: 0, maxIntegers: {} as Record<string, number> };
@@ -360,7 +364,12 @@ class Search {
     const { subject } = this.runner;
     const longest = isSupplementary(combination) ? Math.max(this.fewest, EXTREMES.horizon) : Number.POSITIVE_INFINITY;
     const [low, high] = (horizon ?? subject.theorem.horizon).map((steps) => Math.min(steps, longest));
-    return attempt(() => drawTrial(subject, combination, this.seed, this.generatedCount++, [low, high]));
+    const [key, index] = [`${combination.name} ${low} ${high}`, this.generatedCount++];
+    const failures = this.failedDraws.get(key) ?? 0;
+    if (failures >= MAX_FAILED_DRAWS) return undefined;
+    const trial = attempt(() => drawTrial(subject, combination, this.seed, index, [low, high]));
+    this.failedDraws.set(key, trial ? -Infinity : failures + 1);
+    return trial;
   }
 
   private degenerate(trial: Trial): Trial | undefined {

@@ -115,11 +115,11 @@ function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: S
 /** Rejects `sum_j a_j + b_j`. The sum ends at the +, so the second j would be another symbol. */
 function rejectIndexAfterSum(left: Node, right: Node): void {
   const sum = ungroupedEnd(left).at(-1)!;
-  if (sum.kind === 'reduce' && sum.operator === 'sum' && isFreeIn(sum.binder.variable.name, right))
+  if (sum.kind === 'reduce' && !sum.operator.startsWith('arg') && isFreeIn(sum.binder.variable.name, right))
     fail(
       right.span,
-      'it is not clear whether this term is inside the sum',
-      'Put the terms of the sum in parentheses, or rename its index.',
+      `it is not clear whether this term is inside the ${sum.operator}`,
+      'Put the terms in parentheses, or rename the index.',
     );
 }
 

@@ -258,10 +258,18 @@ class Roles {
       const { head, scripts = [] } = scriptsOf(node) ?? {};
       const [, base, digit] = /^(.+)([01])$/.exec(head?.name ?? '') ?? [];
       // x0 is the initial point however the iterations are counted, but whoever writes it counts from 0.
-      if (sequences.has(base)) return [{ node, index: Number(digit) }];
+      if (sequences.has(base)) return [{ node, index: Number(digit), isLagged: false }];
       const index = head && sequences.has(head.name) && scripts[0] ? offsetOf(scripts[0]) : undefined;
       const isPower = node.kind === 'power' && !this.counting.hasSuperscripts && index?.offset !== 0;
-      return index && !index.symbol && !isPower ? [{ node, index: index.offset + lag(head!.name) }] : [];
+      return index && !index.symbol && !isPower
+        ? [
+            {
+              node,
+              index: index.offset + lag(head!.name),
+              isLagged: lag(head!.name) > 0 && head!.name !== DEFAULT_NOTATION.iterate,
+            },
+          ]
+        : [];
     });
     const usesBuiltIn = nodes.some(
       (node) =>
@@ -276,7 +284,8 @@ class Roles {
         'it is not clear whether this is the initial value or the result of the first iteration',
         `Add the line ${counter} >= 0 or ${counter} >= 1 to the method, or notation: { first: 1 } to the theorem.`,
       );
-    if (atOne) return { first: 1, isGuessed: false };
+    // The m_0 of `m_t = beta*m_{t-1} + ...` may also be the value that the iteration t = 0 uses.
+    if (atOne) return { first: 1, isGuessed: numbered.every(({ isLagged }) => isLagged) };
     if (
       usesBuiltIn ||
       (!this.syntax.claims.some((claim) =>

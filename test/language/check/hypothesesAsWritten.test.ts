@@ -118,6 +118,8 @@ it.each<[Spec, string]>([
   ],
   [{ assumes: [], method: "x+ = x - f'(x)/8", where: ['f(x) = x^4', 'x_0 in [-1, 1]'] }, 'assuming x0 in [-1, 1]\n'],
   [{ method: SCALED, where: ['h^2 = 1/4'] }, 'h = sqrt(1/4)'],
+  [{ method: SCALED, where: ['-c > 0', 'h = exp(c)'] }, 'c in (-inf, 0)'],
+  [{ method: SCALED, where: ['-h < 1', 'h < 1'] }, 'h in (-1, 1)'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -217,6 +219,8 @@ it.each<[Spec, string]>([
   [{ method: undefined, where: ['∇f(x) = 0'], claim: 'f(x) <= f(y)' }, 'the x of the claim, or about all points'],
   [{ method: PROJECTED, where: ['|x_k - x_0| <= R'] }, 'only as the size of a feasible set'],
   [{ method: PROJECTED, claim: 'f(x_k) >= min_{x ∈ ℝ^d} f(x)' }, 'its minimum over the feasible set'],
+  [{ method: SCALED, where: ['0 < h, c <= 1/L'] }, 'whether both limits apply'],
+  [{ method: STEPS, where: [tex`\eta_k \le 1/L \quad \forall k \ge 3`] }, 'this condition on the sequence eta'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

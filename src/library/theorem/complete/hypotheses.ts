@@ -405,7 +405,13 @@ export class Hypotheses {
       this.addInequality({ ...inequality, left: distance, right: radius });
       return;
     }
-    if (this.addSymmetric(inequality) || [left, right].some((side) => this.indices.has(bareName(side)!))) return;
+    if (
+      this.addNegated(inequality) ||
+      this.addSymmetric(inequality) ||
+      [left, right].some((side) => this.indices.has(bareName(side)!))
+    )
+      return;
+    this.expectAllTerms(inequality);
     const [lesser, greater] = [left, right].map((side) => this.parameterOf(side));
     if (this.addOfSequence(inequality)) return;
     // Of two parameters the lesser one is drawn second.
@@ -501,6 +507,31 @@ export class Hypotheses {
     });
   }
 
+  /** Turns `-c > 0` into `c < 0`. */
+  private addNegated(inequality: Inequality): boolean {
+    const sides = [inequality.left, inequality.right].map(ungrouped);
+    const isNegated = (side: Node): boolean => side.kind === 'negate' && this.parameterOf(side.operand) !== undefined;
+    if (!sides.some(isNegated) || !sides.some(({ kind }) => kind === 'number')) return false;
+    const [right, left] = sides.map((side): Node => {
+      if (side.kind === 'negate') return side.operand;
+      return isNotPositive(side) ? side : { kind: 'negate', operand: side, span: side.span };
+    });
+    this.addInequality({ ...inequality, left, right });
+    return true;
+  }
+
+  /** Rejects `η_t <= 1/L for all t >= 3`, which leaves the first step sizes free. */
+  private expectAllTerms({ left, right, span }: Inequality): void {
+    const from = bareName(right) === this.setting.notation?.counter ? offsetOf(left) : undefined;
+    if (!from || (!from.symbol && from.offset <= 1)) return;
+    const limited = this.relations
+      .filter((one) => one.kind === 'inequality' && one.span.source.text === span.source.text)
+      .flatMap(sidesOf)
+      .map((side) => this.parameterOf(side))
+      .find((one) => one?.time);
+    if (limited) this.rejectSequence(span, limited.name);
+  }
+
   /** Turns `|β| < 1` into two limits of a parameter of the method. */
   private addSymmetric(inequality: Inequality): boolean {
     const { left, right } = inequality;
@@ -508,7 +539,9 @@ export class Hypotheses {
     if (left.kind !== 'bars' || !parameter || parameter.time) return false;
     const { usedByMethod } = this.setting;
     const inFormulas = [...this.uses].flatMap(([name, symbols]) => (usedByMethod.has(name) ? symbols : []));
-    if (!usedByMethod.has(parameter.name) && !inFormulas.includes(parameter.name)) return false;
+    // Elsewhere |x| may be the norm of a vector.
+    const isNumber = usedByMethod.has(parameter.name) || inFormulas.includes(parameter.name);
+    if (!isNumber) return false;
     this.addInequality({ ...inequality, left: left.operand });
     this.addInequality({
       ...inequality,

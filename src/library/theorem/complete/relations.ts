@@ -84,7 +84,12 @@ function rejectSharedChain(before: StatementNode | undefined, statement: Stateme
       ? one.condition
       : undefined,
   );
-  if (a?.left.kind === 'number' && a.right.kind === 'name' && b?.left.kind === 'name' && b.right.kind === 'number')
+  if (
+    a?.left.kind === 'number' &&
+    a.right.kind === 'name' &&
+    b?.left.kind === 'name' &&
+    structureOf(a.right) !== structureOf(b.left)
+  )
     fail(
       spanning(a.span, b.span),
       'it is not clear whether both limits apply to both symbols',
