@@ -1,7 +1,8 @@
 /** The noise of mini-batches of size one: the stochastic gradient is that of a uniformly sampled component. */
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { meanSquare } from '../../src/problems/functions/finiteSum.js';
-import { lipschitzOf, roundedUp, UNIFORM_SAMPLING, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { lipschitzOf, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
+import { UNIFORM_SAMPLING } from '../../src/problems/problemSetup.js';
 import { record } from '../../src/problems/generators.js';
 import { noise } from '../../src/problems/scenario.js';
 

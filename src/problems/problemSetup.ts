@@ -10,3 +10,6 @@ export interface ProblemSetup {
   readonly compressor?: Compressor;
   readonly own?: unknown;
 }
+
+/** The stochastic gradient is the gradient of a uniformly random component. */
+export const UNIFORM_SAMPLING = { facts: { unbiased: [], 'uniform-sampling': [] }, sampling: 'uniform' } as const;

@@ -22,7 +22,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import type { Axis } from '../problems/assumption.js';
 import { AXES, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
-import { UNIFORM_SAMPLING } from '../problems/functions/noiseFacts.js';
+import { UNIFORM_SAMPLING } from '../problems/problemSetup.js';
 import { checkHypotheses } from '../problems/generators.js';
 import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';

@@ -3,9 +3,6 @@
 import type { Facts } from '../facts.js';
 import type { Problem } from '../problem.js';
 
-/** The stochastic gradient is the gradient of a uniformly random component. */
-export const UNIFORM_SAMPLING = { facts: { unbiased: [], 'uniform-sampling': [] }, sampling: 'uniform' } as const;
-
 /** Increases an upper bound by more than the rounding error of a few operations. */
 export function roundedUp(x: number): number {
   return x * (1 + 4 * Number.EPSILON);
