@@ -2,8 +2,8 @@
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { meanSquare } from '../../src/problems/functions/finiteSum.js';
 import { lipschitzOf, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
-import { UNIFORM_SAMPLING } from '../../src/problems/problemSetup.js';
 import { record } from '../../src/problems/generators.js';
+import { UNIFORM_SAMPLING } from '../../src/problems/problemSetup.js';
 import { noise } from '../../src/problems/scenario.js';
 
 /** The gradient of a uniformly random component. Its properties follow from those of the components. */
