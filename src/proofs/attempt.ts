@@ -7,6 +7,7 @@ export function attempt<T>(compute: () => T): T | undefined {
   try {
     return compute();
   } catch (error) {
+    // This rethrows every error that is not a rejection.
     reasonOf(error);
     return undefined;
   }

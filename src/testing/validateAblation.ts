@@ -10,9 +10,9 @@ import { type Ablation, applyChange } from '../simulation/theorem.js';
 import { EXACT_GRADIENTS, violatedHypotheses } from '../simulation/userTestCase.js';
 
 /**
- * Returns why an ablation is invalid, or undefined. Its field `drops` lists what it removes, as in 'convex, h' for an
- * assumption and a parameter that leaves its range. If it describes a part of the method instead, the ablation must
- * change the theorem.
+ * Returns why an ablation is invalid, or undefined. Its field `drops` lists what it removes: 'convex, eta' names an
+ * assumption, and a parameter that leaves its range. An ablation whose test cases satisfy all hypotheses must change
+ * the method or the claim instead.
  */
 export function validateAblation(subject: Subject, ablation: Ablation): string | undefined {
   const {

@@ -18,13 +18,13 @@ interface RemoteOptimizer {
   readonly name: string;
   /** A formula for each hyperparameter, such as { lr: '1/L' }. */
   readonly settings: Readonly<Record<string, string | number>>;
-  /** Returns the weights after each gradient of each segment. A segment with a `start` begins a new run. */
+  /** Runs the optimizer on lists of gradients (segments), and returns the weights after each. One with a `start` begins a new run. */
   readonly follow: (segments: readonly RunSegment[]) => number[][][];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** These fields define names. The inference of assumptions would mistake such a name for a standard symbol. */
+/** The command line has none of these fields. Its inference of assumptions would miss the symbols that they introduce. */
 const DEFINING_FIELDS = ['symbols', 'notation', 'claims', 'falseClaims'];
 
 const isText = (value: unknown): value is string => typeof value === 'string';
@@ -34,7 +34,7 @@ const isTexts = (value: unknown): value is string[] => Array.isArray(value) && v
  * Resolves a handbook id, or the fields of `theorem({...})`, in which `method` may also be the name of a
  * built-in method, or an optimizer that the other process runs.
  *
- * A definition with one claim and no abbreviations is completed and seeded as on the command line, so both give the same verdict.
+ * A definition that the command line could express gets the same inferred assumptions and random test cases as there.
  *
  * @throws {@link DefinitionError} if the id is unknown or the definition is invalid.
  */
@@ -43,6 +43,7 @@ export function theoremFromJson(json: string | Fields, definitions: UserDefiniti
   if (Object(json) !== json)
     throw new DefinitionError({ where: 'theorem', expected: 'an id or an object', received: formatValue(json) });
   const { theorem, inferred } = define(json);
+  // The id determines the random test cases, and the command line calls an untitled theorem my-bound.
   const file = json.title === undefined ? './my-bound.ts' : undefined;
   return { ...resolveTheorem(theorem, { file, ...definitions }, []), inferred };
 }
@@ -50,9 +51,9 @@ export function theoremFromJson(json: string | Fields, definitions: UserDefiniti
 function define(fields: Fields): Pick<DefinedTheorem, 'theorem' | 'inferred'> {
   const { title, assumes = [], method, parameters = {}, where = [], claim, ...others } = fields;
   const lines = [method ?? []].flat();
-  const isOneLine = !DEFINING_FIELDS.some((name) => name in fields);
+  const fitsCommandLine = !DEFINING_FIELDS.some((name) => name in fields);
   const isRecord = Object(parameters) === parameters && !Array.isArray(parameters);
-  if (isOneLine && isRecord && isTexts(lines) && isTexts(assumes) && isTexts(where) && isText(claim)) {
+  if (fitsCommandLine && isRecord && isTexts(lines) && isTexts(assumes) && isTexts(where) && isText(claim)) {
     const ranges = Object.entries(parameters as Fields).map(([name, rule]) => [name, String(rule)]);
     const parts = {
       assumes,

@@ -176,7 +176,7 @@ function designMatrix(features: DataMatrix, hasIntercept: boolean, signs?: Float
   return { rows, columns: columns + extra, values, sparse: starts && { starts, indices } };
 }
 
-/** Encodes the larger of two classes as 1, and the other as -1. The choice changes no constant. */
+/** Encodes the label that sorts last as 1, and the other as -1. The choice changes no constant. */
 function classSigns({ name, labels, locate }: Dataset): Float64Array {
   const classes: (number | string)[] = [];
   for (const [i, label] of labels.entries()) {

@@ -16,7 +16,7 @@ import type { LinearForm, Sdp, Solution } from '../../numerics/sdp/sdp.js';
 import { slackOf } from '../../numerics/sdp/slack.js';
 import { solved } from '../gram/solved.js';
 
-/** A diagonal entry is taken to be at least this fraction of the sum of its terms' magnitudes. */
+/** The terms of S_ii may cancel. Its size is taken to be at least this fraction of the sum of their absolute values. */
 const LEAST = 1e-2;
 /** Eigenvalues below this fraction of the largest are rounding errors. */
 const RANK = 1e-10;
@@ -30,27 +30,27 @@ type Gram = readonly (readonly [i: number, j: number, value: number])[];
  * every dual point. They solve the SDP with <E, G> added to the objective, which forces S - E >= 0. E is built from the
  * diagonal of S, so the result does not depend on units.
  *
- * @returns A function of the depth, which is roughly the relative increase of the value.
+ * @returns A function of the factor of E. That factor is roughly the relative increase of the SDP's value.
  */
-export function interiorOf(sdp: Sdp, solution: Solution, face: DualFace): (depth: number) => Float64Array {
+export function interiorOf(sdp: Sdp, solution: Solution, face: DualFace): (factor: number) => Float64Array {
   const { order } = sdp;
   const { gram, value } = solution;
   const sizes = slackSizes(sdp, solution).map((size, i) => (face.rows.has(i) ? 0 : size));
-  const spread = sizes.reduce((sum, size, i) => sum + size * gram[i * order + i], 0);
-  // E does not exceed S even if <S, G> is small, because other feasible G may be larger.
-  const unit = Math.min(1, Math.abs(value) / (spread || Math.abs(value)));
-  const inward = within(
+  const increase = sizes.reduce((sum, size, i) => sum + size * gram[i * order + i], 0);
+  // E is scaled so that <E, G> is at most the value. It is never scaled up, because other feasible G may be larger.
+  const unit = Math.min(1, Math.abs(value) / (increase || Math.abs(value)));
+  const inward = projectedDiagonal(
     sizes.map((size) => unit * size),
     kernel(sdp, face),
   );
-  return (depth) => {
-    const added = inward.map(([i, j, size]) => [i, j, depth * size] as const);
+  return (factor) => {
+    const added = inward.map(([i, j, size]) => [i, j, factor * size] as const);
     return solved({ ...sdp, objective: { ...sdp.objective, gram: [...sdp.objective.gram, ...added] } }).multipliers;
   };
 }
 
 /**
- * Returns the diagonal of sum lambda_k A_k - C, bounded away from zero by an amount that is harmless for the given G.
+ * Returns the diagonal of S. Entries near zero are raised, but by so little that <diag(S), G> grows by at most the value.
  */
 function slackSizes({ order, objective, constraints }: Sdp, { multipliers, gram, value }: Solution): Float64Array {
   const diagonal = new Float64Array(order);
@@ -65,17 +65,18 @@ function slackSizes({ order, objective, constraints }: Sdp, { multipliers, gram,
   gather(objective, -1);
   constraints.forEach(({ form }, k) => gather(form, multipliers[k]));
   return diagonal.map((entry, i) => {
-    const harmless = Math.abs(value) / (order * Math.max(gram[i * order + i], 0));
-    return Math.max(entry, Math.min(LEAST * terms[i], harmless));
+    const largestRaise = Math.abs(value) / (order * Math.max(gram[i * order + i], 0));
+    return Math.max(entry, Math.min(LEAST * terms[i], largestRaise));
   });
 }
 
 /** Returns P diag(sizes) P, where P projects onto the complement of some orthonormal vectors. */
-function within(sizes: Float64Array, free: readonly (readonly number[])[]): Gram {
+function projectedDiagonal(sizes: Float64Array, nullSpace: readonly (readonly number[])[]): Gram {
   const n = sizes.length;
-  if (free.length === 0) return Array.from(sizes, (size, i) => [i, i, size] as const).filter(([, , size]) => size > 0);
+  if (nullSpace.length === 0)
+    return Array.from(sizes, (size, i) => [i, i, size] as const).filter(([, , size]) => size > 0);
   const projection = Matrix.eye(n, n);
-  for (const v of free) projection.sub(Matrix.columnVector([...v]).mmul(Matrix.rowVector([...v])));
+  for (const v of nullSpace) projection.sub(Matrix.columnVector([...v]).mmul(Matrix.rowVector([...v])));
   const E = projection.mmul(Matrix.diag(Array.from(sizes))).mmul(projection);
   return Array.from({ length: n }, (_, i) => i).flatMap((i) =>
     Array.from({ length: n - i }, (_, j) => [i, i + j, (j === 0 ? 1 : 2) * E.get(i, i + j)] as const),

@@ -66,6 +66,7 @@ export interface ExtractedAssumptions {
   /** Whether a formula bounds a moment of the noise, and whether one is about its bias. */
   readonly boundsNoise: boolean;
   readonly boundsBias: boolean;
+  /** The formula that bounds the size of the feasible set. */
   readonly boundsSet?: Span;
 }
 
@@ -140,7 +141,7 @@ function expectNoPoint(condition: Node, points: readonly string[] = []): void {
 
 const isMeanGradient = ({ op, type }: Expr): boolean => op === 'statistic' && type.kind === 'vector';
 
-/** `E|g|^2 = G^2` is tested as `E|g|^2 <= G^2`, with which a lower bound on an expectation could fail. */
+/** `E|g|^2 = G^2` is tested as `E|g|^2 <= G^2`. That admits less noise, which could refute a true lower bound. */
 function expectUpperBounds(assumption: Property | string | undefined, claims: readonly Node[], span: Span): void {
   const boundsNoise = typeof assumption === 'object' && assumption.constants.length > 0 && mayBeNoise(assumption);
   if (boundsNoise && !claims.every(isUpperBound))
@@ -296,7 +297,7 @@ function curvatureBoundOf(lesser: Node, greater: Node, roles: AssumptionRoles): 
   return { name: isNegative ? 'weakly-convex' : 'strongly-convex', constants: [constant] };
 }
 
-/** An upper bound L on the curvature is smoothness only together with the lower bound -L. Otherwise it is one inequality. */
+/** An upper bound L on the curvature is smoothness only together with the lower bound -L. Otherwise it gives only the descent lemma. */
 function withSmoothness(
   found: readonly (Property | string)[],
   given: readonly (Property | string)[],
@@ -346,7 +347,7 @@ const isGeneric = (node: Node, roles: AssumptionRoles): boolean =>
     (part) => part.kind === 'name' && !part.mark && (part.subscripts.length === 0 || part.name === roles.counter),
   );
 
-/** Rejects a formula that would say more if each of its points were arbitrary, or if each function were the objective. */
+/** `checkWrittenOut` reads every point as arbitrary, and every function as f. This rejects the formulas that it would strengthen. */
 function expectGeneralStatement(node: Node, roles: AssumptionRoles): void {
   const nodes = allNodes(node);
   const other = nodes
@@ -430,7 +431,7 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     const isGradient = part.kind === 'derivative' || roles.gradients.includes(part.callee.name);
     const isSampled = part.kind === 'call' || part.args.length > 1 || (isRandom && part.callee.subscripts.length > 0);
     if (isGradient && isSampled) return sampleNode(point, part.span);
-    // What holds for the loss of every round is assumed of the losses as a whole.
+    // A condition on the loss f_t of any round t is written as one on f.
     const subscripts = part.callee.subscripts.filter((one) => symbolOf(one) !== roles.counter);
     return { ...part, callee: { ...part.callee, name: 'f', subscripts }, args: [point, ...part.args.slice(1)] };
   };
@@ -472,12 +473,12 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     ...symbolsIn(formula).flatMap((name) => (isBuiltIn(name) ? [] : variable(name, 'parameter'))),
   ]);
   const condition = inStandardForm(withoutRows(scope.check(formula)), false);
-  expectOfProblem(condition);
+  expectPropertyOfFunction(condition);
   return condition;
 }
 
-/** Rejects a stopping rule such as `|∇f(x_t)| >= ε`, and a definition of convexity whose λ would be one constant. */
-function expectOfProblem(condition: Expr): void {
+/** Rejects a stopping rule such as `|∇f(x_t)| >= ε`, and `f(λx + (1 - λ)y) <= ...`, which would be read for a single λ. */
+function expectPropertyOfFunction(condition: Expr): void {
   const [lesser, greater] = condition.args;
   const terms = termsOf(greater);
   const isNormOfGradient = greater.op === 'norm' && isQuery(greater.args[0], 'gradient');
