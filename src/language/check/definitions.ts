@@ -4,7 +4,7 @@ import { COUNTER, literal, NOWHERE, reference, TIME, variable } from '../ir/buil
 import type { Axis, DefinedFunction, Distribution, Equation, Expr, Type, Variable } from '../ir/nodes.js';
 import { impliedSizes, usesOf } from '../ir/ranges.js';
 import { isLiteral, isSameType, isVariable, mentions, plus, substitute } from '../ir/traverse.js';
-import { bareName, type DistributionNode, type NameNode, type Node } from '../syntax/ast.js';
+import { allNodes, bareName, type DistributionNode, type NameNode, type Node } from '../syntax/ast.js';
 import { parseExpression } from '../syntax/parser.js';
 import { fail, type Source, type Span } from '../syntax/source.js';
 import { parseDistribution } from '../syntax/statements.js';
@@ -12,6 +12,7 @@ import { abandon, TypeInference } from './inference.js';
 import { commonType, expectScalar, typeOfSizes, widen } from './operators.js';
 import { dependsOnIteration, isSize, spellings } from './references.js';
 import type { FunctionTemplate, Scope } from './scope.js';
+import { offsetOf } from './targets.js';
 
 /** One entry of `where`. */
 export interface DefinitionSource {
@@ -186,6 +187,33 @@ export class Definitions {
     return pattern.offset === 0 && sizes.length === 1 ? sizes[0] : undefined;
   }
 
+  /** In `V(x) = |x - x_1|`, x_1 may be an iterate of the method or a coordinate of the argument. */
+  private expectDistinctArguments({ parameters = [], value }: Entry): void {
+    const { time, numbersCoordinates } = this.scope.context;
+    const isIteration = (index: Node): boolean => {
+      const { symbol, offset } = offsetOf(index) ?? {};
+      return symbol
+        ? [time?.counter, time?.horizon].includes(symbol)
+        : offset === 0 || (offset !== undefined && !numbersCoordinates);
+    };
+    const isState = (name: string): boolean => {
+      const binding = this.scope.value(name);
+      return binding !== undefined && 'variables' in binding && binding.variables[0].role === 'state';
+    };
+    for (const node of allNodes(value as Node))
+      if (
+        node.kind === 'name' &&
+        parameters.includes(node.name) &&
+        isState(node.name) &&
+        node.subscripts.some(isIteration)
+      )
+        fail(
+          node.span,
+          'it is not clear whether this is an iterate or a coordinate of the argument',
+          `Give the argument another name, or write ${node.name}[i] for a coordinate.`,
+        );
+  }
+
   private template(entry: Entry): FunctionTemplate {
     const { name, patterns, parameters = [] } = entry;
     const instantiate = (types: readonly Type[], span: Span): DefinedFunction => {
@@ -198,6 +226,7 @@ export class Definitions {
       try {
         const indices = patterns.map((pattern) => this.index((pattern as Exclude<Pattern, number>).name));
         const own = parameters.map((parameter, i) => variable(parameter, 'argument', { type: types[i] }));
+        this.expectDistinctArguments(entry);
         const explicit = this.scope.with([...indices, ...own]).check(entry.value as Node);
         const offsets = patterns.map((pattern) => (pattern as Exclude<Pattern, number>).offset);
         const body = indices.reduce(

@@ -221,6 +221,7 @@ it.each<[Spec, string]>([
   [{ method: PROJECTED, claim: 'f(x_k) >= min_{x ∈ ℝ^d} f(x)' }, 'its minimum over the feasible set'],
   [{ method: SCALED, where: ['0 < h, c <= 1/L'] }, 'whether both limits apply'],
   [{ method: STEPS, where: [tex`\eta_k \le 1/L \quad \forall k \ge 3`] }, 'this condition on the sequence eta'],
+  [{ where: ['V(x) = |x - x_1|'], claim: 'V(x_k) <= f(x_0)' }, 'an iterate or a coordinate of the argument'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });
