@@ -409,6 +409,26 @@ const FALSE_THEOREMS = {
     claim: 'B <= 0*gap',
     proof: { conclusion: { 'bound(B)': '1', Delta: '1' } },
   },
+  'a bound on a gap at an infeasible point, which may be negative': {
+    assumes: [...CONVEX, 'constrained'],
+    method: 'x+ = proj(x - ∇f(x)/L)',
+    where: ['f(2*x_0) - f* <= B'],
+    claim: '0*gap <= B*|∇f(x)|^2',
+  },
+  'a bound that has the name of the horizon': {
+    assumes: [...CONVEX, 'minimizer'],
+    method: GD,
+    notation: { horizon: 'N' },
+    where: ['|x_0 - x*| <= T'],
+    claim: '|∇f(x)|^2 <= T*|∇f(x)|^2',
+  },
+  'a parameter that has the name of the multiple by which tests draw a bound': {
+    assumes: [...CONVEX, 'minimizer'],
+    method: GD,
+    where: ['|x_0 - x*| <= R', '1 <= RSlack', 'RSlack <= 4'],
+    claim: 'R*|∇f(x)|^2 <= 4*|∇f(x)|^2',
+    proof: {},
+  },
 };
 
 it.each(Object.entries(FALSE_THEOREMS))('does not prove a false theorem with %s', (_, spec) => {

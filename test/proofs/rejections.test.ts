@@ -234,15 +234,6 @@ describe('a proof is rejected', () => {
     ['an argument is missing', using('square')],
     ['"k - 1" may be negative', using('nonnegative(k - 1)')],
     ['no hypothesis with the bound "L"', using('bound(L)')],
-    [
-      'the start of the invariant: no hypothesis with the bound "B"',
-      {
-        method: 'm+ = m + ∇f(x); x+ = x - m/L',
-        where: ['|m_k| <= B'],
-        claim: '|m|^2 <= B^2',
-        proof: { invariant: '0 <= 1', start: { 'bound(B)': '1' } },
-      },
-    ],
     ['has no inequality "mixing"', using('mixing')],
     [
       'has no inequality',
@@ -319,11 +310,6 @@ describe('the checker decides', () => {
     ['f(x0) - f(x) = 3*L/2*|x0|^2 when k = 1', 'f(x0) - f(x) = L*|x0|^2 when k = 1', { assumes: ['falling(L)'] }],
     ['|m|^2 <= 0 when k = 0', '|m|^2 <= 0 when k = 1', { method: 'm0 = 0; m+ = m + ∇f(x); x+ = x - m/L' }],
     ['0 <= |x - x0|^2 when k = 1', '|x - x0|^2 <= 0 when k = 1', { method: 'u ~ normal; x+ = x + u' }],
-    [
-      '|m| <= B',
-      '2*|m| <= B',
-      { method: 'm+ = m + ∇f(x); x+ = x - m/L', where: ['|m_k| <= B'], proof: { conclusion: { 'bound(B)': '1' } } },
-    ],
     [
       '|x - x*|^2 <= R^2 when k = 0',
       '2*|x - x*|^2 <= R^2 when k = 0',

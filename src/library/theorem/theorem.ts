@@ -269,6 +269,7 @@ class TheoremBuilder {
     this.rules = Object.fromEntries(
       sampledRanges.map(([name, range]) => [this.symbolOf(name), this.parameterRule(name, range)]),
     );
+    for (const { name } of this.runs ? (spec.bounds ?? []) : []) this.expectConstantBound(name);
     this.conditions = (this.data ? [] : [spec.when ?? []].flat()).map((text) => {
       const expr = checkScalar(this.subject, { text, where: at('when') });
       return {
@@ -284,6 +285,17 @@ class TheoremBuilder {
       (parts) => this.decidable(parts),
       conjunction(this.conditions.filter(({ isOfIteration }) => isOfIteration).map(({ expr }) => expr)),
     );
+  }
+
+  /** The B of `|m_k| <= B` would be drawn as a multiple of the current |m_k|, and so would not bound the earlier ones. */
+  private expectConstantBound(name: string): void {
+    const where = this.at('where');
+    if (mentions(checkScalar(this.subject, { text: name, where }), COUNTER))
+      throw new DefinitionError({
+        where,
+        problem: `${name} bounds all iterations, which is supported only as the size of a feasible set`,
+        advice: 'Write |x - y| <= D, or |x_0 - x*| <= R. A condition on one iteration follows the claim, after "when".',
+      });
   }
 
   build(): Theorem {

@@ -125,11 +125,11 @@ export class Facts {
     return reject(`the inequality "${name}" is not available here`);
   }
 
-  /** A hypothesis such as `|x_0 - x*| <= R`, squared. One that depends on k is only known for the k of the claim. */
+  /** A hypothesis such as `|x_0 - x*| <= R`, squared. */
   private bound(run: SymbolicRun, constant: Expr): Relation {
-    const { setting, stage } = this.obligation;
+    const { setting } = this.obligation;
     const hypothesis = constant.op === 'variable' && setting.statement.bounds.get(constant.variable.symbol);
-    if (!hypothesis || (IR.mentions(hypothesis, COUNTER) && (stage.kind === 'start' || stage.kind === 'step')))
+    if (!hypothesis || IR.mentions(hypothesis, COUNTER))
       return reject(`no hypothesis with the bound ${run.text(constant)} holds here`);
     const isNorm = run.scalar(hypothesis.args[0], this.env).square !== undefined;
     const sides = hypothesis.args.map((side) => (isNorm ? apply('power', [side, literal(2)]) : side));

@@ -153,7 +153,8 @@ export class Field {
   }
 
   /** Returns a sign that the function has at all actual points, if one can be shown. */
-  sign({ numerator }: Fraction): Sign | undefined {
+  sign({ numerator, integer }: Fraction): Sign | undefined {
+    if (integer <= 0n) reject('a denominator is not positive');
     let best = this.signOnBox(numerator);
     for (const { value, sign } of best === 'positive' ? [] : this.hypotheses) {
       const cofactor = quotient(numerator, value);

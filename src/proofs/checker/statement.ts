@@ -15,6 +15,7 @@ import {
 import { numeralValue, previousKeys, unfold } from '../../language/ir/formula.js';
 import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import { explicitStep, inexactGradientOf } from '../../language/ir/rewrites.js';
+import { isNonNegative } from '../../language/ir/signs.js';
 import { parameterKey, symbolFor } from '../../language/ir/symbols.js';
 import { availableAfter, isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -168,11 +169,16 @@ function withFreeBounds({ parameters: rules, parse }: Theorem, checked: CheckedF
     const name = checked.upperBounds.find(({ testParameter }) => testParameter === key)?.name;
     if (!name) return [key, rule];
     const [symbol, range] = [symbolFor(name), rule.hypothesis as Extract<ParameterRule, { kind: 'range' }>];
-    const product = expand(checked.check(parseExpression({ text: name, where: 'where' })));
+    const isMultiple = IR.isLiteral(range.low, 1) && range.high.op === 'constant';
+    if (!isMultiple || symbol === HORIZON.symbol || symbol in rules)
+      reject(`the name ${name} or ${key} has two meanings`);
     // Ranges and conditions write D for |x_0 - x*|, and Delta for the initial gap.
-    for (const one of [product, expand(unfold(parse(name)))]) symbols.set(canonicalKey(one), symbolNamed(symbol));
-    bounds.set(symbol, apply(range.open.low ? '<' : '<=', [product.args[1], symbolNamed(symbol)]));
-    return [symbol, { ...range, low: literal(0) }];
+    const products = [checked.check(parseExpression({ text: name, where: 'where' })), unfold(parse(name))].map(expand);
+    for (const one of products) symbols.set(canonicalKey(one), symbolNamed(symbol));
+    bounds.set(symbol, apply(range.open.low ? '<' : '<=', [products[0].args[1], symbolNamed(symbol)]));
+    const signs = { convex: new Set<string>(), positive: new Set(['D', 'Delta']), statements: [] };
+    const isSigned = !products.some(({ args }) => isNonNegative(args[1], signs));
+    return [symbol, { ...range, low: isSigned ? apply('negate', [range.high]) : literal(0) }];
   });
   return { parameters: Object.fromEntries(parameters), bounds, expand };
 }

@@ -222,6 +222,10 @@ it.each<[Spec, string]>([
   [{ method: SCALED, where: ['0 < h, c <= 1/L'] }, 'whether both limits apply'],
   [{ method: STEPS, where: [tex`\eta_k \le 1/L \quad \forall k \ge 3`] }, 'this condition on the sequence eta'],
   [{ where: ['V(x) = |x - x_1|'], claim: 'V(x_k) <= f(x_0)' }, 'an iterate or a coordinate of the argument'],
+  [{ method: PROXIMAL, where: ['f(x_0) - f(x*) <= B'] }, 'may be negative'],
+  [{ parameters: { c: '[-2, -1]' }, where: ['c*|x_0 - x*|^2 <= R'] }, 'may be negative'],
+  [{ where: ['|x_0 - x*|^2 <= R^2', 'R ∈ ℝ'] }, 'a radius cannot be negative'],
+  [{ where: ['|gap| <= B'] }, 'B bounds all iterations'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

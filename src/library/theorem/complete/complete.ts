@@ -111,6 +111,7 @@ class Completion {
       notation: subject === 'data' ? undefined : roles,
       variables,
       isVarying,
+      isSigned,
       hasOptimum: subject === 'method',
       isObjective: (terms) => isWholeObjective(terms, parsed, isFunction),
       namesCounter: parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),

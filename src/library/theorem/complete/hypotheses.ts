@@ -58,6 +58,8 @@ export interface HypothesisSetting {
   readonly hasOptimum: boolean;
   /** Tests whether the sum of some functions is what the problem minimizes. */
   readonly isObjective: (terms: readonly string[]) => boolean;
+  /** Tests for an entry of `parameters` whose range is not known to be positive. */
+  readonly isSigned: (name: string) => boolean;
   /** Tests for a symbol that already has a value, such as a constant of an assumption. */
   readonly isKnown: (name: string) => boolean;
   readonly isFunction: (name: string) => boolean;
@@ -391,7 +393,7 @@ export class Hypotheses {
       text: numbers ? printed(numbers) : excerpt(node.span),
       isStrict,
       symbols: symbolsIn(node),
-      isOfPoints: !numbers && isNonNegative(node),
+      isOfPoints: !numbers && this.isNonNegative(node),
     };
   }
 
@@ -402,6 +404,8 @@ export class Hypotheses {
     );
     // `|x_0 - x*|^2 <= R^2` is a limit of R.
     if (distance?.kind === 'bars' && radius && this.parameterOf(radius)) {
+      if (this.isSigned(this.parameterOf(radius)!.name))
+        fail(radius.span, 'a radius cannot be negative', 'Leave out its range.');
       this.addInequality({ ...inequality, left: distance, right: radius });
       return;
     }
@@ -429,9 +433,24 @@ export class Hypotheses {
     } else if (!this.addSolved(inequality)) this.addCondition(inequality, isStrict ? '<' : '<=');
   }
 
+  /** Tests for sums and products of norms, of positive symbols, and of gaps such as f(x_0) - f*. */
+  private isNonNegative(node: Node): boolean {
+    if (node.kind === 'bars' || node.kind === 'number') return true;
+    if (node.kind === 'name') return !node.mark && !this.isSigned(node.name) && !this.setting.isSigned(node.name);
+    if (node.kind === 'power') return this.isNonNegative(node.base);
+    if (node.kind === 'reduce') return this.isNonNegative(node.body);
+    if (node.kind === 'binary' && node.operator === '-')
+      return node.left.kind === 'call' && this.setting.isObjective([node.left.callee.name]) && isOptimum(node.right);
+    const isMonotone =
+      node.kind === 'call'
+        ? ['sqrt', 'max'].includes(node.callee.name)
+        : ['binary', 'product', 'group'].includes(node.kind);
+    return isMonotone && childNodes(node).every((child) => this.isNonNegative(child));
+  }
+
   /** Rejects a limit that no range can express. */
   private expectLimit(name: string, side: 'lower' | 'upper', limit: Node): void {
-    const { notation, variables, isFunction } = this.setting;
+    const { notation, isFunction } = this.setting;
     if (!notation) {
       if (
         this.sizesOf(name)?.length === 2 &&
@@ -445,25 +464,11 @@ export class Hypotheses {
       return;
     }
     if (checkNumbers(limit, isFunction)) return;
-    if (side === 'lower' && !isNonNegative(limit))
+    if (side === 'lower' && !this.isNonNegative(limit))
       fail(
         limit.span,
         `this limit of ${name} may be negative, which is not supported`,
         'Bound a distance or a gap, as in f(x_0) - f* <= B.',
-      );
-    const isCurrent = (node: Node): boolean =>
-      node.kind === 'name' &&
-      variables.has(node.name) &&
-      node.mark !== '*' &&
-      node.subscripts.every((one) => offsetOf(one)?.symbol === notation.counter);
-    const bases = allNodes(limit).flatMap((node) =>
-      node.kind === 'power' && offsetOf(node.exponent)?.symbol === undefined ? node.base : [],
-    );
-    if (allNodes(limit).some((node) => isCurrent(node) && !bases.includes(node)))
-      fail(
-        limit.span,
-        'a bound on all iterates is supported only as the size of a feasible set',
-        'Write |x - y| <= D, or |x_0 - x*| <= R.',
       );
   }
 
@@ -740,20 +745,6 @@ function addLimit(limits: Limit[], limit: Limit): void {
   const position = limits.findIndex(({ text }) => text === limit.text);
   if (position < 0) limits.push(limit);
   else if (limit.isStrict) limits[position] = limit;
-}
-
-/** Tests for sums and products of norms, of positive symbols, and of gaps such as f(x_0) - f*. */
-function isNonNegative(node: Node): boolean {
-  if (node.kind === 'bars' || node.kind === 'number') return true;
-  if (node.kind === 'name') return !node.mark;
-  if (node.kind === 'power') return isNonNegative(node.base);
-  if (node.kind === 'reduce') return isNonNegative(node.body);
-  if (node.kind === 'binary' && node.operator === '-') return node.left.kind === 'call' && isOptimum(node.right);
-  const isMonotone =
-    node.kind === 'call'
-      ? ['sqrt', 'max'].includes(node.callee.name)
-      : ['binary', 'product', 'group'].includes(node.kind);
-  return isMonotone && childNodes(node).every(isNonNegative);
 }
 
 /** Tests for f*, f(x*), inf f and min_x f(x). */
