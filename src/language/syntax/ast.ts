@@ -69,6 +69,8 @@ export type SetNode =
       readonly name: string;
       readonly sizes: readonly Node[];
       readonly subscripts?: readonly Node[];
+      /** Set for `f: ℝ^d -> ℝ`. The element is then the function, and this is its domain. */
+      readonly isDomain?: true;
     };
 
 export type Mark = '+' | '-' | '*';

@@ -1,13 +1,10 @@
 /** Parses the lines of an update rule, and the distributions that variables are drawn from. */
 
-import { bareName, type DistributionNode, type Node, nameNode, type StatementNode } from './ast.js';
+import { bareName, type DistributionNode, type Node, type StatementNode } from './ast.js';
 import { ExpressionParser } from './parser.js';
 import { parseSet, parseSizes, rangeEnd } from './sets.js';
 import { fail, type Source } from './source.js';
 import { TokenStream } from './tokenStream.js';
-
-/** Stands for the argument of f in `f: ℝ^d -> ℝ`. No formula can contain this name. */
-export const ANY_POINT = 'any point';
 
 /**
  * Parses statements that are separated by commas, semicolons or line breaks.
@@ -65,7 +62,7 @@ function statement(parser: ExpressionParser): StatementNode | undefined {
   if (isQuantifier) tokens.takeAll(['all', 'every', 'each', 'any']);
   const left = parser.statement();
   if (isQuantifier && left.kind === 'name' && !hasConditionInList(tokens)) return skipSymbols(tokens);
-  if (left.kind === 'name' && tokens.take(':')) return signature(parser, from);
+  if (left.kind === 'name' && tokens.take(':')) return signature(parser, left);
   if (left.kind === 'member' && left.set.kind === 'integers')
     return { kind: 'range', target: left.element, first: left.set.first, last: left.set.last, span: left.span };
   if (tokens.take('times')) {
@@ -93,15 +90,16 @@ function skipSymbols(tokens: TokenStream): undefined {
   while (tokens.take(',')) tokens.next();
 }
 
-/** Parses the rest of `f: ℝ^d -> ℝ`, which says no more than that the points lie in the domain. */
-function signature(parser: ExpressionParser, from: number): StatementNode | undefined {
+/** Parses the rest of `f: ℝ^d -> ℝ`, as a condition that keeps the name of the function and its domain. */
+function signature(parser: ExpressionParser, element: Node): StatementNode | undefined {
   const { tokens } = parser;
   const set = parseSet(parser);
   tokens.expect('->', 'and the range of the function');
   if (!tokens.take('Reals') || tokens.is('_'))
     tokens.unexpected('ℝ', 'Leave out this declaration, and state f(x) >= 0 if you need it.');
-  const span = tokens.spanFrom(from);
-  return set && { kind: 'suppose', condition: { kind: 'member', element: nameNode(ANY_POINT, span), set, span }, span };
+  const span = tokens.spanFrom(element.span.from);
+  if (set?.kind !== 'named') return undefined;
+  return { kind: 'suppose', condition: { kind: 'member', element, set: { ...set, isDomain: true }, span }, span };
 }
 
 /** Tests whether a node has the form of `x_{k+1}`, `x^{k+1}` or `x'`. */

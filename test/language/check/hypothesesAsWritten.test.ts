@@ -120,6 +120,8 @@ it.each<[Spec, string]>([
   [{ method: SCALED, where: ['h^2 = 1/4'] }, 'h = sqrt(1/4)'],
   [{ method: SCALED, where: ['-c > 0', 'h = exp(c)'] }, 'c in (-inf, 0)'],
   [{ method: SCALED, where: ['-h < 1', 'h < 1'] }, 'h in (-1, 1)'],
+  [{ where: ['phi: ℝ -> ℝ', 'phi(u) = u^2'], claim: 'phi(gap) <= 1' }, 'smooth(L), minimizer\n'],
+  [{ method: 'w_{t+1} = w_t - ∇f(w_t)/L', where: ['w_t ∈ ℝ^2'], claim: 'gap <= 1' }, 'minimizer, d = 2'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
@@ -226,6 +228,7 @@ it.each<[Spec, string]>([
   [{ parameters: { c: '[-2, -1]' }, where: ['c*|x_0 - x*|^2 <= R'] }, 'may be negative'],
   [{ where: ['|x_0 - x*|^2 <= R^2', 'R ∈ ℝ'] }, 'a radius cannot be negative'],
   [{ where: ['|gap| <= B'] }, 'B bounds all iterations'],
+  [{ where: ['x_0 ∈ ℝ_+'] }, 'cannot be confined'],
 ])('rejects %j', (spec, reason) => {
   expect(() => define(spec)).toThrow(reason);
 });

@@ -17,7 +17,6 @@ import {
 } from '../../../language/syntax/ast.js';
 import { isLatex } from '../../../language/syntax/lexer.js';
 import { fail, type Span, spanning, spanText } from '../../../language/syntax/source.js';
-import { ANY_POINT } from '../../../language/syntax/statements.js';
 import { type Equation, headOf, isEquation, isSpecialValue, NUMBER_SETS, type Relation, sidesOf } from './relations.js';
 import { checkNumbers, excerpt, printed, solveFor, symbolOf, symbolsIn } from './scalars.js';
 
@@ -358,11 +357,17 @@ export class Hypotheses {
         : undefined;
     const [index] = node.subscripts;
     return !hasOptimum &&
-      node.name === notation.iterate &&
+      node.name === this.iterate &&
       index.kind === 'number' &&
       Number(index.digits) === notation.first
       ? 'x0'
       : undefined;
+  }
+
+  /** The notation names the iterate only if the method has several variables. */
+  private get iterate(): string | undefined {
+    const { notation, variables } = this.setting;
+    return variables.size === 1 ? [...variables][0] : notation?.iterate;
   }
 
   private isAnyIndex(script: Node): boolean {
@@ -660,31 +665,37 @@ export class Hypotheses {
   /** The points of `x ∈ ℝ^2` have two coordinates. A symbol such as the n of ℝ^n is any dimension. */
   private addDimension({ name, sizes }: Extract<SetNode, { kind: 'named' }>, span: Span): void {
     if (sizes.length > 1) fail(span, 'the iterate cannot be a matrix', 'Write it as a vector in ℝ^d.');
+    if (name !== 'Reals' && NUMBER_SETS.includes(name))
+      fail(span, 'the points cannot be confined to this set', 'Write ℝ or ℝ^d.');
     const size = sizes.length === 0 ? '1' : sizes[0].kind === 'number' ? sizes[0].digits : undefined;
     if (name === 'Reals' && size && !this.conditions.includes(`d = ${size}`)) this.conditions.push(`d = ${size}`);
+  }
+
+  private addIntegers(left: Node, set: Extract<SetNode, { kind: 'integers' }>, span: Span): void {
+    const parameter = this.parameterOf(left);
+    if (set.first.kind === 'negate')
+      fail(set.first.span, 'a range of integers cannot start below 0', 'Shift the parameter.');
+    if (parameter?.time)
+      fail(
+        span,
+        'an arbitrary sequence of integers is not supported',
+        `For a random index write ${spanText(left.span)} ~ 1..n.`,
+      );
+    if (parameter) this.limitsOf(parameter.name).isInteger = true;
+    this.addInequality({ kind: 'inequality', left: set.first, right: left, isStrict: false, span });
+    if (set.last) this.addInequality({ kind: 'inequality', left, right: set.last, isStrict: false, span });
   }
 
   private addMembership({ left, set, span }: Extract<Relation, { kind: 'member' }>): void {
     const parameter = this.parameterOf(left);
     if (set.kind === 'integers') {
-      if (set.first.kind === 'negate')
-        fail(set.first.span, 'a range of integers cannot start below 0', 'Shift the parameter.');
-      if (parameter?.time)
-        fail(
-          span,
-          'an arbitrary sequence of integers is not supported',
-          `For a random index write ${spanText(left.span)} ~ 1..n.`,
-        );
-      if (parameter) this.limitsOf(parameter.name).isInteger = true;
-      this.addInequality({ kind: 'inequality', left: set.first, right: left, isStrict: false, span });
-      if (set.last) this.addInequality({ kind: 'inequality', left, right: set.last, isStrict: false, span });
+      this.addIntegers(left, set, span);
       return;
     }
     const { notation } = this.setting;
-    if (notation && (headOf(left) === notation.iterate || bareName(left) === ANY_POINT)) {
-      this.addDimension(set, span);
-      return;
-    }
+    const isOfSpace = headOf(left) === (set.isDomain ? notation?.objective : this.iterate);
+    if (notation && isOfSpace) this.addDimension(set, span);
+    if ((notation && isOfSpace) || set.isDomain) return;
     if (notation && parameter && set.sizes.length > 0 && this.setting.usedByMethod.has(parameter.name))
       fail(
         span,

@@ -157,4 +157,4 @@ export const isRandomQuantity = (node: Node): boolean =>
 export const isPointMembership = (relation: Relation): boolean =>
   relation.kind === 'member' &&
   relation.set.kind === 'named' &&
-  (relation.set.sizes.length > 0 || !NUMBER_SETS.includes(relation.set.name));
+  (relation.set.isDomain || relation.set.sizes.length > 0 || !NUMBER_SETS.includes(relation.set.name));
