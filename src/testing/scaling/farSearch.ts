@@ -31,7 +31,7 @@ export interface FarSearchResult {
 }
 
 /** The number of test cases for each profile at the levels 1 to 5, which are searched globally. */
-const BOX_EVALUATIONS = [40, 36, 32, 24, 16];
+const BOX_EVALUATIONS = [48, 40, 32, 24, 16];
 const LAST_LEVEL = 10;
 const LONGEST_PEP = 32;
 /**
@@ -39,11 +39,6 @@ const LONGEST_PEP = 32;
  * rise.
  */
 const JUMPS = [8, 11];
-/**
- * A jump gets this fraction of the work of a level, and only short runs at random points. `searchPairs` makes the long
- * ones.
- */
-const JUMP = { fraction: 0.75, longestRandomRun: 2 ** 15 };
 const FARTHEST_LEVEL = Math.max(...JUMPS);
 /** The largest work of a blind run: one that is made although the ratio has not risen in its direction. */
 const LONGEST_BLIND_RUN = 2 ** 13;
@@ -120,9 +115,8 @@ class FarSearch {
     )
       level++;
     if (profile.direction.key === HORIZON) return;
-    const budget = { ...this.budget, work: JUMP.fraction * this.budget.work, longestRandomRun: JUMP.longestRandomRun };
     for (const jump of JUMPS.filter((far) => far > level))
-      this.extend(profile, jump, { ...budget, evaluations: 16, isGlobal: true });
+      this.extend(profile, jump, { ...this.budget, evaluations: 16, isGlobal: true });
   }
 
   /**

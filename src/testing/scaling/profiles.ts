@@ -44,8 +44,6 @@ export interface LevelBudget {
   readonly work: number;
   /** The largest work of one run. */
   readonly longestRun: number;
-  /** The largest work of a run at a point that is chosen at random. Default: `longestRun`. */
-  readonly longestRandomRun?: number;
   /** The work of measuring a sampled maximum again on new runs. */
   readonly remeasuring: number;
   /** A sampled maximum below this ratio is not measured again. Default 0. */
@@ -97,7 +95,7 @@ export class ProfileSearch {
 
   /** Adds the maximum at a level to a profile. Returns false if no point there is admissible and affordable. */
   extend(profile: Profile, level: number, budget: LevelBudget): boolean {
-    const { isGlobal = level <= BOX_LEVELS, longestRandomRun = budget.longestRun } = budget;
+    const { isGlobal = level <= BOX_LEVELS } = budget;
     const families = this.space.families.filter(({ coordinates }) =>
       coordinates.some(({ key }) => key === profile.direction.key),
     );
@@ -128,7 +126,7 @@ export class ProfileSearch {
       const best = this.best(isExploring ? found.filter(({ point }) => point.family === family) : found);
       const isNew = !best || (isExploring && this.random.uniform() < (profile.maxima.length > 0 ? 0.25 : 0.6));
       const point = isNew ? this.randomPoint(profile, family, level) : this.neighbor(profile, best.point, isGlobal);
-      if (this.space.cost(point) <= longestRandomRun) evaluate(point);
+      evaluate(point);
     }
     if (found.length === 0) return false;
     const maximum = this.unbiasedMaximum(found, budget, isGlobal);
