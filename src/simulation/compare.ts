@@ -12,7 +12,7 @@ import { compile, freeSymbols, previousKeys } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { assumedName, floatField, roughField } from './experiment.js';
-import type { Claim, ObservedRow } from './theorem.js';
+import { type Claim, isQualitativeLimit, type ObservedRow } from './theorem.js';
 import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
 
 /** The result of comparing the two sides of a claim in one row. */
@@ -21,7 +21,7 @@ export interface Comparison {
   readonly ratio: number;
   /**
    * `close` is within rounding error, so high precision must decide. `skipped` means that both sides are only rounding
-   * error. `undefined` means that a side is NaN or infinite.
+   * error, or that the claim says nothing about this row. `undefined` means that a side is NaN or infinite.
    */
   readonly outcome: 'holds' | 'close' | 'violated' | 'skipped' | 'undefined';
   /** The amount by which the claim fails, in the unit of its sides. It is at most 0 if the claim holds. */
@@ -169,6 +169,7 @@ const UNDEFINED: Result = { ratio: 0, outcome: 'undefined' };
 function compareSides(context: Context, sides: Sides): Result {
   const { claim, A } = context;
   const { l, r } = sides;
+  if (isQualitativeLimit(claim)) return SKIPPED;
   if (claim.is === '<=>') {
     if ([l, r].some((side) => Number.isNaN(A.toNumber(side)))) return UNDEFINED;
     const agree = (A.toNumber(l) !== 0) === (A.toNumber(r) !== 0);

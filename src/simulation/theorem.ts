@@ -89,6 +89,10 @@ export const averagedIn = ({
 }: Pick<Claim, 'left' | 'right' | 'quantifier'>): readonly Expr[] =>
   quantifier.kind === 'in-expectation' && quantifier.isOfBothSides ? [left, right] : [left];
 
+/** Tests for a limit that does not say from which iteration and how closely it holds. No finite run contradicts it. */
+export const isQualitativeLimit = ({ quantifier, when, tolerance }: Claim): boolean =>
+  quantifier.kind === 'limit' && (when === undefined || tolerance === undefined);
+
 export type Relation = '<=' | '>=' | '=' | '<=>';
 
 /** The formulas of a claim are scalar formulas (`language/ir/formula.ts`) of the constants, parameters and measures. */

@@ -12,7 +12,13 @@ import { type EffortOptions, effortOf, type Level } from '../simulation/effort.j
 import { scenarioLabel, underTest } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim, firstAsymptoticIndex, type Theorem } from '../simulation/theorem.js';
+import {
+  averagedIn,
+  type Claim,
+  firstAsymptoticIndex,
+  isQualitativeLimit,
+  type Theorem,
+} from '../simulation/theorem.js';
 import { claimNumber, exactTrial, type UserTestCase } from '../simulation/userTestCase.js';
 import { decide } from './confirm.js';
 import { describeCase } from './describeTestCase.js';
@@ -118,7 +124,7 @@ function directness(runner: TestRunner, claim: Claim, entry: Entry): Directness 
     case 'almost-surely':
       return undefined;
     default:
-      return 'every-run';
+      return isQualitativeLimit(claim) ? undefined : 'every-run';
   }
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../simulation/generateTestCase.js';
 import { scenarioNamed } from '../simulation/registry.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
+import { type Claim, isQualitativeLimit, type Theorem } from '../simulation/theorem.js';
 import { type AscentObjective, ascend } from './ascent.js';
 import { PILOT_SAMPLE } from './candidateFilter.js';
 import { runCost, samplingCost } from './costModel.js';
@@ -144,7 +144,7 @@ interface Climber {
 export function targets(claims: readonly Claim[], work = 0): Target[] {
   const isTarget = ({ is, expected }: Claim): boolean =>
     expected === 'holds' && is !== '<=>' && (is !== '=' || work >= MIN_WIDE_WORK);
-  return claims.flatMap((claim, index) => (isTarget(claim) ? [{ index, claim }] : []));
+  return claims.flatMap((claim, index) => (isTarget(claim) && !isQualitativeLimit(claim) ? [{ index, claim }] : []));
 }
 
 /**

@@ -10,11 +10,12 @@ import { UnsupportedError } from '../common/errors.js';
 import { type ComparedRow, comparedRows, type Directness, leastOf } from '../simulation/comparedRows.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim } from '../simulation/theorem.js';
+import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';
 import { auditTrial } from '../simulation/validateScenario.js';
 import { type ClaimResult, FLOAT_DIGITS, type Refuting, type ScenarioTally, tallyFor, UNMET } from './claimResult.js';
 import { decide, PRECISE_DIGITS } from './confirm.js';
 import { VISIBLE } from './earliestViolation.js';
+import { describeLimitTrend } from './limitTrend.js';
 import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
 
@@ -23,6 +24,8 @@ const UNTESTED: ClaimResult = { ...UNMET, testMethods: [], flags: [], tallies: n
 
 /** Tests a claim with the strongest method that its quantifier allows: exact comparisons if possible, otherwise sampling. */
 export function testClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
+  if (isQualitativeLimit(claim))
+    return { ...UNTESTED, unmet: false, reason: describeLimitTrend(runner, claim, entries) };
   switch (claim.quantifier.kind) {
     case 'every-run':
     case 'limit':
