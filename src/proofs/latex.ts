@@ -1,6 +1,7 @@
 /** Writes a proof as LaTeX: its cases, its invariants, and the weighted inequalities of each obligation. */
 
 import type { Expr } from '../language/ir/nodes.js';
+import { isDraw } from '../language/ir/randomness.js';
 import { contains, isApply } from '../language/ir/traverse.js';
 import { latexOf } from '../language/print/latex.js';
 import type { Node } from '../language/syntax/ast.js';
@@ -11,7 +12,7 @@ import type { Condition } from './checker/assumptions.js';
 import { type Goal, goalsOf } from './checker/check.js';
 import { splitName } from './checker/facts.js';
 import { COMPONENT, parseIn, STEP_SIZE } from './checker/obligation.js';
-import { isRandom, readStatement, type Statement } from './checker/statement.js';
+import { readStatement, type Statement } from './checker/statement.js';
 import type { Remainders } from './squaresLatex.js';
 
 /** What the inequalities are called that do not come from an assumption. */
@@ -79,7 +80,7 @@ class ProofPrinter {
     const condition = this.statement.assumptions.conditions.get(name);
     if (!condition && !BUILT_IN[name])
       return `${name.startsWith('invariant') ? 'the invariant' : `the lemma \\emph{${name.replace('+', '')}}`}${name.endsWith('+') ? ' after the step' : ''}`;
-    const preposition = condition && !contains(condition.holds, isRandom) ? 'at' : 'for';
+    const preposition = condition && !contains(condition.holds, isDraw) ? 'at' : 'for';
     return `${condition ? titleOf(name) : BUILT_IN[name]}${args.length > 0 ? ` ${preposition} ${args.map((one) => this.argument(one)).join(', ')}` : ''}`;
   }
 

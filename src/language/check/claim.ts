@@ -2,9 +2,20 @@
 
 import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
+import { isRandom, isRandomNode } from '../ir/randomness.js';
 import { firstAllowedBy, fromIteration, windowConditions } from '../ir/schedule.js';
 import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
-import { contains, isApply, isLiteral, isSame, isScalar, mentions, rewrite } from '../ir/traverse.js';
+import {
+  contains,
+  isApply,
+  isLiteral,
+  isSame,
+  isScalar,
+  mentions,
+  references,
+  rewrite,
+  timeOf,
+} from '../ir/traverse.js';
 import { allNodes, bareName, type NameNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { parseClaim } from '../syntax/parser.js';
 import { fail, type Source, spanText, wholeSpan } from '../syntax/source.js';
@@ -203,7 +214,7 @@ class ClaimChecker {
     if ([a, b].flatMap(expectationsIn).some(isConditional))
       return {
         // The claim implies the same for the means of both sides, and that is what is tested.
-        sense: { kind: 'expectation', isOfBothSides: contains(b, isRandom), given: this.given(node, [a, b]) },
+        sense: { kind: 'expectation', isOfBothSides: needsExpectation(b), given: this.given(node, [a, b]) },
         left: averaged(expectScalar(a)),
         relation: operator,
         right: averaged(expectScalar(b)),
@@ -245,7 +256,7 @@ class ClaimChecker {
     if (states.length !== sides.flatMap(expectationsIn).length || !states.every((one) => isSame(one, state)))
       return false;
     if (state.op !== 'variable' || availableAfter(state).offset !== last - 1) return false;
-    return !sides.some((side) => findOutsideExpectation(side, (part) => isRandom(part) && !isSame(part, state)));
+    return !sides.some((side) => findOutsideExpectation(side, (part) => isRandomNode(part) && !isSame(part, state)));
   }
 
   /** `E_k[...]` is conditional on the whole past. After a bar there may be less, or a later sample. */
@@ -372,7 +383,7 @@ function comparison(left: Expr, relation: '<=' | '>=' | '=', right: Expr): Check
   }
   const outside = [left, right]
     .filter(hasExpectation)
-    .map((side) => findOutsideExpectation(side, isRandom))
+    .map((side) => findOutsideExpectation(side, isRandomNode))
     .find((found) => found !== undefined);
   if (outside)
     fail(
@@ -383,7 +394,7 @@ function comparison(left: Expr, relation: '<=' | '>=' | '=', right: Expr): Check
   return {
     sense: {
       kind: 'expectation',
-      isOfBothSides: hasExpectation(right) && contains(right, isRandom),
+      isOfBothSides: hasExpectation(right) && needsExpectation(right),
       given: impliedCondition(left, right),
     },
     left: averaged(left),
@@ -407,18 +418,12 @@ export function minimumIn(side: Expr): ExprOf<'reduce'> | undefined {
   return part.op === 'reduce' && part.by === 'min' && part.index.sort === 'iteration' ? part : undefined;
 }
 
-/** Whether a node may differ between two runs on the same problem. */
-function isRandom(expr: Expr): boolean {
-  if (expr.op !== 'variable') return false;
-  const { role, equations } = expr.variable;
-  // The first value of a local variable is computed in the first iteration, and so is not an initial value.
-  if (role !== 'local' && expr.args.length > 0 && isLiteral(expr.args.at(-1)!, 0)) return false;
-  if (role !== 'definition') return role === 'state' || role === 'local' || role === 'measure';
-  // A step size is a formula of the counter and the parameters.
-  const isFixed = (part: Expr): boolean =>
-    part.op === 'variable' ? ['parameter', 'index', 'counter'].includes(part.variable.role) : part.op !== 'draw';
-  return !equations?.every(({ value }) => !contains(value, (part) => !isFixed(part)));
-}
+/**
+ * Tests whether the right side keeps its expectation. One that changes during the run does so even for a deterministic
+ * method, which a variant of the theorem may replace by a random one.
+ */
+const needsExpectation = (side: Expr): boolean =>
+  isRandom(side) || references(side).some((use) => isOfRun(use) && !isLiteral(timeOf(use) ?? NOW, 0));
 
 function findOutsideExpectation(expr: Expr, test: (part: Expr) => boolean): Expr | undefined {
   if (isExpectation(expr)) return undefined;

@@ -31,7 +31,9 @@ export function viewBindings(
     const isLocal = view.endsWith('-');
     const name = view.slice(0, view.length - Number(isLocal) - (kind === 'family' ? '_i'.length : 0));
     const axes = kind === 'family' ? [{ first: 1, size: reference(COUNT) }, TIME] : [TIME];
-    const declared = variable(name, isLocal ? 'local' : 'state', { axes, type: kind === 'scalar' ? SCALAR : POINT });
+    const type = kind === 'scalar' ? SCALAR : POINT;
+    // Code may also draw the initial values of its variables.
+    const declared = variable(name, isLocal ? 'local' : 'state', { axes, type, randomFrom: view === 'x' ? 1 : 0 });
     bindings.set(name, { variables: [...(bindings.get(name)?.variables ?? []), declared] });
   }
   return bindings;

@@ -2,6 +2,7 @@
 
 import { COUNT, COUNTER, literal, NOW, POINT, reference, TIME, variable } from '../ir/build.js';
 import type { Expr, Notation, Reference, Statement, Type, UpdateRule, Variable } from '../ir/nodes.js';
+import { markRandomVariables } from '../ir/randomness.js';
 import { withoutRows } from '../ir/rewrites.js';
 import { withRunningTotals } from '../ir/runningTotals.js';
 import {
@@ -200,6 +201,7 @@ class RuleChecker {
     const rule = { notation, iterate, variables, parameters: [...this.parameters.values()], statements };
     rejectRedeclared(rule, this.setting.numbers ?? []);
     validateRule(rule);
+    markRandomVariables(rule);
     const defaultTime = (of: Variable): Expr | undefined => (this.constants.has(of) ? literal(0) : undefined);
     const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, defaultTime }]));
     return { ...rule, hasSuperscripts, bindings, declaredRange: (name) => this.ranges.get(name) };

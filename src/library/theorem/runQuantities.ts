@@ -12,6 +12,7 @@ import { COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
 import { showDimension } from '../../language/ir/dimension.js';
 import { leavesOf, mapLeaves, soleSymbol, storedTime } from '../../language/ir/formula.js';
 import type { Expr, Notation, Reference, Variable } from '../../language/ir/nodes.js';
+import { isRandom } from '../../language/ir/randomness.js';
 import { isScalarOperation } from '../../language/ir/scalarOperations.js';
 import { isNonNegative, type KnownSigns } from '../../language/ir/signs.js';
 import { isReserved } from '../../language/ir/symbols.js';
@@ -54,6 +55,12 @@ export interface QuantitySetting {
   readonly formulaOf: (schedule: Reference) => Expr;
   /** Returns the theorem's variable for a symbol of the library, unless the symbol has another meaning there. */
   readonly builtIn: (symbol: string) => Variable | undefined;
+}
+
+/** All runs of a test case share their stored initial values, so a random one needs a measure of its own. */
+function storedTimeOf(use: Reference): ReturnType<typeof storedTime> {
+  const time = storedTime(timeOf(use)!);
+  return time === 'initial' && isRandom(use) ? undefined : time;
 }
 
 export class RunQuantities {
@@ -107,7 +114,7 @@ export class RunQuantities {
     const isStored =
       expr.op === 'variable' && expr.args.length === 1 && isOfRun(expr) && expr.variable.role !== 'local';
     const isMistakable = isStored && expr.variable.role === 'state' && isReserved(expr.variable.symbol);
-    if (isStored && !isMistakable && storedTime(timeOf(expr)!)) {
+    if (isStored && !isMistakable && storedTimeOf(expr)) {
       if (expr.variable.role === 'state') this.addMeasure(expr.variable.symbol, { ...expr, args: [NOW] });
       return expr;
     }
@@ -174,7 +181,7 @@ export class RunQuantities {
   /** A quantity of the previous iteration or of the start shares its measure with that of the current iteration. */
   private measuredQuantity(expr: Expr): Expr {
     const uses = references(expr).filter(isOfRun);
-    const times = new Set(uses.map((use) => (use.variable.role === 'local' ? undefined : storedTime(timeOf(use)!))));
+    const times = new Set(uses.map((use) => (use.variable.role === 'local' ? undefined : storedTimeOf(use))));
     const [time] = times.size === 1 ? times : [];
     const atTime = (iteration: Expr): Expr =>
       rewrite(expr, (part) =>

@@ -353,12 +353,21 @@ export class RunSubject implements TheoremSubject {
     if (!isMeasure && !Object.hasOwn(this.spec.symbols, name) && name !== RATE) return undefined;
     // If the method is written x_k = x_{k-1} - ..., the index of a measure is shifted like that of x.
     const isShifted = this.plainMethod.checked?.iterate.isShifted;
-    if (!this.measured.has(name))
-      this.measured.set(
-        name,
-        isMeasure ? { ...measuredVariable(name), ...(isShifted && { isShifted }) } : variable(name, 'parameter'),
-      );
-    return this.measured.get(name);
+    const known = this.measured.get(name);
+    if (known) return known;
+    const declared = isMeasure
+      ? { ...measuredVariable(name), ...(isShifted && { isShifted }) }
+      : variable(name, 'parameter');
+    this.measured.set(name, declared);
+    if (isMeasure && this.startsAtRandom(declared)) declared.randomFrom = 0;
+    return declared;
+  }
+
+  /** Tests whether a measure reads a variable of the method whose initial value is random. */
+  private startsAtRandom(measure: Variable): boolean {
+    const hasRandomStart = ({ role, randomFrom }: Variable): boolean => role === 'state' && randomFrom === 0;
+    const meaning = this.plainMethod.checked?.variables.some(hasRandomStart) && this.meaningOf(measure);
+    return meaning ? references(meaning).some((use) => hasRandomStart(use.variable)) : false;
   }
 
   /** Returns the variable for a symbol of the library, unless the theorem gives the symbol another meaning. */

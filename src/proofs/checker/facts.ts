@@ -3,6 +3,7 @@
 import { quantifiedIn, START } from '../../language/check/condition.js';
 import { apply, COUNTER, literal, NOW } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
+import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
@@ -14,7 +15,7 @@ import { COMPONENT, gapAt, type Obligation } from './obligation.js';
 import type { SymbolicRun } from './oracles.js';
 import type { Iteration } from './run.js';
 import { CONSTANT, type Form, freeIndices, type Index, NOTHING, STORED, single, type Vector } from './space.js';
-import { isRandom, type Statement } from './statement.js';
+import type { Statement } from './statement.js';
 
 /** An invariant at k, or at k + 1. */
 export interface Invariant {
@@ -87,7 +88,7 @@ export class Facts {
     const condition = setting.statement.assumptions.conditions.get(name);
     const inequality = (form: Form): Relation => ({ form, isEquation: false });
     if (condition)
-      return IR.contains(condition.holds, isRandom)
+      return IR.contains(condition.holds, isDraw)
         ? this.ofCalls(run, condition, args)
         : this.ofPoints(run, condition, args);
     if (RECORDED.includes(name))
@@ -153,7 +154,7 @@ export class Facts {
   private ofCalls(run: SymbolicRun, condition: Condition, args: readonly Node[]): Relation {
     const { holds, when, subject } = condition;
     const quantified = quantifiedIn(condition);
-    const [call, ...others] = IR.subexpressions(holds).filter(isRandom);
+    const [call, ...others] = IR.subexpressions(holds).filter(isDraw);
     const variable = quantified[0]?.variable;
     const isSimple =
       quantified.length === 1 && IR.isVariable(call.args[0], variable) && others.every((one) => IR.isSame(one, call));

@@ -2,13 +2,14 @@
 
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
+import { isDraw } from '../../language/ir/randomness.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import { atIteration, bind, type Environment, Evaluator, type Relation, type Scalar } from './evaluator.js';
 import { type Fraction, fraction, integerOf, isZero, ONE, reject, ZERO } from './field.js';
 import { intervalOfSign } from './region.js';
 import { type Form, NOTHING, type Vector } from './space.js';
-import { canonicalKey, isLongNumeral, isRandom, type Statement } from './statement.js';
+import { canonicalKey, isLongNumeral, type Statement } from './statement.js';
 
 type Reduce = ExprOf<'reduce'>;
 
@@ -82,7 +83,7 @@ export abstract class History extends Evaluator {
     const isBound = (one: Variable): boolean => one === COUNTER || one.role === 'index' || one.role === 'argument';
     if ([...IR.freeVariables(body)].some((one) => one !== expr.index && isBound(one)) || first < 0)
       this.unsupported(expr);
-    if (IR.contains(body, (part) => isRandom(part) || isLongNumeral(part))) this.unsupported(expr);
+    if (IR.contains(body, (part) => isDraw(part) || isLongNumeral(part))) this.unsupported(expr);
     const count = region.add(this.number(to, env), fraction(1 - first));
     // A fixed number of terms in a run that starts later is only possible if there are none.
     const extra =

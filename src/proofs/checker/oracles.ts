@@ -2,6 +2,7 @@
 
 import { oracleIndices } from '../../language/ir/build.js';
 import type { Expr, ExprOf, UpdateRule } from '../../language/ir/nodes.js';
+import { isDraw } from '../../language/ir/randomness.js';
 import { lineSearchOf } from '../../language/ir/rewrites.js';
 import * as IR from '../../language/ir/traverse.js';
 import { bind, type Environment, type Scalar } from './evaluator.js';
@@ -18,7 +19,6 @@ import {
   single,
   type Vector,
 } from './space.js';
-import { isRandom } from './statement.js';
 
 type Call = ExprOf<'oracle'>;
 
@@ -84,11 +84,11 @@ export class SymbolicRun extends Run {
       return problem.hasSolution && !expr.of
         ? problem.center
         : reject('the theorem uses x*, but does not assume it exists');
-    if (isRandom(expr) && env.answer) return env.answer;
+    if (isDraw(expr) && env.answer) return env.answer;
     const argument = this.vector(expr.args[0] ?? this.unsupported(expr), env);
     const answer = this.answer(expr, argument, env);
     const isImplicit = IR.isQuery(expr, 'prox', 'project', 'linearMinimizer');
-    const index = isRandom(expr) && expr.indexCount > 0 ? this.indexOf(expr.args[1], env) : undefined;
+    const index = isDraw(expr) && expr.indexCount > 0 ? this.indexOf(expr.args[1], env) : undefined;
     const stored = (vector: Vector): Vector =>
       [...freeIndices(vector), ...(index ? [index] : [])].reduce(
         (one, free) => this.space.reindex(one, free, STORED),
@@ -96,7 +96,7 @@ export class SymbolicRun extends Run {
       );
     const call = { expr, point: stored(isImplicit ? answer : argument), answer: stored(answer) };
     const isRepeated =
-      isRandom(expr) &&
+      isDraw(expr) &&
       this.current!.calls.some((one) => this.space.equals(one.answer, call.answer) && one.expr.query === expr.query);
     if (!isRepeated) this.current?.calls.push(call);
     return answer;

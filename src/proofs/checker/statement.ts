@@ -14,6 +14,7 @@ import {
 } from '../../language/ir/build.js';
 import { numeralValue, previousKeys, unfold } from '../../language/ir/formula.js';
 import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../language/ir/nodes.js';
+import { isDraw, isRandom } from '../../language/ir/randomness.js';
 import { explicitStep, inexactGradientOf } from '../../language/ir/rewrites.js';
 import { isNonNegative } from '../../language/ir/signs.js';
 import { parameterKey, symbolFor } from '../../language/ir/symbols.js';
@@ -125,7 +126,7 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   const isAboutAllPoints = [method.isFlow, theorem.isLemma].includes(true);
   if (isAboutAllPoints) expectOneTime(theorem, [relation, ...definitions.values()], hypotheses);
   const variesInRun = (expr: Expr): boolean =>
-    IR.references(expr).some((use) => isOfRun(use) && !recurrenceOf(use.variable) && !isInitialValue(use));
+    IR.references(expr).some((use) => isOfRun(use) && !recurrenceOf(use.variable) && !isFixedInitialValue(use));
   const isConditional =
     quantifier.kind === 'in-expectation' && (quantifier.given !== undefined || availableAfter(right).earliest < 0);
   if (quantifier.kind === 'in-expectation')
@@ -202,8 +203,8 @@ function mentionsSecondOperator(expressions: readonly Expr[], { conditions, decl
 }
 
 /** The first value of a local variable is computed in the first iteration, and may be random. */
-const isInitialValue = (use: Reference): boolean =>
-  use.variable.role !== 'local' && IR.constantIndex(IR.timeOf(use)!) === 0;
+const isFixedInitialValue = (use: Reference): boolean =>
+  use.variable.role !== 'local' && IR.constantIndex(IR.timeOf(use)!) === 0 && !isRandom(use);
 
 function horizonBounds([first, last]: readonly number[]): Expr[] {
   const T = reference(HORIZON);
@@ -411,7 +412,7 @@ function twoRuns({ method, with: overrides }: Tuned, checked: CheckedFormulas): 
   const withCounter = (expr: Expr): Expr => IR.rewrite(expr, (part) => (isSymbol(part, 'k') ? NOW : undefined));
   const rule = expanded(method.checked!, expansion({ methodParameter, meaningOf: () => undefined }));
   const [line, ...others] = rule.statements;
-  if (others.length > 0 || line.kind !== 'assign' || IR.contains(line.value, isRandom))
+  if (others.length > 0 || line.kind !== 'assign' || IR.contains(line.value, isDraw))
     return reject('two runs can only be compared if the method is one deterministic line');
   const copy: Variable = { ...rule.iterate, id: -1, name: 'y', symbol: 'y' };
   const copied = (expr: Expr): Expr =>
@@ -436,6 +437,3 @@ function twoRuns({ method, with: overrides }: Tuned, checked: CheckedFormulas): 
       ),
   };
 }
-
-export const isRandom = (expr: Expr): boolean =>
-  expr.op === 'draw' || IR.isQuery(expr, 'sample', 'compress', 'inexactGradient');

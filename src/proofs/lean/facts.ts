@@ -9,13 +9,13 @@
 import { quantifiedIn } from '../../language/check/condition.js';
 import { apply, COUNTER, NOW } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference } from '../../language/ir/nodes.js';
+import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { type Condition, symbolNamed } from '../checker/assumptions.js';
 import { type Invariants, jensen, RECORDED, splitName } from '../checker/facts.js';
 import { COMPONENT } from '../checker/obligation.js';
 import { single } from '../checker/space.js';
-import { isRandom } from '../checker/statement.js';
 import { has } from './coordinates.js';
 import { type Bindings, bind, type Value } from './evaluator.js';
 import type { Oracles, PointFact } from './oracles.js';
@@ -68,7 +68,7 @@ export class Facts {
     const { name, args } = splitName(key);
     const condition = statement.assumptions.conditions.get(name);
     if (condition)
-      return IR.contains(condition.holds, isRandom)
+      return IR.contains(condition.holds, isDraw)
         ? this.ofCalls(name, condition, args)
         : [this.ofPoints(name, condition, args)];
     if (RECORDED.includes(name)) return this.chosen(this.recorded(name, this.time(args[0])), args[1]);
@@ -209,7 +209,7 @@ export class Facts {
     return this.occurrences(k).flatMap(({ expr, scope }) => {
       if (expr.op !== 'oracle' || IR.isScalar(expr) || expr.query === 'minimizer') return [];
       const text = this.run.printer.text(expr, scope);
-      const isRepeated = isRandom(expr) && texts.has(text);
+      const isRepeated = isDraw(expr) && texts.has(text);
       texts.add(text);
       return isRepeated ? [] : { expr, scope };
     });
@@ -247,7 +247,7 @@ export class Facts {
     const { printer, terms, space } = run;
     const { holds } = condition;
     const [{ variable }] = quantifiedIn(condition);
-    const query = (IR.subexpressions(holds).find(isRandom) as ExprOf<'oracle'>).query;
+    const query = (IR.subexpressions(holds).find(isDraw) as ExprOf<'oracle'>).query;
     const calls = this.calls(this.time(time)).filter(({ expr }) => expr.query === query);
     return this.chosen(calls, ordinal).map(({ expr, scope }) => {
       const vector = run.vector(expr.args[0], scope);
@@ -256,7 +256,7 @@ export class Facts {
       const answer = run.value(call, bind(scope, call.args[0], point));
       const { own, worker } = run.drawsOf(expr, scope);
       const inner = IR.subexpressions(holds)
-        .filter(isRandom)
+        .filter(isDraw)
         .reduce((all, one) => bind(all, one, answer), bind({ subject: '' }, variable, point));
       const index = query === 'compress' && printer.problem.hasWorkerCompressors ? [worker!] : [];
       const premises = condition.isOnSet ? [run.feasible(point)] : [];

@@ -10,13 +10,14 @@
 import { quantifiedIn } from '../../language/check/condition.js';
 import { apply, COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
+import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
 import { attempt } from '../attempt.js';
 import type { Condition } from '../checker/assumptions.js';
 import { COMPONENT, type Obligation } from '../checker/obligation.js';
 import type { Iteration } from '../checker/run.js';
 import { freeIndices, type Vector } from '../checker/space.js';
-import { isRandom, isSymbol } from '../checker/statement.js';
+import { isSymbol } from '../checker/statement.js';
 import { printerOf } from '../notation.js';
 import { averagesIn, methodNodes, minimaIn, shifted, type Template, usesSolution } from './templates.js';
 
@@ -169,7 +170,7 @@ export class Candidates {
     const timed = (name: string, time: string): string => (time === print(NOW) ? name : `${name}(${time})`);
     for (const [name, condition] of assumptions.conditions)
       keys.push(
-        ...(IR.contains(condition.holds, isRandom)
+        ...(IR.contains(condition.holds, isDraw)
           ? iterations.map(({ time }) => timed(name, time))
           : this.instances(name, condition)),
       );
