@@ -37,16 +37,18 @@ export function withStandardSymbols(
   values: Readonly<Record<string, number | '?'>> = {},
 ): { inline: InlineSpec; added: string[] } {
   const spec = specOf(inline);
-  const { symbols, steps, lacksScale } = undefinedSymbols(
+  const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(
     { ...spec, ...namePlaceholders(spec.method, spec.parameters) },
     (field) => field,
   );
   const used = inline.method === undefined && !inline.assumes?.length ? [] : [...(lacksScale ? ['L'] : []), ...symbols];
-  const assumptions = Object.keys(CONSTANTS).flatMap((name) => (used.includes(name) ? CONSTANTS[name] : []));
+  const assumptions = Object.keys(CONSTANTS).flatMap((name) =>
+    used.includes(name) && !isInUse(name) ? CONSTANTS[name] : [],
+  );
   const ranges = symbols.flatMap((name) => {
     const value = ownValue(values, name);
     if (steps.includes(name) || Object.hasOwn(CONSTANTS, name)) return [];
-    return MOMENTUM.includes(name) && inline.method
+    return MOMENTUM.includes(name) && inline.method && !isInUse(name)
       ? [[name, '[0, 1)']]
       : typeof value === 'number'
         ? [[name, String(value)]]

@@ -23,8 +23,13 @@ export interface CanonicalForm {
 export function canonicalForm(condition: CheckedCondition): CanonicalForm {
   const forms = permutations(condition.constants).flatMap((constants) =>
     permutations(pointsIn(condition)).map((points): CanonicalForm => {
+      // No name starts with #, so these labels differ from that of the initial point x0.
       const expander = new Expander((of) =>
-        constants.includes(of) ? `c${constants.indexOf(of)}` : points.includes(of) ? `x${points.indexOf(of)}` : of.name,
+        constants.includes(of)
+          ? `#c${constants.indexOf(of)}`
+          : points.includes(of)
+            ? `#x${points.indexOf(of)}`
+            : of.name,
       );
       const key = partsOfCondition(condition).map((expr) => expander.key(expr));
       return { key: key.join(' when '), constants: constants.map(({ name }) => name) };

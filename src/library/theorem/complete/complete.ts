@@ -6,16 +6,21 @@
 
 import { DefinitionError } from '../../../common/errors.js';
 import { proximalFactors } from '../../../language/check/calls.js';
+import { problemScope } from '../../../language/check/prelude.js';
+import { splitIndexSuffix } from '../../../language/check/references.js';
 import { explicitRule } from '../../../language/check/shorthands.js';
 import { flattened, offsetOf, scriptsOf, symbolsOfStatement, targetNodes } from '../../../language/check/targets.js';
-import { oracleIndices } from '../../../language/ir/build.js';
+import { oracleIndices, POINT } from '../../../language/ir/build.js';
 import type { UpdateRule } from '../../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../../language/ir/rewrites.js';
-import { allNodes, bareName } from '../../../language/syntax/ast.js';
+import { isReserved } from '../../../language/ir/symbols.js';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
 import { fail, spanText, wholeSpan } from '../../../language/syntax/source.js';
 import { type Method, methodOf, type Tuned } from '../../../simulation/method.js';
+import { RATE } from '../asymptotics.js';
 import { canonicalName } from '../declarations.js';
+import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import type { FieldName } from '../subject.js';
 import { isPositive } from '../testRanges.js';
 import type { AssumptionText, ClaimSpec, CompleteSpec, Rules, TheoremSpec } from '../theoremSpec.js';
@@ -25,7 +30,7 @@ import { Hypotheses } from './hypotheses.js';
 import { hasRounds, isAboutLosses, partsOf, withImplied } from './implied.js';
 import { constantsOf, type Lines, type ParsedTheorem, parseLines, parseTheorem } from './parse.js';
 import { rangesOf } from './ranges.js';
-import { headOf, isRandomQuantity, linksOf, type Relation } from './relations.js';
+import { headOf, isRandomQuantity, linksOf, type Relation, sidesOf } from './relations.js';
 import { excerpt, printed, symbolsIn } from './scalars.js';
 import { stepSizesOf } from './stepSizes.js';
 import { extractAssumptions } from './writtenOut.js';
@@ -51,6 +56,8 @@ export interface UndefinedSymbols {
   readonly steps: readonly string[];
   /** Whether there is such a step size, but no assumption that limits the gradient or its change. */
   readonly lacksScale: boolean;
+  /** Tests whether the text introduces a symbol, or uses it in a hypothesis about the problem or the run. */
+  readonly isInUse: (name: string) => boolean;
 }
 
 /** Returns the symbols that a theorem uses and does not define. */
@@ -202,7 +209,27 @@ class Completion {
     const hasScale = given.some(
       (one) => typeof one === 'string' || (one.constants.length > 0 && !WITHOUT_SCALE.includes(one.name)),
     );
-    return { symbols, steps, lacksScale: steps.length > 0 && !hasScale && !this.problem.isOnline };
+    const lacksScale = steps.length > 0 && !hasScale && !this.problem.isOnline;
+    const ofProblem = this.symbolsOfProblemConditions();
+    return { symbols, steps, lacksScale, isInUse: (name) => this.isDefined(name) || ofProblem.includes(name) };
+  }
+
+  /** Returns the symbols of conditions such as `|∇f(x_0)|^2 <= G^2 + 1`. One such as `eta <= 1/L` is only about numbers. */
+  private symbolsOfProblemConditions(): string[] {
+    const { relations, variables } = this.parsed;
+    const definitions = relations.filter(({ kind, left }) => kind === 'equation' && left.kind === 'name');
+    const names = new Set([...variables, ...LIBRARY_MEASURES.keys()]);
+    const isOfProblem = (side: Node): boolean =>
+      symbolsIn(side).some((name) => names.has(name) || names.has(splitIndexSuffix(name)?.base ?? name));
+    // Each round follows the definitions one level further.
+    for (let round = 0; round < definitions.length; round++)
+      for (const definition of definitions)
+        if (sidesOf(definition).some(isOfProblem)) names.add(headOf(definition.left) ?? '');
+    return relations
+      .filter((relation) => !definitions.includes(relation))
+      .map(sidesOf)
+      .filter((sides) => sides.some(isOfProblem))
+      .flatMap((sides) => sides.flatMap(symbolsIn));
   }
 
   private withLines(added: readonly string[]): Lines {
@@ -323,6 +350,7 @@ class Completion {
     // The equation `η_t = η` gives η no value.
     const declared = parsed.declared.filter((one) => !hypotheses.constant.has(one) || one in parsed.parameters);
     if ([counter, horizon, 'k', 'D', 'Delta', ...declared].includes(name) || parsed.variables.has(name)) return true;
+    if (this.given.flatMap(constantsOf).includes(name)) return true;
     if (hypotheses.limits.has(name) || constants.names.has(name) || name in hypotheses.definitions) return true;
     const nameOf = (key: string): string => headOf(parseExpression({ text: key, where: this.at(key) })) ?? key;
     const keys = Object.keys({ ...parsed.parameters, ...parsed.definitions }).filter(
@@ -332,6 +360,18 @@ class Completion {
       (key) =>
         nameOf(key) === name || (Object.hasOwn(parsed.parameters, key) && canonicalName(key, this.at(key)) === name),
     );
+  }
+
+  /** Tests whether the theorem or the library gives a name a value. */
+  private hasMeaning(name: string): boolean {
+    const { measures = [], experiment } = this.spec;
+    // The outputs of an experiment are known only when it runs.
+    if (experiment || this.isDefined(name) || this.openParameters().includes(name)) return true;
+    if (LIBRARY_MEASURES.has(name) || measures.some(({ symbol }) => symbol === name)) return true;
+    const builtIn = problemScope(this.parsed.roles, { point: POINT });
+    if (builtIn.value(name) || isReserved(name) || [RATE, this.parsed.roles.objective].includes(name)) return true;
+    const base = splitIndexSuffix(name)?.base;
+    return base !== undefined && this.hasMeaning(base);
   }
 
   /** Returns the claims with their renamed symbols. Each link of `a <= b <= c` is a claim. */
@@ -371,7 +411,7 @@ class Completion {
         kind === 'equation' &&
         left.kind !== 'call' &&
         headOf(left) !== undefined &&
-        !this.isDefined(headOf(left)!);
+        !this.hasMeaning(headOf(left)!);
       const links = linksOf(statement).filter((link, i) => !isName(link, i));
       return links.map(({ span }, i) => [
         `${name}Link${i + 1}`,
