@@ -1,7 +1,7 @@
 /** Writes and reads NAME.counterexample.json, which holds everything that `boundlab replay` needs. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { replayCommand } from '../api/format/explain.js';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
@@ -11,7 +11,7 @@ import { type Check, either, flag, listOf, number, record, recordOf, text } from
 import type { InlineSpec } from '../library/theorem/inline.js';
 import type { Counterexample } from '../testing/verdict.js';
 import { mapViolation } from './checkReport.js';
-import { writeOutput } from './files.js';
+import { defaultOutputPath, writeOutput } from './files.js';
 import type { Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
@@ -81,7 +81,7 @@ export function saveCounterexample(
     ...savedFields(counterexample),
   };
   try {
-    writeOutput(path, `${JSON.stringify(content, null, 2)}\n`);
+    writeOutput(defaultOutputPath(folder, basename(path)), `${JSON.stringify(content, null, 2)}\n`);
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
     stderr().write(`warning: the counterexample was not saved to ${path}: ${error.problem}.\n`);

@@ -18,7 +18,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, normalize, resolve, sep } from 'node:path';
 import { FileError, systemReason } from './usage.js';
 
 const STDOUT = 1;
@@ -39,7 +39,38 @@ export function makeFolder(path: string): void {
 const randomSuffix = (): string => randomBytes(6).toString('hex');
 
 /**
- * Writes an output file.
+ * Returns the path of an output whose name the user did not give. Such a path must not lead through a symbolic link,
+ * because a cloned repository can contain a link to any of the user's files.
+ *
+ * @param folder - The working directory, or a folder that the user gave. It may be a link.
+ * @param name - The rest of the path, which may include subfolders.
+ * @throws FileError if any part of `name` is a symbolic link
+ */
+export function defaultOutputPath(folder: string, name: string): string {
+  let path = folder;
+  for (const part of normalize(name).split(sep)) {
+    path = join(path, part);
+    if (isLink(path))
+      throw new FileError({
+        where: path,
+        problem: 'this is a symbolic link, and a default output never follows a link',
+        advice: 'Remove the link, or choose another path.',
+      });
+  }
+  return path;
+}
+
+function isLink(path: string): boolean {
+  try {
+    return lstatSync(path).isSymbolicLink();
+  } catch {
+    // The path is missing or inaccessible. Writing to it reports the reason.
+    return false;
+  }
+}
+
+/**
+ * Writes an output file. The path must come from the user or from {@link defaultOutputPath}.
  *
  * A regular file is replaced atomically and keeps its permissions. A symbolic link is followed and stays a link. A FIFO or
  * a device, such as /dev/null or /dev/stdout, is written to and never replaced.
@@ -64,7 +95,7 @@ function isStream(file: Stats): boolean {
 
 /** Returns the end of a chain of symbolic links, which need not exist. `statSync` must have ruled out a cycle. */
 function followLinks(path: string): string {
-  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return path;
+  if (!isLink(path)) return path;
   return followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path)));
 }
 

@@ -1,20 +1,23 @@
 #!/usr/bin/env node
+
 /** The entry point of the `boundlab` executable. */
 
 import { optimizeLate } from '../api/node/jitFlags.js';
+import { exit, interceptExit } from './exit.js';
 import { main, reportError } from './program.js';
 import { FileError, systemReason } from './usage.js';
 
 optimizeLate();
+interceptExit(reportError);
 
 // An error can be thrown outside any command, for example by a timer in a user's file.
-process.on('uncaughtException', (error) => process.exit(reportError(error)));
+process.on('uncaughtException', (error) => exit(reportError(error)));
 
 // EPIPE means that a reader such as `head` has closed the pipe, which is normal. A full disk is an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code === 'EPIPE') process.exit();
+  if (error.code === 'EPIPE') exit();
   const facts = { where: 'stdout', problem: `cannot write the results: ${systemReason(error)}` };
-  process.exit(reportError(new FileError(facts)));
+  exit(reportError(new FileError(facts)));
 });
 
 process.exitCode = await main(process.argv.slice(2), process);

@@ -344,7 +344,7 @@ export const OPTIONS = {
     new Option('--from-recording <file>', 'Test the recordings of --record without running the optimizers'),
 
   // report
-  page: () => new Option('--out <file>', 'Write the page to this file').default('handbook.html'),
+  page: () => new Option('--out <file>', 'Write the page to this file (default: "handbook.html")'),
   site: () => new Option('--site <dir>', 'Write a static website instead of a single file').conflicts(['out']),
   url: () => new Option('--url <address>', 'With --site, give the public address of the website; adds a sitemap'),
 

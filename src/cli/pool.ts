@@ -1,6 +1,7 @@
 /** Manages the worker threads that check and prove theorems. */
 
 import { Piscina } from 'piscina';
+import { exitCallError } from './exit.js';
 import { type SerializedError, serializeError } from './serializeError.js';
 import type { Executor, TaskOutcome, WorkerTask } from './worker.js';
 
@@ -61,7 +62,9 @@ export function startPool(threads: number): Pool {
 
 /** Describes the error of a thread that died during a task. */
 function describeCrash(error: unknown): SerializedError {
-  const { code } = error as NodeJS.ErrnoException;
+  const { code, message } = error as NodeJS.ErrnoException;
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return { message: 'the worker ran out of memory; try --workers 1' };
+  // Piscina has no error code for a thread that ends itself.
+  if (/^worker exited with code/.test(message)) return serializeError(exitCallError());
   return serializeError(error);
 }

@@ -2,9 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { ResultCache } from '../inference/cache.js';
-import { expectWritable, unwritable } from './files.js';
+import { defaultOutputPath, expectWritable, unwritable } from './files.js';
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
@@ -24,7 +23,7 @@ export class ResultLog implements ResultCache {
 
   /** @param inputs - Everything that the results depend on. Its hash is the name of the file. */
   constructor(folder: string, inputs: readonly unknown[]) {
-    this.path = join(folder, `${hashOf(JSON.stringify(inputs))}.asked`);
+    this.path = defaultOutputPath(folder, `${hashOf(JSON.stringify(inputs))}.asked`);
     expectWritable(this.path);
     for (const line of existsSync(this.path) ? readFileSync(this.path, 'utf8').split('\n') : []) {
       const [, checksum, text] = /^(\w+) (.*)$/.exec(line) ?? [];

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { listTasks, type Task, taskFileName, type WorkPlan } from '../api/tasks.js';
 import { formatValue } from '../common/errors.js';
 import { type Check, checkDefinition, flag, listOf, number, text } from '../common/validateFields.js';
-import { expectWritable, writeOutput } from './files.js';
+import { defaultOutputPath, expectWritable, writeOutput } from './files.js';
 import { FileError, systemReason, UsageError } from './usage.js';
 import type { UserFile } from './userFile.js';
 
@@ -57,7 +57,7 @@ export class ResultFolder<T extends StoredResult> {
    * @throws UsageError if the folder has results for other theorems or options
    */
   static open<T extends StoredResult>(folder: string, plan: WorkPlan, source: string): ResultFolder<T> {
-    const planFile = join(folder, PLAN_FILE);
+    const planFile = defaultOutputPath(folder, PLAN_FILE);
     const content = `${JSON.stringify({ schema: SCHEMA, ...plan })}\n`;
     if (existsSync(folder) && !statSync(folder).isDirectory())
       throw new UsageError({ where: `--out ${folder}`, problem: 'this is a file, not a folder' });
@@ -69,7 +69,7 @@ export class ResultFolder<T extends StoredResult> {
         advice: 'Choose a new folder.',
       });
     else writeOutput(planFile, content);
-    expectWritable(join(folder, 'verdict.json'));
+    expectWritable(defaultOutputPath(folder, 'verdict.json'));
     return new ResultFolder(folder, source);
   }
 
@@ -89,7 +89,7 @@ export class ResultFolder<T extends StoredResult> {
   }
 
   private path(task: Task): string {
-    return join(this.folder, `${taskFileName(task)}.json`);
+    return defaultOutputPath(this.folder, `${taskFileName(task)}.json`);
   }
 }
 

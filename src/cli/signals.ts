@@ -1,5 +1,6 @@
 /** Handles Ctrl-C and termination requests, so that finished results can still be reported. */
 
+import { exit } from './exit.js';
 import { EXIT } from './usage.js';
 
 export type StopSignal = 'SIGINT' | 'SIGTERM';
@@ -14,7 +15,7 @@ export async function untilSignal(work: Promise<unknown>, stop: AbortController)
   let caught: StopSignal | undefined;
   const stopped = new Promise<void>((resolve) => stop.signal.addEventListener('abort', () => resolve()));
   const onSignal = (signal: NodeJS.Signals): void => {
-    if (caught) process.exit(EXIT[caught]);
+    if (caught) exit(EXIT[caught]);
     caught = signal as StopSignal;
     stop.abort();
   };

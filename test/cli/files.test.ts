@@ -4,9 +4,25 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync,
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { expectWritable, writeOutput } from '../../src/cli/files.js';
+import { defaultOutputPath, expectWritable, writeOutput } from '../../src/cli/files.js';
 import { FileError } from '../../src/cli/usage.js';
 import { emptyFolder } from './boundlab.js';
+
+describe('defaultOutputPath', () => {
+  it('accepts a link to a folder only if the user gave it', () => {
+    const folder = emptyFolder();
+    const link = join(folder, 'link');
+    symlinkSync(emptyFolder(), link);
+    expect(defaultOutputPath(link, 'page.html')).toBe(join(link, 'page.html'));
+    expect(() => defaultOutputPath(folder, 'link/page.html')).toThrow(FileError);
+  });
+
+  it('rejects a dangling link', () => {
+    const folder = emptyFolder();
+    symlinkSync('missing', join(folder, 'link'));
+    expect(() => defaultOutputPath(folder, 'link')).toThrow(FileError);
+  });
+});
 
 describe('writeOutput', () => {
   it('writes through a chain of symbolic links and keeps the permissions of the target', () => {

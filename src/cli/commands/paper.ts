@@ -9,7 +9,7 @@ import { BoundlabError, formatError } from '../../common/errors.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { type CheckRunOptions, checkAll } from '../checkRunner.js';
 import { saveCounterexamples } from '../counterexampleFile.js';
-import { expectWritable, writeOutput } from '../files.js';
+import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import { formatArguments } from '../inlineTheorem.js';
 import { type JUnitCase, junitFile, type Report } from '../junit.js';
 import { buildWorkspace } from '../loadTheoremFiles.js';
@@ -128,7 +128,7 @@ function writeTheoremFiles(folder: string, files: readonly (readonly [name: stri
   } catch (error) {
     throw new FileError({ where: folder, problem: `cannot create the folder: ${systemReason(error)}` });
   }
-  for (const [name, source] of files) writeOutput(join(folder, `${name}.ts`), source);
+  for (const [name, source] of files) writeOutput(defaultOutputPath(folder, `${name}.ts`), source);
 }
 
 /** Returns nothing for a statement whose check was interrupted. */

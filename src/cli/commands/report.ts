@@ -18,7 +18,7 @@ import { statusOf } from '../checkReport.js';
 import { checkAll } from '../checkRunner.js';
 import { verdictsOf } from '../checkSummary.js';
 import { compress } from '../compress.js';
-import { expectWritable, writeOutput } from '../files.js';
+import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import type { Report } from '../junit.js';
 import { loadWorkspace, select, type Workspace } from '../loadTheoremFiles.js';
 import { showProgress } from '../progress.js';
@@ -31,7 +31,7 @@ import { EXIT, FileError, systemReason, UsageError } from '../usage.js';
 declare const BOUNDLAB_VERSION: string;
 
 interface Options {
-  readonly out: string;
+  readonly out?: string;
   /** A folder for many pages, instead of one file. */
   readonly site?: string;
   /** The public address of that folder. */
@@ -65,7 +65,8 @@ interface Checked {
 
 /** Builds the report from a folder of results, or else checks the selected theorems first. */
 export async function report(args: string[], options: Options): Promise<number> {
-  const { out, site, quiet = false } = options;
+  const { site, quiet = false } = options;
+  const out = site ?? options.out ?? defaultOutputPath('.', 'handbook.html');
   const url = options.url === undefined ? undefined : parseSiteUrl(options.url, site);
   if (site === undefined && isFolder(out))
     throw new UsageError({
@@ -73,7 +74,7 @@ export async function report(args: string[], options: Options): Promise<number> 
       problem: 'this is a folder, not a file',
       advice: 'Name a file such as handbook.html.',
     });
-  expectWritable(site === undefined ? out : join(site, 'index.html'));
+  expectWritable(site === undefined ? out : defaultOutputPath(site, 'index.html'));
   const assets = readAssets();
   const workspace = await loadWorkspace(args);
   const [folder] = args.length === 1 && isFolder(args[0]) ? args : [];
@@ -102,7 +103,7 @@ export async function report(args: string[], options: Options): Promise<number> 
   progress.stop();
   const size =
     site === undefined ? writePage(out, content, assets) : writeSite(site, { ...content, parts: assets, url });
-  const output: ReportOutput = { path: site ?? out, theorems: ids.length, bytes: size };
+  const output: ReportOutput = { path: out, theorems: ids.length, bytes: size };
   const text = `${output.path}: ${ids.length} theorem${ids.length === 1 ? '' : 's'}, ${(size / 1e6).toFixed(1)} MB`;
   stdout().write(`${options.json ? JSON.stringify(output) : text}\n`);
   return statusOf(reports);
@@ -118,7 +119,7 @@ function writePage(out: string, content: ReportContent, assets: PageAssets): num
 function writeSite(folder: string, site: Parameters<typeof siteFiles>[0]): number {
   let size = 0;
   for (const [path, content] of siteFiles(site)) {
-    writeOutput(join(folder, path), content);
+    writeOutput(defaultOutputPath(folder, path), content);
     size += content.length;
   }
   return size;

@@ -1,7 +1,7 @@
 /** The `cluster submit` command: runs `check`, `prove` or `reproduce` in shards on Slurm or Kubernetes. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { planShards, type ShardOptions, shardCommand } from '../../api/cluster.js';
@@ -11,7 +11,7 @@ import { kubectlCreate } from '../cluster/kubectl.js';
 import { kubernetesJobs } from '../cluster/kubernetes.js';
 import { type QueuedTask, queued, sbatch, scancel } from '../cluster/sbatch.js';
 import { arrayScript, mergeScript, type SlurmJob, submissionScript } from '../cluster/slurm.js';
-import { makeFolder, writeOutput } from '../files.js';
+import { defaultOutputPath, makeFolder, writeOutput } from '../files.js';
 import type { Workspace } from '../loadTheoremFiles.js';
 import { planProve } from '../proveAll.js';
 import { fingerprintOf, ResultFolder, type StoredResult } from '../results.js';
@@ -51,8 +51,11 @@ export async function submit([name, ...args]: string[], options: Options): Promi
   const { work, command } = shardCommand([name, ...args], options);
   const { workspace, plan } = await PLANNERS[work](args, options);
   const tasks = listTasks(plan);
-  const { shards: requested, out = `boundlab-${name}`, cpus, memory, maxParallel, partition, time } = options;
+  const { shards: requested, cpus, memory, maxParallel, partition, time } = options;
+  const out = options.out ?? defaultOutputPath('.', `boundlab-${name}`);
   const { count: shards, pending } = planShards(tasks, requested);
+  // The merge job writes these files without boundlab, so links must be rejected now.
+  for (const file of ['report.txt', 'results.jsonl']) defaultOutputPath(out, file);
   const job: ClusterJob = {
     name: `boundlab-${name}`,
     program: [process.execPath, fileURLToPath(new URL('../cli/main.js', import.meta.url))],
@@ -106,7 +109,7 @@ class Submission {
     private readonly results: ResultFolder<StoredResult>,
   ) {
     this.missing = tasks;
-    this.jobFile = join(job.results, '.submitted');
+    this.jobFile = defaultOutputPath(job.results, '.submitted');
   }
 
   async proceed(wait = false): Promise<number> {
@@ -153,7 +156,7 @@ class Submission {
   private async submitMissing(): Promise<string[]> {
     const { results, shards } = this.job;
     const { pending } = planShards(this.tasks, shards, this.missing);
-    makeFolder(resolve(results, 'logs'));
+    makeFolder(defaultOutputPath(resolve(results), 'logs'));
     const array = await sbatch(arrayScript({ ...this.job, pending }));
     let mergeJob: string;
     try {

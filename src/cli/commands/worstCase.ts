@@ -6,7 +6,7 @@ import {
   worstCase as solve,
   type WorstCaseOptions,
 } from '../../api/worstCase.js';
-import { expectWritable, writeOutput } from '../files.js';
+import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';
 import { printReport, requirePep, selectTheorem } from '../singleTheorem.js';
@@ -31,7 +31,8 @@ export interface WorstCaseOutput extends ComparedWorstCase {
 export async function worstCase([argument, ...others]: string[], options: Options): Promise<number> {
   const { certify, export: sdpaFile, json, quiet, inlineFile, ...query } = options;
   const selected = selectTheorem(await loadWorkspace([argument, ...others], inlineFile), argument);
-  const certificateFile = certify === true ? `${selected.id.replaceAll('/', '--')}.certificate.json` : certify;
+  const defaultName = `${selected.id.replaceAll('/', '--')}.certificate.json`;
+  const certificateFile = certify === true ? defaultOutputPath('.', defaultName) : certify;
   for (const file of [certificateFile, sdpaFile]) if (file !== undefined) expectWritable(file);
   const { onProgress, stop } = solverProgress(quiet);
   const request = { ...query, certify: certify !== undefined, export: sdpaFile !== undefined };

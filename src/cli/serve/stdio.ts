@@ -1,6 +1,8 @@
 /** Connects the server to standard input and output, with blocking reads because the engine is synchronous. */
+
 import { readSync, writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
+import { exit } from '../exit.js';
 import { type LineChannel, serveRequests } from './server.js';
 
 /** Answers requests until the input ends. The process is killed if the client or the parent process ends first. */
@@ -70,7 +72,7 @@ function blocking(transfer: () => number): number {
       return transfer();
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code === 'EPIPE' || code === 'EOF' || code === 'ECONNRESET') process.exit(0);
+      if (code === 'EPIPE' || code === 'EOF' || code === 'ECONNRESET') exit(0);
       if (code !== 'EAGAIN' && code !== 'EINTR') throw error;
       Atomics.wait(pause, 0, 0, 1);
     }

@@ -43,31 +43,43 @@ export const tokenize = (source: Source, isMultiline = false): Token[] =>
     return fail({ source, from, to }, `"${text}" is not ${problem}`);
   });
 
-/** Removes the punctuation at the end, the row breaks and wide spaces inside a formula, and braces that group nothing. */
+/**
+ * Removes the punctuation at the end, the row breaks and wide spaces inside a formula, and braces that group nothing.
+ * It runs before the limit on the size applies, so it must take linear time.
+ */
 function withoutLayout(all: readonly Token[], text: string): Token[] {
   // After punctuation or "where", a tilde is LaTeX's fixed space.
   const tokens = all.filter(({ from }, i) => text[from] !== '~' || ![',', ';', 'where'].includes(all[i - 1]?.text));
   const result: Token[] = [];
+  let isInCases = false;
   for (const [i, token] of tokens.entries()) {
     const [last, next] = [result.at(-1), tokens[i + 1]];
     const isRowBreak = token.text === ';' && text[token.from] === '\\';
     const isInside = last && last.is === 'sign' && [...'+-*/=<>;([', '<=', '>='].includes(last.text);
+    if (token.text === '\\begin') isInCases = true;
+    if (token.text === '\\end') isInCases = false;
     // A row of cases may start with a sign.
-    const isInCases = result.findLast((one) => one.text === '\\begin' || one.text === '\\end')?.text === '\\begin';
     const isContinued = next?.is === 'sign' && (isInCases ? next.text === '\\end' : CONTINUING.has(next.text));
     const isMarked = isInside && last.isGlued && result.at(-2)?.text === '^';
     if (isRowBreak && (!last || (isInside && !isMarked) || isContinued)) continue;
-    const [before, open] = [result.at(-3), result.at(-2)];
-    const isArgument =
-      before &&
-      (['^', '_', '}', '\\frac', '\\binom', '\\norm', '√', ']'].includes(before.text) || before.upright === 'function');
-    if (token.text === '}' && last?.text === '{' && !['^', '_'].includes(open?.text ?? '')) result.pop();
-    else if (token.text === '}' && open?.text === '{' && !isArgument && text[open.from] === '{' && last!.text !== '}')
-      result.splice(-2, 2, { ...last!, from: open.from, to: token.to, isGlued: open.isGlued });
-    else result.push(token);
+    appendToken(result, token, text);
   }
-  while (result.length > 1 && isLatex(text) && [',', ';'].includes(result.at(-1)!.text)) result.pop();
+  if (!isLatex(text)) return result;
+  while (result.length > 1 && [',', ';'].includes(result.at(-1)!.text)) result.pop();
   return result;
+}
+
+/** Appends a token. If it closes braces that group nothing, the braces are removed instead. */
+function appendToken(result: Token[], token: Token, text: string): void {
+  const last = result.at(-1);
+  const [before, open] = [result.at(-3), result.at(-2)];
+  const isArgument =
+    before &&
+    (['^', '_', '}', '\\frac', '\\binom', '\\norm', '√', ']'].includes(before.text) || before.upright === 'function');
+  if (token.text === '}' && last?.text === '{' && !['^', '_'].includes(open?.text ?? '')) result.pop();
+  else if (token.text === '}' && open?.text === '{' && !isArgument && text[open.from] === '{' && last!.text !== '}')
+    result.splice(-2, 2, { ...last!, from: open.from, to: token.to, isGlued: open.isGlued });
+  else result.push(token);
 }
 
 export class TokenStream {

@@ -33,6 +33,10 @@ export interface Block {
 const CLAIMING = /theorem|lemma|proposition|corollary|claim|fact/i;
 const STATING = /assumption|hypothes|condition|definition/i;
 
+/** Nested inclusions can grow exponentially, so a file counts toward these limits each time it is included. */
+const MAX_FILES = 1000;
+const MAX_CHARACTERS = 2_000_000;
+
 export class TexDocument {
   readonly macros = new Macros();
   /** The annotations of the preamble, which apply to every statement. */
@@ -44,8 +48,10 @@ export class TexDocument {
   private readonly titles = new Map<string, string>();
   private readonly loading: string[] = [];
   private isInPreamble: boolean;
+  private fileCount = 0;
+  private characterCount = 0;
 
-  /** @throws {@link BoundlabError} if the main file or an included one cannot be read, or includes itself. */
+  /** @throws {@link BoundlabError} if a file cannot be read as text or includes itself, or if the paper is too large. */
   constructor(
     file: string,
     private readonly read: ReadFile,
@@ -60,9 +66,26 @@ export class TexDocument {
     if (text === undefined && isRequired)
       throw new BoundlabError({ where, problem: `the file ${file} does not exist` });
     if (text === undefined) return;
+    if (text.includes('\0'))
+      throw new BoundlabError({
+        where: file,
+        problem: 'this is not text',
+        advice: 'Give an uncompressed LaTeX file in UTF-8.',
+      });
+    this.countFile(text, where);
     this.loading.push(file);
     this.visit(parsed(text, file), file);
     this.loading.pop();
+  }
+
+  private countFile(text: string, where: string): void {
+    this.fileCount++;
+    this.characterCount += text.length;
+    const advice = 'A file counts each time it is included.';
+    if (this.fileCount > MAX_FILES)
+      throw new BoundlabError({ where, problem: `the paper has more than ${MAX_FILES} files`, advice });
+    if (this.characterCount > MAX_CHARACTERS)
+      throw new BoundlabError({ where, problem: `the paper has more than ${MAX_CHARACTERS} characters`, advice });
   }
 
   private visit(nodes: TexNode[], file: string): void {
