@@ -10,6 +10,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { recordPackages } from './bundledPackages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -39,8 +40,16 @@ const entries = {
 };
 
 /** Runs esbuild and writes only the files that changed, because the program may be running. */
-async function bundle(options) {
-  const result = await build({ absWorkingDir: root, bundle: true, logLevel: 'warning', ...options, write: false });
+async function bundle(name, options) {
+  const result = await build({
+    absWorkingDir: root,
+    bundle: true,
+    logLevel: 'warning',
+    ...options,
+    metafile: true,
+    write: false,
+  });
+  recordPackages(name, result.metafile);
   for (const { path, contents } of result.outputFiles) {
     if (existsSync(path) && readFileSync(path).equals(contents)) continue;
     mkdirSync(dirname(path), { recursive: true });
@@ -128,9 +137,8 @@ const program = {
   ],
   define: { BOUNDLAB_VERSION: JSON.stringify(version) },
   legalComments: 'linked',
-  metafile: true,
 };
-const { metafile } = await bundle(program);
+const { metafile } = await bundle('program', program);
 
 /** The Python wheel contains the server, the chunks that it imports, and its data. It locates `dist` by plots.js. */
 const serverFiles = new Set(['dist/cli/serve.js', 'dist/plots.js']);
@@ -150,7 +158,7 @@ writeFileSync(
 );
 
 /** Bundles the engine as a single script for the web worker of the handbook page. */
-await bundle({
+await bundle('worker', {
   entryPoints: { 'report/worker': 'src/web/worker.ts' },
   outdir: 'dist',
   minify: true,

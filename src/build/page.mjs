@@ -6,10 +6,11 @@ import { copyFileSync, cpSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { recordPackages } from './bundledPackages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-await build({
+const { metafile } = await build({
   absWorkingDir: root,
   entryPoints: { page: 'src/web/app/main.tsx' },
   outdir: 'dist/report',
@@ -24,7 +25,9 @@ await build({
   charset: 'ascii',
   legalComments: 'none',
   logLevel: 'warning',
+  metafile: true,
 });
+recordPackages('page', metafile);
 
 /** The image for link previews on social media. */
 copyFileSync(join(root, 'src', 'web', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
