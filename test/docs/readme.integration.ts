@@ -14,6 +14,16 @@ const sessions = [...new Set(blocks.flatMap((block) => block.split(/^\$ boundlab
   return { command, output: output.filter((line) => !['', '...'].includes(line.trim())) };
 });
 
+it('names the two surveys in its first paragraph, and calls the list of their results a reconstruction', () => {
+  const [, firstParagraph] = readme.split('\n\n');
+  for (const text of ['2501.14458', '1912.08957', 'reconstruction']) expect(firstParagraph).toContain(text);
+});
+
+it('warns in its limitations that hypotheses can be misread', () => {
+  const limitations = readme.split('\n## ').find((section) => section.startsWith('Limitations'));
+  expect(limitations).toMatch(/Hypotheses .* misread.*"Read as"/);
+});
+
 it('finds a counterexample in its first example', () => {
   expect(sessions[0].output[0]).toMatch(/^VIOLATED/);
 });
