@@ -3,7 +3,7 @@
  * semidefinite program (SDP), which `formulate.ts` builds. For some classes the PEP is only a relaxation.
  */
 
-import { InstanceError, UnsupportedError } from '../common/errors.js';
+import { BoundlabError, InstanceError, UnsupportedError } from '../common/errors.js';
 import { lowRank } from '../numerics/sdp/lowRank.js';
 import type { Sdp, Solution } from '../numerics/sdp/sdp.js';
 import type { Subject } from '../simulation/experiment.js';
@@ -187,13 +187,13 @@ function pointsOf(posed: Posed, solution: Solution): WorstCase['lowDimension'] {
   return typeof found === 'string' ? { why: found } : found;
 }
 
-/** Runs a construction, or returns the reason why it is not possible. */
+/** Runs a construction, or returns the reason why it failed. Only an internal error is thrown. */
 function constructOrReason<Result extends object>({ status }: Solution, make: () => Result): Result | string {
   if (status !== 'solved') return 'the SDP was not solved';
   try {
     return make();
   } catch (error) {
-    if (!(error instanceof UnsupportedError)) throw error;
+    if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     return error.message;
   }
 }

@@ -156,6 +156,11 @@ function sizeOf(points: readonly NumericPoint[]): number {
   return Math.max(...points.map(({ x, g, f }) => Math.max(Math.abs(f), Math.sqrt(square(x) * square(g)))));
 }
 
+/** The PEP has no interpolation points if the function cancels from the claim, as in an identity. */
+function expectPoints(points: readonly NumericPoint[]): void {
+  if (points.length === 0) throw new UnsupportedError('the worst case does not depend on the function');
+}
+
 interface Hull {
   readonly anchors: Vector[];
   readonly heights: number[];
@@ -183,6 +188,7 @@ function recenteredHull(
   points: readonly NumericPoint[],
   start: Vector,
 ): Hull & { start: Vector } {
+  expectPoints(points);
   const all = points.map(({ x, g, f }) => ({ low: x.map((xj, j) => xj - g[j] / L), height: f - square(g) / (2 * L) }));
   const lowest = all.reduce((best, other) => (other.height < best.height ? other : best));
   const anchors = all.map(({ low, height }) => ({
@@ -230,6 +236,7 @@ function affinePieces(
   mu: number,
   floor?: Vector,
 ): { slopes: Vector[]; offsets: number[] } {
+  if (!floor) expectPoints(points);
   const size = sizeOf(points);
   const lifts = separatingShifts(points, mu, size);
   const all = points.map(({ x, g, f }, i) => {

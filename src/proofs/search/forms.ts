@@ -347,6 +347,9 @@ export function evaluateTemplate(statement: Statement, template: Template, withS
   for (const part of parts) part.evaluate(template, texts);
   findLinearSymbols(parts);
   const terms = step ? normalizeTerms(parts, step, texts) : [];
+  // Without a usable term there is no invariant, so the proof has no induction.
+  if (terms.length === 0 && template.terms.length > 0)
+    return evaluateTemplate(statement, { ...template, terms: [] }, withStart);
   for (const part of parts) part.toPolynomials();
   for (const { variables, obligation, names } of parts)
     for (const i of variables) {

@@ -289,7 +289,13 @@ function query(c: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
   const [index, second] = oracleIndices(expr);
   if (expr.query === 'mixingWeight') {
     const [i, j] = [index, second].map((node) => compilePosition(c, node));
-    return (run) => run.oracle.weights[i(run)][j(run)];
+    const outOfRange = (): never =>
+      fail(
+        expr.span,
+        'a subscript of the mixing matrix is out of range',
+        'Write W_ij with two nodes i and j from 1 to n. The matrix cannot depend on the iteration.',
+      );
+    return (run) => run.oracle.weights[i(run)]?.[j(run)] ?? outOfRange();
   }
   if (expr.query === 'minimum') {
     if (of!.role !== 'objective') return unsupported(expr);
