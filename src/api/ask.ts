@@ -5,10 +5,12 @@ import { didYouMean } from '../common/suggestions.js';
 import type { Answer } from '../inference/answer.js';
 import { answerQuestions } from '../inference/answers.js';
 import type { ResultCache } from '../inference/cache.js';
-import { hasChoice, isQuestion, UNKNOWN } from '../inference/unknown.js';
+import { hasChoice, isQuestion } from '../inference/unknown.js';
 import type { Notation } from '../language/ir/nodes.js';
+import { UNKNOWN } from '../language/ir/solve.js';
 import { notationField } from '../language/print/notation.js';
-import { inEngineSymbols } from '../simulation/describe.js';
+import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
+import { inEngineSymbols, parameterText } from '../simulation/describe.js';
 import { underTest } from '../simulation/experiment.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
@@ -70,7 +72,7 @@ export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: C
     });
   const answered = answerQuestions(underTest(about.id, query, about.library), {
     claim: claimIndex,
-    symbols: fixedValues(set),
+    symbols: bindFixedValues(about.id, query, fixedValues(set)),
     steps,
     proof,
     cache: options.cache,
@@ -90,6 +92,22 @@ export const hasUnknowns = (theorem: Theorem, set: AskOptions['set'] = {}): bool
 
 function fixedValues(set: NonNullable<AskOptions['set']>): Record<string, number> {
   return Object.fromEntries(Object.entries(set).filter((entry): entry is [string, number] => entry[1] !== '?'));
+}
+
+/** A query ranges over all symbols without a value, so the given values alone must satisfy a definition. */
+function bindFixedValues(
+  id: string,
+  { parameters, notation }: Theorem,
+  given: Record<string, number>,
+): Record<string, number> {
+  const bound = bindParameters(parameters, given, {});
+  const [name] = definedParameters(parameters, bound);
+  if (name === undefined) return bound;
+  throw new InstanceError({
+    where: `theorem ${id}`,
+    problem: `the theorem requires ${parameterText(name, parameters[name], notation)}, which the given values do not imply`,
+    advice: 'Set the symbols on the right side of the definition instead.',
+  });
 }
 
 /** Only `ask` accepts a `?` in `set`, so the common validation gets the options without them. */

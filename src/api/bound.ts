@@ -9,9 +9,10 @@ import { formulaText } from '../language/print/formula.js';
 import { sharedArena } from '../numerics/arena.js';
 import { floatField, floatSpace } from '../numerics/spaces/float64.js';
 import type { Scalar } from '../numerics/spaces/space.js';
+import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
 import { comparer } from '../simulation/compare.js';
-import { claimStatement, symbolText } from '../simulation/describe.js';
-import { type Subject, scopeOf, underTest } from '../simulation/experiment.js';
+import { claimStatement, inEngineSymbols, symbolText } from '../simulation/describe.js';
+import { constantsOf, type Subject, scopeOf, underTest } from '../simulation/experiment.js';
 import { brokenConditions } from '../simulation/generateTestCase.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Measure, RunView } from '../simulation/measure.js';
@@ -60,9 +61,24 @@ export function bound(
   const { claimIndex = 0, ignoreAssumptions } = options;
   const claim = claimNumber(about, claimIndex);
   expectKnownSymbols(about, Object.keys(symbols));
-  const evaluate = boundEvaluator(about, claim, Object.keys(symbols), ignoreAssumptions);
-  const values = rowsOf(symbols).map(evaluate);
+  // Binding can leave different symbols in different rows.
+  const evaluators = new Map<string, (values: Values) => number>();
+  const values = rowsOf(symbols).map((given) => {
+    const row = bindRow(about, given);
+    const names = Object.keys(row);
+    const evaluate = evaluators.get(names.join()) ?? boundEvaluator(about, claim, names, ignoreAssumptions);
+    evaluators.set(names.join(), evaluate);
+    return evaluate(row);
+  });
   return { schema: 'boundlab/bound@1', id: about.id, claim: claimIndex, statement: claimStatement(claim), values };
+}
+
+function bindRow(about: Subject, row: Values): Values {
+  const { parameters } = about.theorem;
+  if (definedParameters(parameters, row).length === 0) return row;
+  const overrides = inEngineSymbols(about.theorem, row);
+  const constants = constantsOf(about, { overrides }, {}, floatField) as unknown as Values;
+  return bindParameters(parameters, row, constants);
 }
 
 function expectKnownSymbols({ id, theorem, library, mentioned }: Subject, given: readonly string[]): void {

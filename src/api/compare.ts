@@ -3,6 +3,7 @@
 import { BoundlabError, InstanceError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
+import { bindParameters, determinedParameters } from '../simulation/bindParameters.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -207,9 +208,11 @@ function instanceFor(about: Subject, { problem, noise, seed = 1 }: CompareOption
   }
 }
 
-/** Lists the parameters that have a range but no value. */
-export const unsetParameters = ({ theorem }: Subject, set: Values): string[] =>
-  Object.entries(theorem.parameters).flatMap(([name, { kind }]) => (kind === 'formula' || name in set ? [] : name));
+/** Lists the parameters that have a range but no value, either given or determined by a definition. */
+export function unsetParameters({ theorem: { parameters } }: Subject, set: Values): string[] {
+  const known = [...Object.keys(set), ...determinedParameters(parameters, set)];
+  return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !known.includes(name));
+}
 
 export const unsetParametersError = ({ id }: Subject, names: readonly string[]): InstanceError =>
   new InstanceError({
@@ -232,20 +235,18 @@ function chooseParameter(about: Subject, given: ComposedInstance, set: Values, c
   const unparameterized = { ...about, theorem: { ...about.theorem, parameters: {}, where: [], method: undefined } };
   const { instance } = completedTrial(unparameterized, { instance: given, horizon: set.T }, 1);
   const constants = Object.entries(constantsOf(about, instance, buildSetup(about, instance), floatField));
-  const values = {
-    ...Object.fromEntries(constants.map(([symbol, x]) => [symbol, floatField.toNumber(x)])),
-    ...set,
-    k: set.T,
-  };
+  const scope = Object.fromEntries(constants.map(([symbol, x]) => [symbol, floatField.toNumber(x)]));
+  const fixed = bindParameters(about.theorem.parameters, set, scope);
+  const values = { ...scope, ...fixed, k: set.T };
   const bounds = new Map<number, number>();
   try {
     const evaluate = boundEvaluator(about, claim, [...Object.keys(values), name], true);
     for (let i = 0; i < CANDIDATES; i++) {
-      const testCase = drawTrial(about, { name, parts: [] }, 1, i, undefined, { instance, parameters: set }, 1);
+      const testCase = drawTrial(about, { name, parts: [] }, 1, i, undefined, { instance, parameters: fixed }, 1);
       // Round values are candidates too, since an optimum inside the range is often one.
       const candidate = testCase.parameters[name];
       for (const value of new Set([Number(candidate.toPrecision(2)), candidate])) {
-        const isOutside = outsideTheorem(about, { instance, parameters: { ...set, [name]: value } });
+        const isOutside = outsideTheorem(about, { instance, parameters: { ...fixed, [name]: value } });
         const bound = isOutside ? Number.NaN : evaluate({ ...values, [name]: value });
         if (Number.isFinite(bound)) bounds.set(value, bound);
       }

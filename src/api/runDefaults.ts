@@ -11,6 +11,7 @@ import { InstanceError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import type { Scenario } from '../problems/scenario.js';
+import { withDefaults } from '../simulation/bindParameters.js';
 import { buildSetup, type ComposedInstance, type Subject, type Trial, trialOf } from '../simulation/experiment.js';
 import { chooseParameters, type ScenarioCombination, scenarioCombinations } from '../simulation/generateTestCase.js';
 import { candidates, satisfiesAll } from '../simulation/registry.js';
@@ -50,7 +51,8 @@ export function demoRun(about: Subject, given: UserTestCase): ChosenRun | undefi
     : (sweptValue ?? values[values.length >> 1]);
   if (value <= 0) return undefined;
   const [{ instance, parameters }] = trialsAt(demo, value);
-  const params = { ...(about.theorem.method && { T: DEMO_STEPS }), ...parameters, ...fixed };
+  const defaults = { ...(about.theorem.method && { T: DEMO_STEPS }), ...parameters };
+  const params = withDefaults(about.theorem.parameters, fixed, defaults);
   // `demo.subject` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
   // theorem's `experiment`, the code that computes the measured values.
   const chosen = spec.experiment ? demo.subject : about;
@@ -81,7 +83,7 @@ export function tightRun(about: Subject, given: UserTestCase): ChosenRun {
           ? '`boundlab worst-case` may be able to construct one.'
           : `Their horizons are ${[...new Set(all.map(horizon))].sort((a, b) => a - b).join(', ')}.`,
     });
-  const params = { ...longest.parameters, ...fixed };
+  const params = withDefaults(about.theorem.parameters, fixed, longest.parameters);
   const isChanged = Object.entries(fixed).some(([name, value]) => longest.parameters[name] !== value);
   return {
     about,
@@ -123,7 +125,8 @@ export function typicalRun(about: Subject, given: UserTestCase, seed: number): C
 
 /** Runs on a given instance with parameters from the middle of their ranges, or with random ones if those are not admissible. */
 export function typicalRunOn(about: Subject, instance: ComposedInstance, given: UserTestCase, seed: number): ChosenRun {
-  const fixed = { T: DEMO_STEPS, ...medianChoices(about), ...parametersOf(about, given) };
+  const defaults = { T: DEMO_STEPS, ...medianChoices(about) };
+  const fixed = withDefaults(about.theorem.parameters, parametersOf(about, given), defaults);
   const parameters = chooseParameters(about, instance, MIDDLE, fixed);
   const isAdmissible = parameters && ruledOut(about, { instance, parameters }) === undefined;
   return { about, trial: isAdmissible ? { instance, parameters } : completedTrial(about, given, seed) };
@@ -167,6 +170,7 @@ function attemptsOn(
   seed: number,
 ): { best?: Trial; first?: Trial } {
   const own = about.theorem.instance;
+  const withMedians = withDefaults(about.theorem.parameters, fixed, medianChoices(about));
   let first: Trial | undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const located = parts.map(([axis, name, scenario]) => [
@@ -177,7 +181,7 @@ function attemptsOn(
       ...Object.fromEntries(located),
       ...(own && { own: sample(own, hash(seed, attempt)) }),
     };
-    const typical = chooseParameters(about, instance, MIDDLE, { ...medianChoices(about), ...fixed });
+    const typical = chooseParameters(about, instance, MIDDLE, withMedians);
     for (const parameters of [typical, chooseParameters(about, instance, hash(seed, 'parameters', attempt), fixed)]) {
       if (!parameters) continue;
       first ??= { instance, parameters };

@@ -27,7 +27,7 @@ import { isConstant, leastConstant } from './constant.js';
 import type { Feature } from './features.js';
 import type { Question } from './query.js';
 import { tidied } from './regression/tidy.js';
-import { SampleSpace } from './samplePoints.js';
+import { SampleSpace, withOptionalDefinitions } from './samplePoints.js';
 import { answerSchedule } from './scheduled.js';
 import { FormulaSearch } from './search.js';
 import { surveyed } from './survey.js';
@@ -47,9 +47,10 @@ export interface AnsweringOptions {
 
 /** Answers a question, and yields each worst case when it is solved. */
 export function* answering(
-  question: Question,
+  original: Question,
   { symbols, steps, cache = new Map() }: AnsweringOptions = {},
 ): Generator<Observation, Answer> {
+  const question = { ...original, about: withOptionalDefinitions(original.about) };
   const { about, claim, parameter, chosen } = question;
   const unknowns = chosen?.map(({ name }) => name) ?? (parameter === undefined ? [] : [parameter]);
   const fullSpace = new SampleSpace(about, about.theorem.claims[claim], { given: symbols, unknowns });

@@ -8,13 +8,14 @@
 import { literal } from '../language/ir/build.js';
 import { operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
+import { UNKNOWN } from '../language/ir/solve.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type Subject, underTest } from '../simulation/experiment.js';
 import type { ResultCache } from './cache.js';
 import { type Question, questionOf, unitOfUnknown } from './query.js';
 import { SampleSpace } from './samplePoints.js';
-import { hasChoice, type OpenParameter, UNKNOWN } from './unknown.js';
+import { hasChoice, type OpenParameter } from './unknown.js';
 import { CachedValues, type Observation, type ValueSource } from './values.js';
 
 /** The accuracy of the minimizer, as a fraction of the range. It is reached only if the worst case has a kink there. */

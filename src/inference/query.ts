@@ -12,6 +12,7 @@ import { literal } from '../language/ir/build.js';
 import { type Dimension, isPure, product } from '../language/ir/dimension.js';
 import { hasPlaceholder, leavesOf, operation, storedTimeOf, symbolic, valueKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
+import { UNKNOWN } from '../language/ir/solve.js';
 import { pose } from '../pep/formulate.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { STARTS } from '../pep/query/symbols.js';
@@ -21,7 +22,7 @@ import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { symbolDimensions } from '../testing/units.js';
 import { type Units, unitOf } from './units.js';
-import { filled, type OpenParameter, UNKNOWN } from './unknown.js';
+import { filled, type OpenParameter } from './unknown.js';
 
 /** A claim whose right side has a `?`, or whose parameters have one. */
 export interface Question {

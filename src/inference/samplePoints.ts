@@ -13,6 +13,7 @@ import { readClaim } from '../pep/query/readClaim.js';
 import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
 import type { Subject } from '../simulation/experiment.js';
 import { parameterFormula } from '../simulation/method.js';
+import { checkRule, ruleOf } from '../simulation/parameterRules.js';
 import { lookUpAssumption } from '../simulation/registry.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';
 import { symbolDimensions } from '../testing/units.js';
@@ -65,6 +66,19 @@ export interface SpaceOptions {
   readonly frozen?: readonly string[];
   /** Whether all symbols vary, including integers and choices, however many there are. */
   readonly isWide?: boolean;
+}
+
+/**
+ * Returns the theorem with its definitions as default values instead of hypotheses. A frozen step size needs this,
+ * because it keeps its value while the noise in its definition varies.
+ */
+export function withOptionalDefinitions(about: Subject): Subject {
+  const hypothesis = checkRule(ruleOf('(-inf, inf)', about.id));
+  const rules = Object.entries(about.theorem.parameters).map(([name, rule]) => [
+    name,
+    rule.kind === 'formula' ? { hypothesis, ...rule } : rule,
+  ]);
+  return { ...about, theorem: { ...about.theorem, parameters: Object.fromEntries(rules) } };
 }
 
 /** The variables of a question with their ranges, and the values of the other symbols. */

@@ -8,6 +8,7 @@
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { freeSymbols, soleSymbol } from '../language/ir/formula.js';
+import { unknownIn } from '../language/ir/solve.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import type { Answer } from './answer.js';
 import { quadraticFromStart } from './features.js';
@@ -18,7 +19,6 @@ import { agree } from './regression/samples.js';
 import { valuesAt } from './regression/trees.js';
 import type { SampleSpace } from './samplePoints.js';
 import { samplesOf } from './survey.js';
-import { unknownIn } from './unknown.js';
 import type { Observation, ValueSource } from './values.js';
 
 /** A formula counts as decaying geometrically if it falls by more than this factor between these two horizons. */

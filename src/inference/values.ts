@@ -5,11 +5,11 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { unknownIn } from '../language/ir/solve.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { answer, type SolvingWatch } from '../pep/worstCase.js';
 import { cached, type ResultCache } from './cache.js';
 import type { Question } from './query.js';
-import { unknownIn } from './unknown.js';
 
 /** The smallest sufficient value of the `?` at one point and horizon. */
 export interface Observation {

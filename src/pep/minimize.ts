@@ -3,6 +3,7 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import { freeSymbols } from '../language/ir/formula.js';
+import { determinedParameters } from '../simulation/bindParameters.js';
 import { parameterText } from '../simulation/describe.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { ParameterRule } from '../simulation/theorem.js';
@@ -114,6 +115,8 @@ function freeParameter({ theorem, id }: Subject, requested: string, given: Symbo
     );
   }
   const set = [requested, parameter].find((name) => name in given);
+  if (set === undefined && determinedParameters(theorem.parameters, given).includes(parameter))
+    return fail(`cannot minimize over ${parameter}, because the given values determine it`);
   return set === undefined
     ? parameter
     : fail(`cannot minimize over ${parameter}, because ${set} is set to ${given[set]}`, `Do not set ${set}.`);

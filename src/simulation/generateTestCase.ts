@@ -19,6 +19,7 @@ import { isCondition } from '../problems/assumption.js';
 import { arbitraryOf, EDGE_BIAS, FilterExhausted } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
+import { bindParameters, brokenDefinition } from './bindParameters.js';
 import { constantDivisors } from './compile/divisors.js';
 import { symbolText } from './describe.js';
 import {
@@ -456,9 +457,10 @@ function parametersAt(
     generated.T = fixed.T ?? integerAt(...horizon, (positions.T as number) ?? 0.5);
   const constants = constantsOf(subject, instance, setup, floatField) as unknown as Record<string, number>;
   const scope = Object.assign(constants, generated);
+  const bound = bindParameters(theorem.parameters, fixed, scope);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
-    if (fixed[name] !== undefined) {
-      generated[name] = scope[name] = fixed[name];
+    if (bound[name] !== undefined) {
+      generated[name] = scope[name] = bound[name];
       continue;
     }
     if (rule.kind === 'formula') {
@@ -501,7 +503,7 @@ export interface BrokenHypothesis {
   readonly text: string;
 }
 
-/** Yields every range and condition that a test case does not satisfy. */
+/** Yields every range, definition and condition that a test case does not satisfy. */
 export function* brokenConditions(
   subject: Subject,
   trial: Trial,
@@ -547,7 +549,7 @@ export function* brokenConditions(
   }
 }
 
-/** Describes how a parameter violates its range, if it does. */
+/** Describes how a parameter violates its range or its definition, if it does. */
 function brokenRule(
   name: string,
   rule: ParameterRule,
@@ -557,7 +559,7 @@ function brokenRule(
   if (!Number.isFinite(x)) return `${name} = ${x}`;
   if (rule.kind === 'choice')
     return rule.values.includes(x) ? undefined : `${name} = ${x}, not one of ${rule.values.join(', ')}`;
-  if (rule.kind === 'formula') return undefined;
+  if (rule.kind === 'formula') return brokenDefinition(name, rule, x, value);
   const [low, high] = [value(rule.low), value(rule.high)];
   const inside =
     (rule.open.low ? x > low : x >= low) &&

@@ -203,7 +203,7 @@ export interface TestCase {
   readonly compressor?: ScenarioInstance;
   /** The data of a theorem that has its own variables or experiment, by name. */
   readonly own?: unknown;
-  /** The values of the free parameters and the horizon `T`. They can also override computed parameters. */
+  /** The values of the free parameters and the horizon `T`. A value that contradicts a definition violates the hypotheses. */
   readonly parameters?: Readonly<Record<string, number>>;
   /** Values that override the true constants of the instance, for an ablation. */
   readonly overrides?: Readonly<Record<string, number>>;

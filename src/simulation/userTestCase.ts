@@ -11,11 +11,14 @@ import { listed } from '../common/suggestions.js';
 import { number, recordOf } from '../common/validateFields.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { checkHypotheses } from '../problems/generators.js';
+import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';
 import { inEngineSymbols, symbolText } from './describe.js';
 import {
   buildSetup,
   type ComposedInstance,
+  constantsOf,
   factsOf,
+  floatField,
   type NamedInstance,
   type Subject,
   type Trial,
@@ -83,15 +86,12 @@ export function completedTrial(subject: Subject, given: UserTestCase, seed: numb
     const trial = trialOf(subject.library, tight);
     const fits = Object.keys(parameters).length === 0;
     if (fits) return trial;
-    const overridden = { ...trial, parameters: { ...trial.parameters, ...parameters } };
+    const requested = withDefaults(subject.theorem.parameters, parameters, trial.parameters);
+    const bound = bindTrial(subject, { ...trial, parameters: requested });
+    const overridden = { ...trial, parameters: { ...trial.parameters, ...bound.parameters } };
     // The conditions of the theorem may call for another problem, such as one with more components.
     const isUnfit = !given.outside && why(subject, overridden)?.startsWith('"');
-    return expectHypotheses(
-      subject,
-      (isUnfit && fittingTrial(subject, overridden.parameters, seed)) || overridden,
-      given,
-      why,
-    );
+    return expectHypotheses(subject, (isUnfit && fittingTrial(subject, requested, seed)) || overridden, given, why);
   }
   const combination = combinationOf(subject, given, instance);
   const fixed = { instance: { slack: undefined, ...instance }, parameters };
@@ -260,7 +260,16 @@ export function combinationOf(
   return { name: parts.map(([, name]) => name).join(' + '), parts };
 }
 
-function expectHypotheses(subject: Subject, trial: Trial, { outside }: UserTestCase, why = outsideTheorem): Trial {
+/** Binds the parameters of a test case with the constants of its problem. */
+function bindTrial(subject: Subject, { instance, parameters }: Trial): Trial {
+  const constants = constantsOf(subject, instance, buildSetup(subject, instance), floatField);
+  const values = constants as unknown as Record<string, number>;
+  return { instance, parameters: bindParameters(subject.theorem.parameters, parameters, values) };
+}
+
+function expectHypotheses(subject: Subject, given: Trial, { outside }: UserTestCase, why = outsideTheorem): Trial {
+  const hasDefined = definedParameters(subject.theorem.parameters, given.parameters).length > 0;
+  const trial = hasDefined ? bindTrial(subject, given) : given;
   const broken = outside ? undefined : why(subject, trial);
   if (broken !== undefined)
     throw new InstanceError({

@@ -29,8 +29,8 @@ export const handbook = (id: string): Subject => underTest(id, library.theorems[
 const smoothConvex = ['convex', 'smooth(L)', 'minimizer'];
 export const smoothStronglyConvex = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const rate = 'max(abs(1 - eta*mu), abs(1 - eta*L))';
-/** Gradient descent with the step size h/L for any h. */
-const anyStep = { parameters: { h: '1', eta: 'h/L' }, method: gradientDescent };
+/** Gradient descent with the step size 1/L. */
+const unitStep = { parameters: { h: '1', eta: 'h/L' }, method: gradientDescent };
 
 /** Returns the last theta of the optimized gradient method. */
 export function lastTheta(N: number): number {
@@ -42,7 +42,8 @@ export function lastTheta(N: number): number {
 const allSteps = stated({
   title: 'gradient descent, any step',
   source: 'conjectured by Taylor, Hendrickx & Glineur 2017; proved by Rotaru, Glineur & Patrinos and by Kim, 2024-2025',
-  ...anyStep,
+  method: gradientDescent,
+  parameters: { h: '(0, 2)', eta: 'h/L' },
   assumes: smoothConvex,
   claim: 'gap <= L*D^2/2 * max(1/(2*k*h + 1), (1 - h)^(2*k))',
 });
@@ -69,7 +70,7 @@ export const CASES: readonly Case[] = [
     about: stated({
       title: `gradient descent, ${name}`,
       source: 'Taylor, Hendrickx & Glineur 2017; Teboulle & Vaisbourd 2023',
-      ...anyStep,
+      ...unitStep,
       assumes: smoothConvex,
       claim,
     }),
@@ -90,7 +91,7 @@ export const CASES: readonly Case[] = [
       title: `gradient descent, strongly convex, ${name}`,
       source: 'Taylor, Hendrickx & Glineur, Exact worst-case convergence rates of the proximal gradient method, 2018',
       method: gradientDescent,
-      parameters: { eta: '1/L' },
+      parameters: { eta: '(0, 2/L)' },
       assumes: smoothStronglyConvex,
       claim,
     }),
@@ -146,7 +147,7 @@ export const CASES: readonly Case[] = [
       source:
         'Taylor, Hendrickx & Glineur, Exact worst-case performance of first-order methods for composite convex optimization, 2017, Theorem 4.1',
       method: proximalPoint,
-      parameters: { eta: '1' },
+      parameters: { eta: '(0, 10]' },
       assumes: ['convex', 'minimizer', 'proximable'],
       claim: 'gap <= D^2/(4*eta*k)',
     }),

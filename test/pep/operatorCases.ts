@@ -50,7 +50,7 @@ export const OPERATOR_CASES: readonly Case[] = [
       source:
         'Rockafellar, Monotone operators and the proximal point algorithm, 1976: the resolvent contracts by 1/(1 + eta mu)',
       method: resolventIteration,
-      parameters: { eta: '1' },
+      parameters: { eta: '(0, 10]' },
       assumes: ['strongly-monotone(mu)@A', 'resolvable@A', 'zero'],
       claim: 'dist <= D/(1 + eta*mu)^k',
     }),
@@ -102,7 +102,7 @@ export const OPERATOR_CASES: readonly Case[] = [
       source:
         'Ryu, Taylor, Bergeling & Giselsson, Operator splitting performance estimation: tight contraction factors and optimal parameter selection, 2020',
       method: douglasRachford,
-      parameters: { eta: '1', theta: '1' },
+      parameters: { eta: '1', theta: '(0, 2)' },
       assumes: ['strongly-monotone(mu)@A', 'cocoercive(beta)@B', 'resolvable@A', 'resolvable@B'],
       // Of steps, which a contraction shortens too, by the same factor where it is linear.
       claim: 'moved <= moved_{k-1} when k >= 2',

@@ -15,7 +15,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
       title: 'gradient descent on quadratics',
       source: classical,
       method: gradientDescent,
-      parameters: { eta: '1/L' },
+      parameters: { eta: '(0, 2/L)' },
       assumes: quadratics,
       claim: 'dist <= max(abs(1 - eta*mu), abs(1 - eta*L))^k * D',
     }),

@@ -83,7 +83,7 @@ export default theorem({
   examples: on(kink, { scale: 1, T: 40 }),
   without: {
     lipschitz: {
-      counterexample: on(kink, { eta: 1, scale: 1, T: 50, G: 0.5 }),
+      counterexample: on(kink, { scale: 7, T: 49, G: 0.5 }),
       reason: 'twice the slope that is assumed',
     },
     convex: {

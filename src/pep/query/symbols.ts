@@ -10,6 +10,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { formulaText } from '../../language/print/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
+import { bindParameters, brokenDefinition } from '../../simulation/bindParameters.js';
 import { hypothesisOf } from '../../simulation/hypotheses.js';
 import { choiceAt, valueAt } from '../../simulation/rangePositions.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
@@ -90,8 +91,9 @@ export function completed(parsed: ReadClaim, horizon: number, given: Symbols, dr
       });
   }
   symbols.T = horizon;
+  const bound = bindParameters(parsed.parameters, given, symbols);
   for (const [name, rule] of Object.entries(parsed.parameters))
-    symbols[name] = given[name] ?? defaultOf(parsed, name, rule, symbols, draw.positions?.[name] ?? draw.within);
+    symbols[name] = bound[name] ?? defaultOf(parsed, name, rule, symbols, draw.positions?.[name] ?? draw.within);
   expectSettable(given, symbols, where);
   expectValid(symbols, given, { sizes, counts }, where);
   expectInside(parsed, symbols);
@@ -176,6 +178,13 @@ function outsideRule(rule: ParameterRule, value: number, symbols: Symbols): stri
 
 function expectInside({ where, claim, parameters, conditions }: ReadClaim, symbols: Symbols): void {
   for (const [name, rule] of Object.entries(parameters)) {
+    const problem = brokenDefinition(name, rule, symbols[name], (formula) => valueIn(formula, symbols));
+    if (problem)
+      throw new InstanceError({
+        where,
+        problem,
+        advice: 'Set the symbols on the right side of the definition instead.',
+      });
     const expected = outsideRule(hypothesisOf(rule), symbols[name], symbols);
     if (expected)
       throw new InstanceError({ where, problem: `${name} = ${symbols[name]} is outside its range ${expected}` });

@@ -1,0 +1,134 @@
+/** Tests that every use case treats the definition of a parameter as a hypothesis. */
+import { describe, expect, it } from 'vitest';
+import { InstanceError, UnsupportedError } from '../../src/common/errors.js';
+import { ask, bound, compare, draw, replay, run, series, sweep, worstCase } from '../../src/index.js';
+import { evaluate } from '../../src/language/ir/formula.js';
+import type { Expr } from '../../src/language/ir/nodes.js';
+import { readClaim } from '../../src/pep/query/readClaim.js';
+import { completed } from '../../src/pep/query/symbols.js';
+import { bindParameters, withDefaults } from '../../src/simulation/bindParameters.js';
+import { buildSetup, floatField, scopeOf, type Trial, underTest } from '../../src/simulation/experiment.js';
+import { hypothesesOf } from '../../src/simulation/hypotheses.js';
+import { checkRule, ruleOf } from '../../src/simulation/parameterRules.js';
+import { completedTrial } from '../../src/simulation/userTestCase.js';
+import { library } from '../support/library.js';
+
+type Values = Readonly<Record<string, number>>;
+
+const GD = 'gd/convex-last-iterate-exact';
+const NESTEROV = 'momentum/nesterov-convex';
+const problem = draw('convex/huber', { instance: { L: 2, kink: 0.125, start: 4 } });
+const instance = { objective: { scenario: problem.scenario, instance: problem.instance } };
+const steps = 3;
+
+const parseRules = (texts: Record<string, string>) =>
+  Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, checkRule(ruleOf(text, name))]));
+
+describe('bindParameters', () => {
+  const rules = parseRules({ h: '(0, 1/3]', b: '[0, 1)', s: 'h/L', eta: 's*(1 - b)', q: 'b*(1 - b)' });
+
+  it('solves through a chain of definitions', () => {
+    expect(bindParameters(rules, { eta: 0.05, b: 0.5 }, { L: 2 })).toEqual({ h: 0.2, b: 0.5 });
+    expect(bindParameters(rules, { eta: 0.05, s: 0.1 }, { L: 2 })).toEqual({ h: 0.2, b: 0.5 });
+  });
+
+  it('returns the end of a range exactly', () => {
+    for (let L = 1; L < 100; L++) expect(bindParameters(rules, { s: 1 / (3 * L) }, { L })).toEqual({ h: 1 / 3 });
+  });
+
+  it.each<Values>([{ eta: 0.1 }, { q: 0.1 }, { s: 0.1, h: 0.1 }])('keeps %o, which has no unique solution', (given) => {
+    expect(bindParameters(rules, given, { L: 2 })).toEqual(given);
+  });
+
+  it('adds no default for a determined parameter', () => {
+    expect(withDefaults(rules, { s: 0.1 }, { h: 0.3, b: 0 })).toEqual({ s: 0.1, b: 0 });
+  });
+});
+
+describe.each(
+  Object.entries<(id: string, set: Values) => unknown>({
+    worstCase: (id, set) => worstCase(id, { steps, set: { L: 2, ...set }, valueOnly: true }).bound,
+    run: (id, set) => run(id, { instance, steps, set }).rows,
+    series: (id, set) => series(id, { instance, steps, set }),
+    replay: (id, set) => replay(id, { instance, steps, set }),
+    compare: (id, set) => compare([id], { problem, steps, set }),
+    bound: (id, set) => bound(id, { L: 2, D: 1, k: steps, ...set }),
+  }),
+)('%s', (_, call) => {
+  it('solves for the free parameter', () => {
+    expect(call(GD, { eta: 0.1 })).toEqual(call(GD, { h: 0.2 }));
+  });
+
+  it('checks the range of the solution', () => {
+    expect(() => call(GD, { eta: 2 })).toThrow('h = 4');
+  });
+
+  it('accepts only the value that a definition prescribes', () => {
+    expect(call(NESTEROV, { eta: 0.5 })).toEqual(call(NESTEROV, {}));
+    expect(() => call(NESTEROV, { eta: 0.1 })).toThrow('requires eta = 1/L = 0.5');
+    expect(() => call(GD, { eta: 0.1, h: 1 })).toThrow('requires eta = h/L = 0.5');
+  });
+});
+
+it('sweeps the step size without violating the bound', () => {
+  const { curves } = sweep(GD, { problem, steps: 200, values: { eta: [0.01, 0.1] } });
+  expect(curves.map(({ violated }) => violated.includes(true))).toEqual([false, false]);
+});
+
+it('replaces the free parameter of a default test case', () => {
+  expect(series(GD, { set: { eta: 0.01 } }).violated).not.toContain(true);
+});
+
+it('rejects a query or a minimization that would vary a determined parameter', () => {
+  expect(() => ask(GD, { set: { eta: 0.1 } })).toThrow('requires eta = h/L');
+  expect(() => worstCase(GD, { steps, set: { eta: 0.1 }, minimize: 'h' })).toThrow('determine it');
+});
+
+function unlessRejected(compute: () => Values): Values | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof InstanceError || error instanceof UnsupportedError) return undefined;
+    throw error;
+  }
+}
+
+/** Sets each defined parameter to three values. An accepted value must be used, and must leave all definitions true. */
+function expectDefinitions(
+  definitions: readonly { name: string; formula: Expr }[],
+  bind: (given: Values) => Values,
+  defaults: Values,
+): void {
+  for (const { name } of definitions)
+    for (const value of [0.9 * defaults[name], defaults[name], 3 * defaults[name] + 0.1]) {
+      const values = unlessRejected(() => bind({ [name]: value }));
+      if (!values) continue;
+      expect(Math.abs(values[name] - value)).toBeLessThanOrEqual(1e-12 * Math.abs(value));
+      for (const other of definitions) expect(values[other.name]).toBe(evaluate(other.formula, values));
+    }
+}
+
+const proved = Object.entries(library.theorems).filter(([, { claims }]) => claims.some(({ proof }) => proof));
+
+describe('the defined parameters of proved theorems', () => {
+  for (const [id, theorem] of proved) {
+    const definitions = Object.entries(hypothesesOf(theorem)).flatMap(([name, rule]) =>
+      rule.kind === 'formula' ? [{ name, formula: rule.formula }] : [],
+    );
+    if (definitions.length === 0) continue;
+    it(`rejects a value or satisfies all definitions in ${id}`, () => {
+      const subject = underTest(id, theorem, library);
+      const valuesOf = (trial: Trial) =>
+        scopeOf(subject, trial, buildSetup(subject, trial.instance), floatField) as unknown as Values;
+      const usual = completedTrial(subject, {}, 1);
+      const inRun = (given: Values): Values => {
+        const params = withDefaults(theorem.parameters, given, usual.parameters);
+        return valuesOf(completedTrial(subject, { instance: usual.instance, params }, 1));
+      };
+      const inPep = (given: Values): Values => completed(readClaim(subject, theorem.claims[0]), steps, given);
+      expectDefinitions(definitions, inRun, valuesOf(usual));
+      const defaults = unlessRejected(() => inPep({}));
+      if (defaults) expectDefinitions(definitions, inPep, defaults);
+    });
+  }
+});
