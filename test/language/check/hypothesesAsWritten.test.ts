@@ -152,6 +152,7 @@ it.each<[Spec, string]>([
   [{ method: 'i_k ~ 1..2; x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', claim: 'E[gap] <= Delta' }, 'from all components'],
   [{ method: tex`x_{k+1} = x_k - \sum_{i \in B_k} \nabla f_i(x_k)/L` }, 'such as a mini-batch'],
   [{ claim: tex`\sum_{k=0}^\infty f(x_k) \le 1` }, 'an infinite range'],
+  [{ where: ['|∇f(x_T)| <= eps'] }, 'cannot mention the last iterate'],
   [{ claim: 'gap <= 0.5^2k' }, 'part of the exponent'],
   [{ claim: tex`\lim_{L\to\infty} f(x_k) = f^*` }, 'L does not count them'],
   [{ claim: tex`\lim_{n\to\infty} f(x_k) = f^*` }, 'n does not count them'],

@@ -32,6 +32,7 @@ import { checkNumbers, printed, squareRoot, symbolOf, symbolsIn } from './scalar
 /** What the symbols of an assumption stand for. */
 interface AssumptionRoles {
   readonly counter: string;
+  readonly horizon: string;
   /** The variables of the method. */
   readonly variables: ReadonlySet<string>;
   /** The names of a stochastic gradient or a subgradient, such as g. */
@@ -164,7 +165,7 @@ const isUpperBound = (claim: Node): boolean =>
 
 function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, hasNoise: boolean): AssumptionRoles {
   const { lines, declared, variables } = parsed;
-  const { counter, objective, regularizer } = parsed.roles;
+  const { counter, horizon, objective, regularizer } = parsed.roles;
   const { noiseTerm, sampling } = explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
   const named = flattened(lines.statements).flatMap((one) =>
     one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
@@ -172,6 +173,7 @@ function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, h
   const scripts = lines.nodes.flatMap((one) => scriptsOf('callee' in one ? one.callee : one)?.scripts ?? []);
   return {
     counter,
+    horizon,
     variables,
     gradients: [...GRADIENT_NAMES.filter((name) => !isFunction(name) && !declared.includes(name)), ...named],
     indices: scripts.flatMap((one) => bareName(one) ?? []),
@@ -375,6 +377,16 @@ function expectGeneralStatement(node: Node, roles: AssumptionRoles): void {
       second.span,
       'an assumption cannot relate two iterates',
       'State it for all points x and y, or make it a claim.',
+    );
+  const last = nodes.find((part) => {
+    const use = part.kind === 'name' ? scriptsOf(part) : undefined;
+    return use && roles.variables.has(use.head.name) && use.scripts.flatMap(symbolsIn).includes(roles.horizon);
+  });
+  if (last)
+    fail(
+      last.span,
+      'an assumption about all points cannot mention the last iterate',
+      'Make the condition part of the claim, after "when".',
     );
   // Two numbered points, as in f(x_1) - f(x_2), are arbitrary.
   const numbered = nodes.filter((part) => part.kind === 'name' && isInitialPoint(part, roles));
