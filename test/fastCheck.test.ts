@@ -19,7 +19,9 @@ describe('property', () => {
 
   it('fails for a false one, with a confirmed counterexample at the first iteration that has one', () => {
     const { errorInstance } = fc.check(property(descent('gap <= M*D^2/(40*k + 2)')), { seed: 1, numRuns: 300 });
-    expect(String(errorInstance)).toContain('Counterexample at k = 1 (confirmed with 60-digit arithmetic)');
+    expect(String(errorInstance)).toContain(
+      'Counterexample at k = 1 (confirmed with 60 digits and stochastic arithmetic)',
+    );
   });
 
   it('rejects a theorem that no single test case can refute', () => {

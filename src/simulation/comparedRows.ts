@@ -156,7 +156,7 @@ function compareMeans(
   // Paths with the same initial scope reuse one object.
   const same = rowScopes(scope, A);
   const scopes = paths.map(({ observed }) => (observed.scope === scope ? same : rowScopes(observed.scope, A)));
-  const weights = paths.map(({ probability }) => weight(A, probability));
+  const weights = paths.map(({ probability }) => pathWeight(A, probability));
   const least = leastOf(claim);
   const termMeans = (least ? rows : []).map((_, index) =>
     paths.reduce(
@@ -212,7 +212,7 @@ export const randomPartError = (what: string, formula: Expr, advice: string): De
   });
 
 /** Converts a probability 1/m to the arithmetic without the rounding error of float64. */
-function weight(A: Field, probability: number): Scalar {
+export function pathWeight(A: Field, probability: number): Scalar {
   return A.div(A.of(1), A.of(Math.round(1 / probability)));
 }
 

@@ -9,16 +9,19 @@
  */
 
 import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
+import { lazyRecord } from '../common/lazy.js';
 import { extensibleCopy } from '../common/records.js';
 import { compile, freeSymbols, keysOfMeasure, previousKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { sharedArena } from '../numerics/arena.js';
-import { decimals, precise } from '../numerics/arithmetic.js';
+import { precise } from '../numerics/arithmetic.js';
+import { intervals } from '../numerics/intervals.js';
 import { plainKernels } from '../numerics/kernels.js';
 import type { Streams } from '../numerics/random.js';
 import { snappingDecimals } from '../numerics/snapping.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
+import { stochasticDecimals } from '../numerics/stochastic.js';
 import type { Axis } from '../problems/assumption.js';
 import { AXES, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
@@ -41,15 +44,18 @@ export { floatField };
 export const roughField = snappingDecimals(18) as unknown as Field;
 
 /** The arithmetics of a run. A quantity that shrinks with every increase in precision is a rounding error. */
-const FIELDS = {
-  float64: floatField,
-  precise: preciseField,
-  '60 digits, snapped': snappingDecimals(60) as unknown as Field,
-  '90 digits, rounded up': decimals(90, 'up') as unknown as Field,
-  '120 digits, rounded down': decimals(120, 'down') as unknown as Field,
-  '180 digits, snapped': snappingDecimals(180) as unknown as Field,
-  '240 digits, rounded up': decimals(240, 'up') as unknown as Field,
-};
+const FIELDS = lazyRecord({
+  float64: () => floatField,
+  precise: () => preciseField,
+  '60 digits, snapped': () => snappingDecimals(60),
+  '90 digits, rounded up': () => stochasticDecimals(90, 'up'),
+  '120 digits, rounded down': () => stochasticDecimals(120, 'down'),
+  '180 digits, snapped': () => snappingDecimals(180),
+  '240 digits, rounded up': () => stochasticDecimals(240, 'up'),
+  '60 digits, intervals': () => intervals(60),
+  '240 digits, intervals': () => intervals(240),
+  '900 digits, intervals': () => intervals(900),
+});
 export type Precision = keyof typeof FIELDS;
 
 /**
@@ -375,7 +381,7 @@ export function prepare(
   const { theorem } = subject;
   expectSteps(subject, trial.parameters.T);
   const setup = transform(buildSetup(subject, trial.instance));
-  const A = FIELDS[mode.replace(' moments', '') as Precision];
+  const A = FIELDS[mode.replace(' moments', '') as Precision] as Field;
   const scope = scopeOf(subject, trial, setup, A);
   if (theorem.observe) {
     let ready: (() => Interpretation) | undefined;

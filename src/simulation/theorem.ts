@@ -314,6 +314,10 @@ export interface UpperBound {
 /** The typed IR behind the formulas of a theorem. */
 export interface CheckedFormulas {
   readonly isAboutData: boolean;
+  /** Whether the theorem is about data, and its claims need no recurrence and no matrix decomposition. */
+  readonly isClosedForm: boolean;
+  /** Tests the conditions on the arrays and integers of a theorem about data. */
+  admitsData(data: unknown, A: Field): boolean;
   /** Returns the expression in k that one side of a claim was made from. */
   expressionOf(formula: Expr): Expr | undefined;
   /** Returns one side of a claim for display, with the names of the theorem's definitions in place of their values. */

@@ -5,7 +5,7 @@
 
 import type { ComparedRow, Directness } from '../simulation/comparedRows.js';
 import type { Entry } from '../simulation/testRunner.js';
-import type { Outcome, SampledInterval } from './verdict.js';
+import type { Counterexample, Outcome, SampledInterval } from './verdict.js';
 
 /** The significant digits of float64, in which runs are sampled. */
 export const FLOAT_DIGITS = 16;
@@ -50,6 +50,7 @@ export interface Refuting {
   readonly measured: string;
   readonly bound: string;
   readonly digits: number;
+  readonly arithmetic?: Counterexample['arithmetic'];
 }
 
 /** The result for a claim that applies to none of the test cases. */

@@ -4,7 +4,7 @@
  * A row is one comparison of the claim's two sides, usually at one iteration of one run. Suspicious rows are repeated
  * in several arithmetics with more digits. A snapping arithmetic treats a value within rounding of a jump, as in floor
  * or in a comparison, as being exactly at the jump. The parameter `as` says whether one run or an exact expectation is
- * compared.
+ * compared. A closed formula of numbers must also fail in interval arithmetic, which is rigorous.
  */
 
 import { UnsupportedError } from '../common/errors.js';
@@ -31,14 +31,15 @@ import {
 import { FLOAT_DIGITS, type Refuting } from './claimResult.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
 import { instanceScale } from './instanceScale.js';
+import { decideWithIntervals } from './intervalDecision.js';
 import { survivesJitter } from './jitter.js';
 
 /** Digits of the first high-precision run. */
 export const PRECISE_DIGITS = 60;
 
 /**
- * The arithmetics in which a comparison is repeated. Any three consecutive ones round up, round down, and snap. A value
- * within rounding of a jump, or a term that is lost in a sum, therefore changes the result in one of them.
+ * The arithmetics in which a comparison is repeated. Any three consecutive ones round up, round down, and snap, and the
+ * first two kinds are stochastic. A value within rounding of a jump, or a lost term, therefore changes one of the results.
  */
 const ARITHMETICS = [
   { precision: '60 digits, snapped', digits: PRECISE_DIGITS, snaps: true },
@@ -74,6 +75,11 @@ export function decide(runner: TestRunner, claim: Claim, rows: readonly Compared
   const [{ entry, run }] = rows;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
+  const isClosedForm = runner.subject.theorem.checked?.isClosedForm;
+  const decideConfirmed = (confirmed: readonly Suspect[]): Decision =>
+    isClosedForm
+      ? decideClosedForm(runner, claim, confirmed[0], as)
+      : decideWithInexactData(runner, claim, unconditional, confirmed, as);
   let suspects = rows.map((row): Suspect => ({ row, history: [] }));
   let reason: string | undefined;
   for (const arithmetic of ARITHMETICS) {
@@ -89,14 +95,32 @@ export function decide(runner: TestRunner, claim: Claim, rows: readonly Compared
     }
     for (const { row, history } of suspects) extendHistory(history, arithmetic, comparisons.get(rowName(row)));
     const confirmed = suspects.filter(isConfirmed);
-    const decision =
-      confirmed.length > 0 ? decideWithInexactData(runner, claim, unconditional, confirmed, as) : undefined;
+    const decision = confirmed.length > 0 ? decideConfirmed(confirmed) : undefined;
     if (decision?.outcome === 'violated') return decision;
     if (decision?.outcome === 'unknown') reason ??= decision.reason;
     suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRounding(suspect));
     if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
   }
-  return { outcome: 'unknown', reason: unconfirmedReason(suspects[0], claim) };
+  return decideUnconfirmed(runner, claim, suspects[0], as);
+}
+
+/** Intervals with more digits may still show that a closed formula holds. */
+function decideUnconfirmed(runner: TestRunner, claim: Claim, suspect: Suspect, as: Directness): Decision {
+  const outcome = runner.subject.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.row, as);
+  return outcome === 'holds' ? { outcome } : { outcome: 'unknown', reason: unconfirmedReason(suspect, claim) };
+}
+
+/** Decides the only row of a closed formula, after high precision has confirmed its excess. */
+function decideClosedForm(runner: TestRunner, claim: Claim, { row, history }: Suspect, as: Directness): Decision {
+  const outcome = decideWithIntervals(runner, claim, row, as);
+  if (outcome === 'holds') return { outcome };
+  if (!outcome)
+    return {
+      outcome: 'unknown',
+      reason: 'interval arithmetic cannot confirm the excess, so it is not a counterexample',
+    };
+  const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
+  return violated(row, comparison!, as, { digits: arithmetic.digits, arithmetic: 'interval' });
 }
 
 function unconfirmedReason({ row, history }: Suspect, claim: Claim): string {
@@ -200,7 +224,8 @@ function decideWithInexactData(
   const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, rows, { as, precision });
   for (const { row, history } of confirmed) {
     const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
-    if (survives(row, comparison!)) return violated(row, comparison!, as, arithmetic.digits);
+    if (survives(row, comparison!))
+      return violated(row, comparison!, as, { digits: arithmetic.digits, arithmetic: 'stochastic' });
   }
   return { outcome: 'holds' };
 }
@@ -279,7 +304,7 @@ function decideInFloat64(
   const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
   if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, as))
     return { outcome: 'holds' };
-  if (decisive) return violated(decisive, decisive.comparison, as, FLOAT_DIGITS);
+  if (decisive) return violated(decisive, decisive.comparison, as, { digits: FLOAT_DIGITS });
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };
   if (remaining.length === 0) return { outcome: 'holds' };
@@ -295,7 +320,7 @@ function violated(
   comparedRow: ComparedRow,
   { leftText, rightText }: Comparison,
   as: Directness,
-  digits: number,
+  confirmation: Pick<Refuting, 'digits' | 'arithmetic'>,
 ): Decision {
-  return { outcome: 'violated', refuting: { as, comparedRow, measured: leftText, bound: rightText, digits } };
+  return { outcome: 'violated', refuting: { as, comparedRow, measured: leftText, bound: rightText, ...confirmation } };
 }

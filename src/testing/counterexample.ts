@@ -24,7 +24,7 @@ export function buildCounterexample(
   refuting: Refuting & { claim: number },
   { seed, level, runs, displayName }: ReplaySettings,
 ): Counterexample {
-  const { claim, comparedRow, measured, bound, digits } = refuting;
+  const { claim, comparedRow, measured, bound, digits, arithmetic } = refuting;
   const { entry, run, at } = comparedRow;
   const { instance, parameters: params } = entry.trial;
   const outside = ruledOut(subject, entry.trial) !== undefined;
@@ -38,6 +38,7 @@ export function buildCounterexample(
     measured,
     bound,
     digits,
+    ...(arithmetic && { arithmetic }),
     ...recompute(subject, subject.theorem.claims[claim], refuting),
     relation: subject.theorem.claims[claim].is,
     description: describeCase(subject, entry.trial),

@@ -53,6 +53,8 @@ export interface Counterexample {
   readonly bound: string;
   /** Significant digits of the arithmetic that confirmed it. */
   readonly digits: number;
+  /** How cancellation was ruled out: rigorously by intervals, or heuristically by random rounding errors. */
+  readonly arithmetic?: 'interval' | 'stochastic';
   /** Whether mathjs, an independent evaluator, has found the same two sides. */
   readonly recomputed: boolean;
   /** Why the counterexample is outside the reach of that evaluator. */
@@ -246,6 +248,18 @@ export interface SearchRecord extends TestedSizes {
   readonly trials: number;
   /** The largest measured/bound that was found and is not a violation. */
   readonly maxRatio: number | null;
+  /** The number of test cases beyond the test ranges that gave no comparison, for example because of an overflow. */
+  readonly skipped?: number;
+}
+
+/** A range that the tests cover only in part. */
+export interface TestedRange {
+  readonly name: string;
+  readonly hypothesis: string;
+  /** The range of the random tests, the statistical tests and the adversarial search. */
+  readonly tested: string;
+  /** The extreme values at which the shorter search of unbounded ranges compared the two sides. */
+  readonly searched?: { readonly min: number; readonly max: number };
 }
 
 /** The result of {@link check}, as plain JSON: the outcome of each claim and stage, with the evidence. */
@@ -276,6 +290,8 @@ export interface Verdict {
   readonly tightness: TightnessRecord | null;
   readonly scenarios: readonly SettingReport[];
   readonly search?: SearchRecord;
+  /** The ranges that are narrower than their hypotheses, apart from the sizes in `search`. */
+  readonly testedRanges?: readonly TestedRange[];
   readonly mutants: readonly MutantResult[];
   readonly ablations: readonly AblationResult[];
   readonly statistics: Statistics;

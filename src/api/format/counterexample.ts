@@ -6,7 +6,6 @@ import { inUserSymbols, startText } from '../../language/print/notation.js';
 import { AXES } from '../../problems/assumption.js';
 import type { ComposedInstance } from '../../simulation/experiment.js';
 import type { Relation } from '../../simulation/theorem.js';
-import { FLOAT_DIGITS } from '../../testing/claimResult.js';
 import type { CaseDescription, Counterexample } from '../../testing/verdict.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from './layout.js';
 
@@ -44,9 +43,9 @@ function sampledStatistic(measured: string): { statistic?: string; value: string
   return { statistic, value };
 }
 
-function confirmation({ measured, digits }: Counterexample): string {
+function confirmation({ measured, digits, arithmetic }: Counterexample): string {
   if (sampledStatistic(measured).statistic) return 'statistical test, confirmed with new random seeds';
-  return digits > FLOAT_DIGITS ? `confirmed with ${digits}-digit arithmetic` : 'computed in float64 only';
+  return arithmetic ? `confirmed with ${digits} digits and ${arithmetic} arithmetic` : 'computed in float64 only';
 }
 
 /** One row for each component of the problem, then the constants and the parameters. */

@@ -13,6 +13,7 @@ import { Definitions } from '../../language/check/definitions.js';
 import type { Scope } from '../../language/check/scope.js';
 import { dataScope } from '../../language/check/theoremScope.js';
 import { conjunction, reference } from '../../language/ir/build.js';
+import { isClosedForm } from '../../language/ir/closedForm.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isScalarOperation, isTrue } from '../../language/ir/scalarOperations.js';
 import type { SymbolInfo } from '../../language/ir/symbolTable.js';
@@ -63,6 +64,8 @@ export class GivenData implements TheoremSubject {
   /** The conditions on both the instance and parameters or random variables, by their text. Every claim has them. */
   readonly claimConditions = new Map<string, Expr>();
   readonly experiment: Experiment<never, never>;
+  /** The conditions on the instance alone. */
+  private readonly dataConditions: Expr[] = [];
   private readonly fields: Texts;
   private readonly shapes: ReadonlyMap<string, readonly string[]>;
   readonly definitions: Definitions;
@@ -110,9 +113,10 @@ export class GivenData implements TheoremSubject {
       const isPlain = subexpressions(condition).every(isScalarOperation);
       if (isPlain && !inputs.some((name) => this.isOfInstance(name))) return this.constantFormula(condition);
       if (isRandom || inputs.some((name) => !this.isOfInstance(name))) this.claimConditions.set(text, condition);
-      else
-        filters[text] = (instance) =>
-          isTrue(floatField, this.code(condition, floatField)(this.evaluation(instance, floatField, {})) as Scalar);
+      else {
+        this.dataConditions.push(condition);
+        filters[text] = (instance) => this.satisfies(instance, condition, floatField);
+      }
       return [];
     });
     const tested = experiment({
@@ -147,6 +151,11 @@ export class GivenData implements TheoremSubject {
       ...[...this.claimConditions].flatMap(([text, one]) => (text === without ? [] : one)),
     ]);
     return { moved: (expr) => expr, formula, condition: () => condition && formula(condition) };
+  }
+
+  /** Whether all quantities of the claims are closed formulas. */
+  get isClosedForm(): boolean {
+    return [...this.quantities.values()].every(isClosedForm);
   }
 
   get names(): readonly string[] {
@@ -189,6 +198,15 @@ export class GivenData implements TheoremSubject {
     }
     return counts;
   };
+
+  /** Tests the conditions on the instance alone, in any arithmetic. */
+  admits(instance: unknown, A: Field): boolean {
+    return this.dataConditions.every((condition) => this.satisfies(instance as Instance, condition, A));
+  }
+
+  private satisfies(instance: Instance, condition: Expr, A: Field): boolean {
+    return isTrue(A, this.code(condition, A)(this.evaluation(instance, A, {})) as Scalar);
+  }
 
   private isOfInstance(name: string): boolean {
     return this.shapes.has(name) || this.sizes.includes(name);

@@ -451,6 +451,8 @@ class TheoremBuilder {
     const { runs, reader, subject } = this;
     return {
       isAboutData: this.data !== undefined,
+      isClosedForm: this.data?.isClosedForm ?? false,
+      admitsData: (data, A) => this.data?.admits(data, A) ?? true,
       expressionOf: (formula) => reader.sides.get(formula),
       abbreviated: (formula) =>
         (reader.sides.has(formula) && subject.abbreviated?.(reader.sides.get(formula)!)) || formula,

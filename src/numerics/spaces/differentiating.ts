@@ -59,6 +59,8 @@ export function differentiating(A: Field): Differentiating {
 
   const field: Field = {
     ...A,
+    // The derivative of a maximum needs to know which operand is larger.
+    extreme: undefined,
     toNumber: (a) => A.toNumber(untraced(a)),
     compare: (a, b) => A.compare(untraced(a), untraced(b)),
     floor: (a) => A.floor(untraced(a)),

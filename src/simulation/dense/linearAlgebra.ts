@@ -1,5 +1,6 @@
 /** The primitives and norms that take a vector or a matrix as a whole, in any arithmetic. */
 
+import { functions } from '../../language/ir/functions.js';
 import type { ExprOf } from '../../language/ir/nodes.js';
 import type { MatrixFunction } from '../../language/ir/primitives.js';
 import { fail, type Span } from '../../language/syntax/source.js';
@@ -89,9 +90,10 @@ export function squaredNorm(A: Field, value: DenseValue): Scalar {
 export function normOperation(A: Field, { norm, span }: ExprOf<'norm'>): Operation {
   const zero = A.of(0);
   // A root has no derivative at 0, but 0 is a subgradient of a norm there.
-  const root = (sum: Scalar, take: (of: Scalar) => Scalar): Scalar => (A.compare(sum, zero) === 0 ? zero : take(sum));
-  const largest = (all: Coordinates): Scalar =>
-    all.reduce((most, one) => (A.compare(one, most) > 0 || Number.isNaN(A.toNumber(one)) ? one : most), zero);
+  // An arithmetic with `extreme` takes no derivatives, and may be unable to compare with 0.
+  const root = (sum: Scalar, take: (of: Scalar) => Scalar): Scalar =>
+    !A.extreme && A.compare(sum, zero) === 0 ? zero : take(sum);
+  const largest = (all: Coordinates): Scalar => all.reduce((most, entry) => functions.max.apply(A, most, entry), zero);
   switch (norm) {
     case 'euclidean':
     case 'frobenius':

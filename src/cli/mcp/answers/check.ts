@@ -34,6 +34,6 @@ export function summarizeVerdict(verdict: Verdict): ToolAnswer {
 }
 
 function summarizeCounterexample(found: NonNullable<Verdict['counterexample']>): object {
-  const { claim, scenario, instance, params, at, digits, replay } = found;
-  return { claim, ...sidesText(found), at, scenario, params, instance, digits, replay };
+  const { claim, scenario, instance, params, at, digits, arithmetic, replay } = found;
+  return { claim, ...sidesText(found), at, scenario, params, instance, digits, arithmetic, replay };
 }
