@@ -32,6 +32,7 @@ import {
   scopeOf,
   type Trial,
 } from './experiment.js';
+import { withHypothesesAsRanges } from './hypotheses.js';
 import { parameterFormula } from './method.js';
 import { missingOracle } from './missingOracles.js';
 import { choiceAt, integerAt, type NumericRange, positionArbitrary, valueAt } from './rangePositions.js';
@@ -311,9 +312,12 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
   }
 
   shrink(testCase: Trial): fc.Stream<fc.Value<Trial>> {
+    // A test case from beyond the test ranges may stay there.
+    const isWithinRanges = unlessRejected(() => admissible(this.subject, testCase));
+    const subject = isWithinRanges ? this.subject : withHypothesesAsRanges(this.subject);
     return fc
       .stream(simplerTestCases(this.subject, testCase))
-      .filter((simpler) => unlessRejected(() => admissible(this.subject, simpler)) === true)
+      .filter((simpler) => unlessRejected(() => admissible(subject, simpler)) === true)
       .map((simpler) => new fc.Value(simpler, undefined));
   }
 

@@ -5,6 +5,7 @@
  * tests. The subject is the theorem under test with its library of scenarios, and the pool is its list of random test
  * cases. A `Refuting` is a confirmed violation, from which the counterexample is built.
  */
+
 import { notationField } from '../language/print/notation.js';
 import type { ComparedRow } from '../simulation/comparedRows.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
@@ -29,6 +30,7 @@ import { type EarlierResults, type SearchStage, searchStage } from './searchStag
 import { shrink } from './shrink.js';
 import { overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
 import { retryUntilApplicable, testClaim } from './testClaim.js';
+import { listTestedRanges } from './testedRanges.js';
 import { isVacuous } from './vacuity.js';
 import { checkWellFormed } from './validation.js';
 import { type ClaimVerdict, type StageOutcome, VERDICT_SCHEMA, type Verdict } from './verdict.js';
@@ -234,6 +236,7 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
   const isUnexpected = refuting !== undefined && ordinary[refuting.claim].expected === 'holds';
   if (isUnexpected) auditTrial(subject, refuting.comparedRow.entry.trial);
   const found = refuting && buildCounterexample(subject, refuting, circumstances);
+  const testedRanges = listTestedRanges(theorem, searched);
   const auxiliary = theorem.auxiliary?.parameters ?? [];
   const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
   return {
@@ -261,6 +264,7 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
     ),
     scenarios: settingReports(results),
     ...(searched.record ? { search: searched.record } : {}),
+    ...(testedRanges.length > 0 && { testedRanges }),
     mutants,
     ablations,
     statistics: statisticsOf(results, effort),
@@ -314,7 +318,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
     ...(claim.assumes.length > 0 ? { assumes: claim.assumes } : {}),
     verdict,
     expected: claim.expected,
-    tightness: tightnessOf(claim, result, highestComparison(evidence, index)),
+    tightness: tightnessOf(claim, result, highestComparison(evidence, index), searched.farRatios?.get(index)),
     testMethod: result.testMethods.join(', '),
     reason: result.reason ?? byWorstCase ?? whyUndecided,
     flags: result.flags,

@@ -182,7 +182,7 @@ const isSuspect = ({ comparison: { outcome } }: ComparedRow): boolean =>
   outcome === 'violated' || outcome === 'undefined';
 
 /** Returns how a claim is compared on a test case: directly, by an exact expectation, or by sampling. */
-function routeOf(runner: TestRunner, claim: Claim, trial: Trial): Directness | 'sampled' {
+export function routeOf(runner: TestRunner, claim: Claim, trial: Trial): Directness | 'sampled' {
   const { kind } = claim.quantifier;
   if (kind === 'with-probability' || kind === 'almost-surely') return 'sampled';
   if (kind !== 'in-expectation') return 'every-run';

@@ -32,14 +32,19 @@ export function finite(x: number | undefined): number | null {
  *
  * @param further - The counterexample, or else the comparison with the largest ratio in the search.
  */
-export function tightnessOf(claim: Claim, result: ClaimResult, further: ComparedRow | undefined): number | null {
+export function tightnessOf(
+  claim: Claim,
+  result: ClaimResult,
+  further: ComparedRow | undefined,
+  farRatio?: number,
+): number | null {
   if (claim.is === '<=>') return null;
   if (claim.is === '=') return result.verdict === 'holds' ? 1 : null;
   // A failure frequency is bounded from above, whatever the relation inside the event.
   const isLowerBound = claim.is === '>=' && claim.quantifier.kind === 'in-expectation';
   const means = result.sampled?.intervals.map(({ mean }) => (isLowerBound ? 1 / mean : mean)) ?? [];
   const exact = [result.best, further].flatMap((row) => row?.comparison.ratio ?? []);
-  const ratios = exact.length > 0 ? exact : means;
+  const ratios = (exact.length > 0 ? exact : means).concat(farRatio ?? []);
   return ratios.length === 0 ? null : finite(Math.max(...ratios));
 }
 

@@ -68,6 +68,7 @@ export function evidenceRows(verdict: Verdict): LabeledRow[] {
   if (verdict.claims.every(({ order }) => order)) return [['Mutants', ...mutantLines(verdict)]];
   return [
     ['Tests', ...testLines(verdict)],
+    ['Ranges', ...rangeLines(verdict)],
     ['Worst case', ...worstCaseLines(verdict)],
     ['Mutants', ...mutantLines(verdict)],
     ['Ablations', ...ablationLines(verdict)],
@@ -106,6 +107,25 @@ function testLines(verdict: Verdict): string[] {
       : []),
     ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
   ];
+}
+
+/** A proof covers the whole hypotheses, so only an unproved claim needs these lines. */
+function rangeLines(verdict: Verdict): string[] {
+  const { testedRanges = [], search, statistics } = verdict;
+  if (assertedClaims(verdict).every((claim) => isClaimProved(verdict, claim))) return [];
+  const lines = testedRanges.map(({ name, hypothesis, tested, searched }) => {
+    const range = `${name} in ${hypothesis}: tested in ${tested}`;
+    return searched
+      ? `${range}, and searched from ${formatNumber(searched.min)} to ${formatNumber(searched.max)}`
+      : range;
+  });
+  if (statistics.intervals?.length && testedRanges.some(({ searched }) => searched))
+    lines.push('the wider search leaves out the instances that need a statistical test');
+  if (search?.skipped)
+    lines.push(
+      `the wider search skipped ${plural(search.skipped, 'instance')} (overflow, rounding or a false condition)`,
+    );
+  return lines;
 }
 
 /** States the sample size, and the size of a violation that the confidence intervals leave possible. */

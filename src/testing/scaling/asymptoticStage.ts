@@ -14,7 +14,7 @@ import { freeSymbols } from '../../language/ir/formula.js';
 import type { Scale } from '../../problems/scenario.js';
 import { withOnlyClaim } from '../../simulation/applyMutant.js';
 import type { Subject, Trial } from '../../simulation/experiment.js';
-import { claimedHorizons, hypothesesOf } from '../../simulation/hypotheses.js';
+import { claimedHorizons, withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import { TestRunner } from '../../simulation/testRunner.js';
 import type { AsymptoticClaim, Claim } from '../../simulation/theorem.js';
 import type { Refuting } from '../claimResult.js';
@@ -57,10 +57,7 @@ const BEYOND_NUMBERS = 64;
 
 /** Returns the theorem reduced to one explicit claim, with its hypotheses in place of its test ranges. */
 export function explicitSubject(subject: Subject, claim: Claim): Subject {
-  return withOnlyClaim(
-    { ...subject, theorem: { ...subject.theorem, parameters: hypothesesOf(subject.theorem) } },
-    claim,
-  );
+  return withOnlyClaim(withHypothesesAsRanges(subject), claim);
 }
 
 /** Tests one asymptotic claim, and returns whether its constant levels off or grows. */

@@ -288,7 +288,7 @@ describe('a theorem in one line', () => {
 
   it('does not take the iterate for a parameter', () => {
     const inline = inlineTheorem({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
-    expect(inline.inferred).toEqual(['smooth(L)', 'minimizer', 'eta > 0', 'eta tested up to 4/L']);
+    expect(inline.inferred).toEqual(['smooth(L)', 'minimizer', 'eta > 0']);
   });
 
   it.each(['D', 'L', 'G'])('does not take the constant %s for a step size', (name) => {

@@ -8,9 +8,9 @@ const STEP = 'x+ = x - eta*∇f(x)';
 
 describe('a theorem in one line', () => {
   it.each([
-    ['f(x) - f* <= L*D^2/(4*k + 2)', ['smooth(L)', 'minimizer', 'eta > 0', 'eta tested up to 4/L']],
-    ['|∇f(x)| <= G', ['smooth(L)', 'lipschitz(G)', 'eta > 0', 'eta tested up to 4/L']],
-    ['gradNorm <= mu*D', ['smooth(L)', 'strongly-convex(mu)', 'minimizer', 'eta > 0', 'eta tested up to 4/L']],
+    ['f(x) - f* <= L*D^2/(4*k + 2)', ['smooth(L)', 'minimizer', 'eta > 0']],
+    ['|∇f(x)| <= G', ['smooth(L)', 'lipschitz(G)', 'eta > 0']],
+    ['gradNorm <= mu*D', ['smooth(L)', 'strongly-convex(mu)', 'minimizer', 'eta > 0']],
   ])('infers for %s %j', (claim, inferred) => {
     expect(inlineTheorem({ method: STEP, claim }).inferred).toEqual(inferred);
   });
@@ -40,7 +40,7 @@ describe('a theorem in one line', () => {
 
   it('recognizes a step size by what it multiplies, whatever its name', () => {
     const { theorem, inferred } = inlineTheorem({ method: 'x+ = x - alpha*∇f(x)', claim: 'gap <= D^2/(2*alpha*k)' });
-    expect(inferred).toEqual(['smooth(L)', 'minimizer', 'alpha > 0', 'alpha tested up to 4/L']);
+    expect(inferred).toEqual(['smooth(L)', 'minimizer', 'alpha > 0']);
     expect(() => checkDimensions(underTest('my-bound', theorem, library))).not.toThrow();
   });
 

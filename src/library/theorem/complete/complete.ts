@@ -187,7 +187,7 @@ class Completion {
       ) as Partial<typeof fields>),
       ...(this.lines.texts.length > 0 && { method: this.lines.texts }),
       ...this.problemOf(assumptions.filter((one) => typeof one !== 'string')),
-      inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared, ...ranges.notes],
+      inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
       stated: [...new Set(described), ...ranges.stated],
       sequences: ranges.sequences,
       bounds: ranges.bounds,

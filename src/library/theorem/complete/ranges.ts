@@ -9,8 +9,6 @@ export interface Ranges {
   readonly testRanges: Record<string, string>;
   readonly definitions: Record<string, string>;
   readonly conditions: string[];
-  /** Sentences on what the text left open. */
-  readonly notes: string[];
   /** The parameters and definitions that stand in for a hypothesis, and those hypotheses. */
   readonly auxiliary: string[];
   readonly stated: string[];
@@ -38,7 +36,6 @@ export function rangesOf({ limits, uses }: Hypotheses, setting: RangeSetting): R
     testRanges: {},
     definitions: {},
     conditions: [],
-    notes: [],
     auxiliary: [],
     stated: [],
     sequences: [],
@@ -98,10 +95,7 @@ function addParameter(name: string, limits: Limits, setting: RangeSetting, range
   const opening = isOpenBelow ? '(' : '[';
   ranges.parameters[name] = `${opening}${from}, ${to}${isOpenAbove ? ')' : ']'}${table}`;
   const longest = upper.length === 0 && from === '0' ? setting.longestStep(name) : undefined;
-  if (longest) {
-    ranges.testRanges[name] = `(0, ${longest}]`;
-    ranges.notes.push(`${name} tested up to ${longest}`);
-  }
+  if (longest) ranges.testRanges[name] = `(0, ${longest}]`;
 }
 
 /** Tests draw the R of `R >= |x_0 - x*|` as a multiple of that distance, so that R keeps its unit. */
