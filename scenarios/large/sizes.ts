@@ -11,7 +11,15 @@ export const nodes = generatedAs(integer(3, 8), integer(3, 1000));
 export const spread = generatedAs(positive(1, 100), positive(1, 1e16));
 /** A length, which may be 0. */
 export const magnitude = generatedAs(real(0.1, 3), real(0, 1e6));
+export const factor = generatedAs(positive(0.1, 10), positive(1e-100, 1e100));
+export const fraction = generatedAs(positive(0.01, 1), positive(1e-100, 1));
 export const ridge = generatedAs(positive(0.01, 1), positive(1e-12, 1e3));
+
+/** Returns a point of norm D. `startRatio` is the square of its first coordinate over the squared norm of the rest. */
+export function initialPoint({ d, D, startRatio }: Readonly<Record<'d' | 'D' | 'startRatio', number>>): number[] {
+  if (d === 1) return [D];
+  return Array.from({ length: d }, (_, i) => D * Math.sqrt((i === 0 ? startRatio : 1 / (d - 1)) / (1 + startRatio)));
+}
 
 /** The scales s_1 = 1 > ... > s_d = 1/sqrt(spread), evenly spaced on a logarithmic axis. */
 export const scalesOf = (d: number, ratio: number): number[] =>

@@ -4,20 +4,18 @@
  * They serve the tests of O(...) claims, and `demoOnly` keeps them out of the ordinary random tests. `scaling` says how
  * those tests vary each field: as a named scale, or within [R^a, R^b] for exponents [a, b] and a growing R.
  */
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import { roundedDown } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { type PiecewiseQuadratic, piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
+import { piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
 import { separable } from '../../src/problems/functions/ridges.js';
-import { type Data, generatedAs, integer, positive, record } from '../../src/problems/generators.js';
-import type { Problem, Proximal } from '../../src/problems/problem.js';
+import { generatedAs, integer, record } from '../../src/problems/generators.js';
+import type { Proximal } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { quadratic } from '../strongly-convex/quadratic.js';
-import { magnitude, spread } from './sizes.js';
+import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
 
 const count = generatedAs(integer(1, 4), integer(1, 100_000));
-const factor = generatedAs(positive(0.1, 10), positive(1e-100, 1e100));
-const fraction = generatedAs(positive(0.01, 1), positive(1e-100, 1));
 
 /**
  * `scale` multiplies the function, and D is the distance from the initial point to the minimizer 0. `startRatio` is the
@@ -25,44 +23,14 @@ const fraction = generatedAs(positive(0.01, 1), positive(1e-100, 1));
  */
 const COMMON = { scale: factor, D: magnitude, d: count, startRatio: factor };
 const COMMON_SCALING = { scale: 'magnitude', D: 'distance', d: 'dimension', startRatio: [-2, 2] } as const;
-type Common = { readonly [K in keyof typeof COMMON]: Data<(typeof COMMON)[K]> };
 
-function initialPoint({ d, D, startRatio }: Omit<Common, 'scale'>): number[] {
-  if (d === 1) return [D];
-  return Array.from({ length: d }, (_, i) => D * Math.sqrt((i === 0 ? startRatio : 1 / (d - 1)) / (1 + startRatio)));
-}
-
-function separableProblem(link: PiecewiseQuadratic, instance: Common, facts: Facts): Problem {
-  const { d, scale } = instance;
-  return {
-    dim: d,
-    start: initialPoint(instance),
-    minimizer: new Array<number>(d).fill(0),
-    minimum: 0,
-    objective: separable(link, new Array<number>(d).fill(scale)),
-    facts: { ...facts, minimizer: [], coordinates: [d] },
-  };
-}
-
-const WHOLE_SPACE: Proximal = {
+/** An unconstrained problem is also a constrained and a composite one. */
+export const WHOLE_SPACE: Proximal = {
   value: (A) => A.of(0),
   prox(_A, x, _step, out) {
     for (let i = 0; i < x.length; i++) out[i] = x[i];
   },
 };
-
-const CONVEX = 'convex minimizer coordinates constrained proximable';
-
-/** An unconstrained problem is also a constrained and a composite one. */
-function convexProblem(link: PiecewiseQuadratic, instance: Common, facts: Facts): Problem {
-  return {
-    ...separableProblem(link, instance, { ...facts, convex: [], constrained: [], proximable: [] }),
-    proximal: WHOLE_SPACE,
-    proximalPoint(A, x, step, out) {
-      for (let i = 0; i < instance.d; i++) out[i] = link.prox(A, x[i], A.mul(step, A.of(instance.scale)));
-    },
-  };
-}
 
 const curvatureFacts = ({ scale, kappa }: { scale: number; kappa: number }, suffix = ''): Facts => ({
   [`strongly-convex${suffix}`]: [roundedDown(scale / kappa)],
@@ -92,24 +60,6 @@ export const twoCurvatures = scenario({
   },
 });
 
-/** Sum of Huber functions: `f(x) = scale*sum_i phi(x_i)`, with the curvature 1 up to |x_i| = kink*D, and 0 beyond. */
-export const separableHuber = scenario({
-  title: 'Sum of Huber functions',
-  formula: 'f(x) = scale*sum_i phi(x_i), with the curvature 1 up to |x_i| = kink*D, and 0 beyond',
-  satisfies: `${CONVEX} smooth lipschitz`,
-  demoOnly: true,
-  instance: record({ ...COMMON, kink: fraction }),
-  scaling: { ...COMMON_SCALING, kink: [-2, 0] },
-  build(instance) {
-    const { scale, d, D, kink } = instance;
-    const knot = kink * (D || 1);
-    return convexProblem(piecewiseQuadratic({ knots: [knot], curvatures: [1, 0] }), instance, {
-      smooth: [scale],
-      lipschitz: [roundedUp(scale * knot * Math.sqrt(d))],
-    });
-  },
-});
-
 /**
  * Piecewise quadratic with four curvatures: `f(x) = scale*sum_i phi(x_i)`, with the curvatures left, near, middle, far and the
  * knots 0, a*D, b*D. The heavy-ball method can cycle on these functions (Lessard, Recht and Packard 2016).
@@ -117,7 +67,7 @@ export const separableHuber = scenario({
 export const fourCurvatures = scenario({
   title: 'Piecewise quadratic with four curvatures',
   formula: 'f(x) = scale*sum_i phi(x_i), with the curvatures left, near, middle, far and the knots 0, a*D, b*D',
-  satisfies: `${CONVEX} strongly-convex smooth`,
+  satisfies: 'convex minimizer coordinates constrained proximable strongly-convex smooth',
   demoOnly: true,
   instance: record({
     ...COMMON,
@@ -130,57 +80,31 @@ export const fourCurvatures = scenario({
     ...{ left: [-1, 0], near: [-1, 0], middle: [-1, 0], far: [-1, 0], a: [-1, 0], b: [-1, 0] },
   },
   build(instance) {
-    const { D, kappa, a, b } = instance;
+    const { scale, d, D, kappa, a, b } = instance;
     const [left, ...curvatures] = [instance.left, instance.near, instance.middle, instance.far].map((curvature) =>
       Math.max(curvature, 1 / kappa),
     );
     const knots = [Math.min(a, b) * D, Math.max(a, b) * D];
     const link = piecewiseQuadratic({ knots, curvatures }, { knots: [], curvatures: [left] });
-    return convexProblem(link, instance, curvatureFacts(instance));
-  },
-});
-
-/** Sum of absolute values with two slopes: `f(x) = scale*sum_i max(-left*x_i, right*x_i)/sqrt(d)`. */
-export const twoSlopes = scenario({
-  title: 'Sum of absolute values with two slopes',
-  formula: 'f(x) = scale*sum_i max(-left*x_i, right*x_i)/sqrt(d)',
-  satisfies: `${CONVEX} lipschitz`,
-  demoOnly: true,
-  instance: record({ ...COMMON, left: fraction, right: fraction }),
-  scaling: { ...COMMON_SCALING, left: [-1, 0], right: [-1, 0] },
-  build(instance) {
-    const [right, left] = [instance.right, instance.left].map((slope) => ({
-      slope: slope / Math.sqrt(instance.d),
-      knots: [],
-      curvatures: [0],
-    }));
-    const lipschitz = instance.d === 1 ? instance.scale : roundedUp(instance.scale);
-    return convexProblem(piecewiseQuadratic(right, left), instance, { lipschitz: [lipschitz] });
-  },
-});
-
-/**
- * Nonconvex well with flat shoulders: `f(x) = scale*sum_i phi(x_i)`, whose slope rises to width*D and then falls to the
- * fraction `tailSlope` of that. Far from the minimizer the gap stays large while the gradient is as small as one likes.
- */
-export const flatShoulder = scenario({
-  title: 'Non-convex well with flat shoulders',
-  formula: 'f(x) = scale*sum_i phi(x_i), whose slope rises to width*D and then falls to the fraction tailSlope of that',
-  satisfies: 'smooth lipschitz minimizer coordinates',
-  demoOnly: true,
-  instance: record({ ...COMMON, width: fraction, tailSlope: fraction }),
-  scaling: { ...COMMON_SCALING, width: [-1, 0], tailSlope: [-2, 0] },
-  build(instance) {
-    const { scale, d, D, width, tailSlope } = instance;
-    const knot = width * (D || 1);
-    return separableProblem(
-      piecewiseQuadratic({ knots: [knot, knot * (2 - tailSlope)], curvatures: [1, -1, 0] }),
-      instance,
-      {
-        smooth: [scale],
-        lipschitz: [roundedUp(scale * knot * Math.sqrt(d))],
+    return {
+      dim: d,
+      start: initialPoint(instance),
+      minimizer: new Array<number>(d).fill(0),
+      minimum: 0,
+      objective: separable(link, new Array<number>(d).fill(scale)),
+      proximal: WHOLE_SPACE,
+      proximalPoint(A, x, step, out) {
+        for (let i = 0; i < d; i++) out[i] = link.prox(A, x[i], A.mul(step, A.of(scale)));
       },
-    );
+      facts: {
+        ...curvatureFacts(instance),
+        convex: [],
+        constrained: [],
+        proximable: [],
+        minimizer: [],
+        coordinates: [d],
+      },
+    };
   },
 });
 

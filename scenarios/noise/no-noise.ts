@@ -11,6 +11,7 @@ export const noNoise = noise({
   satisfies:
     'unbiased bounded-variance bounded-second-moment symmetric-noise unimodal-noise bounded-noise surely-bounded-gradient',
   instance: record({ sigma2: integer(0, 1) }),
+  scaling: { sigma2: 'variance' },
 
   build({ sigma2 }, problem) {
     return {

@@ -245,8 +245,12 @@ export function combinationOf(
   const found = all.find(({ parts }) => requested.every((name) => parts.some(([, part]) => part === name)));
   if (found) return found;
   const names = [...new Set(all.flatMap(({ parts }) => parts.map(([, name]) => name)))];
+  const mayBeUntested = (name: string): boolean => {
+    const { demoOnly, onlyFor = [] } = subject.library.scenarios[name];
+    return demoOnly || onlyFor.length > 0;
+  };
   // The tested combinations are not the full product, so valid scenarios may never occur together.
-  if (!outside && requested.some((name) => !names.includes(name) && !subject.library.scenarios[name].demoOnly))
+  if (!outside && requested.some((name) => !names.includes(name) && !mayBeUntested(name)))
     throw new InstanceError({
       where: 'scenario',
       problem: `${requested.join(' + ')} does not satisfy the assumptions of ${subject.id}`,

@@ -74,6 +74,8 @@ export class ProfileSearch {
    */
   readonly measurements: Measurement[] = [];
   evaluations = 0;
+  /** The families take turns across levels and profiles, since one level may explore fewer points than there are families. */
+  private explorations = 0;
   private readonly random: Stream;
 
   /** @param termCount - The number of terms of the bound that are searched separately. */
@@ -121,8 +123,8 @@ export class ProfileSearch {
     if (!isGlobal && found.length === 0) return false;
     for (const point of this.warmStarts(profile, level, isGlobal)) evaluate(point);
     for (let i = 0; i < budget.evaluations && spent < budget.work; i++) {
-      const family = families[i % families.length];
       const isExploring = isGlobal && i < budget.evaluations / 2;
+      const family = families[(isExploring ? this.explorations++ : i) % families.length];
       const best = this.best(isExploring ? found.filter(({ point }) => point.family === family) : found);
       const isNew = !best || (isExploring && this.random.uniform() < (profile.maxima.length > 0 ? 0.25 : 0.6));
       const point = isNew ? this.randomPoint(profile, family, level) : this.neighbor(profile, best.point, isGlobal);

@@ -1,0 +1,90 @@
+/** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
+import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import type { Facts } from '../../src/problems/facts.js';
+import { type HalfLine, piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
+import type { Coefficients } from './coefficients.js';
+import { average, countComponents, type Group } from './families.js';
+import { normBound } from './terms.js';
+
+type Sides = readonly HalfLine[];
+type Summand = Omit<Group, 'size'>;
+
+const lastCurvature = ({ curvatures }: HalfLine): number => curvatures[curvatures.length - 1];
+const leastCurvature = (sides: Sides): number => Math.min(...sides.flatMap(({ curvatures }) => curvatures));
+const largestCurvature = (sides: Sides): number =>
+  Math.max(...sides.flatMap(({ curvatures }) => curvatures.map(Math.abs)));
+const isSmooth = (sides: Sides): boolean => sides.every(({ slope }) => slope === undefined);
+const isLipschitz = (sides: Sides): boolean => sides.every((side) => lastCurvature(side) === 0);
+
+export function deriveFacts(coefficients: Coefficients): Facts {
+  const { sides, spectrum, groups, term } = coefficients;
+  const mean = { weight: average(groups, ({ weight }) => weight), tilt: 0 };
+  const facts = { ...coefficients.facts, ...classFacts(coefficients, [mean], '') };
+  facts.coordinates = [spectrum.length];
+  if (term.radii) facts['lipschitz@set'] = [gradientBound(coefficients, mean, term.radii)];
+  if (groups.length > 1) Object.assign(facts, sumFacts(coefficients, mean.weight));
+  if (!facts.minimizer) return facts;
+  if (facts.convex) return { ...facts, proximable: [] };
+  const growsQuadratically = isSmooth(sides) && sides.every((side) => lastCurvature(side) > 0);
+  return growsQuadratically ? { ...facts, ...growthFacts(coefficients, mean.weight) } : facts;
+}
+
+/** Returns the convexity, smoothness and Lipschitz continuity that some functions share. */
+function classFacts(coefficients: Coefficients, summands: readonly Summand[], subject: '' | '@each'): Facts {
+  const { sides, spectrum } = coefficients;
+  const leastFactor = Math.min(...summands.map(({ weight }) => weight)) * spectrum[spectrum.length - 1];
+  const largestFactor = Math.max(...summands.map(({ weight }) => Math.abs(weight))) * spectrum[0];
+  const curvature = leastCurvature(sides);
+  const facts: Record<string, number[]> = {};
+  if (leastFactor > 0) {
+    if (curvature > 0) facts[`strongly-convex${subject}`] = [roundedDown(leastFactor * curvature)];
+    if (curvature >= 0) facts[`convex${subject}`] = [];
+    else facts[`weakly-convex${subject}`] = [roundedUp(-largestFactor * curvature)];
+  }
+  if (isSmooth(sides)) facts[`smooth${subject}`] = [roundedUp(largestFactor * largestCurvature(sides))];
+  if (isLipschitz(sides))
+    facts[`lipschitz${subject}`] = [Math.max(...summands.map((summand) => gradientBound(coefficients, summand)))];
+  return facts;
+}
+
+/** Bounds the norm of the gradient within `radii` of x*, or everywhere if the piece is Lipschitz. */
+function gradientBound({ sides, spectrum, term }: Coefficients, summand: Summand, radii?: readonly number[]): number {
+  const { slope } = piecewiseQuadratic(...sides);
+  const steeperSlope = (u: number): number => Math.max(slope(u), -slope(-u));
+  // The derivative is piecewise linear, so its maximum is at 0, at a knot, or at the end of the interval.
+  const peak = Math.max(...sides.flatMap((side) => [side.slope ?? 0, ...side.knots.map(steeperSlope)]));
+  const entries = spectrum.map(
+    (c, j) => Math.abs(summand.weight) * c * Math.max(peak, radii ? steeperSlope(radii[j]) : 0),
+  );
+  entries[0] += Math.abs(summand.tilt + term.slope);
+  return normBound(entries);
+}
+
+function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
+  const { sides, spectrum, groups, term } = coefficients;
+  const facts = { ...classFacts(coefficients, groups, '@each') };
+  facts['finite-sum'] = [countComponents(groups)];
+  facts['variance-at-minimizer'] = [roundedUp(average(groups, ({ tilt }) => (tilt + term.slope) ** 2))];
+  if (!isSmooth(sides)) return facts;
+  const L = spectrum[0] * largestCurvature(sides);
+  const meanSquare = average(groups, ({ weight }) => weight ** 2);
+  facts['mean-squared-smooth'] = [roundedUp(L * Math.sqrt(meanSquare))];
+  // A nonnegative L-smooth function q satisfies |∇q|^2 <= 2*L*q, even if it is not convex.
+  if (term.facts.minimizer) facts['expected-smoothness'] = [roundedUp((L * meanSquare) / meanWeight)];
+  return facts;
+}
+
+/** Both constants follow from phi'(u) >= secant*u and phi(u) <= curvature*u^2/2 on each side. */
+function growthFacts({ sides, spectrum }: Coefficients, meanWeight: number): Facts {
+  const bounds = sides.map((side) => {
+    const { slope } = piecewiseQuadratic(side);
+    const secant = Math.min(lastCurvature(side), ...side.knots.map((u) => slope(u) / u));
+    return { secant, curvature: largestCurvature([side]) };
+  });
+  const mu = Math.min(...bounds.map(({ secant, curvature }) => secant ** 2 / curvature));
+  const gamma = Math.min(...bounds.map(({ secant, curvature }) => (2 * secant) / curvature));
+  return {
+    pl: [roundedDown(meanWeight * spectrum[spectrum.length - 1] * mu)],
+    'quasar-convex': [Math.min(1, roundedDown(gamma))],
+  };
+}

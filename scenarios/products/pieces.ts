@@ -1,0 +1,58 @@
+/** The pieces of products: piecewise quadratic functions phi of one variable, with the global minimum phi(0) = 0. */
+import { roundedUp } from '../../src/numerics/gram.js';
+import type { Facts } from '../../src/problems/facts.js';
+import type { HalfLine } from '../../src/problems/functions/piecewiseQuadratic.js';
+import type { Row } from './fields.js';
+
+export interface Piece extends Row {
+  /** The properties of f that are not derived from the knots and curvatures. */
+  readonly facts?: Facts;
+  /** Returns one side of phi, with the steepness c in (0, 1]. The signs of its curvatures must be fixed. */
+  side(c: number, shape: { readonly knot: number; readonly tail: number }): HalfLine;
+}
+
+export const PIECES: Readonly<Record<string, Piece>> = {
+  square: {
+    title: 'Quadratic',
+    fields: ['kappa'],
+    onlyFor: ['quadratic'],
+    facts: { quadratic: [] },
+    side: () => ({ knots: [], curvatures: [1] }),
+  },
+  parabola: {
+    title: 'Asymmetric parabola',
+    fields: ['kappa', 'asymmetry'],
+    side: (c) => ({ knots: [], curvatures: [c] }),
+  },
+  huber: {
+    title: 'Asymmetric Huber function',
+    fields: ['asymmetry', 'knot'],
+    side: (c, { knot }) => ({ knots: [c * knot], curvatures: [1, 0] }),
+  },
+  dent: {
+    title: 'Parabola with concave dents',
+    fields: ['kappa', 'asymmetry', 'knot', 'tail'],
+    side: (c, { knot, tail }) => ({ knots: [knot, knot * (2 - tail)], curvatures: [c, -c, c] }),
+  },
+  shoulder: {
+    title: 'Non-convex well with flat shoulders',
+    fields: ['asymmetry', 'knot', 'tail'],
+    side: (c, { knot, tail }) => ({ knots: [knot, knot * (2 - tail)], curvatures: [c, -c, 0] }),
+  },
+  'kinked-parabola': {
+    title: 'Parabola with a kink',
+    fields: ['kappa', 'asymmetry', 'knot'],
+    side: (c, { knot }) => ({ slope: c * knot, knots: [], curvatures: [c] }),
+  },
+  kink: {
+    title: 'Asymmetric absolute value',
+    fields: ['asymmetry'],
+    side: (c) => ({ slope: c, knots: [], curvatures: [0] }),
+  },
+  'capped-kink': {
+    title: 'Kink with concave sides',
+    fields: ['asymmetry', 'knot', 'tail'],
+    // Rounding must not make the last slope negative.
+    side: (c, { knot, tail }) => ({ slope: roundedUp(c), knots: [knot / (1 + tail)], curvatures: [-c / knot, 0] }),
+  },
+};
