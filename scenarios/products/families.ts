@@ -1,7 +1,8 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
 import { roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
-import type { InstanceGenerator } from '../../src/problems/generators.js';
+import { generatedAs, type InstanceGenerator, positive } from '../../src/problems/generators.js';
+import { factor, spread } from '../large/sizes.js';
 import { count, type FieldName, type Instance, type Row, splitRatio } from './fields.js';
 
 /** A group of equal components. Each is the common function times `weight`, plus a linear term of slope `tilt`. */
@@ -65,7 +66,13 @@ const OUTLIER = {
   supplements: ABOUT_COMPONENTS.join(' '),
   varies: ['weight'] as const,
   terms: ['free'],
-  generators: { n: count(2, 100) },
+  // The outlier should cause most of the condition number. A flat side of the piece would damp its long steps.
+  generators: {
+    n: count(2, 100),
+    weight: generatedAs(positive(0.1, 1e6), factor),
+    kappa: generatedAs(positive(1e3, 1e8), spread),
+    asymmetry: generatedAs(positive(0.5, 2), factor),
+  },
   facts: () => ({ interpolation: [] }),
 };
 

@@ -122,6 +122,9 @@ export class ProfileSearch {
     // If the point that continues the profile is too expensive, a cheaper one would look like a collapse of the ratio.
     if (!isGlobal && found.length === 0) return false;
     for (const point of this.warmStarts(profile, level, isGlobal)) evaluate(point);
+    // Among many coordinates, a few random points rarely include the problem that is extreme in this direction only.
+    if (isGlobal && level > BOX_LEVELS)
+      for (const family of families) evaluate(this.stretched(profile, this.unitPoint(family), level));
     for (let i = 0; i < budget.evaluations && spent < budget.work; i++) {
       const isExploring = isGlobal && i < budget.evaluations / 2;
       const family = families[(isExploring ? this.explorations++ : i) % families.length];
