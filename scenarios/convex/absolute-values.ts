@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const absoluteValues = scenario({
   title: 'Weighted absolute values',
+  formula: 'f(x) = sum_i weights_i*|x_i - center_i|',
   satisfies: 'convex lipschitz minimizer sharp proximable flowing coordinates',
   instance: record(
     {

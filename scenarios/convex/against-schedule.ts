@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const againstSchedule = scenario({
   title: 'Worst-case function of a step-size schedule',
+  formula: 'f(x) = max(0, max_i (sum_{j<i} a_j*x_j + b_i*x_i - 1e-9*(i - 1)))',
   satisfies: 'convex lipschitz minimizer',
   instance: generatedAs(
     record({ steps: list('n', positive(0.01, 10)) }, { n: [1, 8] }),
@@ -17,6 +18,7 @@ export const againstSchedule = scenario({
   ),
   // Tests of O(...) claims fill `steps` with the step sizes of the method under test.
   scaling: { steps: 'step sizes' },
+  formulaData: ({ steps }) => ({ steps, ...resistingSlopes(steps).staircase }),
 
   build({ steps }) {
     const { objective, start, lipschitz } = resistingSlopes(steps);

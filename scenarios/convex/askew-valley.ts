@@ -4,6 +4,7 @@ import { ridges, separable } from '../../src/problems/functions/ridges.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 
 /**
  * A valley that is not aligned with the coordinates: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink)` with u = (1,
@@ -12,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const askewValley = scenario({
   title: 'Valley that is not aligned with the axes',
+  formula: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink), u = (1, direction), ${HUBER}`,
   satisfies: 'convex smooth minimizer',
   instance: record(
     {

@@ -15,6 +15,9 @@ import { hasNonzeroRow } from './rows.js';
  */
 export const boxLeastSquares = scenario({
   title: 'Least squares on a box',
+  formula:
+    'f(x) = |rows*(x - c)|^2/2 - sum_i face_i*multipliers_i*(x_i - c_i) for |x_i| <= 1, ' +
+    'c_i = interior_i if face_i = 0, else face_i',
   satisfies: 'convex smooth constrained box bounded-set linearly-minimizable',
   instance: filter(
     record(

@@ -2,10 +2,12 @@ import { huberLink } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 
 /** `f(x) = L*sum_i huber(x_i, kink)`, with the minimum 0 at 0. */
 export const coordinateHuber = scenario({
   title: 'Sum of Huber functions of the coordinates',
+  formula: `f(x) = L*sum_i huber(x_i, kink), ${HUBER}`,
   satisfies: 'convex smooth minimizer coordinates coordinate-smooth',
   instance: record({ L: positive(0.1, 10), kink: positive(1e-3, 10), start: list('d', real(-10, 10)) }, { d: [2, 4] }),
 

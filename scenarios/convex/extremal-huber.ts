@@ -3,6 +3,7 @@ import { huberLink } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { integer, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 
 /**
  * The worst smooth convex function for `steps` iterations of gradient descent with the step size h/L. It is a Huber function
@@ -12,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const extremalHuber = scenario({
   title: 'Huber function with its kink where the last step lands',
+  formula: `f(x) = L*huber(x, D/(2*steps*h + 1)), ${HUBER}`,
   satisfies: 'convex smooth lipschitz minimizer',
   instance: record({ steps: integer(1, 60), h: positive(0.05, 2), L: positive(0.1, 10), D: positive(0.1, 10) }),
 

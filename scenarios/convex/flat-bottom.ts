@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const flatBottom = scenario({
   title: 'A valley with a flat bottom',
+  formula: 'f(x) = weight*sum_i |x_i|^power',
   satisfies: 'convex sublevel-smooth minimizer kl flowing',
   instance: filter(
     record({ power: real(2.5, 6), weight: positive(0.1, 10), start: list('d', real(-3, 3)) }, { d: [1, 4] }),

@@ -4,6 +4,7 @@ import { huberLink } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 
 /**
  * The Huber function of one variable: `L/2*x^2` for `|x| <= kink`, and `L*kink*|x| - L/2*kink^2` otherwise. It attains the
@@ -14,6 +15,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const huber = scenario({
   title: 'Huber function of one variable',
+  formula: `f(x) = L*huber(x, kink), ${HUBER}`,
   satisfies: 'convex smooth lipschitz minimizer quadratic-growth flowing',
   instance: record({ L: positive(0.1, 10), kink: positive(1e-4, 10), start: real(-10, 10) }),
 

@@ -6,6 +6,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. */
 export const hyperbolicBowl = scenario({
   title: 'Hyperbolic cosine',
+  formula: 'f(x) = cosh(steepness*x) - 1',
   satisfies: 'convex generalized-smooth minimizer',
   instance: record({ steepness: positive(0.1, 4), start: real(-4, 4) }),
 

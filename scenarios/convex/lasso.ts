@@ -7,6 +7,7 @@ import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { choice, filter, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { LASSO_TERM } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 
 /**
@@ -16,6 +17,7 @@ import { hasNonzeroRow } from './rows.js';
  */
 export const lasso = scenario({
   title: 'Lasso',
+  formula: `f(x) = |rows*(x - c)|^2/2 - weight*<s, x>, ${LASSO_TERM}`,
   satisfies: 'convex smooth composite',
   instance: filter(
     record(

@@ -9,6 +9,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const linearOnHalfLine = scenario({
   title: 'Linear function on the half-line',
+  formula: 'f(x) = slope*x for x >= 0',
   satisfies: 'convex smooth constrained',
   instance: record({ slope: positive(0.001, 10), L: positive(0.1, 10), start: positive(0.1, 10) }),
 

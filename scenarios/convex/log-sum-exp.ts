@@ -3,6 +3,7 @@ import { logSumExp as piece } from '../../src/problems/functions/logSumExp.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 
 /**
@@ -12,6 +13,7 @@ import { hasNonzeroRow, withBalancingRow } from './rows.js';
  */
 export const logSumExp = scenario({
   title: 'Log-sum-exp',
+  formula: `f(x) = temperature*log(mean_i exp(<a_i, x - center>/temperature)); ${BALANCED_ROWS}`,
   satisfies: 'convex smooth lipschitz minimizer',
   instance: filter(
     record(

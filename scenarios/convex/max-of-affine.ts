@@ -3,6 +3,7 @@ import { maxOfAffine as piece } from '../../src/problems/functions/maxOfAffine.j
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 
 /**
@@ -11,6 +12,7 @@ import { hasNonzeroRow, withBalancingRow } from './rows.js';
  */
 export const maxOfAffine = scenario({
   title: 'Maximum of affine functions',
+  formula: `f(x) = max(max_i <a_i, x - center>, max_j (<cuts_j, x - center> - offsets_j)); ${BALANCED_ROWS}`,
   satisfies: 'convex lipschitz minimizer',
   instance: filter(
     record(

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const nesterovWorst = scenario({
   title: "Nesterov's worst smooth function",
+  formula: 'f(x) = L/8*(y_1^2 + sum_{i<d} (y_i - y_{i+1})^2 + y_d^2), y_i = x_i - unit*(d + 1 - i)',
   satisfies: 'convex smooth minimizer quadratic nesterov-worst',
   instance: record({ d: integer(1, 24), L: positive(0.1, 10), unit: positive(0.01, 2) }),
 

@@ -3,6 +3,7 @@ import { logisticDivergence } from '../../src/problems/functions/logisticDiverge
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { filter, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 
 /**
@@ -11,6 +12,7 @@ import { hasNonzeroRow } from './rows.js';
  */
 export const plantedLogistic = scenario({
   title: 'Logistic regression',
+  formula: `f(x) = mean_i l(margins_i, <rows_i, x - center>), ${LOGISTIC_DIVERGENCE}`,
   satisfies: 'convex smooth lipschitz minimizer',
   instance: filter(
     record(

@@ -6,6 +6,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0. */
 export const power = scenario({
   title: 'Power of the absolute value',
+  formula: 'f(x) = |x|^power',
   satisfies: 'convex minimizer',
   instance: record({ power: positive(1.1, 1.9), start: real(-10, 10) }),
 

@@ -7,6 +7,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets. */
 export const quartic = scenario({
   title: 'Quartic of one variable',
+  formula: 'f(x) = weight*x^4/4',
   satisfies: 'convex minimizer sublevel-smooth',
   instance: record({ weight: positive(0.1, 10), start: real(-3, 3) }),
 

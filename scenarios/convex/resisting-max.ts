@@ -13,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const resistingMax = scenario({
   title: 'The max function that resists n subgradients',
+  formula: 'f(x) = G*max(max_i x_i, |x - (s, ..., s)| - s*sqrt(n))',
   satisfies: 'convex lipschitz minimizer constrained nemirovski-worst',
   instance: record({ n: integer(1, 30), G: positive(0.1, 10), s: positive(0.1, 10) }),
 

@@ -9,6 +9,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const ridge = scenario({
   title: 'Piecewise linear function, started on a kink',
+  formula: 'f(x) = weight*max(0, cosine*x_1 + sqrt(1 - cosine^2)*|x_2|)',
   satisfies: 'convex lipschitz minimizer',
   instance: record({ weight: positive(1, 100), cosine: real(0.05, 0.45), start: positive(0.1, 10) }),
 

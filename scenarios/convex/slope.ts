@@ -6,6 +6,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. */
 export const slope = scenario({
   title: 'Linear function',
+  formula: 'f(x) = <slope, x>',
   satisfies: 'convex smooth lipschitz',
   instance: record(
     { slope: list('d', real(-3, 3)), L: positive(0.1, 10), start: list('d', real(-10, 10)) },

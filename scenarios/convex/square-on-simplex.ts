@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const squareOnSimplex = scenario({
   title: 'Square on the simplex',
+  formula: 'f(x) = L/2*|x|^2 on the simplex',
   satisfies: 'convex smooth constrained bounded-set linearly-minimizable',
   instance: record({ L: positive(0.1, 10), n: integer(2, 60) }),
 

@@ -2,6 +2,7 @@
 
 import { choice, filter, integer, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { DATA_ROWS } from '../formulas.js';
 import { fittedLeastSquares } from './fit.js';
 import { columnsOf, DATASETS, type DatasetName } from './tables.js';
 
@@ -15,6 +16,7 @@ const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): bo
  */
 export const leastSquares = scenario({
   title: 'Least squares on real data',
+  formula: `f_i(x) = (<a_i, x> - b_i)^2/2; ${DATA_ROWS}`,
   satisfies: 'finite-sum quadratic strongly-convex smooth convex@each smooth@each minimizer variance-at-minimizer',
   instance: filter(
     record({ dataset: choice(...DATASETS), samples: integer(40, 150), start: list('d', real(-2, 2)) }, { d: [2, 6] }),
@@ -27,6 +29,7 @@ export const leastSquares = scenario({
 /** {@link leastSquares} with `ridge/2*|x|^2` added to each component, and up to ten columns. */
 export const ridgeRegression = scenario({
   title: 'Ridge regression on real data',
+  formula: `f_i(x) = (<a_i, x> - b_i)^2/2 + ridge/2*|x|^2; ${DATA_ROWS}`,
   satisfies:
     'finite-sum quadratic strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer',
   instance: filter(

@@ -2,6 +2,7 @@
 
 import { choice, filter, integer, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { DATA_ROWS } from '../formulas.js';
 import { type Fitted, fittedLogistic } from './fit.js';
 import { columnsOf, DATASETS } from './tables.js';
 
@@ -20,6 +21,7 @@ function started(fitted: Fitted, start: readonly number[], startFraction: number
  */
 export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
+  formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)); ${DATA_ROWS}`,
   satisfies:
     'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer',
   // The adversarial search also tries twice the largest dimension, for which some data sets have too few columns.
@@ -43,6 +45,7 @@ export const logisticRegression = scenario({
 /** {@link logisticRegression} with `ridge/2*|x|^2` added to each component. It allows separable classes and up to ten columns. */
 export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
+  formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)) + ridge/2*|x|^2; ${DATA_ROWS}`,
   satisfies:
     'finite-sum strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz',
   instance: filter(

@@ -4,6 +4,7 @@ import { mean } from '../../src/problems/functions/sum.js';
 import { balanced } from '../../src/problems/functions/workerMatrices.js';
 import { integer, list, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_TILTS } from '../formulas.js';
 
 /**
  * Worker m has `f_m(x) = h_m/2*|x - b_m|^2 - h_m/2*|b_m|^2`. The curvatures are powers of two, some of them tiny, and
@@ -11,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const balancedQuadratics = scenario({
   title: 'Isotropic quadratics whose mean has its minimizer at 0',
+  formula: `f_i(x) = 2^log2Curvature_i*|x|^2/2 + <t_i, x>; ${BALANCED_TILTS}`,
   satisfies: 'finite-sum minimizer smooth@each strongly-convex@each',
   instance: record(
     {

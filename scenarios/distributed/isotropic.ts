@@ -5,6 +5,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = curvature/2*|x|^2` for every worker. */
 export const isotropicQuadratic = scenario({
   title: 'Quadratic with one curvature, common to all workers',
+  formula: 'f(x) = curvature/2*|x|^2',
   satisfies: 'isotropic minimizer proximable',
   instance: record({ curvature: positive(0.05, 20), start: list('d', real(-10, 10)) }, { d: [1, 3] }),
 

@@ -9,6 +9,7 @@ import {
 } from '../../src/problems/functions/workerMatrices.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_TILTS } from '../formulas.js';
 
 /**
  * Worker m has `f_m(x) = <x, A_m*x>/2 + <linearTerm_m, x>` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The last linear term is replaced so
@@ -16,6 +17,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const pulledQuadratics = scenario({
   title: 'Heterogeneous quadratics whose mean has its minimizer at 0',
+  formula: `f_i(x) = sum_j spectrum_ij*x_j^2/2 + <rankOne_i, x>^2/2 + <t_i, x>; ${BALANCED_TILTS}`,
   satisfies:
     'finite-sum minimizer quadratic@each strongly-convex@each strongly-convex smooth@each smooth mean-squared-smooth similar-hessians',
   instance: record(

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const quadratics = scenario({
   title: 'Heterogeneous quadratics, one for each worker',
+  formula: 'f_i(x) = sum_j spectrum_ij*(x_j - center_ij)^2/2 + <rankOne_i, x - center_i>^2/2',
   // A property with `@each` holds for every f_m, and one without it for their mean.
   satisfies: 'finite-sum quadratic-form@each smooth@each smooth mean-squared-smooth',
   instance: record(

@@ -7,6 +7,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. */
 export const sameCurvature = scenario({
   title: 'Quadratics of one curvature around different centers',
+  formula: 'f_i(x) = curvature/2*|x - centers_i|^2',
   satisfies: 'finite-sum isotropic@each quadratic-form@each mean-squared-smooth',
   instance: record(
     {

@@ -6,6 +6,7 @@ import { mean, sum } from '../../src/problems/functions/sum.js';
 import { balanced } from '../../src/problems/functions/workerMatrices.js';
 import { choice, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_TILTS } from '../formulas.js';
 
 /**
  * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms sum to exactly 0, and
@@ -13,6 +14,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const tiltedCopies = scenario({
   title: 'One function with a different linear term for each worker',
+  formula: `f_i(x) = curvature*sum_j phi(x_j) + <t_i, x>, phi(u) = u^2/2 (quadratic) or 1 - cos(u) (waves); ${BALANCED_TILTS}`,
   satisfies: 'finite-sum minimizer smooth@each dissimilarity',
   instance: record(
     {

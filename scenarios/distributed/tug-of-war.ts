@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const tugOfWar = scenario({
   title: 'Distance to a different point for each worker',
+  formula: 'f_1(x) = n*|x|, f_{i+1}(x) = |x - points_i| - |points_i|, with n components',
   satisfies: 'finite-sum convex@each lipschitz@each minimizer',
   instance: record({ points: list('m', real(-5, 5)), start: real(-5, 5) }, { m: [1, 5] }),
 

@@ -24,6 +24,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 /** `f_i(x) = |<rows_i, x - minimizer>|`. Every component has its kink at the minimizer. */
 export const absoluteDeviations = scenario({
   title: 'Least absolute deviations',
+  formula: 'f_i(x) = |<rows_i, x - minimizer>|',
   satisfies: 'finite-sum interpolation convex@each lipschitz@each convex minimizer',
   instance: filter(
     record({ rows: ROWS, minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) }, SIZES),
@@ -54,6 +55,7 @@ export const absoluteDeviations = scenario({
  */
 export const absoluteDeviationsOnBox = scenario({
   title: 'Least absolute deviations on a box',
+  formula: 'f_i(x) = |<rows_i, x>| for -below <= x_j <= above',
   satisfies: 'finite-sum convex@each lipschitz@each convex constrained box bounded-set feasible-radius',
   instance: filter(
     record({ rows: ROWS, below: positive(0.1, 10), above: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),

@@ -18,6 +18,7 @@ const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
  */
 export const shiftedQuadratics = scenario({
   title: 'Quadratics with a common Hessian and different minimizers',
+  formula: 'f_{2i-1}(x), f_{2i}(x) = sum_j spectrum_j*x_j^2/2 ± <shifts_i, x>',
   satisfies:
     'finite-sum quadratic@each strongly-convex@each smooth@each quadratic strongly-convex smooth minimizer dissimilarity variance-at-minimizer component-minima',
   instance: record(
@@ -93,6 +94,7 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
  */
 export const ridgeLogistic = scenario({
   title: 'Regularized logistic regression on contradicting labels',
+  formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2',
   satisfies: 'finite-sum strongly-convex smooth hessian-lipschitz minimizer dissimilarity',
   instance: record({ ...LOGISTIC, start: list('d', real(-10, 10)) }, SIZES),
   build: ({ rows, ridge, start }) => regularizedLogistic(rows, ridge, start),
@@ -101,6 +103,7 @@ export const ridgeLogistic = scenario({
 /** {@link ridgeLogistic} on the box `[-radius, radius]^d`, where the gradient is bounded. `start` is in units of the radius. */
 export const ridgeLogisticOnBox = scenario({
   title: 'Regularized logistic regression on a box',
+  formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2 for |x_j| <= radius',
   satisfies:
     'finite-sum strongly-convex smooth hessian-lipschitz minimizer dissimilarity lipschitz@set constrained box bounded-set',
   instance: record({ ...LOGISTIC, radius: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),

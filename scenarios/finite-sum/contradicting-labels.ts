@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const contradictingLabels = scenario({
   title: 'Logistic regression on contradicting labels',
+  formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, minimizer - x>))/2)',
   satisfies: 'finite-sum convex@each smooth@each lipschitz@each convex minimizer variance-at-minimizer',
   instance: filter(
     record(

@@ -22,6 +22,7 @@ const lengths = (rows: readonly number[][]): number[] => rows.map((row) => Math.
 /** `f_i(x) = 1 - cos(<rows_i, x - minimizer>)`: bounded, smooth and nonconvex components with a common minimizer. */
 export const cosines = scenario({
   title: 'Cosines with a common minimizer',
+  formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
   satisfies: 'finite-sum interpolation smooth@each lipschitz@each minimizer component-minima',
   instance,
 
@@ -44,6 +45,7 @@ export const cosines = scenario({
  */
 export const unevenCosines = scenario({
   title: 'Cosines that are smooth in the mean square',
+  formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
   satisfies: 'finite-sum mean-squared-smooth minimizer',
   instance,
 

@@ -42,6 +42,7 @@ function build({ curvatures, minimizer, start }: Shared): Problem {
 /** `f_i(x) = sum_j curvatures_ij/2*(x_j - minimizer_j)^2`, where curvatures may be 0. */
 export const interpolatingQuadratics = scenario({
   title: 'Quadratics with a common minimizer',
+  formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
   satisfies:
     'finite-sum interpolation quadratic@each convex@each smooth@each convex minimizer component-minima mean-strongly-convex',
   instance: filter(instance, 'some curvature above 0', ({ curvatures }) => Math.max(...curvatures.flat()) > 1e-3),
@@ -57,6 +58,7 @@ const meanCurvatures = ({ curvatures }: Shared): number[] =>
  */
 export const coveringQuadratics = scenario({
   title: 'Quadratics with a common minimizer that cover all directions',
+  formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
   satisfies:
     'finite-sum interpolation quadratic@each convex@each smooth@each convex strongly-convex smooth minimizer component-minima mean-strongly-convex',
   instance: filter(

@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const layeredQuadratics = scenario({
   title: 'Two quadratics with different minimizers, on layers of one weight',
+  formula: 'f_1(x), f_2(x) = sum_j spectrum_j*x_j^2/2 ± <shift, x>',
   satisfies: 'finite-sum minimizer dissimilarity norm-smooth dual-ratio',
   instance: record(
     { spectrum: list('d', positive(0.05, 5)), shift: list('d', integer(-3, 3)), start: list('d', real(-5, 5)) },

@@ -18,6 +18,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 /** Noiseless least squares: `f_i(x) = <rows_i, x - minimizer>^2/2`. */
 export const interpolatingLeastSquares = scenario({
   title: 'Least squares with an exact solution',
+  formula: 'f_i(x) = <rows_i, x - minimizer>^2/2',
   satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer',
   instance: filter(record(DATA, { m: [1, 5], d: [1, 3] }), 'a row that is not 0', ({ rows }) => longest(rows) > 1e-6),
 
@@ -43,6 +44,7 @@ export const interpolatingLeastSquares = scenario({
  */
 export const tiltedRidgeRegression = scenario({
   title: 'Ridge regression with residuals',
+  formula: 'f_{2i-1}(x), f_{2i}(x) = <rows_i, u>^2/2 ± residuals_i*<rows_i, u> + ridge/2*|u|^2, u = x - minimizer',
   satisfies: 'finite-sum strongly-convex@each smooth@each strongly-convex minimizer variance-at-minimizer',
   instance: record({ ...DATA, residuals: list('m', real(-1, 1)), ridge: positive(0.05, 2) }, { m: [1, 3], d: [1, 3] }),
 

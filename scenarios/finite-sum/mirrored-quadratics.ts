@@ -4,6 +4,7 @@ import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { rotated } from '../../src/problems/functions/rotated.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { REFLECTION } from '../formulas.js';
 
 /**
  * Two quadratics in the plane with the eigenvalues mu and L, and the gradients `±linearTerm` along the second axis at 0. They are
@@ -12,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const mirroredQuadratics = scenario({
   title: 'Two quadratics that are mirror images of each other',
+  formula: `f_1(x), f_2(x) = mu*y_1^2/2 + L*y_2^2/2 ± linearTerm*x_2, ${REFLECTION}, normal = (cos(angle), ±sin(angle))`,
   satisfies: 'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer',
   instance: record(
     {

@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const settledWorkers = scenario({
   title: 'Two parabolas pulled apart, started next to the optimum',
+  formula: 'f_1(x) = steep*x^2/2 + 3*x, f_2(x) = flat*x^2/2 - 3*x',
   satisfies:
     'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima',
   instance: record({ steep: positive(1, 10), flat: positive(0.01, 0.5), start: real(-0.01, 0.01) }),

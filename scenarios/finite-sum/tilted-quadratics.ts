@@ -3,6 +3,7 @@
 import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
 import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { CYCLIC_TILTS } from '../formulas.js';
 
 const FACTS =
   'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima';
@@ -20,6 +21,7 @@ const fields = {
  */
 export const tiltedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers',
+  formula: `f_i(x) = sum_j curvatures_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
   satisfies: FACTS,
   instance: record(fields, SIZES),
   build: tiltedSum,
@@ -31,6 +33,7 @@ export const tiltedQuadratics = scenario({
  */
 export const rememberedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers, and an initial gradient table',
+  formula: `f_i(x) = sum_j curvatures_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
   satisfies: `${FACTS} stored-points`,
   instance: record({ ...fields, stored: table('n', 'd', real(-4, 4)) }, SIZES),
 

@@ -2,6 +2,7 @@ import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
 import { generatedAs, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { CYCLIC_TILTS } from '../formulas.js';
 
 /**
  * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for importance
@@ -9,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const unequalCurvatures = scenario({
   title: 'Quadratics of known, unequal curvatures',
+  formula: `f_i(x) = h*multiples_i*sum_j fractions_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
   satisfies:
     'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima known-curvatures curvature-sampled-variance',
   instance: record(

@@ -73,6 +73,7 @@ function noiseFree(link: Link, rows: Table['rows'], facts: Facts) {
 /** Least absolute deviations on n generated examples whose labels have no noise. */
 export const plantedAbsolute = scenario({
   title: 'Least absolute deviations, noise-free labels',
+  formula: 'f_i(x) = |<a_i, x>|, with random unit vectors a_i',
   satisfies: 'finite-sum convex@each lipschitz@each lipschitz minimizer',
   demoOnly: true,
   instance: record({ n: examples, d: dimension }),
@@ -88,6 +89,7 @@ export const plantedAbsolute = scenario({
 /** Least squares on n generated examples whose labels have no noise. */
 export const plantedLeastSquares = scenario({
   title: 'Least squares, noise-free labels',
+  formula: 'f_i(x) = <a_i, x - w>^2/2, with random unit vectors a_i and a Gaussian vector w',
   satisfies: 'finite-sum convex@each smooth@each interpolation minimizer',
   demoOnly: true,
   instance: record({ n: examples, d: dimension }),
@@ -108,6 +110,7 @@ export const plantedLeastSquares = scenario({
 /** Logistic regression on n generated examples with noisy labels. Stability experiments draw their samples from it. */
 export const plantedClassification = scenario({
   title: 'Logistic regression, noisy labels',
+  formula: 'f_i(x) = log(1 + exp(-<a_i, x>)), with random unit vectors a_i',
   satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
   demoOnly: true,
   instance: record({ n: examples, d: dimension }),
@@ -167,6 +170,7 @@ function regularized(
  */
 export const plantedRidgeRegression = scenario({
   title: 'Ridge regression, noisy labels',
+  formula: 'f_i(x) = (<a_i, x> - b_i)^2/2 + ridge/2*|x|^2, with random unit vectors a_i and noisy labels b_i',
   satisfies: 'finite-sum strongly-convex@each smooth@each minimizer',
   demoOnly: true,
   instance: record({ n: examples, d: dimension, spread, ridge, start: magnitude }),
@@ -180,6 +184,7 @@ export const plantedRidgeRegression = scenario({
 /** Ridge-regularized logistic regression on n generated examples with noisy labels. */
 export const plantedRidgeLogistic = scenario({
   title: 'Ridge-regularized logistic regression, noisy labels',
+  formula: 'f_i(x) = log(1 + exp(-<a_i, x>)) + ridge/2*|x|^2, with random unit vectors a_i',
   satisfies: 'finite-sum strongly-convex@each smooth@each twice-differentiable hessian-lipschitz minimizer',
   demoOnly: true,
   instance: record({ n: examples, d: dimension, ridge, start: magnitude }),

@@ -18,6 +18,7 @@ const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
  */
 export const interpolatingRegression = scenario({
   title: 'Underdetermined least squares, distances measured to the nearest interpolant',
+  formula: 'f(x) = |rows*(x - center/4)|^2/32',
   satisfies: 'convex smooth pl minimizer nearest-minimizer quadratic',
   instance: filter(
     record(

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const linearLosses = scenario({
   title: 'Linear losses',
+  formula: 'f_i(x) = <examples_i, x>',
   satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
   instance: filter(
     record(

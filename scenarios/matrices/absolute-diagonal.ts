@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const absoluteDiagonal = scenario({
   title: 'Absolute deviations of a diagonal',
+  formula: 'f(X) = sum_i |<rows_i, diag(X)>|',
   satisfies: 'convex lipschitz minimizer',
   instance: filter(
     record({ rows: table('n', 'm', real(-2, 2)), start: list('m', real(-4, 4)) }, { n: [1, 4], m: [1, 3] }),

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const coupledLayers = scenario({
   title: 'Quadratic in several layers, coupled by a rank-one term',
+  formula: 'f(x) = sum_i curvatures_i*|x_i|^2/2 + (sum_i <coupling_i, x_i>)^2/2, with the layers x_i',
   satisfies: 'smooth strongly-convex quadratic minimizer curvature dual-ratio',
   instance: record(
     {

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const distanceToMatrix = scenario({
   title: 'Squared distance to a matrix',
+  formula: 'f(X) = |X - target|_F^2/2',
   satisfies: 'smooth strongly-convex quadratic minimizer curvature dual-ratio sublevel-radius',
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-4, 4)) }, { m: [1, 4], n: [1, 4] }),
 

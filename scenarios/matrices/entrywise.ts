@@ -8,6 +8,7 @@ import { largestDual, largestSquare, NORMS, type Norm, steepestIn } from '../../
 import { choice, positive, real, record, table } from '../../src/problems/generators.js';
 import type { Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
 /**
@@ -41,6 +42,7 @@ function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonl
  */
 export const wavyDistance = scenario({
   title: 'Distance to a matrix, with waves',
+  formula: 'f(X) = sum_ij (U_ij^2 + 3*sin(U_ij)^2), U = X - target',
   satisfies: 'smooth pl minimizer curvature dual-ratio',
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-8, 8)) }, { m: [1, 3], n: [1, 3] }),
 
@@ -53,6 +55,7 @@ export const wavyDistance = scenario({
 /** The sum of `huber(t, kink)` over the entries t of `X - target`. Steps are measured in the chosen `norm`. */
 export const huberDistance = scenario({
   title: 'Huber distance to a matrix',
+  formula: `f(X) = sum_ij huber(X_ij - target_ij, kink), ${HUBER}`,
   satisfies: 'convex smooth minimizer curvature dual-ratio sublevel-radius',
   instance: record(
     { norm: choice(...NORMS), kink: positive(0.1, 5), target: table('m', 'n', real(-4, 4)) },

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const linearNetwork = scenario({
   title: 'Linear network of two layers',
+  formula: 'f(V, W) = mean_i |W*V*inputs_i - targets_i|^2/2 + ridge/2*(|V|_F^2 + |W|_F^2), from V = inner, W = outer',
   satisfies: 'bounded-below sublevel-smooth',
   instance: record(
     {

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const matrixCosines = scenario({
   title: 'Sum of cosines of a matrix',
+  formula: 'f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))',
   satisfies: 'minimizer norm-smooth dual-ratio',
   instance: record(
     {

@@ -13,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const matrixRegression = scenario({
   title: 'Regression with several outputs',
+  formula: 'f(X) = mean_i |(X - solution)*inputs_i|^2/2',
   satisfies: 'convex smooth quadratic minimizer curvature dual-ratio',
   instance: record(
     { norm: choice(...NORMS), inputs: table('n', 'd', real(-2, 2)), solution: table('m', 'd', real(-4, 4)) },

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const saturatingDistance = scenario({
   title: 'Distance to a matrix, saturating',
+  formula: 'f(X) = sum_ij U_ij^2/(1 + U_ij^2), U = X - target',
   satisfies: 'minimizer norm-smooth dual-ratio',
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-4, 4)) }, { m: [1, 4], n: [1, 4] }),
 

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const coupledDoubleWell = scenario({
   title: 'Coupled double wells',
+  formula: 'f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_{i<d} (x_i - x_{i+1})^2',
   satisfies: 'minimizer sublevel-smooth',
   instance: record({ coupling: positive(0.01, 5), start: list('d', real(-3, 3)) }, { d: [1, 5] }),
 

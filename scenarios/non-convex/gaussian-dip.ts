@@ -19,6 +19,7 @@ const STEEPEST_CURVATURE = 1.3802;
  */
 export const gaussianDip = scenario({
   title: 'Gaussian dip',
+  formula: 'f(x) = 1 - exp(-x^2/2)',
   satisfies: 'smooth lipschitz minimizer hessian-lipschitz regularizable sublevel-radius',
   instance: record({ start: real(-8, 8) }),
 

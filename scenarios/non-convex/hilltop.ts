@@ -5,6 +5,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** `f(x) = -curvature/2*|x|^2`: the unstable directions of a saddle point. */
 export const hilltop = scenario({
   title: 'Hilltop',
+  formula: 'f(x) = -curvature/2*|x|^2',
   satisfies: 'falling smooth',
   instance: record({ curvature: positive(0.05, 5), start: list('d', real(-1, 1)) }, { d: [1, 3] }),
 

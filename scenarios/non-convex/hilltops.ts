@@ -22,6 +22,7 @@ const hilltop: Link = {
  */
 export const hilltops = scenario({
   title: 'Tilted hilltops',
+  formula: 'f_i(x) = -sqrt(1 + x^2) + linearTerms_i*x',
   satisfies: 'finite-sum smooth@each lipschitz@each dissimilarity',
   instance: record({ linearTerms: list('n', real(-1, 1)), start: real(-1, 1) }, { n: [2, 4] }),
 

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const matrixFactorization = scenario({
   title: 'Symmetric matrix factorization',
+  formula: 'f(X) = |X*X^T - factor*factor^T|_F^2/4',
   satisfies: 'minimizer sublevel-smooth',
   instance: record(
     { factor: table('m', 'r', real(-2, 2)), start: table('m', 'r', real(-2, 2)) },

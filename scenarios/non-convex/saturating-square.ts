@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const saturatingSquare = scenario({
   title: 'A square that saturates',
+  formula: 'f(x) = weight*x^2/(1 + x^2)',
   satisfies: 'smooth minimizer quasar-convex',
   instance: record({ weight: positive(0.1, 10), start: real(-10, 10) }),
 

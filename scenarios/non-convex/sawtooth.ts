@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const sawtooth = scenario({
   title: 'Sawtooth derivative',
+  formula: "f(-u) = 0, f'(x) = L*(u - min_{j=0..teeth} |x - j*h*u|) for x <= teeth*h*u, else L*u",
   satisfies: 'smooth minimizer',
   instance: record({
     L: positive(0.1, 10),

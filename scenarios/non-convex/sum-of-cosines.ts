@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const sumOfCosines = scenario({
   title: 'Sum of cosines',
+  formula: 'f(x) = sum_i weights_i*(1 - cos(<rows_i, x - center>))',
   satisfies: 'smooth lipschitz minimizer coordinates coordinate-smooth',
   instance: filter(
     record(

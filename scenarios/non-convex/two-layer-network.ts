@@ -14,6 +14,8 @@ const TANH_CURVATURE = 0.7699;
  */
 export const twoLayerNetwork = scenario({
   title: 'Two-layer network',
+  formula:
+    'f(a, W) = mean_i (<a, tanh(W*inputs_i)> - targets_i)^2/2 + ridge/2*(|a|^2 + |W|_F^2), from a = outer, W = inner',
   satisfies: 'bounded-below sublevel-smooth',
   instance: record(
     {

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const wavyBowl = scenario({
   title: 'Quadratic plus waves, with local minima',
+  formula: 'f(x) = weight*(x^2 + 12*sin(x)^2)',
   satisfies: 'smooth minimizer quadratic-growth constrained',
   instance: record({ weight: positive(0.1, 10), start: real(-20, 20) }),
 

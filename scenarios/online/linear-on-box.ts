@@ -9,6 +9,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const linearOnBox = scenario({
   title: 'Linear losses on a box',
+  formula: 'the i-th loss is <slopes_i, x> for |x_j| <= radius; the slopes repeat',
   satisfies: 'online-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses',
   instance: record(
     { radius: positive(0.1, 10), slopes: table('period', 'd', integer(-4, 4)), start: list('d', real(-1, 1)) },

@@ -30,6 +30,7 @@ function onSimplex(slopes: readonly (readonly number[])[]): Problem {
 /** The online losses `l_t(x) = <slopes_t, x>` on the simplex, with entries of either sign. */
 export const linearOnSimplex = scenario({
   title: 'Linear losses on the simplex',
+  formula: 'the i-th loss is <slopes_i, x> on the simplex; the slopes repeat',
   satisfies: 'online-losses simplex bounded-set lipschitz-losses coordinate-lipschitz-losses',
   instance: record({ slopes: table('period', 'd', real(-1, 1)) }, SIZES),
   build: ({ slopes }) => onSimplex(slopes),
@@ -38,6 +39,7 @@ export const linearOnSimplex = scenario({
 /** Prediction with expert advice: `l_t(x) = <losses_t, x>` on the simplex, with losses in [0, 1]. */
 export const experts = scenario({
   title: 'Expert advice, losses in [0, 1]',
+  formula: 'the i-th loss is <losses_i, x> on the simplex; the losses repeat',
   satisfies: 'online-losses simplex bounded-set lipschitz-losses coordinate-lipschitz-losses bounded-losses',
   instance: record({ losses: table('period', 'd', real(0, 1)) }, SIZES),
 

@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const reddiLosses = scenario({
   title: 'One large gradient in three (Reddi, Kale & Kumar)',
+  formula: 'the losses C*slope*x, -slope*x, -slope*x repeat, for |x| <= radius',
   satisfies: 'online-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses rare-large-gradient',
   instance: record({ C: positive(2.05, 20), slope: choice(1, 0.125, 8), radius: positive(0.1, 10) }),
 

@@ -33,6 +33,7 @@ function squaredLosses(mu: number, targets: readonly number[]): Losses {
 /** Online squared losses with the curvature mu on `[-radius, radius]`. The `targets` and `start` are in units of the radius. */
 export const squaredOnInterval = scenario({
   title: 'Squared losses on an interval',
+  formula: 'the i-th loss is mu/2*(x - radius*targets_i)^2 for |x| <= radius; the targets repeat',
   satisfies: 'online-losses strongly-convex-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses',
   instance: record(
     { mu: positive(0.1, 10), radius: positive(0.1, 10), targets: list('period', real(-1, 1)), start: real(-1, 1) },

@@ -4,6 +4,7 @@ import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
 import { turned } from '../../src/problems/functions/normalOperator.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { PLANES } from '../formulas.js';
 
 /**
  * A map T that rotates each plane about `center` by one of the `angles`. It is an isometry, so plain iteration does not
@@ -11,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const rotation = scenario({
   title: 'Rotation, plane by plane',
+  formula: `T(z)_j = center_j + exp(i*angles_j)*(z_j - center_j); ${PLANES}`,
   satisfies: 'nonexpansive@T fixed-point',
   instance: record(
     {
@@ -41,6 +43,7 @@ export const rotation = scenario({
  */
 export const reflectedAbsoluteValues = scenario({
   title: 'Reflected proximal map of absolute values',
+  formula: 'T(x)_i = -x_i for |x_i| <= weights_i, else x_i - 2*weights_i*sign(x_i)',
   satisfies: 'nonexpansive@T fixed-point',
   instance: record({ weights: list('d', positive(0.01, 5)), start: list('d', real(-10, 10)) }, { d: [1, 8] }),
 
@@ -68,6 +71,7 @@ export const reflectedAbsoluteValues = scenario({
  */
 export const expansion = scenario({
   title: 'Multiplication by a number',
+  formula: 'T(x) = factor*x',
   satisfies: 'fixed-point',
   instance: record({ factor: real(-3, 3), start: list('d', real(-10, 10)) }, { d: [1, 4] }),
 

@@ -11,6 +11,7 @@ import {
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import type { Operator, Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { PLANES } from '../formulas.js';
 
 const plane = record({ real: positive(0.05, 5), imaginary: real(-5, 5) }, {});
 const point = record({ u: real(-10, 10), v: real(-10, 10) }, {});
@@ -40,6 +41,7 @@ function aboutOrigin(planes: readonly InvariantPlane[], start: readonly Point[],
  */
 export const stronglyMonotoneField = scenario({
   title: 'Scaling and rotation, plane by plane',
+  formula: `A(z)_j = planes_j*z_j; ${PLANES}`,
   satisfies: 'strongly-monotone@A lipschitz-operator@A cocoercive@A resolvable@A zero',
   instance: record({ planes: list('m', plane), start: list('m', point) }, { m: [1, 4] }),
 
@@ -57,6 +59,7 @@ export const stronglyMonotoneField = scenario({
  */
 export const rotationField = scenario({
   title: 'Rotation field of a bilinear game',
+  formula: `A(z)_j = i*speeds_j*z_j; ${PLANES}`,
   satisfies: 'monotone@A lipschitz-operator@A resolvable@A zero',
   instance: record({ speeds: list('m', positive(0.05, 5)), start: list('m', point) }, { m: [1, 4] }),
 
@@ -75,6 +78,7 @@ export const rotationField = scenario({
  */
 export const normalPair = scenario({
   title: 'Two operators that scale and rotate',
+  formula: `A(z)_j = first_j*(z_j - center_j), B(z)_j = second_j*(z_j - center_j); ${PLANES}`,
   satisfies: 'strongly-monotone@A cocoercive@B resolvable@A resolvable@B zero',
   instance: record(
     {
@@ -109,6 +113,7 @@ export const normalPair = scenario({
  */
 export const gamePair = scenario({
   title: 'A rotation field and a strongly monotone operator',
+  formula: `A(z)_j = planes_j*z_j, B(z)_j = i*speeds_j*z_j; ${PLANES}`,
   satisfies: 'strongly-monotone@A monotone@B lipschitz-operator@B resolvable@A resolvable@B zero',
   instance: record(
     { planes: list('m', plane), speeds: list('m', positive(0.05, 5)), start: list('m', point) },
@@ -141,6 +146,7 @@ export const gamePair = scenario({
  */
 export const linearField = scenario({
   title: 'Expansion and rotation, plane by plane',
+  formula: `A(z)_j = planes_j*z_j; ${PLANES}`,
   satisfies: 'lipschitz-operator@A resolvable@A zero',
   instance: record(
     { planes: list('m', record({ real: real(-5, 5), imaginary: real(-5, 5) }, {})), start: list('m', point) },
@@ -158,6 +164,7 @@ export const linearField = scenario({
  */
 export const bilinearGame = scenario({
   title: 'Bilinear game',
+  formula: 'A(u, v) = coupling*(v, -u) for each pair (u, v) = (x_{2j-1}, x_{2j})',
   satisfies: 'skew@A monotone@A lipschitz-operator@A resolvable@A zero',
   instance: record({ coupling: positive(0.05, 5), start: list('m', point) }, { m: [1, 4] }),
 
@@ -173,6 +180,7 @@ export const bilinearGame = scenario({
 /** {@link bilinearGame} with one operator for each player: `A = (coupling*v, 0)` and `B = (0, -coupling*u)`. */
 export const bilinearPlayers = scenario({
   title: 'Bilinear game, one operator for each player',
+  formula: 'A(u, v) = (coupling*v, 0), B(u, v) = (0, -coupling*u) for each pair (u, v) = (x_{2j-1}, x_{2j})',
   satisfies: 'players zero',
   instance: record({ coupling: positive(0.05, 5), start: list('m', point) }, { m: [1, 4] }),
 

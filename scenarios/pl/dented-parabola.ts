@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const dentedParabola = scenario({
   title: 'A parabola with a dent',
+  formula: "f(0) = f'(0) = 0, f''(x) = -concavity*L for kink < x < 2*kink, else L",
   satisfies: 'smooth pl kl minimizer nearest-minimizer flowing',
   instance: record({
     L: positive(0.1, 10),

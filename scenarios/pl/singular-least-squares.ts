@@ -14,6 +14,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number =>
  */
 export const singularLeastSquares = scenario({
   title: 'Underdetermined least squares',
+  formula: 'f(x) = mean_i <rows_i, x - center>^2/2',
   satisfies: 'convex smooth pl minimizer quadratic',
   instance: filter(
     record(

@@ -17,6 +17,7 @@ export const SPIRAL_MU = 0.0158;
  */
 export const spiralValley = scenario({
   title: 'PL function with a spiral valley',
+  formula: `f(x) = weight*r^2*(1 + ${SPIRAL.strength}*cos(theta + ${SPIRAL.turn}*log(r))), x = r*(cos(theta), sin(theta))`,
   satisfies: 'smooth pl kl minimizer nearest-minimizer',
   instance: record({ weight: positive(0.1, 10), radius: positive(0.1, 10), phase: real(0.8, 2.6) }),
 

@@ -20,6 +20,7 @@ export const WAVY_GAMMA = 0.45;
  */
 export const wavySquare = scenario({
   title: 'The PL function x^2 + 3 sin^2 x',
+  formula: 'f(x) = weight*(x^2 + 3*sin(x)^2)',
   satisfies: 'smooth pl minimizer nearest-minimizer',
   instance: record({ weight: positive(0.1, 10), start: real(-30, 30) }),
 

@@ -4,6 +4,7 @@ import { separable } from '../../src/problems/functions/ridges.js';
 import { rotated } from '../../src/problems/functions/rotated.js';
 import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { REFLECTION } from '../formulas.js';
 import { WAVY_MU } from './wavy-square.js';
 
 /**
@@ -12,6 +13,7 @@ import { WAVY_MU } from './wavy-square.js';
  */
 export const wavyValley = scenario({
   title: 'Rotated sum of x^2 + 3 sin^2 x',
+  formula: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2), ${REFLECTION}`,
   satisfies: 'smooth pl minimizer nearest-minimizer',
   instance: filter(
     record(

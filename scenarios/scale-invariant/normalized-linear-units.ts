@@ -45,6 +45,7 @@ function units({ slopes, variances, start }: Data, epsilon: number) {
 /** The losses of a linear unit with a normalized output. Each is scale invariant. */
 export const normalizedLinearUnits = scenario({
   title: 'Normalized linear units',
+  formula: 'f_i(x) = -<slopes_i, x>/sqrt(sum_j variances_j*x_j^2)',
   satisfies: 'finite-sum scale-invariant@each sphere-smooth',
   instance: data,
   build(instance) {
@@ -59,6 +60,7 @@ export const normalizedLinearUnits = scenario({
 /** {@link normalizedLinearUnits} with 0.1 added to the variance, as implementations add a constant. It is not scale invariant. */
 export const guardedLinearUnits = scenario({
   title: 'Normalized linear units, with 0.1 added to the variance',
+  formula: 'f_i(x) = -<slopes_i, x>/sqrt(0.1 + sum_j variances_j*x_j^2)',
   satisfies: 'finite-sum',
   instance: data,
   build: (instance) => ({ ...units(instance, 0.1), facts: { 'finite-sum': [instance.slopes.length] } }),

@@ -7,6 +7,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** The scale-invariant function `f(w) = sum_i spectrum_i*w_i^2/|w|^2`. */
 export const rayleighQuotient = scenario({
   title: 'Rayleigh quotient',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/|x|^2',
   satisfies: 'scale-invariant sphere-smooth',
   instance: filter(
     record({ spectrum: list('d', real(-3, 3)), start: list('d', real(-3, 3)) }, { d: [2, 6] }),

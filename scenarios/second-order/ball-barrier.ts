@@ -9,6 +9,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const ballBarrier = scenario({
   title: 'Barrier of a ball',
+  formula: 'f(x) = -scale*log(1 - |x|^2)',
   satisfies: 'minimizer twice-differentiable self-concordant',
   instance: filter(
     record({ scale: positive(0.1, 10), start: list('d', real(-1, 1)) }, { d: [1, 4] }),

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const cosineWaves = scenario({
   title: 'Waves with known curvature',
+  formula: 'f(x) = sum_i weights_i*(1 - cos(x_i))',
   satisfies: 'smooth minimizer hessian-lipschitz regularizable',
   instance: record({ weights: list('d', positive(0.1, 10)), start: list('d', real(-6, 6)) }, { d: [1, 4] }),
 

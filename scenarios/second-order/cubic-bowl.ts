@@ -9,6 +9,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const cubicBowl = scenario({
   title: 'Quadratic plus a cubic',
+  formula: 'f(x) = sum_i (curvatures_i*x_i^2/2 + M*|x_i|^3/6)',
   satisfies: 'strongly-convex minimizer hessian-lipschitz twice-differentiable regularizable sublevel-radius',
   instance: record(
     { curvatures: list('d', positive(0.1, 10)), M: positive(0.1, 10), start: list('d', real(-2, 2)) },

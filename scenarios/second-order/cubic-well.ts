@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const cubicWell = scenario({
   title: 'Quadratic minus a cubic',
+  formula: 'f(x) = sum_i (curvatures_i*x_i^2/2 - M*|x_i|^3/6)',
   satisfies: 'nondegenerate-minimizer hessian-lipschitz twice-differentiable',
   instance: record(
     { curvatures: list('d', positive(0.1, 10)), M: positive(0.1, 10), start: list('d', real(-1, 1)) },

@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const holderHessian = scenario({
   title: 'Strongly convex with a second derivative that is not Lipschitz',
+  formula: 'f(x) = mu*x^2/2 + |x|^(2 + p)/((1 + p)*(2 + p))',
   satisfies: 'strongly-convex minimizer twice-differentiable',
   instance: record({ mu: positive(0.1, 10), p: real(0.1, 0.9), start: real(-2, 2) }),
 

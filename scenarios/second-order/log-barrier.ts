@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const logBarrier = scenario({
   title: 'Logarithmic barrier',
+  formula: 'f(x) = scale*sum_i weights_i*(x_i - 1 - log(x_i))',
   satisfies: 'minimizer twice-differentiable self-concordant',
   instance: record(
     { scale: positive(0.1, 10), weights: list('d', positive(1, 5)), start: list('d', positive(0.05, 20)) },

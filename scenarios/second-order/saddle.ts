@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const saddle = scenario({
   title: 'Indefinite quadratic',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies: 'smooth quadratic',
   instance: record({ spectrum: list('d', real(-10, 10)), start: list('d', real(-10, 10)) }, { d: [1, 6] }),
 

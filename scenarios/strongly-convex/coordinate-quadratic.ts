@@ -5,6 +5,7 @@ import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadrati
 import { rotated } from '../../src/problems/functions/rotated.js';
 import { filter, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { REFLECTION } from '../formulas.js';
 
 /** The diagonal of Q diag(spectrum) Q with Q the reflection along `normal`, rounded up. */
 export function curvatures(spectrum: readonly number[], normal: readonly number[]): number[] {
@@ -32,6 +33,7 @@ function radius(spectrum: readonly number[], normal: readonly number[], start: r
  */
 export const coordinateQuadratic = scenario({
   title: 'Reflected quadratic with known curvatures along its coordinates',
+  formula: `f(x) = sum_i spectrum_i*y_i^2/2, ${REFLECTION}`,
   satisfies: 'strongly-convex smooth minimizer quadratic coordinates coordinate-smooth sublevel-radius',
   instance: filter(
     record(

@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const dominatedQuadratic = scenario({
   title: 'Quadratic with one steepest direction',
+  formula: 'f(x) = h/2*(x_1^2 + sum_i eigenvalueRatios_i*x_{i+1}^2)',
   satisfies: 'dominant-curvature minimizer',
   instance: record(
     {

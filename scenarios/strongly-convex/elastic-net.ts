@@ -7,6 +7,7 @@ import { sum } from '../../src/problems/functions/sum.js';
 import { sumOfSquares } from '../../src/problems/functions/sumOfSquares.js';
 import { choice, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { LASSO_TERM } from '../formulas.js';
 
 /**
  * {@link lasso} with `ridge/2*|x - c|^2` added to the smooth part, which then has `mu = ridge` and
@@ -14,6 +15,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const elasticNet = scenario({
   title: 'Elastic net',
+  formula: `f(x) = |rows*(x - c)|^2/2 + ridge/2*|x - c|^2 - weight*<s, x>, ${LASSO_TERM}`,
   satisfies: 'strongly-convex smooth composite',
   instance: record(
     {

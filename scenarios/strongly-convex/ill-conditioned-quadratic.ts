@@ -8,6 +8,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const illConditionedQuadratic = scenario({
   title: 'Ill-conditioned quadratic',
+  formula: 'f(x) = L/2*sum_i kappa^(-(i - 1)/(d - 1))*x_i^2',
   satisfies: 'strongly-convex smooth minimizer diagonal-quadratic',
   instance: record({
     d: integer(2, 8),

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const lessard = scenario({
   title: 'Piecewise quadratic with three slopes',
+  formula: "f(0) = f'(0) = 0, f''(x) = mu for kink < x < 2*kink, else 25*mu",
   satisfies: 'strongly-convex smooth minimizer three-slopes',
   instance: record({ mu: positive(0.1, 10), kink: positive(0.1, 10), start: real(0, 4) }),
 

@@ -10,6 +10,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const lopsidedSquare = scenario({
   title: 'Parabolas that are flatter on one side',
+  formula: 'f(x) = curvature/2*sum_i (max(x_i, 0)^2 + min(low, 1)*min(x_i, 0)^2)',
   satisfies: 'strongly-convex smooth minimizer',
   instance: record(
     { curvature: positive(0.1, 10), low: positive(0.05, 1), start: list('d', real(-5, 5)) },

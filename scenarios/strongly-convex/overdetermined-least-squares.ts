@@ -15,6 +15,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number => roundedDown(
  */
 export const overdeterminedLeastSquares = scenario({
   title: 'Overdetermined least squares',
+  formula: 'f(x) = residual + mean_i <rows_i, x - center>^2/2',
   satisfies: 'strongly-convex smooth minimizer quadratic',
   instance: filter(
     record(

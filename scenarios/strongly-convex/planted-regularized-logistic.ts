@@ -5,6 +5,7 @@ import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 
 /**
  * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has `mu = ridge` and
@@ -12,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const plantedRegularizedLogistic = scenario({
   title: 'Ridge-regularized logistic regression',
+  formula: `f(x) = ridge/2*|x - center|^2 + mean_i l(margins_i, <rows_i, x - center>), ${LOGISTIC_DIVERGENCE}`,
   satisfies: 'strongly-convex smooth minimizer coordinates',
   instance: record(
     {

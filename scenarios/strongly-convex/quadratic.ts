@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const quadratic = scenario({
   title: 'Diagonal quadratic',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies: 'strongly-convex smooth minimizer diagonal-quadratic distinct-curvatures proximable flowing coordinates',
   instance: record({ spectrum: list('d', positive(0.05, 20)), start: list('d', real(-10, 10)) }, { d: [1, 8] }),
 

@@ -4,6 +4,7 @@ import { separable } from '../../src/problems/functions/ridges.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 
 /**
  * `f(x) = mu/2*x^2 + (L - mu)*huber(x, kink)`, with the curvature L up to the kink and mu beyond. Methods that estimate the
@@ -11,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const ridgedHuber = scenario({
   title: 'Huber function plus ridge',
+  formula: `f(x) = mu*x^2/2 + (L - mu)*huber(x, kink), ${HUBER}`,
   satisfies: 'strongly-convex smooth minimizer',
   instance: record({ L: positive(1, 10), mu: positive(0.05, 1), kink: positive(0.01, 10), start: real(-10, 10) }),
 

@@ -11,6 +11,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const rotatedQuadratic = scenario({
   title: 'Rotated quadratic',
+  formula: 'f(x) = sum_i spectrum_i*y_i^2/2, y = H(first)*H(second)*(x - center), H(v) = I - 2*v*v^T/|v|^2',
   satisfies: 'strongly-convex smooth minimizer quadratic',
   instance: filter(
     record(

@@ -5,6 +5,7 @@ import { shifted } from '../../src/problems/functions/shifted.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { choice, list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { LASSO_TERM } from '../formulas.js';
 
 /**
  * {@link lasso} with the diagonal Hessian `spectrum`, so that both parts have a proximal step. L and mu are the extreme
@@ -12,6 +13,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const separableLasso = scenario({
   title: 'Separable lasso',
+  formula: `f(x) = sum_i spectrum_i*(x_i - c_i)^2/2 - weight*<s, x>, ${LASSO_TERM}`,
   satisfies: 'strongly-convex smooth composite splittable',
   instance: record(
     {

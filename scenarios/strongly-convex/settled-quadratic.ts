@@ -5,6 +5,7 @@ import { scenario } from '../../src/problems/scenario.js';
 /** {@link quadratic} started near its minimizer, so that the error comes from the noise rather than from the initial distance. */
 export const settledQuadratic = scenario({
   title: 'Quadratic, started next to its minimizer',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies: 'strongly-convex smooth minimizer',
   instance: record({ spectrum: list('d', positive(0.5, 2)), start: list('d', real(-0.01, 0.01)) }, { d: [1, 3] }),
 

@@ -14,6 +14,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const stronglyConvexOnBox = scenario({
   title: 'Strongly convex with a kink, on a box',
+  formula: 'f(x) = sum_i (mu*x_i^2/2 + kink*|x_i| + asymmetry*kink*x_i) for |x_i| <= radius',
   satisfies: 'strongly-convex lipschitz@set constrained box bounded-set feasible-radius minimizer',
   instance: record(
     {

@@ -9,6 +9,7 @@ import { boxCorner, boxSet } from '../../src/problems/functions/sets.js';
 import { sum } from '../../src/problems/functions/sum.js';
 import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER } from '../formulas.js';
 import { twoCurvatures } from './rotated.js';
 
 const SHAPE = { mu: positive(0.01, 10), kink: positive(0.01, 10) };
@@ -19,7 +20,7 @@ const SHAPE = { mu: positive(0.01, 10), kink: positive(0.01, 10) };
  */
 export const huberOnBox = scenario({
   title: 'Huber function plus ridge on a box, with the minimizer in a corner',
-  formula: 'f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink) + slope_i*x_i for 0 <= x_i <= side',
+  formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink) + slope_i*x_i) for 0 <= x_i <= side, ${HUBER}`,
   satisfies: 'strongly-convex smooth constrained box bounded-set feasible-radius linearly-minimizable',
   supplements: 'constrained',
   instance: record(
@@ -53,7 +54,7 @@ export const huberOnBox = scenario({
 /** Huber function plus ridge, with its proximal operator: `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)`. */
 export const proximableHuber = scenario({
   title: 'Huber function plus ridge, with its proximal operator',
-  formula: 'f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)',
+  formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink)), ${HUBER}`,
   satisfies: 'strongly-convex smooth minimizer proximable',
   supplements: 'proximable',
   instance: record({ ...SHAPE, start: list('d', real(-10, 10)) }, { d: [1, 3] }),

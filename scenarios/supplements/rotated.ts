@@ -11,6 +11,7 @@ import { sum } from '../../src/problems/functions/sum.js';
 import { type Data, filter, list, positive, real, record } from '../../src/problems/generators.js';
 import type { Objective, Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { HUBER, REFLECTION } from '../formulas.js';
 import { WAVY_GAMMA, WAVY_MU } from '../pl/wavy-square.js';
 import { curvatures } from '../strongly-convex/coordinate-quadratic.js';
 
@@ -24,7 +25,6 @@ const NONZERO = ['a normal that is not zero', ({ normal }: Instance) => Math.hyp
 type Instance = { readonly [K in keyof typeof FIELDS]: Data<(typeof FIELDS)[K]> };
 
 const SHARED = 'smooth minimizer coordinates coordinate-smooth sublevel-radius';
-const REFLECTION = 'y = x reflected along normal';
 
 /** Returns sum_i weights_i*(mu*x_i^2/2 + huber(x_i)), whose curvature drops from 1 + mu to mu at the kink. */
 export const twoCurvatures = (weights: readonly number[], mu: number, kink: number): Objective =>
@@ -66,7 +66,7 @@ function reflected(
  */
 export const rotatedHuber = scenario({
   title: 'Rotated sum of Huber functions plus ridge',
-  formula: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink)), ${REFLECTION}`,
+  formula: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink)), ${REFLECTION}, ${HUBER}`,
   satisfies: `${SHARED} strongly-convex`,
   supplements: 'coordinates sublevel-radius',
   instance: filter(record({ ...FIELDS, mu: positive(0.01, 10), kink: positive(0.01, 10) }, SIZES), ...NONZERO),

@@ -12,6 +12,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const absoluteQuadratic = scenario({
   title: 'Absolute value of a quadratic, on a box',
+  formula: 'f(x) = sum_i weights_i*|x_i^2 - root^2| for |x_i| <= boxRatio*root',
   satisfies: 'weakly-convex lipschitz@set constrained proximable',
   instance: record(
     {

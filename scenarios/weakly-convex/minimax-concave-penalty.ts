@@ -15,6 +15,7 @@ import { scenario } from '../../src/problems/scenario.js';
  */
 export const minimaxConcavePenalty = scenario({
   title: 'Minimax concave penalty',
+  formula: 'f(x) = sum_i weights_i*(u_i - u_i^2/(2*width)), u_i = min(|x_i|, width)',
   satisfies: 'weakly-convex lipschitz minimizer constrained proximable flowing',
   instance: record(
     { weights: list('d', positive(0.1, 5)), width: positive(0.1, 5), start: list('d', real(-6, 6)) },

@@ -15,6 +15,7 @@ const SIDE = 3;
  */
 export const robustPhaseRetrieval = scenario({
   title: 'Robust phase retrieval',
+  formula: `f(x) = mean_i |<rows_i, x>^2 - <rows_i, signal>^2| for |x_j| <= ${SIDE}`,
   satisfies: 'weakly-convex lipschitz@set constrained',
   instance: filter(
     record(

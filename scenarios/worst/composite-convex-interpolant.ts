@@ -9,6 +9,7 @@
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope, KINK_TERM } from '../formulas.js';
 import { withKink } from './composite.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -20,6 +21,7 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
  */
 export const compositeConvexInterpolant = scenario({
   title: 'Interpolant of a smooth convex and a convex function',
+  formula: `f(x) = <linearTerm, x> + ${envelope('L')}, ${KINK_TERM}`,
   satisfies: 'convex smooth composite',
   instance: wide(shape),
 

@@ -9,6 +9,7 @@
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope, KINK_TERM } from '../formulas.js';
 import { withKink } from './composite.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -28,6 +29,7 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
  */
 export const compositeStronglyConvexInterpolant = scenario({
   title: 'Interpolant of a smooth strongly convex and a convex function',
+  formula: `f(x) = <linearTerm, x> + mu/2*|x|^2 + ${envelope('(L - mu)')}, ${KINK_TERM}`,
   satisfies: 'strongly-convex smooth composite',
   instance: wide(shape),
 

@@ -10,6 +10,7 @@ import { lengthOf } from '../../src/numerics/gram.js';
 import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
 import { generatedAs, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { POLYTOPE } from '../formulas.js';
 import { onPolytope } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
@@ -22,6 +23,7 @@ const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, sta
  */
 export const constrainedConvexInterpolant = scenario({
   title: 'Convex interpolant on a polytope',
+  formula: `f(x) = <linearTerm, x> + max(0, max_i (<slopes_i, x> - offsets_i)) ${POLYTOPE}`,
   satisfies: 'convex lipschitz constrained',
   instance: generatedAs(
     shape(generated, table('n', 'd', real(0, 5)), list('d', real(0, 5)), FEW),

@@ -9,6 +9,7 @@
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { generatedAs, list, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope, POLYTOPE } from '../formulas.js';
 import { onPolytope } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
@@ -22,6 +23,7 @@ const shape = (
 /** {@link smoothConvexInterpolant} on the convex hull of points. At the minimizer 0, its gradient is normal to the set. */
 export const constrainedSmoothInterpolant = scenario({
   title: 'Smooth convex interpolant on a polytope',
+  formula: `f(x) = <linearTerm, x> + ${envelope('L')} ${POLYTOPE}`,
   satisfies: 'convex smooth constrained',
   // Instances are generated in the positive orthant, where linearTerm.v >= 0 holds at every vertex.
   instance: generatedAs(

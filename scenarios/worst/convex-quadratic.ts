@@ -20,6 +20,7 @@ const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Length
 /** A diagonal quadratic with eigenvalues in [0, L], and the minimum 0 at 0. */
 export const convexQuadratic = scenario({
   title: 'Quadratic with curvatures between 0 and L',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies: 'convex smooth minimizer quadratic',
   instance: generatedAs(shape(generated, 10, FEW), shape(accepted, MAX_MAGNITUDE, MANY)),
 

@@ -10,6 +10,7 @@ import { roundedUp } from '../../src/numerics/gram.js';
 import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
 import { filter, list, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_TILTS, envelope } from '../formulas.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -31,6 +32,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
 /** The mean of smooth convex interpolants, tilted so that their gradients cancel at the minimizer 0. */
 export const convexSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants',
+  formula: `f_i(x) = <t_i, x> + ${envelope('L')} with the data of component i; ${BALANCED_TILTS}`,
   satisfies: 'finite-sum convex@each smooth@each convex variance-at-minimizer minimizer',
   instance: wide(shape),
 

@@ -10,6 +10,7 @@
 import { planted } from '../../src/problems/functions/finiteSum.js';
 import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope } from '../formulas.js';
 import { hulls, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -26,6 +27,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
 /** The mean of smooth strongly convex interpolants that have their minimizer 0 in common. */
 export const interpolatingStronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants with a common minimizer',
+  formula: `f_i(x) = mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i`,
   satisfies: 'finite-sum interpolation strongly-convex@each smooth@each minimizer',
   instance: wide(shape),
 

@@ -9,6 +9,7 @@
 import { planted } from '../../src/problems/functions/finiteSum.js';
 import { record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope } from '../formulas.js';
 import { hulls, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -21,6 +22,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
 /** The mean of smooth convex interpolants that have their minimizer 0 in common. */
 export const interpolatingSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants with a common minimizer',
+  formula: `f_i(x) = ${envelope('L')} with the data of component i`,
   satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer',
   instance: wide(shape),
 

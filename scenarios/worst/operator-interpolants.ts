@@ -11,6 +11,10 @@ import type { Operator, Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
+const INTERPOLANT =
+  'sum_i w_i*images_i, where w >= 0 with sum_i w_i <= 1 minimizes |2*x - sum_i w_i*points_i|^2 + ' +
+  '|sum_i w_i*images_i|^2 + sum_i w_i*max(0, |points_i|^2 - |images_i|^2)';
+
 const maps = ({ points, vector }: Fields, sizes: Lengths) =>
   record({ points, images: points, start: vector }, { d: sizes.d, n: sizes.n });
 const scaled = ({ constant, points, vector }: Fields, sizes: Lengths) =>
@@ -22,6 +26,7 @@ const scaled = ({ constant, points, vector }: Fields, sizes: Lengths) =>
  */
 export const nonexpansiveMapInterpolant = scenario({
   title: 'Nonexpansive interpolant',
+  formula: `T(x) = ${INTERPOLANT}`,
   satisfies: 'nonexpansive@T fixed-point',
   instance: wide(maps),
 
@@ -39,6 +44,7 @@ export const nonexpansiveMapInterpolant = scenario({
 /** The operator `A = L*N`, where N is a {@link nonexpansiveMapInterpolant}. */
 export const lipschitzInterpolant = scenario({
   title: 'Lipschitz interpolant',
+  formula: `A(x) = constant*N(x), N(x) = ${INTERPOLANT}`,
   satisfies: 'lipschitz-operator@A zero',
   instance: wide(scaled),
 
@@ -55,6 +61,7 @@ export const lipschitzInterpolant = scenario({
 /** The operator `A = (I - N)/(2*beta)`, where N is a {@link nonexpansiveMapInterpolant}. */
 export const cocoerciveInterpolant = scenario({
   title: 'Cocoercive interpolant',
+  formula: `A(x) = (x - N(x))/(2*constant), N(x) = ${INTERPOLANT}`,
   satisfies: 'cocoercive@A zero',
   instance: wide(scaled),
 

@@ -10,6 +10,7 @@ import { roundedUp } from '../../src/numerics/gram.js';
 import { parabolicHull } from '../../src/problems/functions/parabolicHull.js';
 import { filter, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { envelope } from '../formulas.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
@@ -27,6 +28,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
  */
 export const smoothWeaklyConvexInterpolant = scenario({
   title: 'Smooth interpolant, convex or not',
+  formula: `f(x) = -rho/2*|x|^2 + ${envelope('(L + rho)', 'b_j')}, b_j = heights_j + rho*(L + rho)/(2*L)*|anchors_j|^2`,
   satisfies: 'smooth weakly-convex minimizer',
   instance: wide(shape),
 

@@ -22,6 +22,7 @@ const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
  */
 export const stronglyConvexInterpolant = scenario({
   title: 'Strongly convex interpolant',
+  formula: 'f(x) = mu/2*|x|^2 + max(0, max_i (<slopes_i, x> - offsets_i))',
   satisfies: 'strongly-convex minimizer',
   instance: wide(shape),
 

@@ -23,6 +23,7 @@ const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Len
  */
 export const stronglyConvexQuadratic = scenario({
   title: 'Quadratic with curvatures between mu and L',
+  formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies: 'strongly-convex smooth minimizer quadratic',
   instance: generatedAs(
     shape(generated, list('d', positive(0.1, 10)), FEW),

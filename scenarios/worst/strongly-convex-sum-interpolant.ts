@@ -10,6 +10,7 @@ import { roundedUp } from '../../src/numerics/gram.js';
 import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
 import { filter, list, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { BALANCED_TILTS, envelope } from '../formulas.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -32,6 +33,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
 /** The mean of smooth strongly convex interpolants, tilted so that their gradients cancel at the minimizer 0. */
 export const stronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants',
+  formula: `f_i(x) = <t_i, x> + mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i; ${BALANCED_TILTS}`,
   satisfies: 'finite-sum strongly-convex@each smooth@each variance-at-minimizer minimizer',
   instance: wide(shape),
 

@@ -24,6 +24,7 @@ interface Staircase {
  */
 export function resistingSlopes(steps: readonly number[]): {
   readonly objective: Objective;
+  readonly staircase: Staircase;
   readonly start: readonly number[];
   /** The largest computed norm of a slope. */
   readonly lipschitz: number;
@@ -38,7 +39,10 @@ export function resistingSlopes(steps: readonly number[]): {
     S = s[k] + d[k];
   }
   // If the steps are too short to reach the minimizer, the function max(0, x) of one variable is already a worst case.
-  if (S <= 1) return { objective: maxOfStaircase({ a: [0], b: [1] }), start: [1], lipschitz: 1 };
+  if (S <= 1) {
+    const staircase = { a: [0], b: [1] };
+    return { objective: maxOfStaircase(staircase), staircase, start: [1], lipschitz: 1 };
+  }
 
   const [a, b, weights]: number[][] = [[], [], []];
   let [shared, largest] = [0, 0];
@@ -55,7 +59,13 @@ export function resistingSlopes(steps: readonly number[]): {
   weights[n] = weights.reduce((rest, weight) => rest - weight, S ** 2);
   const start = new Array<number>(n + 1);
   for (let j = n, later = 0; j >= 0; later += weights[j--]) start[j] = weights[j] * b[j] + a[j] * later;
-  return { objective: maxOfStaircase({ a, b }), start, lipschitz: Math.sqrt(largest) * (1 + n * Number.EPSILON) };
+  const staircase = { a, b };
+  return {
+    objective: maxOfStaircase(staircase),
+    staircase,
+    start,
+    lipschitz: Math.sqrt(largest) * (1 + n * Number.EPSILON),
+  };
 }
 
 /**
