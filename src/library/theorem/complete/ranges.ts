@@ -135,38 +135,38 @@ function addInteger(name: string, { lower, upper }: Limits, ranges: Ranges): voi
 }
 
 /**
- * An arbitrary sequence is drawn from a family that the search can move: a level, a power of the iteration, an irregular
- * factor, and one spike. A nonincreasing one has only the first two.
+ * An arbitrary sequence is drawn from a family that the search can move: a level, a power of the iteration, a sudden
+ * drop after a milestone, an irregular factor, and one spike. A nonincreasing one has only the first three.
  */
 function addSequence(name: string, limits: Limits, setting: RangeSetting, ranges: Ranges): void {
   const { counter, first } = setting.notation;
   const count = first === 1 ? counter : `(${counter} + 1)`;
-  const [top, decay, level, jitter, phase, spike] = ['Top', 'Decay', 'Level', 'Jitter', 'Phase', 'Spike'].map(
-    (part) => name + part,
-  );
+  const parts = ['Top', 'Decay', 'Drop', 'Milestone', 'Level', 'Jitter', 'Phase', 'Spike'];
+  const testParameters = parts.map((part) => name + part);
+  const [top, decay, drop, milestone, level, jitter, phase, spike] = testParameters;
   const { lower, upper } = limits;
   const from = lower.filter(({ text }) => text !== '0');
   if (upper.length > 0) ranges.parameters[top] = upper.some(({ isStrict }) => isStrict) ? '(0, 1)' : '(0, 1]';
   else
     addParameter(top, { lower: [], upper: [] }, { ...setting, longestStep: () => setting.longestStep(name) }, ranges);
-  ranges.parameters[decay] = '[0, 1]';
+  Object.assign(ranges.parameters, { [decay]: '[0, 1]', [drop]: '(0, 1]', [milestone]: '1..40' });
   const isMonotone = limits.sequence === 'nonincreasing';
   if (!isMonotone)
     Object.assign(ranges.parameters, { [level]: '(0, 1]', [jitter]: '[0, 1)', [phase]: '[0, 3]', [spike]: '1..40' });
-  const power = `${count}^(-${decay})`;
+  const envelope = `${count}^(-${decay})*(1 if ${count} <= ${milestone} else ${drop})`;
   const shape = isMonotone
-    ? power
-    : `(1 if ${count} = ${spike} else ${level}*${power}*(1 - ${jitter}*sin(${phase}*${count}^2)^2))`;
+    ? envelope
+    : `(1 if ${count} = ${spike} else ${level}*${envelope}*(1 - ${jitter}*sin(${phase}*${count}^2)^2))`;
   const start = from.length > 0 ? `(${extreme(from, 'max')})` : undefined;
   const width = upper.length > 0 ? `(${extreme(upper, 'min')}${start ? ` - ${start}` : ''})*` : '';
   ranges.definitions[`${name}_${counter}`] = `${start ? `${start} + ` : ''}${width}${top}*${shape}`;
-  ranges.auxiliary.push(name, top, decay, level, jitter, phase, spike);
+  ranges.auxiliary.push(name, ...testParameters);
   ranges.sequences.push({
     term: `${name}_${counter}`,
     low: start ?? (areStrict(lower) ? undefined : '0'),
     high: upper.length > 0 ? extreme(upper, 'min') : undefined,
     isBelowHigh: upper.length > 0 && upper.every(({ isStrict }) => isStrict),
-    testParameters: [top, decay, level, jitter, phase, spike],
+    testParameters,
   });
   const most =
     upper.length > 0 ? `${extreme(upper, 'min')}${upper.some(({ isStrict }) => isStrict) ? ')' : ']'}` : 'inf)';
