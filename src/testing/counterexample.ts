@@ -40,7 +40,7 @@ export function buildCounterexample(
     digits,
     ...recompute(subject, subject.theorem.claims[claim], refuting),
     relation: subject.theorem.claims[claim].is,
-    description: describeCase(subject, entry.trial),
+    description: describeCase(subject, entry.trial, refuting.as === 'every-run' ? { seed, index: run } : undefined),
     seed,
     level,
     ...(runs === undefined ? {} : { runs }),

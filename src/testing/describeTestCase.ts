@@ -3,11 +3,19 @@
 import { notationField } from '../language/print/notation.js';
 import { AXES } from '../problems/assumption.js';
 import { auxiliaryValues, symbolText } from '../simulation/describe.js';
+import { effortOf } from '../simulation/effort.js';
 import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
+import { TestRunner } from '../simulation/testRunner.js';
+import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.js';
 import type { CaseDescription } from './verdict.js';
 
-export function describeCase(subject: Subject, testCase: Trial): CaseDescription {
+/** @param run - Selects the run whose arbitrary points are described. Without it, they are left out. */
+export function describeCase(
+  subject: Subject,
+  testCase: Trial,
+  run?: { seed: number; index: number },
+): CaseDescription {
   const { id, library, theorem, mentioned } = subject;
   const setup = buildSetup(subject, testCase.instance);
   const scope = scopeOf(subject, testCase, setup, floatField);
@@ -26,12 +34,24 @@ export function describeCase(subject: Subject, testCase: Trial): CaseDescription
     return name === undefined ? [] : [[axis, library.scenarios[name].title]];
   });
   const { objective } = testCase.instance;
-  const formula = objective && library.scenarios[objective.scenario].formula;
+  const scenario = objective && library.scenarios[objective.scenario];
+  const formula = scenario?.formula;
+  const formulaData = scenario?.formulaData?.(objective?.instance);
+  const initialPoint = setup.objective && [...setup.objective.start];
+  const streams = run && new TestRunner(subject, run.seed, effortOf({})).streams(testCase, run.index);
+  const points = {
+    ...(theorem.isLemma && initialPoint && { [theorem.notation?.iterate ?? 'x']: initialPoint }),
+    ...(streams && arbitraryPoints(subject, testCase, streams)),
+  };
+  const sequences = sequenceFormulas(theorem, scope as never);
   return {
     ...(formula && { formula }),
+    ...(formulaData && { formulaData }),
     ...notationField(theorem.notation),
     titles: Object.fromEntries(titles),
-    ...(setup.objective && { initialPoint: [...setup.objective.start] }),
+    ...(initialPoint && { initialPoint }),
+    ...(Object.keys(points).length > 0 && { points }),
+    ...(Object.keys(sequences).length > 0 && { sequences }),
     constants: valuesOf([...assumed, ...mentioned].filter((symbol) => !parameters.includes(symbol))),
     parameters: { ...valuesOf(declared), ...auxiliaryValues(theorem, scope as never) },
   };

@@ -94,6 +94,7 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
   const claim = claimNumber(subject, subject === original ? index : 0);
   const trial = exactTrial(subject, options);
   const entry: Entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'case' };
+  const as = directness(runner, claim, entry);
   const header = {
     schema: 'boundlab/replay@1' as const,
     id,
@@ -107,9 +108,8 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
     scenario: entry.scenario,
     instance: trial.instance,
     params: trial.parameters,
-    description: describeCase(subject, trial),
+    description: describeCase(subject, trial, as === 'every-run' ? { seed, index: run } : undefined),
   };
-  const as = directness(runner, claim, entry);
   if (as) return { ...header, run, ...compareAgain(runner, claim, { entry, run, as, at: options.at }) };
   const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
   return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };

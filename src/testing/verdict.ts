@@ -32,7 +32,13 @@ export interface CaseDescription {
   readonly titles: Readonly<Partial<Record<Axis, string>>>;
   /** The objective as a formula in the fields of the instance, if its scenario gives one. */
   readonly formula?: string;
+  /** The symbols of the formula, if they are not the fields of the instance. */
+  readonly formulaData?: Readonly<Record<string, unknown>>;
   readonly initialPoint?: readonly number[];
+  /** The quantified points by name: all points of a lemma, comparators, and arbitrary initial values. */
+  readonly points?: Readonly<Record<string, readonly number[]>>;
+  /** The formula of each arbitrary sequence, by the name of its term, such as eta_k. */
+  readonly sequences?: Readonly<Record<string, string>>;
   /** The theorem's own symbols, unless they are the default ones. The `k` of a test case is the number of iterations done. */
   readonly notation?: Notation;
   /** The constants of the problem that the theorem uses, such as L and D. */

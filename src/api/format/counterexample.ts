@@ -8,12 +8,8 @@ import type { ComposedInstance } from '../../simulation/experiment.js';
 import type { Relation } from '../../simulation/theorem.js';
 import { FLOAT_DIGITS } from '../../testing/claimResult.js';
 import type { CaseDescription, Counterexample } from '../../testing/verdict.js';
+import { formatData, formatFields, isRecord } from './data.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from './layout.js';
-
-/** Arrays with more entries than this are described by their size. */
-const MAX_ENTRIES = 25;
-/** A constant vector with more entries than this is described by its length and its value. */
-const MAX_REPEATS = 8;
 
 type Sides = Pick<Counterexample, 'measured' | 'bound'>;
 
@@ -51,16 +47,25 @@ function confirmation({ measured, digits }: Counterexample): string {
 
 /** One row for each component of the problem, then the constants and the parameters. */
 export function testCaseRows(instance: unknown, description: CaseDescription): LabeledRow[] {
-  const { titles, formula, initialPoint, constants, parameters } = description;
+  const {
+    titles,
+    formula,
+    formulaData,
+    initialPoint,
+    points = {},
+    sequences = {},
+    constants,
+    parameters,
+    notation,
+  } = description;
   const components = instance as ComposedInstance;
   const symbols: Record<string, unknown> = { ...constants, ...parameters };
   // The initial point and the theorem's symbols have rows of their own.
+  const hasOwnRow = (name: string, value: unknown): boolean =>
+    name === 'start' ? initialPoint !== undefined && !formula?.includes(name) : symbols[name] === value;
   const fieldsOf = (data: unknown): string[] => {
     if (!isRecord(data)) return data === undefined ? [] : [formatData(data)];
-    const fields = Object.entries(data)
-      .filter(([name, value]) => symbols[name] !== value && !(name === 'start' && initialPoint))
-      .map(([name, value]) => `${name} = ${formatData(value)}`);
-    return fields.length > 0 ? [fields.join(', ')] : [];
+    return formatFields(Object.entries(data).filter(([name, value]) => !hasOwnRow(name, value)));
   };
   const values = (all: Record<string, number>): string[] => (Object.keys(all).length > 0 ? [formatValues(all)] : []);
   const componentRows = AXES.flatMap((axis): LabeledRow[] => {
@@ -72,43 +77,20 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
         axis,
         `${titles[axis]}${dimension}`,
         ...(axis === 'objective' && formula ? [formula] : []),
-        ...fieldsOf(component.instance),
+        ...fieldsOf((axis === 'objective' && formulaData) || component.instance),
       ],
     ];
   });
+  // The initial point of a lemma is one of its points.
+  const hasStart = initialPoint && !Object.hasOwn(points, notation?.iterate ?? 'x');
   return [
     ...componentRows,
     ['data', ...fieldsOf(components.own)],
-    ['start', ...(initialPoint ? [`${startText(description.notation)} = ${formatData(initialPoint)}`] : [])],
+    ['start', ...(hasStart ? formatFields([[startText(notation), initialPoint]]) : [])],
+    ['points', ...formatFields(Object.entries(points))],
     ['constants', ...values(constants)],
-    ['parameters', ...values(parameters)],
+    ['parameters', ...values(parameters), ...Object.entries(sequences).map(([term, text]) => `${term} = ${text}`)],
   ];
-}
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const countEntries = (value: unknown): number =>
-  typeof value === 'object' && value !== null
-    ? Object.values(value).reduce((sum: number, entry) => sum + countEntries(entry), 0)
-    : 1;
-
-function formatData(value: unknown): string {
-  if (typeof value === 'number') return formatNumber(value);
-  if (isRecord(value)) {
-    const fields = Object.entries(value).map(([name, field]) => `${name} = ${formatData(field)}`);
-    return `(${fields.join(', ')})`;
-  }
-  if (!Array.isArray(value)) return String(value);
-  if (value.length === 1 && countEntries(value) === 1) return formatData(value[0]);
-  if (value.length > MAX_REPEATS && typeof value[0] === 'number' && value.every((entry) => entry === value[0]))
-    return `(${value.length} entries, all ${formatNumber(value[0])})`;
-  if (countEntries(value) <= MAX_ENTRIES) return `[${value.map(formatData).join(', ')}]`;
-  if (typeof value[0] === 'number') return `(vector of length ${value.length})`;
-  const isMatrix = value.every(
-    (row) => Array.isArray(row) && row.length === value[0].length && row.length === countEntries(row),
-  );
-  return isMatrix ? `(${value.length}×${value[0].length} matrix)` : `(list of length ${value.length})`;
 }
 
 /** Both sides of a claim, and by how much it is violated, if it is. */

@@ -1,0 +1,86 @@
+/** Finds the values that a test gave to the arbitrary points and the arbitrary sequences of a theorem. */
+
+import { COUNTER, literal } from '../language/ir/build.js';
+import { freeSymbols, valueKey } from '../language/ir/formula.js';
+import type { Expr } from '../language/ir/nodes.js';
+import {
+  allStatements,
+  indicesOf,
+  isApply,
+  isInitial,
+  isLiteral,
+  isSame,
+  rewrite,
+  shiftOf,
+} from '../language/ir/traverse.js';
+import { formulaText } from '../language/print/formula.js';
+import type { Streams } from '../numerics/random.js';
+import { floatField, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import type { Method } from '../simulation/method.js';
+import type { Theorem } from '../simulation/theorem.js';
+
+/** The significant digits of the numbers in a formula. */
+const DIGITS = 6;
+
+/** Returns the points that one run draws: the further points of a lemma, comparators, and initial values with `any`. */
+export function arbitraryPoints(subject: Subject, testCase: Trial, streams: Streams): Record<string, number[]> {
+  const { theorem } = subject;
+  const { method } = theorem;
+  const names = arbitraryPointNames(theorem);
+  if (!method || names.length === 0) return {};
+  const points: number[][] = [];
+  const init: Method['init'] = (context, parameters) => {
+    const anyPoint: typeof context.oracle.anyPoint = (out, stream) => {
+      context.oracle.anyPoint(out, stream);
+      points.push(Array.from(context.space.coordinates.read(out), floatField.toNumber));
+    };
+    const oracle = Object.create(context.oracle, { anyPoint: { value: anyPoint } });
+    return method.init(Object.create(context, { oracle: { value: oracle } }), parameters);
+  };
+  const recorder = Object.create(method, { init: { value: init } });
+  prepare({ ...subject, theorem: { ...theorem, method: recorder } }, testCase, 'float64').run(streams, [0]);
+  return Object.fromEntries(names.map((name, i) => [name, points[i]]));
+}
+
+/** Lists the points in the order in which a run draws them. A point that the method moves has its initial index. */
+function arbitraryPointNames({ method, notation, isLemma }: Theorem): string[] {
+  const statements = method?.checked?.statements ?? [];
+  const assigned = allStatements(statements).flatMap((step) => (step.kind === 'assign' ? step.target.variable : []));
+  return statements
+    .filter(isInitial)
+    .flatMap((statement) => (statement.kind === 'choose' ? statement.targets : []))
+    .filter((target) => target.variable.isPosition && indicesOf(target).length === 0)
+    .map(({ variable }) => {
+      const isFixed = isLemma || !assigned.includes(variable);
+      return isFixed ? variable.name : `${variable.name}_${(notation?.first ?? 0) - shiftOf(variable)}`;
+    });
+}
+
+/** Returns the formula of each arbitrary sequence, such as `{ eta_k: '0.5*(k + 1)^(-0.3)' }`. */
+export function sequenceFormulas(
+  { auxiliary, notation }: Theorem,
+  values: Readonly<Record<string, number>>,
+): Record<string, string> {
+  const formulas: Record<string, string> = {};
+  for (const [name, definition] of Object.entries(auxiliary?.definitions() ?? {})) {
+    if (!freeSymbols(definition).includes(COUNTER.symbol)) continue;
+    const formula = rewrite(definition, (part) => {
+      const isAuxiliary = part.op === 'variable' && auxiliary?.parameters.includes(valueKey(part));
+      return isAuxiliary ? literal(Number(values[valueKey(part)].toPrecision(DIGITS))) : simplify(part);
+    });
+    formulas[`${name}_${notation?.counter ?? COUNTER.symbol}`] = formulaText(formula, notation);
+  }
+  return formulas;
+}
+
+/** Removes an operation that has no effect, since shrinking sets most parameters of a sequence to 0 or 1. */
+function simplify(expr: Expr): Expr | undefined {
+  const [first, second, third] = expr.args;
+  if (isApply(expr, 'negate', 'multiply') && isLiteral(first, 0)) return first;
+  if (isApply(expr, 'multiply') && isLiteral(first, 1)) return second;
+  if (isApply(expr, 'multiply') && isLiteral(second, 1)) return first;
+  if (isApply(expr, 'subtract') && isLiteral(second, 0)) return first;
+  if (isApply(expr, 'power') && isLiteral(second, 0)) return literal(1);
+  if (expr.op === 'if' && isSame(second, third)) return second;
+  return undefined;
+}
