@@ -12,6 +12,7 @@ describe('the grid of ordinary assumptions', () => {
     const { empty, special, unscaled } = findGaps(library);
     expect(CELLS).toHaveLength(112);
     expect(empty.length).toBeLessThanOrEqual(8);
+    expect(unscaled.length).toBeLessThanOrEqual(8);
     expect(special).toEqual([]);
     expect([...empty, ...unscaled].filter((name) => !name.includes('online'))).toEqual([]);
   });
