@@ -43,8 +43,12 @@ export { floatField };
 /** Evaluates a formula of float64 values, of which it trusts 12 digits. */
 export const roughField = snappingDecimals(18) as unknown as Field;
 
+/** Hides the number types, so that the published declarations do not depend on decimal.js. */
+const lazyFields = <Name extends string>(makers: Record<Name, () => unknown>) =>
+  lazyRecord<Record<Name, unknown>>(makers) as Record<Name, Field>;
+
 /** The arithmetics of a run. A quantity that shrinks with every increase in precision is a rounding error. */
-const FIELDS = lazyRecord({
+const FIELDS = lazyFields({
   float64: () => floatField,
   precise: () => preciseField,
   '60 digits, snapped': () => snappingDecimals(60),
@@ -381,7 +385,7 @@ export function prepare(
   const { theorem } = subject;
   expectSteps(subject, trial.parameters.T);
   const setup = transform(buildSetup(subject, trial.instance));
-  const A = FIELDS[mode.replace(' moments', '') as Precision] as Field;
+  const A = FIELDS[mode.replace(' moments', '') as Precision];
   const scope = scopeOf(subject, trial, setup, A);
   if (theorem.observe) {
     let ready: (() => Interpretation) | undefined;
