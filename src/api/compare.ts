@@ -210,8 +210,8 @@ function instanceFor(about: Subject, { problem, noise, seed = 1 }: CompareOption
 
 /** Lists the parameters that have a range but no value, either given or determined by a definition. */
 export function unsetParameters({ theorem: { parameters } }: Subject, set: Values): string[] {
-  const known = [...Object.keys(set), ...determinedParameters(parameters, set)];
-  return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !known.includes(name));
+  const withValues = [...Object.keys(set), ...determinedParameters(parameters, set)];
+  return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !withValues.includes(name));
 }
 
 export const unsetParametersError = ({ id }: Subject, names: readonly string[]): InstanceError =>

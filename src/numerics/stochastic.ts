@@ -11,16 +11,16 @@ import { type Arithmetic, decimals } from './arithmetic.js';
 
 /** A rounded result may end in a few zeros by chance. One with more is taken to be exact. */
 const TRAILING_ZEROS = 12;
-/** decimal.js stores seven digits in a word. The leading words of a number are the same in all precisions. */
-const LEADING_WORDS = 5;
+/** decimal.js stores seven digits in a limb. The leading limbs of a number are the same in all precisions. */
+const LEADING_LIMBS = 5;
 /** The largest error of an operation, in units in the last place. */
 const MAX_ERROR = 2 ** 49;
 
-/** Hashes the exponent and some words of a number to an integer below 2^24. */
-function hashDigits({ d: words, e: exponent }: Decimal, count: number): number {
+/** Hashes the exponent and some limbs of a number to an integer below 2^24. */
+function hashDigits({ d: limbs, e: exponent }: Decimal, count: number): number {
   let state = Math.imul(exponent | 0, 0x85ebca6b);
-  for (let i = 0; i < Math.min(count, words.length); i++) {
-    state = Math.imul(state ^ words[i], 0x9e3779b1);
+  for (let i = 0; i < Math.min(count, limbs.length); i++) {
+    state = Math.imul(state ^ limbs[i], 0x9e3779b1);
     state ^= state >>> 15;
   }
   return state >>> 8;
@@ -31,7 +31,7 @@ function hashDigits({ d: words, e: exponent }: Decimal, count: number): number {
  * difference of errors has opposite signs in the two directions of rounding, and max(0, .) cannot hide both.
  */
 const errorOf = (operand: Decimal): number =>
-  2 ** 24 * hashDigits(operand, LEADING_WORDS) + hashDigits(operand, Infinity);
+  2 ** 24 * hashDigits(operand, LEADING_LIMBS) + hashDigits(operand, Infinity);
 
 /**
  * Creates an arithmetic whose last 15 digits are noise. An operation is still a function of its operands, and keeps its

@@ -14,8 +14,8 @@ function needsDecomposition(expr: Expr): boolean {
 export function isClosedForm(formula: Expr): boolean {
   const results = new Map<Variable, boolean>();
   const isClosedVariable = (variable: Variable): boolean => {
-    const known = results.get(variable);
-    if (known !== undefined) return known;
+    const cached = results.get(variable);
+    if (cached !== undefined) return cached;
     // A definition that is reached again before it is finished is a recurrence.
     results.set(variable, false);
     const { equations = [] } = variable;

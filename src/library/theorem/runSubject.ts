@@ -353,8 +353,8 @@ export class RunSubject implements TheoremSubject {
     if (!isMeasure && !Object.hasOwn(this.spec.symbols, name) && name !== RATE) return undefined;
     // If the method is written x_k = x_{k-1} - ..., the index of a measure is shifted like that of x.
     const isShifted = this.plainMethod.checked?.iterate.isShifted;
-    const known = this.measured.get(name);
-    if (known) return known;
+    const cached = this.measured.get(name);
+    if (cached) return cached;
     const declared = isMeasure
       ? { ...measuredVariable(name), ...(isShifted && { isShifted }) }
       : variable(name, 'parameter');
