@@ -250,8 +250,6 @@ function scalarFunctions(math: MathJsInstance): Partial<Record<Primitive, (...ar
     'sin',
     'cos',
     'acos',
-    'cosh',
-    'tanh',
     'acosh',
     'floor',
     'ceil',
@@ -259,6 +257,13 @@ function scalarFunctions(math: MathJsInstance): Partial<Record<Primitive, (...ar
   const entropyTerm = (p: BigNumber, q: BigNumber): BigNumber => (p.isZero() ? p : p.times(math.log(p.div(q))));
   return {
     ...Object.fromEntries(unchanged.map((name) => [name, named(name)])),
+    // The series of mathjs for these two functions take minutes at large arguments.
+    cosh: (a) => a.exp().plus(a.neg().exp()).div(2),
+    tanh: (a) => {
+      if (a.abs().lte(1)) return a.tanh();
+      const decay = a.abs().times(-2).exp();
+      return decay.neg().plus(1).div(decay.plus(1)).times(a.s);
+    },
     add: (a, b) => a.plus(b),
     subtract: (a, b) => a.minus(b),
     multiply: (a, b) => a.times(b),

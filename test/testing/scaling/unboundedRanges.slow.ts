@@ -34,6 +34,11 @@ it.each<InlineSpec>([
   expect(checkInline(spec).verdict).toBe('holds');
 });
 
+it.each(['tanh(s)', 'tanh(-s)', '1/cosh(s)'])('recomputes %s at a large argument', (term) => {
+  const { counterexample } = checkInline({ where: ['s > 0'], claim: `log(1 + s) <= 20 + ${term}` });
+  expect(counterexample?.recomputed).toBe(true);
+});
+
 const SATURATING = { where: ['x > 0'], claim: 'x/(x + 10000) <= 2' };
 
 it('reports the largest ratio of the unbounded range', () => {
