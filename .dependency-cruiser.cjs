@@ -102,8 +102,8 @@ module.exports = {
     forbid(
       'plots-take-plain-data',
       'Figures are built from plain data, so a page can show them without the engines.',
-      { path: '^src/api/format/plots/' },
-      { pathNot: '^src/api/format/plots/|^src/common/greek[.]ts$', dependencyTypesNot: ['type-only'] },
+      { path: '^src/plots/' },
+      { pathNot: '^src/plots/|^src/common/greek[.]ts$', dependencyTypesNot: ['type-only'] },
     ),
     forbid(
       'page-loads-no-engine',

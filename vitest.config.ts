@@ -43,14 +43,14 @@ class ProjectSequencer extends BaseSequencer {
 export default defineConfig({
   test: {
     setupFiles: ['test/support/setup.ts'],
-    // Node's loader imports the source instead of Vite's; src/build/sourceHooks.mjs explains why.
+    // Node's loader imports the source instead of Vite's; scripts/build/sourceHooks.mjs explains why.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     execArgv: [
       ...OPTIMIZE_LATE,
       // A larger young generation, in MB, means fewer garbage collections.
       '--max-semi-space-size=64',
       '--import',
-      new URL('./src/build/fromSource.mjs', import.meta.url).href,
+      new URL('./scripts/build/fromSource.mjs', import.meta.url).href,
     ],
     // The default leaves one core idle.
     maxWorkers: '100%',

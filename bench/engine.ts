@@ -10,7 +10,7 @@ import { quadratic } from '../scenarios/strongly-convex/quadratic.js';
 import { assumptions } from '../src/library/assumptions/index.generated.js';
 import { gap } from '../src/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
-import { theorem } from '../src/library/theorem/theorem.js';
+import { theorem } from '../src/theorem/theorem.js';
 import { seededStreams } from '../src/numerics/random.js';
 import { at } from '../src/problems/scenario.js';
 import { composeInstance, prepare, underTest } from '../src/simulation/experiment.js';

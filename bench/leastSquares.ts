@@ -2,7 +2,7 @@
 
 import { assumptions } from '../src/library/assumptions/index.generated.js';
 import { stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
-import { theorem } from '../src/library/theorem/theorem.js';
+import { theorem } from '../src/theorem/theorem.js';
 import { type Stream, seededStreams, stream } from '../src/numerics/random.js';
 import { square } from '../src/problems/functions/links.js';
 import { ridges } from '../src/problems/functions/ridges.js';

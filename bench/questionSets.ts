@@ -1,6 +1,6 @@
 /** The questions of the benchmarks of `ask`. */
 
-import type { InlineSpec } from '../src/library/theorem/inline.js';
+import type { InlineSpec } from '../src/theorem/inline.js';
 import { stream } from '../src/numerics/random.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];

@@ -1,7 +1,7 @@
 /** Measures the processor time and the peak memory of `boundlab reproduce`, each demonstration in a process of its own. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { storedRates } from '../src/api/report/storedRates.js';
+import { storedRates } from '../src/web/data/storedRates.js';
 import { table } from './table.js';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));

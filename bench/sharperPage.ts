@@ -1,6 +1,6 @@
 /** Writes docs/sharper.md, which lists the handbook's bounds that `ask` improves. */
 
-import { shortNumber } from '../src/cli/table.js';
+import { shortNumber } from '../src/format/table.js';
 import { rangeText } from '../src/inference/validity.js';
 import type { AskedTheorem } from './questionsRun.js';
 import { table } from './table.js';

@@ -10,4 +10,4 @@ export {
   type PropertyOptions,
   problems,
   property,
-} from './api/properties.js';
+} from './integrations/fastCheck.js';

@@ -15,7 +15,7 @@ export { type CompareOptions, type Comparison, compare, type SweepOptions, sweep
 export type { Control, Progress } from './api/control.js';
 export type { DataInput, DataProblem } from './api/data.js';
 export * from './api/definers.js';
-export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './api/format/explain.js';
+export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './format/explain.js';
 export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
 export { library, type TheoremInput, type UserDefinitions } from './api/handbook.js';
 export type { ListResult } from './api/list.js';

@@ -5,11 +5,11 @@
  */
 
 import { writeFileSync } from 'node:fs';
-import type { Figure } from './api/format/plots/figure.js';
-import { type SvgSize, toSvg } from './api/format/plots/svg.js';
-import { imageOf } from './api/node/image.js';
+import type { Figure } from './plots/figure.js';
+import { type SvgSize, toSvg } from './plots/svg.js';
+import { imageOf } from './integrations/image.js';
 import { optimizeLate } from './api/node/jitFlags.js';
-import { escaped } from './api/report/escaped.js';
+import { escaped } from './common/escaped.js';
 import { BoundlabError } from './common/errors.js';
 
 // The kernel is a process of its own.

@@ -3,4 +3,4 @@
  *
  * @module
  */
-export * from './api/format/plots/index.js';
+export * from './plots/index.js';

@@ -7,9 +7,9 @@
 import { expect, vi } from 'vitest';
 import { type CheckOptions, check } from './api/check.js';
 import { type CheckIterateOptions, checkIterate } from './api/checkIterate.js';
-import { explainVerdict, holds } from './api/format/explain.js';
-import { explainIterate } from './api/format/iterate.js';
-import { formatRatio } from './api/format/layout.js';
+import { explainVerdict, holds } from './format/explain.js';
+import { explainIterate } from './format/iterate.js';
+import { formatRatio } from './common/layout.js';
 import { resolveTheorem } from './api/handbook.js';
 import type { OptimizerOptions, OptimizerSource } from './api/optimizer.js';
 import { isTight, largestRatio } from './api/tightness.js';
@@ -115,7 +115,7 @@ expect.extend({
   async toMatchOptimizer(source: OptimizerSource, as: string, options: OptimizerOptions = {}): Promise<Result> {
     const [{ optimizer, optimizerStatus }, { explainOptimizer }] = await Promise.all([
       import('./api/optimizer.js'),
-      import('./api/format/optimizer.js'),
+      import('./format/optimizer.js'),
     ]);
     const { verdict } = await optimizer(source, { timeout: SECONDS, ...options, as });
     const pass = optimizerStatus(verdict) === 'passed';

@@ -1,7 +1,7 @@
 /** Checks the requirements on the handbook's theorems: tiers, standings, summaries, and tests that are able to fail. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { mathml } from '../src/api/report/mathml.js';
+import { mathml } from '../src/common/mathml.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { underTest } from '../src/simulation/experiment.js';
 import { drawTrial, scenarioCombinations } from '../src/simulation/generateTestCase.js';

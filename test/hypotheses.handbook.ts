@@ -1,6 +1,6 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 import { describe, expect, test } from 'vitest';
-import { theorem as parseTheorem, withTestRanges } from '../src/library/theorem/theorem.js';
+import { theorem as parseTheorem, withTestRanges } from '../src/theorem/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { type Subject, underTest } from '../src/simulation/experiment.js';
 import { drawTrial, NeverFits, scenarioCombinations } from '../src/simulation/generateTestCase.js';

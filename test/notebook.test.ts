@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Figure } from '../src/api/format/plots/index.js';
+import type { Figure } from '../src/plots/index.js';
 import { saveCsv, saveSvg, show, table, tableHtml } from '../src/notebook.js';
 
 const figure: Figure = {

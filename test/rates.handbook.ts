@@ -1,6 +1,6 @@
 /** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
 import { describe, expect, it } from 'vitest';
-import { storedRates } from '../src/api/report/storedRates.js';
+import { storedRates } from '../src/web/data/storedRates.js';
 import { countDemos, reproduce } from '../src/api/reproduce.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';

@@ -12,10 +12,10 @@ import { evaluateAt } from '../diagnostics/data/objective.js';
 import { acceptsData, unmetAssumptions } from '../diagnostics/data/scenarios.js';
 import { type Control, reporter } from './control.js';
 import { DATA_OPTIONS, type DataInput, type DataOptions, type LoadedData, loadData } from './data.js';
-import { formatNumber } from './format/layout.js';
+import { formatNumber } from '../common/layout.js';
 import { library } from './handbook.js';
 import { validateOptions } from './optionFields.js';
-import { areasOf, DISTRIBUTED } from './report/areas.js';
+import { areasOf, DISTRIBUTED } from './catalog/areas.js';
 
 export type { MethodComparison };
 

@@ -7,7 +7,7 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formatOf } from '../diagnostics/optimizers/floatPrecision.js';
-import { comparedRows } from '../simulation/comparedRows.js';
+import { comparedRows } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
 import { buildSetup, claimFormulas, type Subject, type Trial, underTest } from '../simulation/experiment.js';

@@ -1,9 +1,9 @@
 /** The functions that define theorems and their parts. The root of the package exports all of them. */
 
 export { experiment } from '../library/experiments/experiment.js';
-export { custom } from '../library/theorem/customAssumption.js';
-export { on } from '../library/theorem/testCase.js';
-export { theorem } from '../library/theorem/theorem.js';
+export { custom } from '../theorem/customAssumption.js';
+export { on } from '../simulation/caseSpec.js';
+export { theorem } from '../theorem/theorem.js';
 export { type Assumption, assumption } from '../problems/assumption.js';
 export { implication } from '../problems/facts.js';
 export { compressor, network, noise, type Scenario, type ScenarioInstance, scenario } from '../problems/scenario.js';

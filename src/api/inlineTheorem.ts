@@ -1,7 +1,7 @@
 /** Builds a theorem from an update rule and a claim, as given on the command line. */
 
-import { fileOf, type InlineSpec, methodNames, specOf, withStandardSymbols } from '../library/theorem/inline.js';
-import { theorem as defineTheorem } from '../library/theorem/theorem.js';
+import { fileOf, type InlineSpec, methodNames, specOf, withStandardSymbols } from '../theorem/inline.js';
+import { theorem as defineTheorem } from '../theorem/theorem.js';
 import type { Theorem } from '../simulation/theorem.js';
 
 export interface InlineTheorem {

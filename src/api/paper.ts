@@ -3,8 +3,8 @@
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { type Block, type ReadFile, TexDocument } from '../language/tex/document.js';
 import { isAnnotated, readStatement } from '../language/tex/statement.js';
-import { fileOf, type InlineSpec, specOf } from '../library/theorem/inline.js';
-import { theorem } from '../library/theorem/theorem.js';
+import { fileOf, type InlineSpec, specOf } from '../theorem/inline.js';
+import { theorem } from '../theorem/theorem.js';
 
 /** A theorem, lemma, proposition or corollary of a paper. */
 export type PaperStatement = {

@@ -1,8 +1,8 @@
 /** Converts the mathematical fields of a theorem to JSON and back, so that a proof file can be verified on its own. */
 import type { Notation } from '../language/ir/nodes.js';
 import * as methods from '../library/methods/index.generated.js';
-import { specOf, theorem } from '../library/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../library/theorem/theoremSpec.js';
+import { specOf, theorem } from '../theorem/theorem.js';
+import type { Rules, TheoremSpec } from '../theorem/theoremSpec.js';
 import type { Tuned } from '../simulation/method.js';
 import type { Theorem } from '../simulation/theorem.js';
 

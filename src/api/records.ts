@@ -1,7 +1,7 @@
 /** Exports every iteration of every run as a table, for CSV and Parquet files. */
 
 import { rowScope } from '../simulation/compare.js';
-import { rowIndices } from '../simulation/comparedRows.js';
+import { rowIndices } from '../simulation/comparisonRecords.js';
 import { floatField } from '../simulation/experiment.js';
 import type { Simulation } from '../simulation/simulation.js';
 

@@ -2,7 +2,7 @@
 
 import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
-import { type ComparedRow, rowIndices } from '../simulation/comparedRows.js';
+import { type ComparedRow, rowIndices } from '../simulation/comparisonRecords.js';
 import { claimText } from '../simulation/describe.js';
 import { type ComposedInstance, floatField, type Subject, underTest } from '../simulation/experiment.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';

@@ -23,7 +23,7 @@ import {
   ruledOut,
   type UserTestCase,
 } from '../simulation/userTestCase.js';
-import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, trialsAt } from '../testing/demo/definition.js';
+import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, trialsAt } from '../reproduce/definition.js';
 
 /** A test case, with the theorem that is run on it and a number of runs that suits it. */
 export interface ChosenRun {

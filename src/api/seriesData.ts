@@ -9,7 +9,7 @@
 import { InstanceError } from '../common/errors.js';
 import { changedSubject, perClaimChanges } from '../simulation/applyMutant.js';
 import { Typesetter } from '../simulation/claimLatex.js';
-import type { ComparedRow } from '../simulation/comparedRows.js';
+import type { ComparedRow } from '../simulation/comparisonRecords.js';
 import { claimText } from '../simulation/describe.js';
 import { type Subject, type Trial, trialOf, underTest } from '../simulation/experiment.js';
 import { drawTrial, scenarioCombinations } from '../simulation/generateTestCase.js';

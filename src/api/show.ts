@@ -8,7 +8,7 @@ import type { Citation } from '../simulation/reference.js';
 import { type Statement, statementOf } from '../simulation/statement.js';
 import { runLine } from '../testing/counterexample.js';
 import { type Control, reporter } from './control.js';
-import { mathText } from './format/mathText.js';
+import { mathText } from '../common/mathText.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
 /** The result of {@link show}: a theorem's statement, assumptions and sources as plain data. */

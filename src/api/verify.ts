@@ -1,7 +1,7 @@
 /** The use case `verify`: checks a certificate or a proof file in exact arithmetic, without the solver. */
 import { BoundlabError, InstanceError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
-import { readProof } from '../library/theorem/proofFields.js';
+import { readProof } from '../theorem/proofFields.js';
 import type { BoundComparison } from '../pep/certificate/bound.js';
 import { type Certificate, MalformedCertificate } from '../pep/certificate/certificate.js';
 import { recheck } from '../pep/certificate/recheck.js';

@@ -1,7 +1,7 @@
 /** Prints the results of `check` and `cluster merge`, and computes their exit status. */
 
-import { type ExplanationOptions, explainVerdict, verdictStatus } from '../api/format/explain.js';
-import { formatCount, joinSections, plural } from '../api/format/layout.js';
+import { type ExplanationOptions, explainVerdict, verdictStatus } from '../format/explain.js';
+import { formatCount, joinSections, plural } from '../common/layout.js';
 import type { Counterexample, Verdict } from '../testing/verdict.js';
 import {
   COLORS,
@@ -18,7 +18,7 @@ import { junit, type Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { errorText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
-import { bold } from './table.js';
+import { bold } from '../format/table.js';
 import { EXIT } from './usage.js';
 
 /** More theorems than this are summarized. */

@@ -1,12 +1,12 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
 
-import { assertedClaims, countKilled, maxRatio, warnings } from '../api/format/evidence.js';
-import { headline, verdictStatus } from '../api/format/explain.js';
-import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../api/format/layout.js';
+import { assertedClaims, countKilled, maxRatio, warnings } from '../format/evidence.js';
+import { headline, verdictStatus } from '../format/explain.js';
+import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
 import { worstOverBound } from '../api/tightness.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Report } from './junit.js';
-import { columns, green, red, type TableCell, yellow } from './table.js';
+import { columns, green, red, type TableCell, yellow } from '../format/table.js';
 
 export const COLORS = { 'as expected': green, inconclusive: yellow, wrong: red } as const;
 

@@ -3,7 +3,7 @@
 import { builtinMethodNames, inlineTheorem } from '../api/inlineTheorem.js';
 import { shellWord } from '../common/shell.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { InlineSpec } from '../library/theorem/inline.js';
+import type { InlineSpec } from '../theorem/inline.js';
 import { stderr } from './streams.js';
 import { isCodeFile, UsageError } from './usage.js';
 import { bundleText, type UserFile } from './userFile.js';

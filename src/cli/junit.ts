@@ -1,6 +1,6 @@
 /** Writes results in the JUnit XML format, which continuous integration services display. */
 
-import { explainVerdict, verdictStatus } from '../api/format/explain.js';
+import { explainVerdict, verdictStatus } from '../format/explain.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { SerializedError } from './serializeError.js';
 

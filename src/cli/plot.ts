@@ -1,8 +1,8 @@
 /** Writes the file of `--plot` as an HTML page or as an image. */
 
 import { extname } from 'node:path';
-import { type Figure, seriesFigure, type ThemeName } from '../api/format/plots/index.js';
-import { imageOf } from '../api/node/image.js';
+import { type Figure, seriesFigure, type ThemeName } from '../plots/index.js';
+import { imageOf } from '../integrations/image.js';
 import type { Series } from '../api/seriesData.js';
 import { figurePage } from './figurePage.js';
 import { expectWritable, writeOutput } from './files.js';

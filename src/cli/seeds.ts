@@ -8,7 +8,7 @@ import type { CheckRunOptions } from './checkRunner.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { type ResultFolder, unfinished } from './results.js';
 import { stderr, stdout } from './streams.js';
-import { bold, columns } from './table.js';
+import { bold, columns } from '../format/table.js';
 import { runTasks } from './taskRunner.js';
 import { EXIT } from './usage.js';
 import type { TaskOutcome } from './worker.js';

@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { InlineSpec } from '../library/theorem/inline.js';
+import type { InlineSpec } from '../theorem/inline.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Theorem } from '../simulation/theorem.js';

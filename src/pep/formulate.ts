@@ -22,7 +22,7 @@ import { COMPARATOR } from './functions/unknownLosses.js';
 import { gramField } from './gram/affine.js';
 import { type GramOracle, gramOracle } from './gram/gramOracle.js';
 import { type GramProgram, gramProgram } from './gram/gramProgram.js';
-import type { GramRow } from './gram/gramRow.js';
+import type { GramRow } from './gram/gramVector.js';
 import { type GramSpace, gramSpace } from './gram/gramSpace.js';
 import { type AffineProgram, compared, divided } from './gram/homogeneous.js';
 import { expectFew, withinMemory } from './gram/memory.js';

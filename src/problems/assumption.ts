@@ -16,7 +16,7 @@ import type { BoundDirection } from './conditions/constants.js';
 import { directionOf, impliedUnit } from './conditions/constants.js';
 import { mapConditionIn, withoutMap } from './conditions/linearMaps.js';
 import { conditionsLatex, conditionText } from './conditions/print.js';
-import { aboutObjective } from './conditions/subjects.js';
+import { aboutObjective } from './conditions/targets.js';
 import type { Rule } from './facts.js';
 import type { ProblemSetup } from './problemSetup.js';
 

@@ -5,7 +5,7 @@ import { symbolic } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import type { Assumption, Requirement } from './assumption.js';
 import { conditionsLatex, conditionText } from './conditions/print.js';
-import { aboutSubject } from './conditions/subjects.js';
+import { aboutSubject } from './conditions/targets.js';
 
 interface StatedAssumption {
   readonly definition: string;

@@ -5,7 +5,7 @@ import { literal } from '../language/ir/build.js';
 import { compile } from '../language/ir/formula.js';
 import { type Moments, moments } from '../numerics/sampleMoments.js';
 import { rowScope } from './compare.js';
-import { type ComparedRow, comparedRows } from './comparedRows.js';
+import { type ComparedRow, comparedRows } from './comparisonRecords.js';
 import { type EffortOptions, effortOf } from './effort.js';
 import { floatField, type Observed, type Subject, scenarioLabel, type Trial } from './experiment.js';
 import { expectMemory } from './memory.js';

@@ -12,7 +12,7 @@ import type { Stream } from '../numerics/random.js';
 import { floatsOf } from '../numerics/spaces/float64.js';
 import type { Scalar, Vector } from '../numerics/spaces/space.js';
 import type { AssumedCondition } from '../problems/assumption.js';
-import { aboutSubject } from '../problems/conditions/subjects.js';
+import { aboutSubject } from '../problems/conditions/targets.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { CompiledCondition, DRAWS_SLOT } from './compile/condition.js';
 import { COUNT_SLOT, frameOf, type RunFrame } from './compile/frame.js';

@@ -1,5 +1,5 @@
 /**
- * The types of a checked theorem, as all engines see it. `library/theorem` builds it from what the user wrote.
+ * The types of a checked theorem, as all engines see it. `theorem` builds it from what the user wrote.
  *
  * A measure is a quantity of a run that a claim is about, and a row holds the values of the measures in one iteration.
  * The horizon T is the number of iterations. A scenario generates instances of one part of a problem. A mutant is a

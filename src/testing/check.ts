@@ -7,7 +7,7 @@
  */
 
 import { notationField } from '../language/print/notation.js';
-import type { ComparedRow } from '../simulation/comparedRows.js';
+import type { ComparedRow } from '../simulation/comparisonRecords.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
 import { type Subject, underTest } from '../simulation/experiment.js';

@@ -3,7 +3,7 @@
  * one iteration of one run, and its ratio is measured/bound.
  */
 
-import type { ComparedRow, Directness } from '../simulation/comparedRows.js';
+import type { ComparedRow, Directness } from '../simulation/comparisonRecords.js';
 import type { Entry } from '../simulation/testRunner.js';
 import type { Counterexample, Outcome, SampledInterval } from './verdict.js';
 

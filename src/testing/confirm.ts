@@ -15,7 +15,7 @@ import { conjuncts, isApply } from '../language/ir/traverse.js';
 import { iterationText } from '../language/print/notation.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import type { Comparison } from '../simulation/compare.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
 import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';

@@ -4,7 +4,7 @@
  */
 
 import { stream } from '../numerics/random.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
 import type { Trial } from '../simulation/experiment.js';
 import { admissible } from '../simulation/generateTestCase.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';

@@ -1,7 +1,7 @@
 /** Runs the adversarial search by itself, in independent rounds, for `check --budget`. */
 
 import { InstanceError } from '../common/errors.js';
-import type { ComparedRow } from '../simulation/comparedRows.js';
+import type { ComparedRow } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
 import { type Trial, underTest } from '../simulation/experiment.js';

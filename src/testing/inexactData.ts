@@ -10,7 +10,7 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Comparison } from '../simulation/compare.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
 import { variableFor } from '../simulation/describe.js';
 import {
   buildSetup,

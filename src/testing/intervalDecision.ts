@@ -6,7 +6,7 @@ import { isTrue } from '../language/ir/scalarOperations.js';
 import { IntervalTooWide } from '../numerics/intervals.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { rowScope } from '../simulation/compare.js';
-import { type ComparedRow, type Directness, pathWeight } from '../simulation/comparedRows.js';
+import { type ComparedRow, type Directness, pathWeight } from '../simulation/comparisonRecords.js';
 import type { Precision } from '../simulation/experiment.js';
 import type { RunPath, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';

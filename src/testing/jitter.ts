@@ -2,7 +2,7 @@
 
 import { stream } from '../numerics/random.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { JITTER } from '../simulation/tolerances.js';

@@ -1,6 +1,6 @@
 /** Describes how runs approach a claimed limit, such as `gap -> 0`. No finite run proves or refutes such a claim. */
 
-import { comparedRows } from '../simulation/comparedRows.js';
+import { comparedRows } from '../simulation/comparisonRecords.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 

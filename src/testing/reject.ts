@@ -4,7 +4,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
 import { catchUnsupported, type Entry, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';

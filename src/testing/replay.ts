@@ -6,7 +6,7 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formulaText } from '../language/print/formula.js';
 import { iterationText } from '../language/print/notation.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
 import { claimStatement, claimText } from '../simulation/describe.js';
 import { type EffortOptions, effortOf, type Level } from '../simulation/effort.js';
 import { scenarioLabel, underTest } from '../simulation/experiment.js';

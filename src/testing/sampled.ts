@@ -20,7 +20,7 @@ import {
   type leastOf,
   randomPartError,
   rowIndices,
-} from '../simulation/comparedRows.js';
+} from '../simulation/comparisonRecords.js';
 import type { Ensemble } from '../simulation/ensemble.js';
 import { buildSetup, floatField, measuredSymbols, type Trial } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';

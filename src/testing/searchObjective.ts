@@ -7,7 +7,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
-import { applicableSteps, type ComparedRow, comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { applicableSteps, type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
 import { scenarioLabel, type Trial } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';

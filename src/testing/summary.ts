@@ -2,7 +2,7 @@
  * Summarizes the results of the claims for a verdict: the overall outcome, the tightness (the largest measured/bound)
  * and the statistics.
  */
-import type { ComparedRow } from '../simulation/comparedRows.js';
+import type { ComparedRow } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';

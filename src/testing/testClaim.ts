@@ -7,7 +7,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { type ComparedRow, comparedRows, type Directness, leastOf } from '../simulation/comparedRows.js';
+import { type ComparedRow, comparedRows, type Directness, leastOf } from '../simulation/comparisonRecords.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';

@@ -2,7 +2,7 @@
  * Tests whether a convergence bound is informative: on the test cases that a theorem lists, it should exclude a method
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
-import { comparedRows } from '../simulation/comparedRows.js';
+import { comparedRows } from '../simulation/comparisonRecords.js';
 import { effortOf } from '../simulation/effort.js';
 import type { Subject } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';

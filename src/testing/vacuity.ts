@@ -1,6 +1,6 @@
 /** Detects convergence claims whose tests cannot fail, because they also pass for a method that makes no progress. */
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { comparedRows } from '../simulation/comparedRows.js';
+import { comparedRows } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Subject } from '../simulation/experiment.js';
 import type { Method, MethodContext, Step } from '../simulation/method.js';

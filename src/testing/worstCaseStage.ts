@@ -5,7 +5,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { comparedRows, type Directness } from '../simulation/comparedRows.js';
+import { comparedRows, type Directness } from '../simulation/comparisonRecords.js';
 import type { Level } from '../simulation/effort.js';
 import { type Subject, scenarioLabel, type Trial } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';

@@ -1,6 +1,6 @@
 /** Writes the report as a single HTML file. */
 
-import type { FirstData, ReportData } from '../api/report/data.js';
+import type { FirstData, ReportData } from './data/data.js';
 import { plainList, textItem } from './plain.js';
 
 /** The built parts of a report's page. */

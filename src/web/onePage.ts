@@ -1,6 +1,6 @@
 /** Compresses the report's data and scripts into one HTML file. */
 
-import type { ReportContent } from '../api/report.js';
+import type { ReportContent } from './data/report.js';
 import { type PageParts, reportHtml } from './html.js';
 import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from './packing.js';
 

@@ -1,9 +1,9 @@
 /** Writes the report as a static site. */
 
-import { reproductionSvg } from '../api/format/plots/reproduction.js';
-import type { ReportData } from '../api/report/data.js';
-import { escaped } from '../api/report/escaped.js';
-import type { ReportContent } from '../api/report.js';
+import { reproductionSvg } from '../plots/reproduction.js';
+import type { ReportData } from './data/data.js';
+import { escaped } from '../common/escaped.js';
+import type { ReportContent } from './data/report.js';
 import { HEAD, type PageParts } from './html.js';
 import { linkedItem, plainList, plainTheorem, summaryOf } from './plain.js';
 

@@ -5,7 +5,7 @@ import { check } from '../../src/api/check.js';
 import { replay } from '../../src/api/replay.js';
 import { run } from '../../src/api/run.js';
 import { addSearchRounds, bestRound, searchRound } from '../../src/api/search.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 const withBound = (bound: string) => theorem({ parameters: { a: '[0, 1]' }, claim: `a*(1 - a) <= ${bound}` });
 

@@ -15,7 +15,7 @@ export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
 
 /** These commands check the entire handbook, which other tests already do. */
 const ENTIRE_HANDBOOK = /^(check|report)( --random-seeds \d+)?$/;
-/** test/rates.handbook.ts and test/testing/demo/onData.nightly.ts run these long demonstrations. */
+/** test/rates.handbook.ts and test/reproduce/onData.nightly.ts run these long demonstrations. */
 const LONG = /^reproduce( .*--data .*)?$/;
 /** test/docs/tutorials.slow.ts checks this file. */
 const TUTORIAL = 'check ./linear-rate.ts';

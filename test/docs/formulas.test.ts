@@ -3,7 +3,7 @@ import { on } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { run } from '../../src/api/run.js';
 import { FormulaError } from '../../src/common/errors.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/formulas.md');

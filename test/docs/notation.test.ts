@@ -1,7 +1,7 @@
 /** Executes the tables of the reference page on the author's notation. */
 import { expect, it } from 'vitest';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import type { InlineSpec } from '../../src/library/theorem/inline.js';
+import type { InlineSpec } from '../../src/theorem/inline.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/notation.md');

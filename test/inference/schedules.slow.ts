@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type AnswerOptions, answerQuestions } from '../../src/inference/answers.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { type Subject, underTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parameterQuestion } from '../../src/inference/bestValues.js';
 import { StepsOfChoice } from '../../src/inference/steps.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { underTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 

@@ -3,8 +3,8 @@
 import { quadratic } from 'boundlab/scenarios';
 import { run } from '../../src/api/run.js';
 import { worstCase } from '../../src/api/worstCase.js';
-import { on } from '../../src/library/theorem/testCase.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { on } from '../../src/simulation/caseSpec.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { assumption } from '../../src/problems/assumption.js';
 import { buildSetup, trialOf } from '../../src/simulation/experiment.js';

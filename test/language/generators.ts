@@ -5,8 +5,8 @@
 
 import { quadratic } from 'boundlab/scenarios';
 import fc from 'fast-check';
-import { on } from '../../src/library/theorem/testCase.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { on } from '../../src/simulation/caseSpec.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 
 /**

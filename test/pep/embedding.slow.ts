@@ -1,7 +1,7 @@
 /** Tests that simulated runs are feasible points of their PEPs. */
 
 import { describe, expect, it } from 'vitest';
-import { familyOf } from '../../src/api/report/areas.js';
+import { familyOf } from '../../src/api/catalog/areas.js';
 import { stream } from '../../src/numerics/random.js';
 import { claimsWithPep } from '../../src/pep/evidence.js';
 import { attempts } from '../../src/pep/feasibility/attempts.js';

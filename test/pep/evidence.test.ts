@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
 import { worstCase } from '../../src/pep/worstCase.js';
 import { underTest } from '../../src/simulation/experiment.js';

@@ -1,8 +1,8 @@
 /** Tests which proofs the checker accepts, and its reasons for rejecting the others. */
 
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/library/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/library/theorem/theoremSpec.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
 import { checkProof, type Hints } from '../../src/proofs/checker/check.js';
 import { readStatement } from '../../src/proofs/checker/statement.js';
 import { HINTS } from '../../src/proofs/hints.js';

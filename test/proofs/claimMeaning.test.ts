@@ -1,8 +1,8 @@
 /** Claims whose meaning a proof could change: the scope of expectations, rounded numbers, and chains. */
 import { expect, it } from 'vitest';
-import { explainProof } from '../../src/api/format/proof.js';
+import { explainProof } from '../../src/format/proof.js';
 import { prove } from '../../src/api/prove.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 const RANDOM_WALK = {
   assumes: ['smooth(L)', 'additive-noise(sigma2)'],

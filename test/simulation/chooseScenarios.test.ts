@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
-import type { AssumptionText } from '../../src/library/theorem/theoremSpec.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import type { AssumptionText } from '../../src/theorem/theoremSpec.js';
 import { chooseCombinations } from '../../src/simulation/chooseScenarios.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { underTest } from '../../src/simulation/experiment.js';

@@ -2,7 +2,7 @@
 
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { Typesetter } from '../../src/simulation/claimLatex.js';
 import { library } from '../support/library.js';
 

@@ -1,8 +1,8 @@
 /** Tests that measuring only the iterations in which a claim applies changes no comparison. */
 import { expect, it } from 'vitest';
 import { library } from '../../src/api/handbook.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
-import { applicableSteps, comparedRows } from '../../src/simulation/comparedRows.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import { applicableSteps, comparedRows } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { underTest } from '../../src/simulation/experiment.js';
 import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';

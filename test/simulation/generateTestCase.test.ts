@@ -1,7 +1,7 @@
 /** Tests the fast-check arbitrary of test cases. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { underTest } from '../../src/simulation/experiment.js';
 import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../src/simulation/generateTestCase.js';
 import { check } from '../../src/testing/check.js';

@@ -1,7 +1,7 @@
 /** Tests how the standing of a claim is declared and reported. */
 import { expect, it } from 'vitest';
 import { statement } from '../../src/api/show.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 const SPEC = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= Delta' } as const;
 

@@ -1,5 +1,5 @@
-import { theorem } from '../../src/library/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/library/theorem/theoremSpec.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
 import { type Subject, underTest } from '../../src/simulation/experiment.js';
 import type { Library } from '../../src/simulation/registry.js';
 import { library } from './library.js';

@@ -6,7 +6,7 @@ import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { square } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { real, record } from '../../src/problems/generators.js';

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
-import { on } from '../../src/library/theorem/testCase.js';
+import { on } from '../../src/simulation/caseSpec.js';
 import { trialOf } from '../../src/simulation/experiment.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { referenceSides } from '../../src/testing/reference/recompute.js';

@@ -1,7 +1,7 @@
 /** Tests claims that fail only on special sequences, and recomputes counterexamples from their descriptions. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { explainVerdict } from '../../src/api/format/explain.js';
+import { explainVerdict } from '../../src/format/explain.js';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 
 const checkText = (text: Parameters<typeof inlineTheorem>[0], quick = false) =>

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../scenarios/convex/huber.js';
 import { check } from '../../src/api/check.js';
-import { explainVerdict } from '../../src/api/format/explain.js';
+import { explainVerdict } from '../../src/format/explain.js';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import { on } from '../../src/library/theorem/testCase.js';
+import { on } from '../../src/simulation/caseSpec.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
-import { comparedRows } from '../../src/simulation/comparedRows.js';
+import { comparedRows } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/library/theorem/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { comparer } from '../../src/simulation/compare.js';
 import { floatField } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';

@@ -10,7 +10,7 @@ import type { Library } from '../../simulation/registry.js';
 import { type Standing, standingOf } from '../../simulation/standing.js';
 import { type Claim, STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
 import { targets } from '../../testing/search.js';
-import { mathText } from '../format/mathText.js';
+import { mathText } from '../../common/mathText.js';
 import { nameOfMethod } from './findables.js';
 
 /** A theorem in the list. */

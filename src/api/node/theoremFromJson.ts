@@ -4,7 +4,7 @@ import { DefinitionError, formatValue } from '../../common/errors.js';
 import { externalMethod } from '../../diagnostics/optimizers/externalMethod.js';
 import type { RunSegment } from '../../diagnostics/optimizers/program.js';
 import * as methods from '../../library/methods/index.generated.js';
-import { theorem as defineTheorem } from '../../library/theorem/theorem.js';
+import { theorem as defineTheorem } from '../../theorem/theorem.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from '../handbook.js';
 import { builtinMethodNames, inlineTheorem } from '../inlineTheorem.js';
 

@@ -1,8 +1,8 @@
 /** The command `ask`: infers a formula for each `?` of a theorem, and can write it into the file. */
 import { readFileSync } from 'node:fs';
 import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../../api/ask.js';
-import { explainAnswer } from '../../api/format/answer.js';
-import { insertAnswer, insertProof } from '../../api/format/theoremSource.js';
+import { explainAnswer } from '../../format/answer.js';
+import { insertAnswer, insertProof } from '../../format/theoremSource.js';
 import { writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';

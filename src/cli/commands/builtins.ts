@@ -10,7 +10,7 @@ import {
 import { didYouMean } from '../../common/suggestions.js';
 import { findInHandbook } from '../handbook.js';
 import { stdout } from '../streams.js';
-import { bold, dim, wrapped } from '../table.js';
+import { bold, dim, wrapped } from '../../format/table.js';
 import { UsageError } from '../usage.js';
 
 /** An example of how a theorem uses each kind of name. */

@@ -130,7 +130,7 @@ export async function check(args: string[], options: Options): Promise<number> {
 async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => Promise<void>> {
   const [{ plotFormat, writeFigures }, { orderFigure, verdictFigure }] = await Promise.all([
     import('../plot.js'),
-    import('../../api/format/plots/index.js'),
+    import('../../plots/index.js'),
   ]);
   const format = plotFormat(file);
   return async (verdicts) => {

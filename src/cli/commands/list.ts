@@ -1,7 +1,7 @@
 /** The `list` command: prints theorems, their counts, or the outline of a survey. */
 
 import type { ListEntry } from '../../api/catalog/listEntry.js';
-import { COLUMNS } from '../../api/format/layout.js';
+import { COLUMNS } from '../../common/layout.js';
 import {
   countEvidence,
   type ListResult,
@@ -12,7 +12,7 @@ import {
 import { handbook } from '../handbook.js';
 import { parseFileArgument, unknownTheoremError } from '../names.js';
 import { stderr, stdout } from '../streams.js';
-import { bold, dim, wrapped } from '../table.js';
+import { bold, dim, wrapped } from '../../format/table.js';
 import { EXIT, UsageError } from '../usage.js';
 
 interface Options {

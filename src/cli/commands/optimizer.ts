@@ -1,8 +1,8 @@
 /** The `optimizer` command: tests an optimizer's code, or recordings of its updates. */
 
 import { appendFileSync, readFileSync } from 'node:fs';
-import { COLUMNS } from '../../api/format/layout.js';
-import { explainOptimizer } from '../../api/format/optimizer.js';
+import { COLUMNS } from '../../common/layout.js';
+import { explainOptimizer } from '../../format/optimizer.js';
 import {
   type OptimizerOptions,
   type OptimizerRecording,
@@ -19,7 +19,7 @@ import { unwritable, writeOutput } from '../files.js';
 import { handbook } from '../handbook.js';
 import { type JUnitCase, junitFile } from '../junit.js';
 import { stdout } from '../streams.js';
-import { wrapped } from '../table.js';
+import { wrapped } from '../../format/table.js';
 import { EXIT, FileError, systemReason, UsageError } from '../usage.js';
 
 interface Options extends OptimizerOptions {

@@ -2,8 +2,8 @@
 
 import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { explainVerdict, headline } from '../../api/format/explain.js';
-import { joinSections, plural } from '../../api/format/layout.js';
+import { explainVerdict, headline } from '../../format/explain.js';
+import { joinSections, plural } from '../../common/layout.js';
 import { type PaperStatement, readPaper } from '../../api/paper.js';
 import { BoundlabError, formatError } from '../../common/errors.js';
 import type { Verdict } from '../../testing/verdict.js';

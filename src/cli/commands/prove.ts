@@ -1,8 +1,8 @@
 /** The command `prove`: checks or searches for proofs, exports them, and computes the best linear rate. */
 import { readFileSync } from 'node:fs';
 import { bestRate } from '../../api/bestRate.js';
-import { explainBestRate, explainProof } from '../../api/format/proof.js';
-import { insertProof } from '../../api/format/theoremSource.js';
+import { explainBestRate, explainProof } from '../../format/proof.js';
+import { insertProof } from '../../format/theoremSource.js';
 import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/node/lean.js';
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
 import type { Shard } from '../../api/tasks.js';

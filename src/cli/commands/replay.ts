@@ -1,6 +1,6 @@
 /** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
 
-import { explainReplay } from '../../api/format/replay.js';
+import { explainReplay } from '../../format/replay.js';
 import { inlineTheorem } from '../../api/inlineTheorem.js';
 import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
 import { BoundlabError } from '../../common/errors.js';
@@ -9,7 +9,7 @@ import { presentation } from '../checkReport.js';
 import { type CounterexampleFile, locateSource, readCounterexample } from '../counterexampleFile.js';
 import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
-import { green, red, yellow } from '../table.js';
+import { green, red, yellow } from '../../format/table.js';
 import { EXIT, FileError } from '../usage.js';
 
 export async function replay([path]: string[], { json }: { readonly json?: boolean }): Promise<number> {

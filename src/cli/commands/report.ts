@@ -8,7 +8,7 @@ import {
   type ReportAssets,
   type ReportContent,
   selectSavedTheorems,
-} from '../../api/report.js';
+} from '../../web/data/report.js';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { PageParts } from '../../web/html.js';

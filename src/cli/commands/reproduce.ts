@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
-import { reproductionPage, reproductionSvg } from '../../api/format/plots/reproduction.js';
-import { explainReproduction, formatExponent, STATUS_LABELS } from '../../api/format/reproduction.js';
+import { reproductionPage, reproductionSvg } from '../../plots/reproduction.js';
+import { explainReproduction, formatExponent, STATUS_LABELS } from '../../format/reproduction.js';
 import {
   countDemos,
   type ReproduceOptions,
@@ -18,7 +18,7 @@ import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from 
 import { showProgress } from '../progress.js';
 import { fingerprintOf, ResultFolder } from '../results.js';
 import { stderr, stdout } from '../streams.js';
-import { columns, green, red } from '../table.js';
+import { columns, green, red } from '../../format/table.js';
 import { EXIT, UsageError } from '../usage.js';
 
 interface Options extends ReproduceOptions, DataOptions {

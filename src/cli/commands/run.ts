@@ -7,7 +7,7 @@ import { expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
-import { columns, dim, shortNumber } from '../table.js';
+import { columns, dim, shortNumber } from '../../format/table.js';
 
 interface Options extends Omit<RunOptions, 'data'>, DataOptions, InlineOptions {
   readonly data?: string;

@@ -1,8 +1,8 @@
 /** The long adversarial search of `check --budget` and `check --evaluations`, on worker threads. */
 
-import { atText, counterexampleLines, testCaseRows } from '../../api/format/counterexample.js';
-import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../api/format/explain.js';
-import { formatRatio, formatRows, joinSections, plural } from '../../api/format/layout.js';
+import { atText, counterexampleLines, testCaseRows } from '../../format/counterexample.js';
+import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../format/explain.js';
+import { formatRatio, formatRows, joinSections, plural } from '../../common/layout.js';
 import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
 import type { Shard } from '../../api/tasks.js';
 import { listTasks, ROUND_EVALUATIONS, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
@@ -17,7 +17,7 @@ import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js
 import { fingerprintOf, ResultFolder, unfinished } from '../results.js';
 import { errorText, type SerializedError } from '../serializeError.js';
 import { stderr, stdout } from '../streams.js';
-import { shortNumber } from '../table.js';
+import { shortNumber } from '../../format/table.js';
 import { runTasks } from '../taskRunner.js';
 import { EXIT, isCodeFile, UsageError } from '../usage.js';
 

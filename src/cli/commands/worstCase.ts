@@ -1,5 +1,5 @@
 /** The command `worst-case`: solves the PEP of one claim, and writes its certificate or its SDP. */
-import { explainWorstCase } from '../../api/format/worstCase.js';
+import { explainWorstCase } from '../../format/worstCase.js';
 import {
   type CertificateSummary,
   type ComparedWorstCase,

@@ -18,7 +18,7 @@ import type { Method, Oracle } from '../../simulation/method.js';
 import { bindMethod, parameterFormula } from '../../simulation/method.js';
 import type { Observation, ObserveContext, ObservedRow } from '../../simulation/theorem.js';
 import { stepMap } from '../methods/stepMap.js';
-import type { CaseSpec } from '../theorem/testCase.js';
+import type { CaseSpec } from '../../simulation/caseSpec.js';
 import { apply, stationaryCovariance } from './matrices.js';
 import { type Fields, type Instance, shapeOf } from './shapes.js';
 import { addScaled, product, type Rows, sum } from './vectors.js';

@@ -1,7 +1,7 @@
 /** Convex functions that are smooth along blocks of coordinates, for the analysis of coordinate descent. */
 
 import type { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramRow.js';
+import { minus } from '../gram/gramVector.js';
 import type { FunctionClass, InterpolationConditions, InterpolationPoint } from './functionClass.js';
 import { definition } from './inequalities.js';
 

@@ -14,7 +14,7 @@ import { contains, isApply, isQuery, isScalar, squaredNormOf } from '../../langu
 import { assumptions } from '../../library/assumptions/index.generated.js';
 import { DERIVED_CONDITIONS } from '../../library/interpolation.js';
 import { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramRow.js';
+import { minus } from '../gram/gramVector.js';
 import type { InterpolationPoint } from './functionClass.js';
 
 /** Returns a form that is at most 0 if the inequality holds for its free points x and y. */

@@ -1,7 +1,7 @@
 /** Operators that are mu-strongly monotone and L-Lipschitz. Imposing both definitions gives a relaxation. */
 
 import { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramRow.js';
+import { minus } from '../gram/gramVector.js';
 import type { FunctionClass } from './functionClass.js';
 import { definition, type Inequality } from './inequalities.js';
 import { onPairs } from './operators.js';

@@ -2,7 +2,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { Affine } from '../gram/affine.js';
-import { minus, sizeOf, times } from '../gram/gramRow.js';
+import { minus, sizeOf, times } from '../gram/gramVector.js';
 import type { Condition, InterpolationConditions, InterpolationPoint } from './functionClass.js';
 
 /**

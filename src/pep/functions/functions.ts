@@ -8,7 +8,7 @@
 import type { OperatorName } from '../../problems/problem.js';
 import type { Chosen } from '../classes/index.js';
 import type { Affine } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramRow.js';
+import type { GramRow } from '../gram/gramVector.js';
 import type { InexactGradient } from './inexactGradient.js';
 import type { LinearMap } from './linearMap.js';
 import type { NoisyGradient } from './noisyGradient.js';

@@ -9,7 +9,7 @@ import { OPERATOR_NAMES, type OperatorName } from '../../problems/problem.js';
 import type { InterpolationPoint } from '../classes/functionClass.js';
 import { type Chosen, chosen, OPERATOR_CLASSES, PROXIMAL, SET_CLASSES } from '../classes/index.js';
 import { nonexpansive } from '../classes/nonexpansive.js';
-import { minus } from '../gram/gramRow.js';
+import { minus } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import type { Premises } from '../query/premises.js';
 import { namedSumsOf } from './functionSums.js';

@@ -5,7 +5,7 @@
  * matrix. A function's minorant is its known quadratic part, if that is treated separately (`quadraticPart.ts`).
  */
 
-import { accumulate, type GramRow, sameVector, sizeOf } from '../gram/gramRow.js';
+import { accumulate, type GramRow, sameVector, sizeOf } from '../gram/gramVector.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
 import type { Summand } from './functions.js';
 

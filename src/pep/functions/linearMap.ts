@@ -10,7 +10,7 @@ import { UnsupportedError } from '../../common/errors.js';
 import type { MapCondition } from '../../problems/conditions/linearMaps.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, times } from '../gram/gramRow.js';
+import { accumulate, type GramRow, times } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 
 /** The assumed properties of a linear map, each with its constant. */

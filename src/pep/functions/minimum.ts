@@ -6,7 +6,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, times } from '../gram/gramRow.js';
+import { accumulate, type GramRow, times } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import { type Functions, type Summand, summandsOf } from './functions.js';
 import type { UnknownFunction } from './unknownFunction.js';

@@ -6,7 +6,7 @@
 import type { Facts } from '../../problems/facts.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow } from '../gram/gramRow.js';
+import { accumulate, type GramRow } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 
 /**

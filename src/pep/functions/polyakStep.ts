@@ -3,7 +3,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { type GramRow, sameVector } from '../gram/gramRow.js';
+import { type GramRow, sameVector } from '../gram/gramVector.js';
 
 /** The symbol of the step size, in claims and in `--set`. */
 export const TAKEN = 'taken';

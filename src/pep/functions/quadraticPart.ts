@@ -1,7 +1,7 @@
 /** Subtracts the known quadratic part of a strongly convex function, which keeps the PEP well conditioned. */
 
 import { Affine } from '../gram/affine.js';
-import { type GramRow, minus, sizeOf } from '../gram/gramRow.js';
+import { type GramRow, minus, sizeOf } from '../gram/gramVector.js';
 
 /** A point with its gradient and function value. */
 interface Triple {

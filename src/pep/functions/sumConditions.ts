@@ -5,7 +5,7 @@
 
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, same } from '../gram/gramRow.js';
+import { accumulate, type GramRow, same } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import { type Functions, type Summand, summandsOf } from './functions.js';
 

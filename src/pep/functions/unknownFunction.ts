@@ -9,7 +9,7 @@
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import type { Chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, sameAs } from '../gram/gramRow.js';
+import { accumulate, type GramRow, sameAs } from '../gram/gramVector.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
 import { QuadraticMinorant } from './quadraticPart.js';
 

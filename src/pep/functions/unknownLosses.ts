@@ -6,7 +6,7 @@ import { convex } from '../classes/convex.js';
 import { convexLipschitz } from '../classes/convexLipschitz.js';
 import { type Chosen, chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramRow.js';
+import type { GramRow } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import { UnknownFunction } from './unknownFunction.js';
 

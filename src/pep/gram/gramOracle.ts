@@ -16,7 +16,7 @@ import { ImplicitSteps } from '../functions/implicitSteps.js';
 import { NoNoise } from '../functions/noNoise.js';
 import type { UnknownFunction } from '../functions/unknownFunction.js';
 import { Affine, comparable, inside, LineStep, numberOf, simple } from './affine.js';
-import { accumulate, type GramRow, minus, same, times } from './gramRow.js';
+import { accumulate, type GramRow, minus, same, times } from './gramVector.js';
 import { direction, type GramSpace, rowOf } from './gramSpace.js';
 
 export interface GramOracle extends Oracle {

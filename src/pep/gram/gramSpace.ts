@@ -9,7 +9,7 @@ import { UnsupportedError } from '../../common/errors.js';
 import { scalarsOf } from '../../numerics/spaces/float64.js';
 import type { CoordinateOperations, Space, Vector } from '../../numerics/spaces/space.js';
 import { Affine, extreme, gramField, inside, LineStep, numberOf, simple } from './affine.js';
-import { type GramRow, sameVector } from './gramRow.js';
+import { type GramRow, sameVector } from './gramVector.js';
 
 /**
  * Returns the coefficients of a symbolic vector. The first is that of x*, which is 1 for a point and 0 for a direction.

@@ -12,7 +12,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { constantIndex, isQuery } from '../../language/ir/traverse.js';
 import { type Assumption, conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
 import { mapConditionIn } from '../../problems/conditions/linearMaps.js';
-import { oraclesIn } from '../../problems/conditions/subjects.js';
+import { oraclesIn } from '../../problems/conditions/targets.js';
 import type { Facts } from '../../problems/facts.js';
 import { allFacts, impliedProperties } from '../../simulation/registry.js';
 import { asClassCondition } from '../classes/asClassCondition.js';

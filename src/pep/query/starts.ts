@@ -7,7 +7,7 @@ import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Condition } from '../classes/functionClass.js';
 import { type Functions, summandsOf, termValue } from '../functions/functions.js';
 import { Affine, type GramScalar, Root } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramRow.js';
+import type { GramRow } from '../gram/gramVector.js';
 import { STARTS, type Symbols } from './symbols.js';
 
 /** Returns the optimality gap at a point, including the term h. */

@@ -10,7 +10,7 @@ import { sharedArena } from '../../numerics/arena.js';
 import type { Solution } from '../../numerics/sdp/sdp.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Noise, Problem } from '../../problems/problem.js';
-import { comparedRows } from '../../simulation/comparedRows.js';
+import { comparedRows } from '../../simulation/comparisonRecords.js';
 import { effortOf } from '../../simulation/effort.js';
 import {
   type ComposedInstance,

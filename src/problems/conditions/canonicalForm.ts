@@ -5,7 +5,7 @@ import { partsOfCondition } from '../../language/check/condition.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isApply, isLiteral, isScalar, labelledKey } from '../../language/ir/traverse.js';
 import * as Q from '../../numerics/exact/rational.js';
-import { pointsIn } from './subjects.js';
+import { pointsIn } from './targets.js';
 
 export interface CanonicalForm {
   /** Conditions with the same key are equivalent. Equivalent conditions may have different keys. */

@@ -3,7 +3,7 @@
  * every other stage, it must be confirmed in high precision or by a statistical test.
  */
 import { UnsupportedError } from '../../common/errors.js';
-import { comparedRows } from '../../simulation/comparedRows.js';
+import { comparedRows } from '../../simulation/comparisonRecords.js';
 import { buildSetup, scenarioLabel, type Trial } from '../../simulation/experiment.js';
 import { type Entry, TestRunner } from '../../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../../simulation/theorem.js';

@@ -1,7 +1,7 @@
 /** The root component of the page, which selects a view by the route. */
 
 import { useEffect } from 'preact/hooks';
-import type { FirstData, ReportData } from '../../api/report/data.js';
+import type { FirstData, ReportData } from '../data/data.js';
 import { AskPage } from './ask/AskPage.js';
 import { HandoutPage } from './book/HandoutPage.js';
 import { FalsePage } from './FalsePage.js';

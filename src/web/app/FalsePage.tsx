@@ -1,6 +1,6 @@
 /** The page of known false claims. */
 
-import type { ReportData, TheoremSummary } from '../../api/report/data.js';
+import type { ReportData, TheoremSummary } from '../data/data.js';
 import { Formula } from './Math.js';
 import { headline, upper } from './phrases.js';
 import { hashOf } from './route.js';

@@ -1,7 +1,7 @@
 /** The figures of reproduced rates: a section of a theorem's page, and the gallery of all of them. */
 
-import { reproductionSvg } from '../../api/format/plots/reproduction.js';
-import type { RateEntry, ReportData } from '../../api/report/data.js';
+import { reproductionSvg } from '../../plots/reproduction.js';
+import type { RateEntry, ReportData } from '../data/data.js';
 import { hashOf } from './route.js';
 
 const COLORS = {

@@ -9,7 +9,7 @@
 import type { Findable } from '../../api/catalog/findable.js';
 import { Finder } from '../../api/catalog/finder.js';
 import { toIndexEntry } from '../../api/catalog/indexed.js';
-import type { FirstData, LeanFiles, ReportData, TheoremEntry } from '../../api/report/data.js';
+import type { FirstData, LeanFiles, ReportData, TheoremEntry } from '../data/data.js';
 import { decodeBase91, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
 
 /** Decodes and decompresses an embedded asset. */

@@ -1,6 +1,6 @@
 /** Phrases that describe ratios and counts. */
 
-import type { TheoremSummary } from '../../api/report/data.js';
+import type { TheoremSummary } from '../data/data.js';
 import { numberText } from './figure/scale.js';
 
 /** A bound counts as attained from this ratio on. */

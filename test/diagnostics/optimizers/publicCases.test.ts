@@ -1,7 +1,7 @@
 /** Inputs that were written after public bug reports. real.ts runs those that need PyTorch. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { explainOptimizer } from '../../../src/api/format/optimizer.js';
+import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { optimizer, optimizerStatus } from '../../../src/api/optimizer.js';
 
 async function testAsAdam(file: string) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { optimizersPage } from '../../../docs/optimizersPage.js';
+import { optimizersPage } from '../../../scripts/results/optimizersPage.js';
 import { examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
 import { recordings } from './recordings.js';
 

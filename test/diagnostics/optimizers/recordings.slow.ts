@@ -1,7 +1,7 @@
 /** Compares docs/real-optimizers.md with a sample of the recordings. recordings.nightly.ts compares the whole page. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { optimizersPage } from '../../../docs/optimizersPage.js';
+import { optimizersPage } from '../../../scripts/results/optimizersPage.js';
 import { examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
 import { recordings } from './recordings.js';
 

@@ -1,6 +1,6 @@
 /** Tests the checks of parameter groups and missing gradients on a model of a PyTorch optimizer. */
 import { describe, expect, it } from 'vitest';
-import { explainOptimizer } from '../../../src/api/format/optimizer.js';
+import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { UnsupportedRequest } from '../../../src/diagnostics/optimizers/error.js';
 import { examine, examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
 import { type AdapterRequest, adapterImplementation } from '../../../src/diagnostics/optimizers/program.js';

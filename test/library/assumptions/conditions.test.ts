@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { namedAssumption } from '../../../src/library/theorem/namedAssumptions.js';
+import { namedAssumption } from '../../../src/theorem/namedAssumptions.js';
 import { stream } from '../../../src/numerics/random.js';
 import { directionOf } from '../../../src/problems/conditions/constants.js';
 import { sample } from '../../../src/problems/generators.js';

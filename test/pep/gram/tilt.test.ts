@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/library/theorem/theorem.js';
+import { theorem } from '../../../src/theorem/theorem.js';
 import { pose } from '../../../src/pep/formulate.js';
 import { worstCase } from '../../../src/pep/worstCase.js';
 import { underTest } from '../../../src/simulation/experiment.js';

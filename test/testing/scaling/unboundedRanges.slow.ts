@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { evidenceRows } from '../../../src/api/format/evidence.js';
+import { evidenceRows } from '../../../src/format/evidence.js';
 import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
-import type { InlineSpec } from '../../../src/library/theorem/inline.js';
+import type { InlineSpec } from '../../../src/theorem/inline.js';
 
 const checkInline = (spec: InlineSpec, quick = false) => check(inlineTheorem(spec).theorem, { quick });
 const rangeLines = (spec: InlineSpec, quick = false) =>

@@ -1,7 +1,7 @@
 /** The MCP tool `ask`: infers a formula for each `?` in a theorem. */
 import { ask as infer } from '../../../api/ask.js';
 import type { Control } from '../../../api/control.js';
-import { explainAnswer } from '../../../api/format/answer.js';
+import { explainAnswer } from '../../../format/answer.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { loadTheorem, withoutPep } from './shared.js';
 

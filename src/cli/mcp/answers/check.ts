@@ -2,8 +2,8 @@
 
 import { check as checkTheorem } from '../../../api/check.js';
 import type { Control } from '../../../api/control.js';
-import { sidesText } from '../../../api/format/counterexample.js';
-import { explainVerdict } from '../../../api/format/explain.js';
+import { sidesText } from '../../../format/counterexample.js';
+import { explainVerdict } from '../../../format/explain.js';
 import type { Verdict } from '../../../testing/verdict.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { loadTheorem, round } from './shared.js';

@@ -1,6 +1,6 @@
 /** The MCP tool `worst_case`: solves the performance estimation problem (PEP) of a claim. */
 import type { Control } from '../../../api/control.js';
-import { explainWorstCase } from '../../../api/format/worstCase.js';
+import { explainWorstCase } from '../../../format/worstCase.js';
 import { worstCase as solve } from '../../../api/worstCase.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { loadTheorem, withoutPep } from './shared.js';

@@ -5,7 +5,7 @@
  * the answer, `found` is the inferred formula with the worst cases that support it.
  */
 
-import type { AskAnswer, AskFound } from '../../../api/interactive/askProtocol.js';
+import type { AskAnswer, AskFound } from '../../session/askProtocol.js';
 import { CopyButton } from '../CopyButton.js';
 import type { QueryState } from '../engine.js';
 import { Figure } from '../figure/Figure.js';

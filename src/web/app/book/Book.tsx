@@ -6,7 +6,7 @@
  */
 
 import { useState } from 'preact/hooks';
-import type { AnswerEntry, ReportData, TheoremSummary } from '../../../api/report/data.js';
+import type { AnswerEntry, ReportData, TheoremSummary } from '../../data/data.js';
 import { Formula } from '../Math.js';
 import { headline } from '../phrases.js';
 import { hashOf } from '../route.js';

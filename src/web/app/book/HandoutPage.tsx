@@ -1,7 +1,7 @@
 /** A printable page of selected theorems. */
 
 import { useEffect, useState } from 'preact/hooks';
-import { firstClaim, type ReportData, type TheoremEntry } from '../../../api/report/data.js';
+import { firstClaim, type ReportData, type TheoremEntry } from '../../data/data.js';
 import { theoremEntry } from '../assets.js';
 import { Figure } from '../figure/Figure.js';
 import { sidesOf } from '../figure/sides.js';

@@ -1,6 +1,6 @@
 /** Sorts the theorems in the handbook's reading order. */
 
-import type { ReportData, TheoremSummary } from '../../../api/report/data.js';
+import type { ReportData, TheoremSummary } from '../../data/data.js';
 
 /** Theorems outside the reading order come last, by area. */
 export function bookOrder({ orders, theorems }: ReportData): readonly TheoremSummary[] {

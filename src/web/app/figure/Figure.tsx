@@ -8,7 +8,7 @@
  */
 
 import { useId } from 'preact/hooks';
-import type { Picture } from '../../../api/interactive/picture.js';
+import type { Picture } from '../../session/picture.js';
 import { type Box, Course } from './Course.js';
 import { Gauge } from './Gauge.js';
 import { CurvePicture, OtherPicture, rolling } from './Pictures.js';

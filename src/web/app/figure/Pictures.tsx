@@ -1,6 +1,6 @@
 /** Draws the problem of a test case: a curve, a contour plot, a spectrum or a graph. */
 
-import type { Curve, Graph, Picture, Plane, Spectrum } from '../../../api/interactive/picture.js';
+import type { Curve, Graph, Picture, Plane, Spectrum } from '../../session/picture.js';
 import { type Box, eased } from './Course.js';
 import { contour, crossAt, lineThrough, type PixelPoint } from './paths.js';
 import { type AxisScale, finite, linear, logarithmic, numberText } from './scale.js';

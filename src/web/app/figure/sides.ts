@@ -1,7 +1,7 @@
 /** Prepares both sides of a claim, the measured quantity and its bound, for plotting, and chooses the vertical axis. */
 
-import type { LiveAnswer } from '../../../api/interactive/protocol.js';
-import type { Sweep } from '../../../api/interactive/sweep.js';
+import type { LiveAnswer } from '../../session/protocol.js';
+import type { Sweep } from '../../session/sweep.js';
 import { type AxisScale, finite, linear, logarithmic } from './scale.js';
 
 /**

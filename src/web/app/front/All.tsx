@@ -1,7 +1,7 @@
 /** The list of all theorems by area. */
 
 import { useState } from 'preact/hooks';
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { hashOf } from '../route.js';
 
 /** A collapsible section with a link to every theorem. The links are rendered only when the section is opened. */

@@ -1,7 +1,7 @@
 /** The three cards on the front page that lead to the other views. */
 
 import { useState } from 'preact/hooks';
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { lineThrough } from '../figure/paths.js';
 import { bestAt, DEFAULTS, guaranteeText, KINDS } from '../known/table.js';
 import { hashOf } from '../route.js';

@@ -1,7 +1,7 @@
 /** The search results with their filters. */
 
 import { useState } from 'preact/hooks';
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { hashOf } from '../route.js';
 import { useFinder } from '../useFinder.js';
 import {

@@ -1,6 +1,6 @@
 /** The front page. */
 
-import type { FirstData, ReportData } from '../../../api/report/data.js';
+import type { FirstData, ReportData } from '../../data/data.js';
 import { Book } from '../book/Book.js';
 import { NotebookLinks } from '../notebook/NotebookPage.js';
 import { type Query, remember } from '../route.js';

@@ -1,6 +1,6 @@
 /** A table of theorems. */
 
-import type { TheoremSummary } from '../../../api/report/data.js';
+import type { TheoremSummary } from '../../data/data.js';
 import { Formula } from '../Math.js';
 import { tightText } from '../phrases.js';
 import { hashOf } from '../route.js';

@@ -1,7 +1,7 @@
 /** Filters and ranks the theorems for the page's search. */
 
 import type { Finder } from '../../../api/catalog/finder.js';
-import type { FunctionSetting, TheoremSummary } from '../../../api/report/data.js';
+import type { FunctionSetting, TheoremSummary } from '../../data/data.js';
 import type { Query } from '../route.js';
 
 /** The query and the filters. An empty string matches everything. */

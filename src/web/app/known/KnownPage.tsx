@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Known, KnownCell, KnownClass, KnownLimit, ReportData } from '../../../api/report/data.js';
+import type { Known, KnownCell, KnownClass, KnownLimit, ReportData } from '../../data/data.js';
 import { Book } from '../book/Book.js';
 import { Formula } from '../Math.js';
 import { stepsText } from '../phrases.js';

@@ -1,7 +1,7 @@
 /** Labels and lookups for the table of the best known guarantees. */
 
 import type { ComponentChildren } from 'preact';
-import type { Known, KnownCell, KnownClass } from '../../../api/report/data.js';
+import type { Known, KnownCell, KnownClass } from '../../data/data.js';
 import { numberText } from '../figure/scale.js';
 
 export const KINDS: Readonly<Record<KnownClass, readonly [title: ComponentChildren, summary: string]>> = {

@@ -1,7 +1,7 @@
 /** Displays a notebook with its outputs. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { notebookHtml } from '../assets.js';
 import { hashOf } from '../route.js';
 

@@ -6,7 +6,7 @@
  */
 
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { learningRates, learningRatesFromLog, SHAPES, scheduleCurve } from '../../../api/scheduleCurve.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';

@@ -8,14 +8,14 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { ControlValues } from '../../../api/interactive/control.js';
+import type { ControlValues } from '../../session/control.js';
 import {
   type ClaimEntry,
   firstClaim,
   type IterationCountEntry,
   type RefutationEntry,
   type TheoremEntry,
-} from '../../../api/report/data.js';
+} from '../../data/data.js';
 import { numberText } from '../figure/scale.js';
 import { closenessText, countText, isEquality, stepsText, tightText, upper } from '../phrases.js';
 import { hashOf } from '../route.js';

@@ -5,8 +5,8 @@
  * claim once an assumption is removed ('drops', also called an ablation), or just lack an assumption ('lacks').
  */
 
-import { groupOf, type TestCaseGroup } from '../../../api/interactive/testCaseGroup.js';
-import type { TestCaseOption } from '../../../api/interactive/testCases.js';
+import { groupOf, type TestCaseGroup } from '../../session/testCaseGroup.js';
+import type { TestCaseOption } from '../../session/testCases.js';
 
 interface Props {
   readonly testCases: readonly TestCaseOption[];

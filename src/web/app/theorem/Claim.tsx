@@ -6,7 +6,7 @@
  */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ClaimEntry, SymbolEntry } from '../../../api/report/data.js';
+import type { ClaimEntry, SymbolEntry } from '../../data/data.js';
 import { Formula } from '../Math.js';
 import { upper } from '../phrases.js';
 

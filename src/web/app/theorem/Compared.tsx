@@ -1,6 +1,6 @@
 /** Compares a theorem's bound with those of other methods. */
 
-import type { Compared as Data } from '../../../api/report/data.js';
+import type { Compared as Data } from '../../data/data.js';
 import { Baselines, boundAt, tagOf } from '../figure/Baselines.js';
 import { numberText } from '../figure/scale.js';
 import { hashOf } from '../route.js';

@@ -4,7 +4,7 @@
  */
 
 import { useState } from 'preact/hooks';
-import type { TheoremEntry } from '../../../api/report/data.js';
+import type { TheoremEntry } from '../../data/data.js';
 import { CopyButton } from '../CopyButton.js';
 import { upper } from '../phrases.js';
 

@@ -1,5 +1,5 @@
 /** The boxes that set a theorem's known false claims apart from its true ones. */
-import type { ClaimEntry } from '../../../api/report/data.js';
+import type { ClaimEntry } from '../../data/data.js';
 import { Formula } from '../Math.js';
 import { Attribution } from './Claim.js';
 

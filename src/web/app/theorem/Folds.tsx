@@ -1,6 +1,6 @@
 /** The collapsed sections at the end of a theorem's page. */
 
-import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../../api/report/data.js';
+import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../data/data.js';
 import { STAGES, type Stage } from '../../../api/stages.js';
 import { CopyButton } from '../CopyButton.js';
 import { Fold } from '../Fold.js';

@@ -1,6 +1,6 @@
 /** The page for a link to an unknown theorem. */
 
-import type { ReportData } from '../../../api/report/data.js';
+import type { ReportData } from '../../data/data.js';
 import { headline } from '../phrases.js';
 import { hashOf } from '../route.js';
 import { useFinder } from '../useFinder.js';

@@ -15,11 +15,11 @@ import {
   positionOf,
   type Slider as SliderControl,
   valueAt,
-} from '../../../api/interactive/control.js';
-import type { LiveAnswer } from '../../../api/interactive/protocol.js';
-import type { Sweep } from '../../../api/interactive/sweep.js';
-import { firstClaim, type TheoremEntry } from '../../../api/report/data.js';
-import { prose } from '../../../api/report/prose.js';
+} from '../../session/control.js';
+import type { LiveAnswer } from '../../session/protocol.js';
+import type { Sweep } from '../../session/sweep.js';
+import { firstClaim, type TheoremEntry } from '../../data/data.js';
+import { prose } from '../../data/prose.js';
 import { useEngine } from '../engine.js';
 import { Figure } from '../figure/Figure.js';
 import { numberText } from '../figure/scale.js';

@@ -1,14 +1,14 @@
 /** The page of one theorem. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { ControlValue } from '../../../api/interactive/control.js';
+import type { ControlValue } from '../../session/control.js';
 import {
   type ClaimEntry,
   firstClaim,
   type ReportData,
   type TheoremEntry,
   type TheoremSummary,
-} from '../../../api/report/data.js';
+} from '../../data/data.js';
 import { cachedEntry, theoremEntry } from '../assets.js';
 import { bookOrder } from '../book/bookOrder.js';
 import { Formula } from '../Math.js';

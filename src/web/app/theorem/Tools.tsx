@@ -1,7 +1,7 @@
 /** The buttons below a figure: play, lecture mode, save and link. */
 
 import type { RefObject } from 'preact';
-import type { TheoremEntry } from '../../../api/report/data.js';
+import type { TheoremEntry } from '../../data/data.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';
 import { linkHere } from '../route.js';

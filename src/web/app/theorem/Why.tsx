@@ -1,6 +1,6 @@
 /** Displays the outline or the idea of a proof. */
 
-import type { WhyEntry } from '../../../api/report/data.js';
+import type { WhyEntry } from '../../data/data.js';
 import { Formula } from '../Math.js';
 
 interface Props {

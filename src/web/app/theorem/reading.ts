@@ -1,6 +1,6 @@
 /** Describes in words what a figure shows. */
 
-import type { LiveAnswer } from '../../../api/interactive/protocol.js';
+import type { LiveAnswer } from '../../session/protocol.js';
 import { finite, numberText } from '../figure/scale.js';
 import { brokenText, closenessText, stepsText } from '../phrases.js';
 

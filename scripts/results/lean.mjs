@@ -1,0 +1,82 @@
+/**
+ * Checks proofs of the handbook with Lean, one after the other, and fails if Lean rejects one.
+ *
+ * `npm run lean` checks three random proofs. After `--`, give id prefixes, `--all`, or `--changed` for the proofs whose
+ * record in theorems/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { theorems } from '../../theorems/index.generated.ts';
+import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
+import { leanFile } from '../../src/proofs/lean/file.ts';
+import { exportClaim, isCurrent, provedClaims } from '../../src/proofs/lean/records.ts';
+
+const SAMPLE_SIZE = 3;
+const FLAGS = ['--all', '--changed', '--write'];
+const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unfinished' };
+const PATH = new URL('../../theorems/lean.json', import.meta.url);
+
+function fail(problem) {
+  console.error(`npm run lean: ${problem}`);
+  process.exit(2);
+}
+
+/** Returns the processor time of the finished child processes on Linux, and the wall-clock time elsewhere. */
+function clock() {
+  if (process.platform !== 'linux') return performance.now() / 1000;
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1).split(' ');
+  return (Number(fields[13]) + Number(fields[14])) / 100;
+}
+
+function check({ id, claim, text, digest, reason }) {
+  if (!text) return { id, claim, status: 'not exported', reason };
+  const prelude = compilePrelude({ onProgress: ({ message }) => console.error(message) });
+  if (prelude.why) fail(prelude.why);
+  const started = clock();
+  const { status, why } = checkWithLean(leanFile(text));
+  const seconds = Math.ceil(clock() - started);
+  const explanation = status === 'not checked' ? `Lean was stopped after ${seconds} s of processor time` : why;
+  return { id, claim, status: STATUSES[status], reason: explanation, seconds, digest };
+}
+
+const args = process.argv.slice(2);
+const [all, changed, write] = FLAGS.map((flag) => args.includes(flag));
+const prefixes = args.filter((arg) => !FLAGS.includes(arg));
+const claims = provedClaims(theorems);
+const unknown = prefixes.find((prefix) => !claims.some(({ id }) => id.startsWith(prefix)));
+if (unknown) fail(`expected ${FLAGS.join(', ')} or the id of a theorem with a proof, got ${unknown}`);
+
+const label = ({ id, claim }) => `${id}${claim > 0 ? `, claim ${claim + 1}` : ''}`;
+const stored = JSON.parse(readFileSync(PATH, 'utf8'));
+const records = new Map(stored.map((record) => [label(record), record]));
+
+function select() {
+  if (prefixes.length > 0) return claims.filter(({ id }) => prefixes.some((prefix) => id.startsWith(prefix)));
+  if (all || changed) return claims;
+  const accepted = claims.filter((one) => records.get(label(one))?.status === 'accepted');
+  return Array.from({ length: SAMPLE_SIZE }, () => accepted.splice(Math.random() * accepted.length, 1)).flat();
+}
+
+/** Writes one record per line, and drops those of claims that have no proof any more. */
+function save() {
+  const lines = claims.flatMap((one) => records.get(label(one)) ?? []).map((record) => JSON.stringify(record));
+  if (write) writeFileSync(PATH, `[\n${lines.join(',\n')}\n]\n`);
+}
+
+let hasFailed = false;
+for (const { id, claim } of select()) {
+  const exported = exportClaim(id, theorems[id], claim);
+  // The record of a claim that was only renamed or moved is still valid.
+  const current =
+    changed && [records.get(label(exported)) ?? [], stored].flat().find((one) => isCurrent(one, exported));
+  const record = current ? { ...current, id, claim } : check(exported);
+  const { status, reason, seconds } = record;
+  if (!current)
+    console.log(`${label(record)}: ${status}${seconds ? ` in ${seconds} s` : ''}${reason ? `: ${reason}` : ''}`);
+  hasFailed ||= status === 'rejected' || (status !== 'accepted' && records.get(label(record))?.status === 'accepted');
+  records.set(label(record), record);
+  save();
+}
+const total = (status) => `${claims.filter((one) => records.get(label(one)).status === status).length} ${status}`;
+if ((all || changed) && prefixes.length === 0)
+  console.log([...Object.values(STATUSES), 'not exported'].map(total).join(', '));
+process.exit(hasFailed ? 1 : 0);

@@ -1,0 +1,56 @@
+/**
+ * `npm run rates [-- PATTERN...] [--data]`: runs the demonstrations of the handbook, stores their results in theorems/rates.json,
+ * and draws the README's picture from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
+ */
+import { writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { matchingIds } from '../../src/api/catalog/patterns.js';
+import { reproductionSvg } from '../../src/plots/index.js';
+import { library } from '../../src/api/handbook.js';
+import { type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
+import { countDemos, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
+
+const ON_DATA = [
+  'gd/nonconvex-min-gradient',
+  'sgd/nonconvex-fixed-step',
+  'momentum/unified-nonconvex',
+  'adam/nonconvex-momentum',
+];
+const PICTURE = [{ id: 'momentum/nesterov-convex' }, { id: 'sgd/nonconvex-fixed-step', model: 'mlp' }];
+
+const { values, positionals } = parseArgs({
+  options: { data: { type: 'boolean', default: false } },
+  allowPositionals: true,
+});
+const all = Object.keys(library.theorems);
+const ids = positionals.length > 0 ? positionals.flatMap((pattern) => matchingIds(pattern, all)) : all;
+
+function optionsFor(id: string): ReproduceOptions[] {
+  if (!values.data) return Array.from({ length: countDemos(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex }));
+  return ON_DATA.includes(id) ? (['logistic', 'mlp'] as const).map((model) => ({ data: 'fashion-mnist', model })) : [];
+}
+
+const fresh = ids.flatMap((id) =>
+  optionsFor(id).map((options) => {
+    const result = reproduce(id, options);
+    console.log(`${id}: ${result.status}, exponent ${result.fitted?.toFixed(3)}`);
+    if (result.failures.length > 0) process.exitCode = 1;
+    return toStoredRate(result);
+  }),
+);
+const isReplaced = ({ id, data }: StoredRate): boolean => ids.includes(id) && (data !== undefined) === values.data;
+const key = ({ id, demoIndex, data }: StoredRate): string => `${id} ${data?.model ?? demoIndex}`;
+const rates = [...storedRates.filter((rate) => all.includes(rate.id) && !isReplaced(rate)), ...fresh];
+rates.sort((a, b) => (key(a) < key(b) ? -1 : 1));
+writeFileSync(
+  new URL('../../theorems/rates.json', import.meta.url),
+  `[\n${rates.map((rate) => JSON.stringify(rate)).join(',\n')}\n]\n`,
+);
+
+const panels = PICTURE.flatMap(({ id, model }) =>
+  rates
+    .filter((rate) => rate.id === id && rate.data?.model === model)
+    .map((rate) => ({ ...rate, title: library.theorems[id].title })),
+);
+writeFileSync(new URL('picture.svg', import.meta.url), reproductionSvg(panels));
+writeFileSync(new URL('picture-dark.svg', import.meta.url), reproductionSvg(panels, { theme: 'dark' }));

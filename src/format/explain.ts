@@ -1,0 +1,250 @@
+/**
+ * Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command.
+ *
+ * A "mutant" is a deliberately false variant of a claim, and an "ablation" is the claim with one assumption removed.
+ * The tests must refute both, and one that they do not refute has "survived". A claim with `order` has an unspecified
+ * constant, as in O(1/k).
+ */
+
+import { shellWord } from '../common/shell.js';
+import { STAGES } from '../simulation/theorem.js';
+import type { ClaimVerdict, Counterexample, Verdict } from '../testing/verdict.js';
+import { counterexampleLines } from './counterexample.js';
+import {
+  assertedClaims,
+  claimPrefix,
+  evidenceRows,
+  insensitiveConstantsText,
+  isClaimProved,
+  ratioText,
+} from './evidence.js';
+import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from '../common/layout.js';
+import { orderRows, orderSummary } from './order.js';
+
+/** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
+export type Standing = 'as expected' | 'wrong' | 'inconclusive';
+
+/**
+ * Compares a verdict with the expected one. The status is 'wrong' if a claim has the opposite verdict or a stage fails, and
+ * 'inconclusive' if a claim or a stage is undecided. A known false claim is expected to be violated.
+ *
+ * @example
+ * verdictStatus(check('gd/pl-linear')); // 'as expected'
+ */
+export function verdictStatus({ claims, stages }: Verdict): Standing {
+  const unexpected = claims.filter(({ verdict, expected }) => verdict !== expected);
+  const outcomes = Object.values(stages);
+  if (unexpected.some(({ verdict }) => verdict !== 'inconclusive') || outcomes.includes('violated')) return 'wrong';
+  return unexpected.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
+}
+
+/** Whether a test that expects the theorem to hold passes: every claim holds, every mutant is killed, and every proof checks. */
+export const holds = (verdict: Verdict): boolean =>
+  verdict.verdict === 'holds' && verdictStatus(verdict) === 'as expected';
+
+/** The first words of a report, and a remark on what they mean. */
+export interface Headline {
+  readonly label: string;
+  readonly remark?: string;
+}
+
+export const HOLDS: Headline = { label: 'HOLDS', remark: 'no counterexample found; not proved' };
+export const VIOLATED: Headline = { label: 'VIOLATED' };
+export const INCONCLUSIVE: Headline = {
+  label: 'INCONCLUSIVE',
+  remark: 'the tests could not decide',
+};
+
+const BOUNDED: Headline = { label: 'BOUNDED', remark: 'the constant levels off; not proved' };
+const GROWS: Headline = { label: 'GROWS', remark: 'evidence that no constant works; not a counterexample' };
+
+const isViolated = (verdict: Verdict): boolean => assertedClaims(verdict).some((claim) => claim.verdict === 'violated');
+
+const wasTested = ({ scenarios, claims }: Verdict): boolean =>
+  scenarios.some(({ comparisons }) => comparisons > 0) || claims.some(({ verdict }) => verdict === 'holds');
+
+export function headline(verdict: Verdict): Headline {
+  const { claims, stages, mutants } = verdict;
+  if (isViolated(verdict)) return VIOLATED;
+  if (claims.some((claim) => claim.expected === 'violated' && claim.verdict === 'holds'))
+    return { label: 'NOT REFUTED', remark: 'a claim that is declared false has no counterexample' };
+  if (stages.proof === 'violated')
+    return { label: 'PROOF REJECTED', remark: 'no counterexample found, but the proof does not check' };
+  if (stages.mutation === 'violated')
+    return mutants.some((mutant) => mutant.status === 'survived')
+      ? { label: 'MUTANT SURVIVED', remark: 'a variant that is declared false was not refuted' }
+      : { label: 'ABLATION SURVIVED', remark: 'an assumption was not shown to be necessary' };
+  const state = verdictStatus(verdict);
+  if (state === 'wrong') return { label: 'CHECK FAILED', remark: 'no counterexample found, but a stage failed' };
+  if (state === 'inconclusive') return verdict.order?.status === 'grows' ? GROWS : INCONCLUSIVE;
+  const asserted = assertedClaims(verdict);
+  if (asserted.length === 0) return { label: 'REFUTED AS EXPECTED', remark: 'a known false claim' };
+  if (asserted.every(({ order }) => order)) return BOUNDED;
+  const proved = asserted.filter((claim) => isClaimProved(verdict, claim)).length;
+  if (proved === asserted.length) return { label: 'PROVED' };
+  if (proved === 0) return HOLDS;
+  return { ...HOLDS, remark: `no counterexample found; ${proved} of ${asserted.length} claims proved` };
+}
+
+/** The options of {@link explainVerdict}. */
+export interface ExplanationOptions {
+  /** The name in the headline (default: the theorem's id). */
+  readonly name?: string;
+  /** Assumptions and parameter ranges that were inferred for a one-line theorem. */
+  readonly inferred?: readonly string[];
+  /** Assumptions whose constants occur in no formula. */
+  readonly unused?: readonly string[];
+  /** Styles the verdict, for example with a color. */
+  readonly highlight?: (label: string) => string;
+  /** Whether to suggest shell commands as next steps. Default true. */
+  readonly commands?: boolean;
+}
+
+export function headlineLines({ label, remark }: Headline, name: string, highlight = (text: string) => text): string[] {
+  const first = `${highlight(label)}  ${name}`;
+  if (remark === undefined) return [first];
+  return `${label}  ${name}  (${remark})`.length <= COLUMNS ? [`${first}  (${remark})`] : [first, `  (${remark})`];
+}
+
+/**
+ * Formats a verdict as `boundlab check` prints it.
+ *
+ * @example
+ * explainVerdict(check('gd/pl-linear'));
+ */
+export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {}): string {
+  const { name, inferred = [], unused = [], highlight, commands = true } = options;
+  const header = [
+    ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
+    ...claimLines(verdict),
+    // `argument`, the name of the theorem on the command line, is set only for a user's own theorem. Its author should
+    // see how the formulas were parsed.
+    ...formatRows(verdict.argument === undefined ? [] : [['Read as:', ...verdict.reading]], 2),
+    ...formatRows(inferred.length > 0 ? [['Inferred assumptions:', inferred.join(', ')]] : [], 2),
+    ...formatRows([['Unused:', ...unused.map((one) => `no formula has the constant of ${one}`)]], 2),
+  ];
+  const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];
+  const hasEvidence = wasTested(verdict) && !isViolated(verdict) && assertedClaims(verdict).length > 0;
+  const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
+  return joinSections([
+    header,
+    formatRows([reasons, ...evidence, ['Units', ...(verdict.unitWarning ? [verdict.unitWarning] : [])]], 2),
+    ...verdict.claims.map((claim) => orderSection(verdict, claim)),
+    counterexampleSection(verdict),
+    commands ? nextSteps(verdict) : [],
+  ]);
+}
+
+function orderSection({ claims }: Verdict, { index, order }: ClaimVerdict): string[] {
+  const rows = order ? orderRows(order) : [];
+  return claims.length > 1 && rows.length > 0 ? [`  Claim ${index}`, ...formatRows(rows, 4)] : formatRows(rows, 2);
+}
+
+/** A single claim is printed alone. Several are numbered as for `--claim`, each with its own result. */
+function claimLines(verdict: Verdict): string[] {
+  const { claims } = verdict;
+  const formula = ({ statement, assumes = [] }: ClaimVerdict): string =>
+    assumes.length > 0 ? `${statement}   (assuming ${assumes.join(', ')})` : statement;
+  if (claims.length === 1) return [`  ${formula(claims[0])}`];
+  return formatRows(
+    claims.map((claim) => [`claim ${claim.index}`, { verbatim: formula(claim) }, claimResult(verdict, claim)]),
+    2,
+  );
+}
+
+function claimResult(verdict: Verdict, claim: ClaimVerdict): string {
+  if (claim.expected === 'violated')
+    return `known false claim, ${claim.verdict === 'violated' ? 'refuted as expected' : 'NOT refuted'}`;
+  if (claim.order) return orderSummary(claim.order);
+  if (claim.verdict !== 'holds') return claim.verdict.toUpperCase();
+  const result = isClaimProved(verdict, claim) ? 'proved' : 'no counterexample found';
+  return [result, ratioText(claim) ?? []].flat().join('; ');
+}
+
+/**
+ * The stages whose reasons are not printed again: the first have rows of their own, and the second appear in the reason
+ * of a claim.
+ */
+const STAGES_WITH_ROWS: readonly string[] = ['mutation', 'certificate', 'proof'];
+const STAGES_OF_CLAIMS: readonly string[] = ['search', 'worstCase'];
+
+/** Explains each unexpected result that neither the counterexample nor the evidence shows. */
+function reasonsOf(verdict: Verdict): string[] {
+  const { claims, stages, stageReasons, counterexample } = verdict;
+  const unexpected = claims.filter((claim) => claim.verdict !== claim.expected);
+  const explained = unexpected.filter(
+    ({ index, reason, order }) => reason && (order ? !order.growth : index !== counterexample?.claim),
+  );
+  const isCommon = explained.length === claims.length && explained.every(({ reason }) => reason === claims[0].reason);
+  const ofClaims = isCommon
+    ? [claims[0].reason!]
+    : explained.map(({ index, reason }) => `${claimPrefix(verdict, index)}${reason}`);
+  if (isViolated(verdict)) return ofClaims;
+  const ofStages = STAGES.flatMap((stage) => {
+    const [outcome, reason] = [stages[stage], stageReasons[stage]];
+    if (!reason || STAGES_WITH_ROWS.includes(stage) || ofClaims.some((text) => text.includes(reason))) return [];
+    const isRepeated = STAGES_OF_CLAIMS.includes(stage) && ofClaims.length > 0;
+    return outcome === 'violated' || (outcome === 'inconclusive' && !isRepeated) ? reason : [];
+  });
+  return [...ofClaims, ...ofStages];
+}
+
+function noteRow(verdict: Verdict): LabeledRow {
+  const notes = verdict.claims.flatMap((claim) => {
+    const text = isClaimProved(verdict, claim) ? undefined : insensitiveConstantsText(claim);
+    return text ? `${claimPrefix(verdict, claim.index)}${text}` : [];
+  });
+  return ['Note', ...notes];
+}
+
+function counterexampleSection({ claims, counterexample }: Verdict): string[] {
+  if (!counterexample) return [];
+  const { index, expected } = claims[counterexample.claim];
+  const heading = expected === 'violated' ? 'Expected counterexample' : 'Counterexample';
+  const constant = counterexample.constant === undefined ? '' : ` with C = ${counterexample.constant}`;
+  return counterexampleLines(`${heading}${claims.length > 1 ? ` to claim ${index}` : ''}${constant}`, counterexample);
+}
+
+/** The command that recomputes a saved counterexample. */
+export function replayCommand({ file }: Pick<Counterexample, 'file'>): string | undefined {
+  if (file === undefined) return undefined;
+  return `boundlab replay ${/^[\w./][\w./-]*$/.test(file) ? file : shellWord(file.replace(/^-/, './-'))}`;
+}
+
+function nextSteps(verdict: Verdict): string[] {
+  const { id, argument = id, seed, level, counterexample, worstCases } = verdict;
+  const command = (name: string, ...flags: string[]): string => ['boundlab', name, argument, ...flags].join(' ');
+  const seedFlag = seed === 1 ? [] : [`--seed ${seed}`];
+  const step = (label: string, text: string): string => `  ${label}:  ${text}`;
+  const hint = (text: string): string[] => wrap(`Hint: ${text}`, COLUMNS - 2).map((line) => `  ${line}`);
+  const { label } = headline(verdict);
+  if (label === VIOLATED.label) {
+    const check = command('check', ...seedFlag, ...(level === 'default' ? [] : [`--level ${level}`]));
+    const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
+    return [
+      step('Reproduce', (counterexample && replayCommand(counterexample)) ?? check),
+      ...(canInfer ? hint('replace the bound with ? and run `boundlab ask` to infer a valid one.') : []),
+    ];
+  }
+  if (label === GROWS.label) return hint('to get a counterexample, limit the constant, as in --max-constant 100.');
+  if (label === INCONCLUSIVE.label && verdict.order?.status === 'inconclusive')
+    return hint('write the constant, which turns the claim into an inequality that every stage can test.');
+  if (label === INCONCLUSIVE.label) {
+    const { stages, stageReasons } = verdict;
+    const isUntested = stageReasons.randomTests !== undefined || !wasTested(verdict);
+    if (isUntested || level === 'deep') return [step('Review the assumptions and conditions', command('show'))];
+    if (stages.worstCase === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
+    return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'default' ? 'full' : 'deep'}`))];
+  }
+  if (label === HOLDS.label)
+    return verdict.argument !== undefined && worstCases.length > 0 ? [step('Look for a proof', command('prove'))] : [];
+  return label in HINTS ? hint(HINTS[label]) : [];
+}
+
+const HINTS: Readonly<Record<string, string>> = {
+  'NOT REFUTED': 'if the claim is false, add a test case that violates it with `examples: on(...)`.',
+  'PROOF REJECTED': 'correct the proof, or remove it and run `boundlab prove` to search for a new one.',
+  'MUTANT SURVIVED':
+    'if the mutant is true, remove it. If it is false, the tests are too weak: give it a test case with `counterexample: on(...)`.',
+  'ABLATION SURVIVED': 'choose a test case for `counterexample` that violates the claim and only the named assumption.',
+};

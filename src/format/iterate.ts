@@ -1,0 +1,28 @@
+/** Formats the result of `checkIterate` as text. */
+import type { Theorem } from '../simulation/theorem.js';
+import type { IterateCheck } from '../api/checkIterate.js';
+import { sideRows, testCaseRows } from './counterexample.js';
+import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
+import { formatRows, joinSections, type LabeledRow } from '../common/layout.js';
+
+const HEADLINES: Readonly<Record<IterateCheck['verdict'], Headline>> = {
+  violated: { ...VIOLATED, remark: 'by your iterate' },
+  holds: { label: 'NOT VIOLATED', remark: 'on this problem only' },
+  inconclusive: INCONCLUSIVE,
+};
+
+/** Formats the problem and both sides of the claim that determines the verdict. */
+export function explainIterate(result: IterateCheck, theorem: Theorem, { name }: ExplanationOptions = {}): string {
+  const { id, k, verdict, claims, instance, description } = result;
+  const { index, statement, measured, bound, reason } = claims.find((claim) => claim.verdict === verdict)!;
+  const sides = { measured: String(measured), bound: String(bound) };
+  const rows: LabeledRow[] = [
+    ...testCaseRows(instance, description),
+    ...(Number.isNaN(bound) ? [] : sideRows(sides, theorem.claims[index].is, verdict === 'violated')),
+    ['note', ...(reason ? [reason] : [])],
+  ];
+  return joinSections([
+    [...headlineLines(HEADLINES[verdict], name ?? id), `  ${statement}`],
+    [`  ${verdict === 'violated' ? 'Counterexample' : 'Test case'} at k = ${k}`, ...formatRows(rows, 4)],
+  ]);
+}

@@ -1,0 +1,178 @@
+/** Theorems as fast-check properties, and problems as arbitraries. The types of the package's root must not need this file. */
+
+import fc from 'fast-check';
+import { InstanceError } from '../common/errors.js';
+import { arbitraryOf } from '../problems/generators.js';
+import { claimStatement } from '../simulation/describe.js';
+import { effortOf } from '../simulation/effort.js';
+import { scenarioLabel, type Trial, underTest } from '../simulation/experiment.js';
+import { scenarioCombinations, TestCaseArbitrary } from '../simulation/generateTestCase.js';
+import type { Library } from '../simulation/registry.js';
+import { TestRunner } from '../simulation/testRunner.js';
+import { buildCounterexample } from '../testing/counterexample.js';
+import { testClaim } from '../testing/testClaim.js';
+import { counterexampleLines } from '../format/counterexample.js';
+import {
+  library as handbook,
+  libraryWith,
+  resolveTheorem,
+  type TheoremInput,
+  type UserDefinitions,
+} from '../api/handbook.js';
+import {
+  buildProblem,
+  describeProblem,
+  type Oracles,
+  oraclesOf,
+  type ProblemDescription,
+  type ProblemReference,
+  type ProblemSource,
+  resolveSource,
+} from '../api/problems.js';
+import { type TestProblemsOptions, theoremProblems } from '../api/testProblems.js';
+
+/** The options of {@link property}. */
+export interface PropertyOptions extends UserDefinitions {
+  /** The seed of the runs of a random method. fast-check's own seed chooses the test cases. Default 1. */
+  readonly seed?: number;
+}
+
+/**
+ * Returns a theorem as a fast-check property: its claims hold on every test case that satisfies its hypotheses.
+ *
+ * This is the stage of `check` that tests at random. A failure is confirmed in high precision or by a statistical test.
+ * Asymptotic claims, claims about `sup[...]` and mutants need `check`.
+ *
+ * @throws {@link InstanceError} if the theorem has no claim that single test cases can refute.
+ * @example
+ * fc.assert(property('gd/pl-linear'), { numRuns: 500 });
+ */
+export function property(theorem: TheoremInput, options: PropertyOptions = {}): fc.IProperty<[Trial]> {
+  const { id, theorem: definition, library, displayName = id } = resolveTheorem(theorem, options, ['seed']);
+  const about = underTest(id, definition, library);
+  const { seed = 1 } = options;
+  const claims = [...definition.claims.entries()].filter(([, { expected }]) => expected === 'holds');
+  if (claims.length === 0)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      problem: 'the theorem has no claim that a single test case can refute',
+      advice: 'Use `check`, or the matcher toHold.',
+    });
+  return fc.property(new TestCaseArbitrary(about, scenarioCombinations(about)), (trial) => {
+    const runner = new TestRunner(about, seed, effortOf({}));
+    const entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'drawn' } as const;
+    const results = claims.map(([index, claim]) => ({ index, ...testClaim(runner, claim, [entry]) }));
+    const { index = 0, refuting } = results.find(({ verdict }) => verdict === 'violated') ?? {};
+    if (refuting) {
+      const counterexample = buildCounterexample(
+        about,
+        { ...refuting, claim: index },
+        { seed, level: 'default', displayName },
+      );
+      const lines = counterexampleLines('Counterexample', counterexample);
+      throw new Error([`violated: ${claimStatement(definition.claims[index])}`, ...lines].join('\n'));
+    }
+    // A test case that decides nothing does not count as a run.
+    fc.pre(results.some(({ verdict }) => verdict === 'holds'));
+  });
+}
+
+/** The constants of a problem are also fields of their own, under their symbols. Those that are not assumed may be missing. */
+interface UsualConstants {
+  readonly L: number;
+  readonly mu: number;
+  readonly G: number;
+  readonly D: number;
+}
+
+/** A problem from {@link problems}, with its oracles and constants. */
+export interface GeneratedProblem extends ProblemDescription, Oracles, UsualConstants {
+  /** For the problems of a theorem: the values of its free parameters, and the horizon T if it was given. */
+  readonly set?: Readonly<Record<string, number>>;
+}
+
+/** The options of {@link problems}. */
+export type ProblemsOptions = Pick<TestProblemsOptions, 'set' | 'steps' | 'scenarios' | 'assumptions'>;
+
+/**
+ * Returns a fast-check arbitrary of problems with known constants. A failing problem shrinks to one with few
+ * coordinates and round numbers.
+ *
+ * Half of the problems of a theorem are worst cases of its method, if it has a PEP: a slightly wrong method fails only there.
+ *
+ * @param source - A theorem or its id, a list of assumptions, or a scenario or its name.
+ * @param options - For a theorem: the values of parameters that it does not prescribe, and its horizon.
+ * @throws {@link BoundlabError} if no objective function alone satisfies the source, or a parameter has no value.
+ * @example
+ * fc.assert(
+ *   fc.property(problems('momentum/nesterov-convex'), (p) => {
+ *     const x = runMethod(nesterov({ eta: 1 / p.L }), p.gradient, p.start, 20)[20]; // or your own solver
+ *     expect(p).toMeetBound('momentum/nesterov-convex', x, { k: 20 });
+ *   }),
+ * );
+ */
+export function problems(source: ProblemSource, options: ProblemsOptions = {}): fc.Arbitrary<GeneratedProblem> {
+  const isTheorem = typeof source === 'string' ? Object.hasOwn(handbook.theorems, source) : 'claims' in source;
+  if (isTheorem) {
+    const { library, scenarios, describe, special } = theoremProblems(source as TheoremInput, options);
+    return new ProblemArbitrary(library, scenarios, describe, special());
+  }
+  const { library, names, assumptions } = resolveSource(source, libraryWith(options));
+  return new ProblemArbitrary(library, names, (problem) => describeProblem(library, problem, assumptions), []);
+}
+
+/** The number of random instances that may be rejected in a row. */
+const ATTEMPTS = 500;
+
+class ProblemArbitrary extends fc.Arbitrary<GeneratedProblem> {
+  private readonly references: fc.Arbitrary<ProblemReference>;
+
+  /** @param describe - Throws an {@link InstanceError} for a problem that is not admissible. */
+  constructor(
+    private readonly library: Library,
+    scenarios: readonly string[],
+    private readonly describe: (problem: ProblemReference) => ProblemDescription,
+    special: readonly ProblemReference[],
+  ) {
+    super();
+    const random = fc.oneof(
+      ...scenarios.map((scenario) =>
+        arbitraryOf(library.scenarios[scenario].instance).map((instance) => ({ scenario, instance })),
+      ),
+    );
+    this.references = special.length > 0 ? fc.oneof(random, fc.noBias(fc.constantFrom(...special))) : random;
+  }
+
+  generate(random: fc.Random, bias: number | undefined): fc.Value<GeneratedProblem> {
+    for (let attempt = 1; ; attempt++) {
+      const problem = this.build(this.references.generate(random, bias).value);
+      if (!(problem instanceof InstanceError)) return new fc.Value(problem, undefined);
+      if (attempt === ATTEMPTS) throw problem;
+    }
+  }
+
+  canShrinkWithoutContext(value: unknown): value is GeneratedProblem {
+    return Object(value).schema === 'boundlab/problem@1';
+  }
+
+  shrink({ scenario, instance }: GeneratedProblem): fc.Stream<fc.Value<GeneratedProblem>> {
+    return fc
+      .stream(this.library.scenarios[scenario].instance.simpler(instance).values())
+      .map((simpler) => this.build({ scenario, instance: simpler }))
+      .filter((problem): problem is GeneratedProblem => !(problem instanceof InstanceError))
+      .map((problem) => new fc.Value(problem, undefined));
+  }
+
+  private build({ scenario, instance }: ProblemReference): GeneratedProblem | InstanceError {
+    try {
+      const description = this.describe({ scenario, instance });
+      // fast-check prints this for a counterexample.
+      const text = { [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}` };
+      const constants = description.constants as unknown as UsualConstants;
+      return { ...constants, ...description, ...oraclesOf(buildProblem(this.library, description)), ...text };
+    } catch (error) {
+      if (error instanceof InstanceError) return error;
+      throw error;
+    }
+  }
+}

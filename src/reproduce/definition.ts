@@ -1,0 +1,192 @@
+/**
+ * Validates the `demo` field of a theorem, and builds its test cases.
+ *
+ * A demonstration shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
+ * over several decades, and compares the slope on log-log axes with the expected exponent.
+ */
+
+import { DefinitionError, formatValue } from '../common/errors.js';
+import { suggestKnown } from '../common/suggestions.js';
+import { type Check, checkFields, code, either, listOf, text } from '../common/validateFields.js';
+import { keysOfMeasure } from '../language/ir/formula.js';
+import type { DemoSpec } from '../theorem/demoSpec.js';
+import { type CaseInput, type CaseSpec, caseOf, on } from '../simulation/caseSpec.js';
+import { type Subject, type Trial, trialOf, underTest } from '../simulation/experiment.js';
+import type { Claim, Theorem } from '../simulation/theorem.js';
+
+/** A validated demonstration. */
+export interface Demo {
+  readonly spec: DemoSpec;
+  /** The location for error messages. */
+  readonly where: string;
+  /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
+  readonly subject: Subject;
+  readonly claim: Claim;
+  /** The name of the swept variable, and its values. */
+  readonly swept: string;
+  readonly values: readonly number[];
+}
+
+/** The number of runs at each point, unless a demonstration declares another. */
+export const DEFAULT_RUNS = 4;
+
+const numberThat =
+  (expected: string, test: (value: number) => boolean): Check =>
+  (value) =>
+    typeof value === 'number' && test(value) ? undefined : expected;
+const atLeast = (least: number): Check =>
+  numberThat(`an integer >= ${least}`, (n) => Number.isInteger(n) && n >= least);
+
+const isSweep: Check = (value) => {
+  const [ends, ...others] = Object.values(Object(value));
+  const isRange =
+    Array.isArray(ends) &&
+    ends.length === 2 &&
+    ends[0] !== ends[1] &&
+    ends.every((end) => Number.isFinite(end) && end > 0);
+  return isRange && others.length === 0 ? undefined : 'one variable with two positive ends, such as { T: [100, 1e5] }';
+};
+
+const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
+  on: either(code, listOf(code, ''), 'on(scenario({ ... }), { ... }), a list of these, or a function'),
+  sweep: isSweep,
+  exponent: numberThat('a number other than 0', (exponent) => Number.isFinite(exponent) && exponent !== 0),
+  claim: text,
+  stepsTo: numberThat('a number between 0 and 1', (factor) => factor > 0 && factor < 1),
+  against: text,
+  runs: atLeast(2),
+  points: atLeast(4),
+  minDecades: numberThat('2 or 3', (decades) => decades === 2 || decades === 3),
+  skipReversal: text,
+  experiment: (value) => (Object.hasOwn(Object(value), 'observe') ? undefined : 'a result of experiment()'),
+  note: text,
+  xLabel: text,
+  yLabel: text,
+};
+
+/** The number of demonstrations that a theorem declares. */
+export const countDemos = ({ demo }: Theorem): number => [demo ?? []].flat().length;
+
+/** Whether the swept variable counts iterations. */
+export const sweepsIterations = ({ swept }: Pick<Demo, 'swept'>): boolean => swept === 'k' || swept === 'T';
+
+/**
+ * Validates one demonstration of a theorem.
+ *
+ * @throws {@link DefinitionError} if there is none with this index, or a field is invalid.
+ */
+export function parseDemo(subject: Subject, index = 0): Demo {
+  const { id, theorem } = subject;
+  const count = countDemos(theorem);
+  if (index >= count)
+    throw new DefinitionError({
+      where: `theorem ${id}`,
+      problem: count === 0 ? 'the theorem has no demonstration' : `there is no demonstration with index ${index}`,
+      advice:
+        count === 0
+          ? 'Add a field such as demo: { on: on(scenario({ ... })), sweep: { k: [10, 1e4] }, exponent: -1 }.'
+          : `The indices go from 0 to ${count - 1}.`,
+    });
+  const where = `theorem ${id}, demo${count > 1 ? `[${index}]` : ''}`;
+  const spec = [theorem.demo].flat()[index] as DemoSpec;
+  checkFields(spec, FIELDS, where);
+  const missing = (['on', 'sweep', 'exponent'] as const).find((field) => spec[field] === undefined);
+  if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
+  return withSpec(subject, spec, where);
+}
+
+/** Builds a demonstration from a specification whose fields have already been checked for their types. */
+export function withSpec(subject: Subject, spec: DemoSpec, where: string): Demo {
+  const [[swept, [first, last]]] = Object.entries(spec.sweep);
+  const reject = (problem: string, advice = ''): never => {
+    throw new DefinitionError({ where, problem, advice });
+  };
+  if (sweepsIterations({ swept })) {
+    if (spec.stepsTo)
+      reject(`stepsTo counts iterations, so ${swept} cannot be swept`, 'Sweep a constant such as kappa.');
+    if (spec.minDecades === 2) reject(`a sweep over ${swept} must cover 3 decades`, 'Remove minDecades.');
+    if (!(Number.isInteger(first) && Number.isInteger(last) && first < last))
+      reject(`the ends of ${swept} must be increasing integers`);
+  } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
+    if (!Object.hasOwn(subject.theorem.parameters, swept))
+      reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
+  }
+  if (!subject.theorem.method && (swept === 'k' || spec.stepsTo))
+    reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
+  const values = logSpaced(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
+  if (values.length < 4) reject(`the sweep has only ${values.length} different values`, 'Widen its range.');
+  const reduced = reduce(subject, spec, demonstratedClaim(subject.theorem, spec, where));
+  return { spec, where, subject: reduced, claim: reduced.theorem.claims[0], swept, values };
+}
+
+function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): Claim {
+  const stated = claims.filter(({ expected }) => expected === 'holds');
+  const claim = spec.claim === undefined ? stated[0] : stated.find(({ name }) => name === spec.claim);
+  if (!claim) {
+    const names = stated.flatMap(({ name }) => name ?? []);
+    const advice = names.length > 0 ? suggestKnown(spec.claim ?? '', names) : 'Remove the field "claim".';
+    throw new DefinitionError({ where, problem: `the theorem has no claim ${formatValue(spec.claim)}`, advice });
+  }
+  if (claim.is !== '<=' || !['every-run', 'in-expectation', 'with-probability'].includes(claim.quantifier.kind))
+    throw new DefinitionError({
+      where,
+      problem: 'only an upper bound can be demonstrated: in every run, in expectation or with high probability',
+      advice: 'Name such a claim in the field "claim".',
+    });
+  return claim;
+}
+
+/**
+ * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
+ * iteration can dominate the cost.
+ */
+function reduce({ id, theorem, library }: Subject, { experiment }: DemoSpec, claim: Claim): Subject {
+  const single: Theorem = {
+    ...theorem,
+    assumptions: [...theorem.assumptions, ...claim.assumes],
+    claims: [experiment ? { ...claim, quantifier: { kind: 'in-expectation' } } : claim],
+    ...(experiment && {
+      observe: experiment.observe as Theorem['observe'],
+      instance: experiment.shape as Theorem['instance'],
+    }),
+  };
+  const { mentioned } = underTest(id, single, library);
+  const measures = theorem.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((key) => mentioned.has(key)));
+  return underTest(id, { ...single, measures }, library);
+}
+
+/** Values from `first` to `last` in geometric progression. If both are integers, the values are distinct integers. */
+export function logSpaced(first: number, last: number, count: number): number[] {
+  const values = Array.from({ length: count }, (_, i) =>
+    i === count - 1 ? last : first * (last / first) ** (i / (count - 1)),
+  );
+  return Number.isInteger(first) && Number.isInteger(last) ? [...new Set(values.map(Math.round))] : values;
+}
+
+/** The test cases at one value of the swept variable. In a sweep over k, the value is the horizon. */
+export function trialsAt({ spec, subject, swept, where }: Demo, value: number): Trial[] {
+  const parameters = [...Object.keys(subject.theorem.parameters), 'T'];
+  const name = swept === 'k' ? 'T' : swept;
+  const isFunction = typeof spec.on === 'function' && !('scenario' in spec.on);
+  const cases = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
+  return ([cases].flat() as CaseInput[]).map((one) => {
+    const given = on(one, parameters.includes(name) ? { [name]: value } : {});
+    const testCase = caseOf(subject.theorem.checked?.isAboutData ? withData(given, parameters) : given, parameters);
+    // A test case may override a constant, but the constants of a demonstration must be the certified ones.
+    const [unknown] = Object.keys(testCase.overrides ?? {});
+    if (unknown !== undefined)
+      throw new DefinitionError({
+        where,
+        problem: `"${unknown}" is not a parameter`,
+        advice: suggestKnown(unknown, parameters),
+      });
+    return trialOf(subject.library, testCase);
+  });
+}
+
+/** In a theorem about data, the arrays and the integers are the instance, and only the real numbers are parameters. */
+function withData({ scenarios, values, lists }: CaseSpec, parameters: readonly string[]): CaseSpec {
+  const select = (isParameter: boolean) =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => parameters.includes(name) === isParameter));
+  return { scenarios, values: select(true), own: { ...select(false), ...lists } };
+}

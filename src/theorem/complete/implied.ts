@@ -1,0 +1,253 @@
+/** Finds the assumptions that a theorem leaves out because its formulas imply them, such as the existence of a minimizer. */
+
+import { checkMeasureAlone } from '../../language/check/measure.js';
+import { splitIndexSuffix } from '../../language/check/references.js';
+import type { ExplicitRule } from '../../language/check/shorthands.js';
+import { offsetOf } from '../../language/check/targets.js';
+import { reference, variable } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Notation, UpdateRule } from '../../language/ir/nodes.js';
+import { allStatements, expressionsOf, isQuery, subexpressions } from '../../language/ir/traverse.js';
+import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
+import { parseExpression } from '../../language/syntax/parser.js';
+import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import { OF_OPERATORS } from '../../library/interpolation.js';
+import { LIBRARY_MEASURES } from '../libraryQuantities.js';
+import { consequencesOf, mayBeNoise, type Property } from './assumptions.js';
+import { printed } from './scalars.js';
+
+/** Assumptions that define x*. */
+const DEFINE_MINIMIZER = [
+  'minimizer',
+  'composite',
+  'splittable',
+  'online-losses',
+  'zero',
+  'fixed-point',
+  'isotropic',
+  'isotropic@each',
+  'nondegenerate-minimizer',
+];
+
+/** What an assumption on f is called if it is about the losses of an online problem. */
+const OF_LOSSES: Readonly<Record<string, string>> = {
+  convex: 'online-losses',
+  lipschitz: 'lipschitz-losses',
+  'strongly-convex': 'strongly-convex-losses',
+};
+
+/** Tests whether an assumption is about the losses of an online problem. */
+export const isAboutLosses = (name: string): boolean => Object.values(OF_LOSSES).includes(name);
+
+const plain = (name: string): Property => ({ name, constants: [] });
+
+export const partsOf = ({ statements }: UpdateRule): Expr[] =>
+  allStatements(statements)
+    .flatMap(expressionsOf)
+    .flatMap((expr) => subexpressions(expr));
+
+/** Tests whether some formulas have a function for each iteration, as in `∇f_t(x_t)`. */
+export const hasRounds = (nodes: readonly Node[], { counter, objective }: Notation): boolean =>
+  nodes.some((node) => {
+    if (node.kind !== 'derivative' || node.args.length > 1) return false;
+    return (
+      node.callee.subscripts.some((one) => offsetOf(one)?.symbol === counter) ||
+      (bareName(node.callee) === 'l' && objective !== 'l')
+    );
+  });
+
+export interface Usage {
+  readonly rule?: UpdateRule;
+  readonly explicit: ExplicitRule;
+  /** The claims and the definitions. */
+  readonly formulas: readonly Node[];
+  readonly isDeclared: (name: string) => boolean;
+  /** What single claims assume. */
+  readonly ofClaims: readonly string[];
+  readonly isOnline: boolean;
+  /** Whether a formula bounds the noise, and the formula that bounds the distance of the iterates. */
+  readonly boundsNoise: boolean;
+  readonly boundsSet?: Span;
+  /** Whether a formula is about the mean of a stochastic gradient, which may then be biased. */
+  readonly boundsBias: boolean;
+  /** The text of the method, for errors. */
+  readonly span: Span;
+}
+
+/** Returns the assumptions with those that the formulas imply. A changed or added one is a new object. */
+export function withImplied(given: readonly (Property | string)[], usage: Usage): (Property | string)[] {
+  const properties = given.filter((one) => typeof one !== 'string');
+  const completed = impliedBy(properties, usage);
+  if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
+    rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
+  const position = (one: Property): number => properties.indexOf(one);
+  // The online case reorders the assumptions. Otherwise the conditions keep their positions.
+  if (usage.isOnline) return [...completed, ...given.filter((one) => typeof one === 'string')];
+  return [
+    ...given.map((one) => (typeof one === 'string' ? one : completed[position(one)])),
+    ...completed.slice(properties.length),
+  ];
+}
+
+function impliedBy(given: readonly Property[], usage: Usage): Property[] {
+  const calls = usage.rule ? partsOf(usage.rule).filter((part) => part.op === 'oracle') : [];
+  if (usage.isOnline) return ofLosses(given, usage);
+  if (usage.boundsSet && usage.rule && !calls.some((call) => isQuery(call, 'project', 'linearMinimizer')))
+    fail(
+      usage.boundsSet,
+      'a bound on the iterates is supported only as the size of a feasible set',
+      'Project the step, or bound the initial distance alone, as in |x_0 - x*| <= R.',
+    );
+  const all = withOperatorNamed(given, calls, usage);
+  let facts = consequencesOf(all);
+  const add = (name: string): void => {
+    if (facts.has(name)) return;
+    all.push(plain(name));
+    facts = consequencesOf(all);
+  };
+  addOracleProperties(calls, (name) => facts.has(name), add);
+  const nodes = usage.formulas.flatMap((node) => allNodes(node));
+  if (nodes.some((node) => bareName(node) === 'diam') && !usage.isDeclared('diam') && facts.has('constrained'))
+    all.push({ name: 'bounded-set', constants: [reference(variable('diam', 'parameter'))] });
+  const { sampling, drawnUpTo } = usage.explicit;
+  if (drawnUpTo) expectAllComponents(drawnUpTo, all, usage);
+  if (sampling && !all.some(mayBeNoise)) {
+    const hasComponents =
+      sampling === 'component' || facts.has('finite-sum') || all.some(({ subject }) => subject === 'each');
+    if (!hasComponents)
+      fail(
+        usage.span,
+        'the method uses stochastic gradients, but nothing is assumed about them',
+        'Assume unbiased and bounded-variance(sigma^2), for example.',
+      );
+    add('finite-sum');
+    add('uniform-sampling');
+  }
+  // ∇f(x, ξ) is by definition an unbiased estimate of the gradient, and a bound on a variance is about one.
+  // A term that is added to the gradient may be any bounded error.
+  const isError = sampling === 'noise' && all.filter(mayBeNoise).every(({ name }) => name === 'bounded-noise');
+  if (((sampling && !isError) || usage.boundsNoise) && !usage.boundsBias && !facts.has('uniform-sampling'))
+    add('unbiased');
+  if (nodes.some((node) => node.kind === 'call' && node.callee.name === 'dist' && node.args.length === 2))
+    add('nearest-minimizer');
+  const needed = optimumUsedBy(nodes, usage) ?? (calls.some((call) => isQuery(call, 'minimum')) ? 'value' : undefined);
+  const isDefined =
+    DEFINE_MINIMIZER.some((name) => facts.has(name)) ||
+    (needed === 'value' && facts.has('bounded-below')) ||
+    usage.ofClaims.some((one) => one === 'bounded-below' || DEFINE_MINIMIZER.includes(one));
+  if (needed && !isDefined) add(solutionOf(calls));
+  // No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set.
+  const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
+  return all.map((one) => (isOnSet && one.name === 'lipschitz' && !one.subject ? { ...one, subject: 'set' } : one));
+}
+
+/** Returns the assumption that defines x*: it is a minimizer, a fixed point of the map T, or a zero of an operator. */
+function solutionOf(calls: readonly ExprOf<'oracle'>[]): string {
+  const functions = calls.flatMap(({ of }) => of ?? []);
+  if (functions.length === 0 || functions.some(({ role }) => role !== 'operator')) return 'minimizer';
+  return functions.every(({ symbol }) => symbol === 'T') ? 'fixed-point' : 'zero';
+}
+
+function rejectUnconstrainedMinimum(nodes: readonly Node[]): void {
+  const minimum = nodes.find((node) => node.kind === 'reduce' && node.binder.isOverSpace);
+  if (minimum)
+    fail(minimum.span, 'a constrained problem has only its minimum over the feasible set', 'Write X instead of ℝ^d.');
+}
+
+/** Requires the last value of a sampled index to be the number of components. */
+function expectAllComponents(last: Node, properties: readonly Property[], { isDeclared }: Usage): void {
+  const name = bareName(last);
+  const count = properties.find((one) => one.name === 'finite-sum')?.constants[0];
+  if (count ? printed(count) !== spanText(last.span) : !name || isDeclared(name))
+    fail(
+      last.span,
+      'a stochastic gradient must be drawn from all components',
+      'Write i_t ~ 1..n, and assume finite-sum(n).',
+    );
+}
+
+/** Reads `monotone` as `monotone@A` if A is the only operator of the method. */
+function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'oracle'>[], usage: Usage): Property[] {
+  const [subject, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.symbol : [])));
+  if (usage.rule && calls.length === 0 && given.some((one) => !one.subject && OF_OPERATORS.includes(one.name)))
+    fail(
+      usage.span,
+      'an assumption is about an operator, but the method applies none',
+      'Call the operator A, B or T, and write its argument in parentheses: T(x).',
+    );
+  if (subject === undefined || another !== undefined) return [...given];
+  const hasObjective = calls.some(({ of }) => of?.role === 'objective');
+  return given.map((one) => {
+    const name = one.name === 'lipschitz' && !hasObjective ? 'lipschitz-operator' : one.name;
+    return !one.subject && OF_OPERATORS.includes(name) ? { ...one, name, subject } : one;
+  });
+}
+
+/** Adds the properties that provide the projections, proximal steps and linear minimizers of a method. */
+function addOracleProperties(
+  calls: readonly ExprOf<'oracle'>[],
+  has: (name: string) => boolean,
+  add: (name: string) => void,
+): void {
+  // A function whose gradient the method takes is a mirror map, and no nonsmooth term.
+  const isDifferentiated = (of: object): boolean => calls.some((call) => call.query === 'gradient' && call.of === of);
+  const hasSet = ['bounded-set', 'box', 'simplex', 'feasible-radius', 'splittable'].some(has);
+  for (const { query, of, indexCount } of calls.toSorted(
+    (a, b) => Number(a.query === 'prox') - Number(b.query === 'prox'),
+  )) {
+    if ((query === 'project' && !has('composite')) || query === 'linearMinimizer') add('constrained');
+    if (query === 'linearMinimizer') add('linearly-minimizable');
+    const isProximal = query === 'prox' || (query === 'value' && of!.role === 'regularizer' && !isDifferentiated(of!));
+    if (!isProximal || has('splittable') || (hasSet && of!.role === 'regularizer')) continue;
+    if (of!.role === 'regularizer') add('composite');
+    else if (of!.role === 'objective' && indexCount === 0) add('proximable');
+  }
+}
+
+function optimumUsedBy(nodes: readonly Node[], { rule, isDeclared }: Usage): 'point' | 'value' | undefined {
+  const builtIn = nodes.flatMap((node) => (node.kind === 'name' && !isDeclared(node.name) ? node.name : []));
+  const starred = nodes.flatMap((node) =>
+    node.kind === 'name' && node.mark === '*' && !isDeclared(`${node.name}*`) ? node.name : [],
+  );
+  const ofMeasures = builtIn.flatMap((name) => {
+    const text = (LIBRARY_MEASURES.get(name) ?? LIBRARY_MEASURES.get(splitIndexSuffix(name)?.base ?? ''))?.is;
+    return text ? subexpressions(checkMeasureAlone(parseExpression({ text, where: 'measure' })).expr) : [];
+  });
+  const parameters = rule?.parameters.map(({ name }) => name).filter((name) => !isDeclared(name)) ?? [];
+  const isDistance = (node: Node): boolean => node.kind === 'call' && node.callee.name === 'dist';
+  if (
+    starred.includes(rule?.iterate.name ?? 'x') ||
+    [...builtIn, ...parameters].includes('D') ||
+    nodes.some(isDistance) ||
+    ofMeasures.some((part) => isQuery(part, 'minimizer'))
+  )
+    return 'point';
+  const isInfimum = (node: Node): boolean =>
+    node.kind === 'reduce'
+      ? node.operator === 'min' &&
+        !node.binder.upper &&
+        node.body.kind === 'call' &&
+        node.body.callee.subscripts.length === 0
+      : node.kind === 'call'
+        ? node.args.length === 1 && ['inf', 'min'].includes(node.callee.name)
+        : node.kind === 'name' &&
+          !isDeclared(node.name) &&
+          node.name === rule?.notation.objective &&
+          bareName(node) === undefined;
+  const usesValue = starred.length > 0 || [...builtIn, ...parameters].includes('Delta') || nodes.some(isInfimum);
+  return usesValue || ofMeasures.some((part) => isQuery(part, 'minimum')) ? 'value' : undefined;
+}
+
+function ofLosses(given: readonly Property[], { rule, span }: Usage): Property[] {
+  const all = given.map((one) =>
+    Object.hasOwn(OF_LOSSES, one.name) ? { name: OF_LOSSES[one.name], constants: one.constants } : one,
+  );
+  if (given.some(({ name }) => name === 'online-losses')) return all;
+  if (rule && !partsOf(rule).some((part) => isQuery(part, 'project', 'linearMinimizer') || part.op === 'minimize'))
+    fail(
+      span,
+      'online learning without a feasible set is not supported',
+      'Project the step, as in x_{t+1} = proj(x_t - eta*∇f_t(x_t)).',
+    );
+  const others = all.filter(({ name }) => name !== 'online-losses' && name !== 'constrained');
+  return [plain('online-losses'), ...others];
+}

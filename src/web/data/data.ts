@@ -1,0 +1,425 @@
+/**
+ * The types of the JSON data that the report's web page reads. An ablation is a theorem with one assumption removed, a
+ * mutant is a deliberately wrong variant of a theorem that the tests should refute, and a demonstration is an
+ * experiment that measures a theorem's rate.
+ */
+
+import type { Stage } from '../../simulation/theorem.js';
+import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
+import type { ReproductionPlot } from '../../plots/reproduction.js';
+import type { IterationsToTarget } from '../session/iterationsToTarget.js';
+import type { Curve } from '../session/picture.js';
+import type { LiveAnswer } from '../session/protocol.js';
+import type { Area } from '../../api/catalog/areas.js';
+
+export const REPORT_SCHEMA = 'boundlab/report@2';
+
+/** The data of the first screen. It is small, so that the screen appears at once. */
+export interface FirstData {
+  readonly version: string;
+  readonly seed: number;
+  readonly level: string;
+  readonly front?: Front;
+}
+
+/** The lists of the report. Formulas are already MathML, so the page needs no typesetter. */
+export interface ReportData extends FirstData {
+  readonly schema: typeof REPORT_SCHEMA;
+  /** In textbook order. */
+  readonly areas: readonly Area[];
+  /** In the order of the areas, by title within one. */
+  readonly theorems: readonly TheoremSummary[];
+  /** The learning-rate schedules by name, each with 100 rates and peak 1. */
+  readonly schedules: Readonly<Record<string, ScheduleShape>>;
+  readonly guarantees: Known;
+  /** The reading orders. The handbook's own order comes first. */
+  readonly orders: readonly OrderEntry[];
+  /** The stored results of the demonstrations. */
+  readonly rates: readonly RateEntry[];
+  /** The notebooks, without their contents. */
+  readonly notebooks: readonly Omit<RenderedNotebook, 'html'>[];
+}
+
+/** The figure of one demonstration, with its caption. */
+export interface RateEntry extends ReproductionPlot {
+  readonly id: string;
+  readonly demoIndex: number;
+  /** The scenarios, in words. */
+  readonly problem: readonly string[];
+  readonly note?: string;
+}
+
+/** An order in which theorems can be read. */
+export interface OrderEntry {
+  /** 'book', or the key of a survey. */
+  readonly key: string;
+  /** 'Wang and Choromanska 2025' */
+  readonly name: string;
+  /** The full citation of the survey. */
+  readonly source?: string;
+  readonly chapters: readonly ChapterEntry[];
+}
+
+export interface ChapterEntry {
+  readonly title: string;
+  readonly asks?: string;
+  readonly answers: readonly AnswerEntry[];
+}
+
+/** A question, or a result of a survey, and the theorems that answer it. */
+export interface AnswerEntry {
+  readonly asks: string;
+  readonly theorems: readonly string[];
+  /** What the theorems leave open. */
+  readonly but?: string;
+}
+
+/** A notebook as HTML. */
+export interface RenderedNotebook {
+  readonly name: string;
+  readonly title: string;
+  /** The ids of the theorems that it mentions. */
+  readonly theorems: readonly string[];
+  readonly html: string;
+}
+
+/** Bounds on the gap for several methods, with normalized constants. */
+export interface Compared {
+  readonly steps: readonly number[];
+  /** Condition numbers L/mu. */
+  readonly conditions: readonly number[];
+  readonly lines: readonly BoundCurve[];
+  /** The normalization, such as 'L = D = 1'. */
+  readonly unit?: string;
+}
+
+export interface BoundCurve {
+  readonly id: string;
+  readonly method: string;
+  /** One list of values for each condition number. A value is null if the bound does not apply at that iteration. */
+  readonly bounds: readonly (readonly (number | null)[])[];
+}
+
+/** The function classes in the table of best known guarantees. */
+export type KnownClass = 'kinks' | 'convex' | 'strong' | 'pl' | 'smooth';
+
+/** The best guarantee for each function class, with exact and with stochastic gradients. */
+export interface Known {
+  readonly steps: readonly number[];
+  /** Condition numbers L/mu. */
+  readonly conditions: readonly number[];
+  /** Standard deviations of a gradient. */
+  readonly noises: readonly number[];
+  readonly rows: readonly { readonly about: KnownClass; readonly exact: KnownCell; readonly noisy: KnownCell }[];
+  readonly bounds: readonly KnownBound[];
+}
+
+/** The best guarantee for each condition number, noise level and number of iterations. */
+export type KnownCell = readonly (KnownBest | null)[];
+
+/** The index of the best bound, its value, and a matching lower bound. */
+export type KnownBest = readonly [bound: number, value: number, limit?: KnownLimit];
+
+/**
+ * A lower bound for first-order methods. With `exact`, it equals the upper bound. With `constant`, no method reaches
+ * the upper bound in a tenth of the iterations, for any horizon and condition number.
+ */
+export type KnownLimit = readonly [matches: 'exact' | 'constant', id: string, claim: number];
+
+export interface KnownBound {
+  readonly id: string;
+  readonly claim: number;
+  readonly title: string;
+  readonly math: MathText;
+  /** The best values of its free parameters. */
+  readonly chosen?: MathText;
+}
+
+/** MathML of a formula. */
+export type MathText = string;
+
+/** `refuted` marks a known false claim that is violated as expected, and `wrong` an unexpected verdict. */
+export type State = 'holds' | 'refuted' | 'wrong' | 'inconclusive' | 'not checked';
+
+/** The function class of a theorem, for the page's filters. */
+export type FunctionSetting = 'convex' | 'strong' | 'kinks' | 'nonconvex' | 'other';
+
+/** The fields of a theorem that lists show. */
+export interface TheoremSummary {
+  readonly id: string;
+  readonly area: string;
+  readonly title: string;
+  /** The summary, with its formulas as plain text. */
+  readonly summary?: string;
+  readonly tier?: 'core' | 'supplement';
+  /** Who published it, and when. */
+  readonly by: string;
+  readonly math: MathText;
+  /** The formula of a known false claim. `claimed` states it in words. */
+  readonly refuted?: MathText;
+  readonly claimed?: string;
+  /** The formulas `math` and `refuted` as plain text, for browsers without JavaScript. The page's script does not get them. */
+  readonly statement: string;
+  readonly falseStatement?: string;
+  /** The index of that false claim among the theorem's claims. */
+  readonly falseClaim?: number;
+  /** The work and the theorem number of the false claim. It is undefined for folklore. */
+  readonly claimedIn?: string;
+  /** The authors of the refutation, if it is published. */
+  readonly foundBy?: string;
+  readonly state: State;
+  /** Whether every claim that is expected to hold has a checked proof. */
+  readonly isProved: boolean;
+  /** The largest observed ratio measured/bound. */
+  readonly tight: number | null;
+  readonly breaks?: string;
+  readonly setting: FunctionSetting;
+  readonly isNoisy: boolean;
+  /** The rank among the textbook results, if the theorem is one of them. */
+  readonly textbook?: number;
+}
+
+export interface ScheduleShape {
+  readonly summary: string;
+  readonly rates: readonly number[];
+}
+
+/** The theorem on the front page, simulated at each step size of its slider. */
+export interface Front {
+  readonly id: string;
+  /** The id of the theorem that gives the exact worst case for longer steps. */
+  readonly exact: string;
+  readonly math: MathText;
+  readonly frames: readonly Frame[];
+}
+
+/** Gradient descent on the worst-case function for one step size, with L = D = 1. */
+export interface Frame {
+  readonly h: number;
+  readonly picture: Curve;
+  readonly gaps: readonly number[];
+  readonly bounds: readonly number[];
+  /** Whether the step size satisfies the hypothesis, or else whether the bound still holds. */
+  readonly zone: 'proved' | 'still true' | 'broken';
+}
+
+export interface AssumptionEntry {
+  readonly property: string;
+  /** The problem component: objective, noise, network or compressor. */
+  readonly axis: string;
+  /** 'smooth(L)@each' */
+  readonly text: string;
+  readonly definition: string;
+  readonly math: MathText;
+}
+
+/** A claim about the exact worst case over the whole class, at the best value of a parameter where one is chosen. */
+export interface ExtremeEntry extends Pick<ClaimEntry, 'summary' | 'standing' | 'verdict'> {
+  readonly math: MathText;
+  readonly best?: string;
+}
+
+/** Everything about one theorem; loaded when its page is opened. */
+export interface TheoremEntry extends TheoremSummary {
+  /** The summary with its formulas typeset, if it has any. */
+  readonly summaryHtml?: string;
+  /** A sentence on the horizon from which the bound is below the trivial one. */
+  readonly informativeFrom?: string;
+  readonly about?: string;
+  readonly sources: readonly SourceEntry[];
+  readonly claims: readonly ClaimEntry[];
+  readonly extremes: readonly ExtremeEntry[];
+  readonly assumptions: readonly AssumptionEntry[];
+  /** Parameters with their ranges or formulas, and the conditions among them. */
+  readonly region: readonly MathText[];
+  /** The ids of other theorems that bound the same quantity for the same method. */
+  readonly related: readonly string[];
+  /** The theorem's bound, followed by those of other methods for the same function class. */
+  readonly compared?: Compared;
+  /** The instance with the largest measured/bound. */
+  readonly tightest?: TestCaseEntry & { readonly ratio: number; readonly claim: number };
+  readonly refutation?: RefutationEntry;
+  readonly mutants: readonly MutantEntry[];
+  readonly counterexamples: readonly CounterexampleEntry[];
+  readonly verdict?: VerdictEntry;
+  /** The iterations until the bound is small, for the initial test case. */
+  readonly reach?: IterationCountEntry;
+  /** The precomputed initial figure, or the reason why there is none. */
+  readonly opening: LiveAnswer | { readonly none: string };
+}
+
+/** The iterations until a bound is below several targets. */
+export interface IterationCountEntry {
+  /** 'a gap', 'a squared distance' */
+  readonly what: string;
+  readonly from: number;
+  readonly reached: readonly (IterationsToTarget & {
+    /** The best values of the free parameters. */
+    readonly parameters: readonly { readonly label: string; readonly value: number }[];
+  })[];
+}
+
+export interface SourceEntry {
+  readonly text: string;
+  /** 'Karimi, Nutini, Schmidt 2016, Theorem 4' */
+  readonly short: string;
+  readonly link?: string;
+  readonly bibtex?: string;
+}
+
+export interface ClaimEntry {
+  /** The text before the formula: 'Let f be convex and L-smooth. Then x_{k+1} = ... satisfies'. */
+  readonly sentence: readonly SentenceEntry[];
+  /** The formula in pieces between which lines may break. */
+  readonly terms: readonly TermEntry[];
+  /** LaTeX, to copy: the formula, and the theorem with its sources. */
+  readonly latex: string;
+  readonly cited: string;
+  /** '<=', '>=', '=' or '<=>'. */
+  readonly is: string;
+  /** The symbols that the sentence does not introduce. */
+  readonly symbols: readonly SymbolEntry[];
+  /** The conditions under which the claim applies. */
+  readonly when: readonly MathText[];
+  /** The conditions that only exclude values that rounding would spoil. */
+  readonly compared: readonly MathText[];
+  readonly summary?: string;
+  /** Whether the claim is published, proved by machine, derived or conjectured, as a phrase. */
+  readonly standing?: string;
+  readonly assumes: readonly AssumptionEntry[];
+  readonly quantifier: { readonly kind: string; readonly text: string };
+  readonly verdict?: Outcome;
+  readonly expected: 'holds' | 'violated';
+  /** The origin of a known false claim. */
+  readonly published?: Published;
+  readonly tightness: number | null;
+  /** The test method. */
+  readonly how?: string;
+  readonly reason?: string;
+  readonly flags: readonly string[];
+  /** A sentence on the constants of the bound that the tests do not determine. */
+  readonly insensitiveConstants?: string;
+  readonly why?: WhyEntry;
+  /** The idea of the proof as HTML sentences, if there is no outline. No machine has checked it. */
+  readonly idea?: readonly string[];
+  readonly proof?: ProofEntry;
+  /** The version of Lean that accepted the proof, if one did. */
+  readonly lean?: string;
+}
+
+/** The outline of a proof, in at most four lines. */
+export interface WhyEntry {
+  readonly lines: readonly {
+    readonly math: MathText;
+    /** Its reason, as HTML. */
+    readonly by: string;
+    /** The indices of the ablations that remove an assumption that this line uses. */
+    readonly fails: readonly number[];
+  }[];
+  readonly closing?: string;
+}
+
+/** The files that Lean has accepted. The page loads them on demand. */
+export interface LeanFiles {
+  readonly version: string;
+  /** The definitions and lemmas with which every file starts. */
+  readonly prelude: string;
+  /** The rest of each file, by theorem and claim: 'gd/pl-linear 0'. */
+  readonly proofs: Readonly<Record<string, string>>;
+}
+
+/** A piece of a sentence as HTML. */
+export interface SentenceEntry {
+  readonly html: string;
+  /** The index of the ablation that removes it. */
+  readonly without?: number;
+}
+
+export interface TermEntry {
+  readonly math: MathText;
+  /** The description of the term, if it has one. */
+  readonly summary?: string;
+}
+
+/** Who made a claim, and in which words. */
+export interface Published {
+  readonly by: string;
+  readonly quote?: string;
+}
+
+/** The index of the claim that a page opens with: the first true one, since the headline is about that. */
+export function firstClaim(claims: readonly { readonly expected: 'holds' | 'violated' }[]): number {
+  return Math.max(
+    0,
+    claims.findIndex(({ expected }) => expected === 'holds'),
+  );
+}
+
+export interface SymbolEntry {
+  readonly symbol: string;
+  readonly math: MathText;
+  readonly description: string;
+  /** The definition, formula or range of the symbol. */
+  readonly meaning?: MathText;
+}
+
+export interface ProofEntry {
+  /** The parameters for which the proof was verified. It is undefined if the proof was not checked. */
+  readonly region?: readonly string[];
+  /** Sentences with MathML in them, a paragraph each. */
+  readonly lines: readonly string[];
+  readonly latex: string;
+}
+
+/** A test case, represented by the command that runs it. */
+export interface TestCaseEntry {
+  /** Undefined if it is too long for a page. */
+  readonly command?: string;
+}
+
+export interface RefutationEntry extends TestCaseEntry {
+  readonly claim: number;
+  /** The factor by which the bound is violated, which is above 1. */
+  readonly ratio: number | null;
+  readonly measured: string;
+  readonly bound: string;
+  readonly digits: number;
+}
+
+export interface MutantEntry {
+  readonly claim: number;
+  readonly math: MathText;
+  /** What else it changes, in words. */
+  readonly extra?: string;
+  readonly why: string;
+  readonly status?: 'killed' | 'survived';
+  readonly ratio: number | null;
+  readonly scenario?: string;
+  readonly reason?: string;
+}
+
+export interface CounterexampleEntry {
+  /** A short label for the missing assumption. */
+  readonly breaks: string;
+  readonly drops: string;
+  readonly why: string;
+  readonly claim: number;
+  readonly verdict?: Outcome;
+  readonly ratio: number | null;
+  readonly reason?: string;
+}
+
+export interface VerdictEntry {
+  readonly expected: 'holds' | 'violated';
+  readonly seconds: number;
+  readonly stages: Readonly<Record<Stage, StageOutcome>>;
+  readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
+  readonly scenarios: readonly Pick<SettingReport, 'name' | 'instances' | 'comparisons' | 'maxRatio'>[];
+  readonly worstCases: readonly Pick<ExactRecord, 'claim' | 'exactness' | 'boundOverWorst'>[];
+  readonly runs: number;
+  /** The logarithm of the largest e-value against a sampled claim. `level` is the threshold for rejection. */
+  readonly logEValue: number | null;
+  readonly level: number | null;
+  /** The sampled mean closest to its bound, as a fraction of the bound. */
+  readonly interval?: SampledInterval;
+}

@@ -1,0 +1,113 @@
+/** Summarizes a theorem for the lists of the page. */
+import { tierOf } from '../../library/loadTheorem.js';
+import { requirement } from '../../problems/assumption.js';
+import { citation, workText } from '../../simulation/reference.js';
+import type { Library } from '../../simulation/registry.js';
+import type { Claim, Theorem } from '../../simulation/theorem.js';
+import type { Verdict } from '../../testing/verdict.js';
+import { selfContainedStatement } from '../../api/catalog/listEntry.js';
+import { verdictStatus } from '../../format/explain.js';
+import { mathText } from '../../common/mathText.js';
+import { ablationLabel } from './ablationLabels.js';
+import { familyOf } from '../../api/catalog/areas.js';
+import { type FunctionSetting, firstClaim, type State, type TheoremSummary } from './data.js';
+import { displayedClaim } from './displayedClaim.js';
+import type { ReportInput } from './input.js';
+import { mathml } from '../../common/mathml.js';
+import { prose } from './prose.js';
+import { publishedOf } from './published.js';
+import { rounded } from './rounded.js';
+import { textbookRank } from './textbook.js';
+
+/** Builds the fields of a theorem that lists show. */
+export function listed(id: string, { library, verdicts }: ReportInput): TheoremSummary {
+  const theorem = library.theorems[id];
+  const verdict = verdicts.get(id);
+  const { title, summary, claims, ablations } = theorem;
+  const by = authors(theorem, library);
+  // The tightness of a high-probability claim is a failure rate, and not a fraction of the bound.
+  const ratios = (verdict?.claims ?? []).flatMap(({ tightness, expected }, i) =>
+    tightness === null || expected === 'violated' || claims[i]?.quantifier.kind === 'with-probability'
+      ? []
+      : [tightness],
+  );
+  const falseClaim = claims.find(({ expected }) => expected === 'violated');
+  const math = (claim: Claim): string => mathml(displayedClaim(theorem, claim).latex);
+  return {
+    id,
+    area: familyOf(id),
+    title: prose(title),
+    summary: summary && prose(mathText(summary)),
+    tier: tierOf(theorem),
+    by,
+    math: math(claims[firstClaim(claims)]),
+    refuted: falseClaim && math(falseClaim),
+    statement: selfContainedStatement(claims[firstClaim(claims)], theorem),
+    falseStatement: falseClaim && selfContainedStatement(falseClaim, theorem),
+    claimed: falseClaim && publishedOf(falseClaim, library)?.quote,
+    falseClaim: falseClaim && claims.indexOf(falseClaim),
+    claimedIn: falseClaim && workOf(falseClaim, library),
+    foundBy: falseClaim && isRefutedInPrint(theorem, library) ? by : undefined,
+    state: stateOf(verdict),
+    isProved: verdict !== undefined && isProved(verdict),
+    tight: ratios.length > 0 ? rounded(Math.max(...ratios)) : null,
+    breaks: ablations[0] && ablationLabel(ablations[0], theorem),
+    ...settingOf(theorem, library),
+    textbook: textbookRank(id),
+  };
+}
+
+/** Cites the work that contains a false claim, as in 'Kingma, Ba 2015, Corollary 4.2'. */
+function workOf({ summary = '' }: Claim, { works }: Library): string | undefined {
+  const { work, short } = citation(summary.replace(/^published: /, ''), works);
+  return work && prose(short);
+}
+
+/**
+ * Tests whether a publication has already refuted the theorem's false claim. This is assumed if the corrected claim is
+ * marked as published, or if the theorem cites a numbered part of its first source.
+ */
+function isRefutedInPrint({ claims, sources: [first = ''] }: Theorem, { works }: Library): boolean {
+  return claims[firstClaim(claims)].standing?.kind === 'published' || /\d/.test(citation(first, works).at ?? '');
+}
+
+function isProved({ claims, proofs }: Verdict): boolean {
+  const trueClaims = claims.filter(({ expected }) => expected === 'holds');
+  const hasProof = (index: number): boolean => proofs.some(({ claim, region }) => claim === index && region);
+  return trueClaims.length > 0 && trueClaims.every(({ index, verdict }) => verdict === 'holds' && hasProof(index));
+}
+
+function stateOf(verdict: Verdict | undefined): State {
+  if (!verdict) return 'not checked';
+  const state = verdictStatus(verdict);
+  if (state !== 'as expected') return state;
+  return verdict.expected === 'violated' ? 'refuted' : 'holds';
+}
+
+/**
+ * Returns the authors and the year of the first source, as in 'Drori, Teboulle 2014'. A text such as 'folklore' stays
+ * as it is.
+ */
+function authors({ sources }: Theorem, { works }: Library): string {
+  const [first] = sources;
+  if (first === undefined) return '';
+  const { work, text } = citation(first, works);
+  return work ? workText(work) : prose(text);
+}
+
+/** Classifies a theorem for the page's filters: by function class, and by whether the gradients are stochastic. */
+function settingOf({ assumptions }: Theorem, library: Library): { setting: FunctionSetting; isNoisy: boolean } {
+  const properties = assumptions.map((text) => requirement(text).property);
+  const has = (...names: string[]): boolean => names.some((name) => properties.includes(name));
+  const isSmooth = has('smooth', 'sublevel-smooth', 'generalized-smooth');
+  const setting = has('strongly-convex', 'pl', 'quadratic-growth', 'kl')
+    ? 'strong'
+    : has('convex')
+      ? isSmooth
+        ? 'convex'
+        : 'kinks'
+      : isSmooth
+        ? 'nonconvex'
+        : 'other';
+  return { setting, isNoisy: properties.some((name) => library.assumptions[name]?.axis === 'noise') };
+}

@@ -1,0 +1,88 @@
+/** The use case `report`: the data of the handbook page. */
+
+import { InstanceError } from '../../common/errors.js';
+import type { Library } from '../../simulation/registry.js';
+import type { Verdict } from '../../testing/verdict.js';
+import type { Findable } from '../../api/catalog/findable.js';
+import { type Control, reporter } from '../../api/control.js';
+import { readingOrders } from '../../api/handbook.js';
+import { reportData, searchTexts, theoremEntries } from './assemble.js';
+import type { LeanFiles, RenderedNotebook, ReportData, TheoremEntry } from './data.js';
+import type { ReportInput } from './input.js';
+import { leanFiles } from './leanFiles.js';
+import { type Notebook, renderNotebook } from './notebook.js';
+import { reasonsIn } from './reasons.js';
+import type { WorkPlan } from '../../api/tasks.js';
+
+/** The theorems of a report, and the results of checking them. */
+export interface CheckedTheorems {
+  readonly library: Library;
+  readonly ids: readonly string[];
+  readonly seed: number;
+  readonly level: string;
+  /** A theorem without a verdict appears as not checked. */
+  readonly verdicts: readonly Verdict[];
+}
+
+/** The files of the build that a report includes. */
+export interface ReportAssets {
+  readonly version: string;
+  /** The text of reasons.md, which explains the setting and the argument of each theorem. */
+  readonly reasons: string;
+  /** Parsed notebooks by name, in reading order. */
+  readonly notebooks: readonly (readonly [name: string, notebook: Notebook])[];
+}
+
+/** The data of the page. src/web turns it into one HTML file or into a website. */
+export interface ReportContent {
+  readonly data: ReportData;
+  readonly search: readonly Findable[];
+  /** In the order of `data.theorems`. */
+  readonly entries: readonly TheoremEntry[];
+  readonly notebooks: readonly RenderedNotebook[];
+  readonly lean?: LeanFiles;
+}
+
+/**
+ * Computes the statements, figures and search index of the handbook page. It reports progress after each theorem.
+ *
+ * @example
+ * report({ library, ids: [id], seed: 1, level: 'default', verdicts: [check(id)] }, assets).entries[0].title;
+ */
+export function report(checked: CheckedTheorems, assets: ReportAssets, control?: Control): ReportContent {
+  const { library, ids, seed, level } = checked;
+  const verdicts = new Map(checked.verdicts.map((verdict) => [verdict.id, verdict]));
+  const lean = leanFiles({ ids, library, verdicts });
+  const notebooks = assets.notebooks.map(([name, notebook]) => renderNotebook(name, notebook, ids));
+  const input: ReportInput = {
+    ...{ version: assets.version, seed, level, library, ids, verdicts, lean, notebooks },
+    orders: readingOrders,
+    reasons: reasonsIn(assets.reasons),
+    progress: (id) => reporter(control)(`${id}: drawn`),
+  };
+  const entries = theoremEntries(input);
+  return { data: reportData(input), search: searchTexts(input), entries, notebooks, lean };
+}
+
+/**
+ * Splits the theorems of a folder of saved results into those that a report can show and those that the library lacks.
+ *
+ * @throws {@link InstanceError} unless the folder holds the verdicts of one seed.
+ */
+export function selectSavedTheorems(
+  folder: string,
+  { theorems, work, seeds }: WorkPlan,
+  library: Library,
+): { ids: string[]; unknownIds: string[] } {
+  if (work !== undefined || seeds !== undefined)
+    throw new InstanceError({
+      where: folder,
+      problem:
+        work === undefined
+          ? `the folder has the verdicts of ${seeds} seeds, but a report uses one seed`
+          : `the folder has results of boundlab ${work}, not verdicts`,
+      advice: 'Use a folder from `boundlab check --out` with a single seed.',
+    });
+  const isInLibrary = (id: string): boolean => library.theorems[id] !== undefined;
+  return { ids: theorems.filter(isInLibrary), unknownIds: theorems.filter((id) => !isInLibrary(id)) };
+}

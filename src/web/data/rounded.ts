@@ -1,0 +1,25 @@
+/** Rounds the numbers of the report, to keep the page small. */
+
+import type { Picture } from '../session/picture.js';
+
+/** Rounds to five significant digits. */
+export function rounded(x: number): number {
+  return Number.isFinite(x) ? Number(x.toPrecision(5)) : x;
+}
+
+/** Rounds all values of a record. */
+export function mapped(named: Readonly<Record<string, number>>): Record<string, number> {
+  return Object.fromEntries(Object.entries(named).map(([name, value]) => [name, rounded(value)]));
+}
+
+/** Rounds a picture to four digits, a tenth of a pixel. The values of a contour plot need only three. */
+export function roundedPicture<P extends Picture>(picture: P): P {
+  const short = withDigits(picture, 4);
+  return picture.kind === 'plane' ? { ...short, values: withDigits(picture.values, 3) } : short;
+}
+
+/** Rounds every number of JSON data to significant digits. */
+export const withDigits = <Data>(data: Data, digits: number): Data =>
+  JSON.parse(JSON.stringify(data), (_, value) =>
+    typeof value === 'number' ? Number(value.toPrecision(digits)) : value,
+  );

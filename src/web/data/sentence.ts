@@ -1,0 +1,216 @@
+/**
+ * Builds the English sentence that states the hypotheses and the method before the formula of a claim. An ablation is a
+ * counterexample to the theorem with one hypothesis removed. Each piece of the sentence records in `drops` which
+ * hypothesis it states, so that the page can link the piece to its ablation.
+ */
+
+import { unfold } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { conjuncts, isApply, isLiteral } from '../../language/ir/traverse.js';
+import { formulaText } from '../../language/print/formula.js';
+import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
+import { parseExpression } from '../../language/syntax/parser.js';
+import { isCondition, requirement } from '../../problems/assumption.js';
+import { closureOfNames } from '../../problems/facts.js';
+import { statedAssumption } from '../../problems/statedAssumption.js';
+import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
+import { type Library, lookUpAssumption, rules } from '../../simulation/registry.js';
+import type { Claim, Theorem } from '../../simulation/theorem.js';
+import { toLatex } from '../../api/formulas.js';
+import { type AssumptionPhrase, PHRASES, type PhraseSubject } from './assumptionPhrases.js';
+import { methodTextOf } from './methodText.js';
+import { prose } from './prose.js';
+
+/** A piece of the sentence before a formula, as LaTeX text. */
+export interface SentencePart {
+  readonly text: string;
+  /** The name under which an ablation removes this piece, such as 'pl', 'h' or 'exact line search'. */
+  readonly drops?: string;
+}
+
+/**
+ * Builds a sentence such as 'Let f be L-smooth. Then x_{k+1} = ... with ... satisfies'. It names the assumptions, the
+ * method, its parameters, and any other hypothesis that an ablation removes.
+ *
+ * @param setting - An opening sentence, for a theorem whose setting is defined only by the code of its experiment.
+ */
+export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, setting?: string): SentencePart[] {
+  const typesetter = new Typesetter(theorem);
+  const dropped = droppedFrom(theorem, claim);
+  const assumed = assumedIn(theorem, claim, library, dropped).map((text) => clauseFor(text, library, typesetter));
+  const sentences: SentencePart[] = [
+    ...(setting ? [{ text: `${setting} ` }] : []),
+    ...[...new Set(assumed.map(({ about }) => about))].flatMap((about) =>
+      sentenceAbout(
+        about,
+        assumed.filter((one) => one.about === about),
+      ),
+    ),
+    ...customFunctionParts(theorem, typesetter),
+  ];
+  const method = methodParts(theorem, claim, typesetter);
+  const mentioned = [...sentences, ...method].flatMap(({ drops }) => drops ?? []);
+  const given = joined(
+    dropped
+      // Without a method, a parameter belongs to the experiment, and the list of symbols explains it.
+      .filter(
+        (drops) => !drops.split(', ').some((one) => mentioned.includes(one) || Object.hasOwn(theorem.parameters, one)),
+      )
+      .map((drops) => [{ text: plainText(drops), drops }]),
+  );
+  if (method.length > 0)
+    return [
+      ...sentences,
+      { text: 'Then ' },
+      ...method,
+      ...(given.length > 0 ? [{ text: ', given ' }, ...given, { text: ',' }] : []),
+      { text: ' satisfies' },
+    ];
+  if (given.length > 0) return [...sentences, { text: setting ? 'Then, given ' : 'Given ' }, ...given, { text: ',' }];
+  return sentences.length > 0 ? [...sentences, { text: 'Then' }] : [];
+}
+
+/** Returns the hypotheses that the ablations of a claim remove. */
+function droppedFrom({ ablations, claims }: Theorem, claim: Claim): string[] {
+  const own = ablations.filter(({ claim: index = 0, anyClaim }) => anyClaim || claims[index] === claim);
+  return [...new Set(own.map(({ drops }) => drops.replaceAll('==', '=')))];
+}
+
+/** Returns the assumptions, without those that follow from others and have no ablation. */
+function assumedIn(theorem: Theorem, claim: Claim, library: Library, dropped: readonly string[]): string[] {
+  const all = [...new Set([...theorem.assumptions, ...claim.assumes])];
+  const facts = all.map((text) => requirement(text).fact);
+  const implications = rules(library);
+  return all.filter((text, i) => {
+    const { property, symbols } = requirement(text);
+    // The phrase for a constraint set already mentions the minimizer.
+    if (property === 'minimizer' && facts.includes('constrained')) return false;
+    const others = facts.filter((fact) => fact !== facts[i]);
+    return dropped.includes(property) || symbols.length > 0 || !closureOfNames(others, implications).has(facts[i]);
+  });
+}
+
+/** What one assumption says about its subject, such as 'convex' with the verb 'be'. */
+interface Clause extends SentencePart {
+  /** The subject of its sentence: '$f$', 'each $f_i$'. */
+  readonly about: string;
+  readonly verb: AssumptionPhrase[1];
+}
+
+const SUBJECTS: Readonly<Record<PhraseSubject, string>> = {
+  f: '$f$',
+  g: '$g$',
+  d: '$d_k$',
+  A: 'it',
+  C: 'the compressor $C$',
+  W: 'the network $W$',
+  X: 'the set $X$',
+  losses: 'the losses $\\ell_t$',
+};
+
+function clauseFor(text: string, library: Library, typesetter: Typesetter): Clause {
+  const needed = requirement(text);
+  const { property, subject } = needed;
+  const assumption = lookUpAssumption(library, needed, text);
+  if (!Object.hasOwn(PHRASES, property)) {
+    const { latex, definition } = statedAssumption(assumption, needed);
+    const isFormula = isCondition(property) || assumption.holds !== undefined;
+    return {
+      about: '$f$',
+      verb: isFormula ? 'satisfy' : 'let',
+      text: isFormula ? `$${latex}$` : plainText(definition.replace(/\.$/, '')),
+      drops: property,
+    };
+  }
+  const [about, verb, description] = PHRASES[property];
+  const symbols = (assumption.constants ?? []).map(({ symbol }, i) => needed.symbols[i] ?? symbol);
+  const withSymbols = description.replaceAll(/#(\d)/g, (_, number) => typesetter.symbol(symbols[Number(number) - 1]));
+  return {
+    about: subject === 'each' ? 'each $f_i$' : about === 'A' && subject ? `the operator $${subject}$` : SUBJECTS[about],
+    verb,
+    text: `${withSymbols}${subject === 'set' ? ' on $X$' : ''}`,
+    drops: property,
+  };
+}
+
+/** 'Let f be convex and L-smooth, and have a minimizer. ' */
+function sentenceAbout(about: string, clauses: readonly Clause[]): SentencePart[] {
+  const of = (kind: AssumptionPhrase[1]): SentencePart[][] =>
+    clauses.filter(({ verb }) => verb === kind).map(({ text, drops }) => [{ text, drops }]);
+  const groups = (['be', 'satisfy', 'have'] as const).flatMap((verb) =>
+    of(verb).length > 0 ? [[{ text: `${verb} ` }, ...joined(of(verb))]] : [],
+  );
+  // "Of variance at most ..." needs a noun before it.
+  if (of('of').length > 0 && groups.length === 0) groups.push([{ text: 'be a gradient' }]);
+  return [
+    ...of('let').flatMap((parts) => [...parts, { text: '. ' }]),
+    ...(groups.length === 0
+      ? []
+      : [
+          { text: `Let ${about} ` },
+          ...joined(groups, ', and '),
+          ...(of('of').length > 0 ? [{ text: ' of ' }, ...joined(of('of'))] : []),
+          { text: '. ' },
+        ]),
+  ];
+}
+
+/** 'a, b and c' */
+function joined(all: readonly (readonly SentencePart[])[], last = ' and ', between = ', '): SentencePart[] {
+  return all.flatMap((parts, i) => (i === 0 ? parts : [{ text: i === all.length - 1 ? last : between }, ...parts]));
+}
+
+/** States the theorem's custom function and the ranges of its parameters. */
+function customFunctionParts({ given, method }: Theorem, typesetter: Typesetter): SentencePart[] {
+  if (!method || given.length === 0) return [];
+  const formulas = given.map((one) => {
+    const [, name, range] = /^(\w+) in (.*)$/.exec(one) ?? [];
+    return name === undefined
+      ? latexOfSyntax(parseExpression({ text: one, where: 'where' }))
+      : `${typesetter.symbol(name)} ${rangeLatex(range)}`;
+  });
+  return [{ text: 'Let ' }, ...joined(formulas.map((latex) => [{ text: `$${latex}$` }])), { text: '. ' }];
+}
+
+/** Typesets a range as '\in [0, 1]', '= 2', '\in \{1, \dots, 5\}' or '= (2, 1)'. */
+function rangeLatex(range: string): string {
+  const [, first, last] = /^(\S+)\.\.(\S+)$/.exec(range) ?? [];
+  if (last === 'inf') return `\\in \\{${toLatex(first)}, ${Number(first) + 1}, \\dots\\}`;
+  if (last) return `\\in \\{${toLatex(first)}, \\dots, ${toLatex(last)}\\}`;
+  const sets = range.split(/, (?![^[({]*[\])}])/);
+  if (sets.every((one) => !/^[[({]/.test(one)))
+    return sets.length === 1 ? `= ${toLatex(range)}` : `= (${sets.map((one) => toLatex(one)).join(', ')})`;
+  const each = sets.map((one) => (/^[[({]/.test(one) ? one : `{${one}}`).replaceAll(/[{}]/g, '\\$&'));
+  return `\\in ${each.join(' \\times ').replaceAll(/\binf\b/g, '\\infty')}`;
+}
+
+/** Tests whether a condition such as `D > 0` only excludes that the initial point is a minimizer. */
+const isTrivial = (condition: Expr): boolean =>
+  isApply(condition, '>') && unfold(condition.args[0]).op === 'variable' && isLiteral(condition.args[1], 0);
+
+/** States the update rule and its parameters. */
+function methodParts(theorem: Theorem, claim: Claim, typesetter: Typesetter): SentencePart[] {
+  const bound = theorem.method ? { method: theorem.method, with: theorem.with } : theorem.iterated;
+  if (!bound) return [];
+  const { lines, chosen } = methodTextOf(bound, theorem, claimExpression(claim));
+  const limits = theorem.where
+    .filter((condition) => !isTrivial(condition))
+    .flatMap(conjuncts)
+    .map((condition) => [
+      { text: `$${typesetter.formula(condition)}$`, drops: formulaText(condition, theorem.notation) },
+    ]);
+  const settings = [...chosen.map(({ latex, name }) => [{ text: `$${latex}$`, drops: name }]), ...limits];
+  // A loop contains commas, so the lines are separated by semicolons.
+  const between = bound.method.checked?.statements.some(({ kind }) => kind === 'repeat') ? '; ' : ', ';
+  return [
+    ...joined(
+      lines.map((line) => [{ text: `$${line}$` }]),
+      between,
+      between,
+    ),
+    ...(settings.length > 0 ? [{ text: ' with ' }, ...joined(settings)] : []),
+  ];
+}
+
+/** Converts plain text from a theorem file to LaTeX text. */
+const plainText = (description: string): string => prose(description).replaceAll('$', '');

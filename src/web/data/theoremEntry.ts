@@ -1,0 +1,293 @@
+/**
+ * Builds everything that the report's page shows about one theorem; data.ts describes the fields. The verdict is the
+ * result of checking the theorem. A mutant is a deliberately wrong variant that the check should refute. An ablation is
+ * a counterexample to the theorem without the hypothesis `drops`. An extreme is a claim about the exact worst case.
+ */
+
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import { conjuncts } from '../../language/ir/traverse.js';
+import { formulaText } from '../../language/print/formula.js';
+import { nameLatex } from '../../language/print/latexLayout.js';
+import { requirement } from '../../problems/assumption.js';
+import { statedAssumption } from '../../problems/statedAssumption.js';
+import { Typesetter } from '../../simulation/claimLatex.js';
+import { mutantText, quantifierText } from '../../simulation/describe.js';
+import { citation, type Work } from '../../simulation/reference.js';
+import { type Library, lookUpAssumption } from '../../simulation/registry.js';
+import { standingOf } from '../../simulation/standing.js';
+import { informativeFromOf } from '../../simulation/statement.js';
+import { applyChange, type Claim, type Mutant, type Theorem } from '../../simulation/theorem.js';
+import type { Verdict } from '../../testing/verdict.js';
+import { insensitiveConstantsText } from '../../format/evidence.js';
+import type { Session } from '../session/session.js';
+import { ablationLabel } from './ablationLabels.js';
+import { citedLatex } from './cited.js';
+import {
+  type AssumptionEntry,
+  type ClaimEntry,
+  type CounterexampleEntry,
+  type ExtremeEntry,
+  firstClaim,
+  type MutantEntry,
+  type RefutationEntry,
+  type TheoremEntry,
+  type VerdictEntry,
+} from './data.js';
+import { displayedClaim } from './displayedClaim.js';
+import { initialFigure } from './initialFigure.js';
+import type { ReportInput } from './input.js';
+import { listed } from './listed.js';
+import { mathml } from '../../common/mathml.js';
+import { proofEntry } from './proof.js';
+import { whyEntry } from './proofOutline.js';
+import { prose } from './prose.js';
+import { publishedOf } from './published.js';
+import { iterationCountEntry } from './reached.js';
+import { rounded } from './rounded.js';
+import { sentenceOf } from './sentence.js';
+import { symbolEntries, unexplained } from './symbols.js';
+import { testCaseEntry } from './testCaseEntry.js';
+import { parameterLatex } from './typeset.js';
+import { typesetText } from './typesetText.js';
+
+/** Builds the entry of a theorem from its definition and its verdict. */
+export function theoremEntry(
+  id: string,
+  input: ReportInput,
+  session: Session,
+): Omit<TheoremEntry, 'related' | 'compared'> {
+  const { library, verdicts } = input;
+  const theorem = library.theorems[id];
+  const verdict = verdicts.get(id);
+  const typesetter = new Typesetter(theorem);
+  const { summary, notes, sources, parameters, where } = theorem;
+  const record = verdict?.tightness;
+  const first = firstClaim(theorem.claims);
+  const opening = initialFigure(id, first, session, input.seed);
+  return {
+    ...listed(id, input),
+    summaryHtml: summary?.includes('$') ? typesetText(summary) : undefined,
+    informativeFrom: informativeFromOf(theorem, library)?.text,
+    about: notes && prose(notes),
+    sources: sources.map((source) => {
+      const { text, short, work } = citation(source, library.works);
+      return { text: prose(text), short: prose(short), link: work && linkOf(work), bibtex: work?.bibtex };
+    }),
+    claims: claimEntries(id, theorem, verdict, input),
+    extremes: extremeEntries(theorem, verdict, library),
+    assumptions: assumed(library, theorem.assumptions),
+    region: [
+      ...Object.entries(parameters).map(([name, rule]) =>
+        mathml(parameterLatex(typesetter.symbol(name), rule, typesetter.formula)),
+      ),
+      ...(theorem.horizonHypothesis ? [mathml(horizonLatex(theorem.horizonHypothesis, theorem.notation))] : []),
+      ...where.flatMap(conjuncts).map((condition) => mathml(typesetter.formula(condition))),
+    ],
+    tightest: record ? { ...testCaseEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
+    refutation: refutationEntry(id, theorem, verdict),
+    mutants: theorem.mutants.map((mutant, i) => mutantEntry(theorem, mutant, verdict?.mutants[i])),
+    counterexamples: counterexampleEntries(theorem, verdict),
+    verdict: verdict && verdictEntry(verdict),
+    reach: 'none' in opening ? undefined : iterationCountEntry(opening, theorem.claims[first], session, input.seed),
+    opening,
+  };
+}
+
+function horizonLatex([low, high]: readonly [number, number], { horizon } = DEFAULT_NOTATION): string {
+  const T = nameLatex(horizon);
+  if (low === high) return `${T} = ${low}`;
+  return Number.isFinite(high) ? `${low} \\le ${T} \\le ${high}` : `${T} \\ge ${low}`;
+}
+
+function standingText(claim: Pick<Claim, 'standing' | 'proof'>, { works }: Library): string | undefined {
+  const standing = standingOf(claim, works);
+  return standing && prose(standing.text).replace(/\.$/, '');
+}
+
+function linkOf({ arxiv, doi, url }: Work): string | undefined {
+  if (arxiv) return `https://arxiv.org/abs/${arxiv}`;
+  return doi ? `https://doi.org/${doi}` : url;
+}
+
+/** The text and formulas of each claim of a theorem, as its page shows them. */
+export function claimEntries(
+  id: string,
+  theorem: Theorem,
+  verdict: Verdict | undefined,
+  { library, lean, reasons }: ReportInput,
+): ClaimEntry[] {
+  const explanation = reasons?.get(id);
+  return theorem.claims.map((claim, i) => {
+    const result = verdict?.claims[i];
+    const displayed = displayedClaim(theorem, claim);
+    const isFirst = i === firstClaim(theorem.claims);
+    // The setting is stated only for the first claims, since later ones may concern another method or network.
+    const sentence = sentenceOf(theorem, claim, library, i === 0 || isFirst ? explanation?.setting : undefined);
+    const why = result?.verdict === 'violated' ? undefined : whyEntry(theorem, claim);
+    // The idea of a proof is not shown for a claim that failed its check.
+    const showsIdea = !why && isFirst && (result?.verdict !== 'violated' || claim.expected === 'violated');
+    const explained = unexplained(theorem, claim, displayed, sentence);
+    return {
+      sentence: sentence.map(({ text, drops }) => ({
+        html: typesetText(text),
+        without: ablationIndex(theorem, i, drops),
+      })),
+      terms: displayed.terms.map(({ latex, summary }) => ({
+        math: mathml(latex, { display: true }),
+        summary: summary && prose(summary),
+      })),
+      latex: displayed.latex,
+      cited: citedLatex(id, theorem, claim, { sentence, displayed, explained, library }),
+      is: claim.is,
+      symbols: symbolEntries(explained, theorem, claim, displayed),
+      when: displayed.when.map((one) => mathml(one)),
+      compared: displayed.compared.map((one) => mathml(one)),
+      summary: claim.summary && prose(claim.summary),
+      published: publishedOf(claim, library),
+      standing: standingText(claim, library),
+      assumes: assumed(library, claim.assumes),
+      quantifier: { kind: claim.quantifier.kind, text: prose(quantifierText(claim.quantifier)) },
+      verdict: result?.verdict,
+      expected: claim.expected,
+      tightness: result?.tightness == null ? null : rounded(result.tightness),
+      how: result?.testMethod,
+      reason: result?.reason && prose(result.reason),
+      flags: result?.flags ?? [],
+      insensitiveConstants: result && insensitiveConstantsText(result),
+      why,
+      idea: showsIdea ? explanation?.why?.map(typesetText) : undefined,
+      proof: proofEntry(theorem, i, claim, verdict),
+      lean: lean?.proofs[`${id} ${i}`] && lean.version,
+    };
+  });
+}
+
+/** Finds the ablation that removes a piece of a claim's sentence. */
+function ablationIndex({ ablations }: Theorem, claim: number, drops: string | undefined): number | undefined {
+  const found = ablations.findIndex(
+    (example) =>
+      drops !== undefined &&
+      (example.anyClaim || (example.claim ?? 0) === claim) &&
+      [example.drops, ...example.drops.split(', ')].some((one) => one.replaceAll('==', '=') === drops),
+  );
+  return found < 0 ? undefined : found;
+}
+
+function extremeEntries(theorem: Theorem, verdict: Verdict | undefined, library: Library): ExtremeEntry[] {
+  const typesetter = new Typesetter(theorem);
+  return theorem.worstCaseClaims.map((extreme, i) => {
+    const { best, left, summary } = extreme;
+    const worst = `${best ? `\\min_{${typesetter.symbol(best)}}\\, ` : ''}\\sup\\, (${typesetter.formula(left)})`;
+    return {
+      math: mathml(`${worst} ${typesetter.bound(extreme)}`, { display: true }),
+      best: best && mathml(typesetter.symbol(best)),
+      summary: summary && prose(summary),
+      standing: standingText(extreme, library),
+      verdict: verdict?.claims[theorem.claims.length + i]?.verdict,
+    };
+  });
+}
+
+/** Returns assumptions with their definitions, in the theorem's symbols. */
+function assumed(library: Library, texts: readonly string[]): AssumptionEntry[] {
+  return texts.map((text) => {
+    const needed = requirement(text);
+    const { property } = needed;
+    const assumption = lookUpAssumption(library, needed, text);
+    const { definition, latex } = statedAssumption(assumption, needed);
+    return { property, axis: assumption.axis, text, definition: prose(definition), math: mathml(latex) };
+  });
+}
+
+function refutationEntry(id: string, theorem: Theorem, verdict: Verdict | undefined): RefutationEntry | undefined {
+  const found = verdict?.counterexample;
+  if (!found) return undefined;
+  const { claim, measured, bound, digits, replay } = found;
+  const [left, right] = [Number(measured), Number(bound)];
+  const ratio = theorem.claims[claim].is === '>=' ? right / left : left / right;
+  return {
+    ...testCaseEntry(id, found, replay),
+    claim,
+    ratio: Number.isFinite(ratio) ? rounded(ratio) : null,
+    measured,
+    bound,
+    digits,
+  };
+}
+
+function mutantEntry(theorem: Theorem, mutant: Mutant, result: Verdict['mutants'][number] | undefined): MutantEntry {
+  const [claim] = applyChange(theorem, mutant).claims;
+  return {
+    claim: mutant.claim ?? 0,
+    math: mathml(new Typesetter(theorem)[mutant.left === undefined ? 'bound' : 'claim'](claim)),
+    extra: extraOf(mutant, claim),
+    why: prose(mutant.why),
+    status: result?.status,
+    ratio: result?.ratio == null ? null : rounded(result.ratio),
+    scenario: result?.scenario,
+    reason: result?.detail,
+  };
+}
+
+/** What a mutant changes besides the formula that is shown. */
+function extraOf({ left: _, is: __, right: ___, ...change }: Mutant, claim: Claim): string | undefined {
+  const text = mutantText(change, claim);
+  const bound = formulaText(claim.right, claim.notation);
+  return text === bound ? undefined : prose(text.slice(bound.length).replace(/^, /, ''));
+}
+
+function counterexampleEntries(theorem: Theorem, verdict: Verdict | undefined): CounterexampleEntry[] {
+  const names = theorem.ablations.map((example) => ablationLabel(example, theorem));
+  return theorem.ablations.map(({ drops, why, claim = 0 }, i) => {
+    const result = verdict?.ablations[i];
+    return {
+      // Two ablations with the same label are distinguished by their reasons.
+      breaks: names.indexOf(names[i]) < i ? prose(why) : names[i],
+      drops: prose(drops),
+      why: prose(why),
+      claim,
+      verdict: result?.verdict,
+      ratio: result?.ratio == null ? null : rounded(result.ratio),
+      reason: result?.detail,
+    };
+  });
+}
+
+function verdictEntry({
+  expected,
+  seconds,
+  stages,
+  stageReasons,
+  scenarios,
+  worstCases,
+  statistics,
+}: Verdict): VerdictEntry {
+  return {
+    expected,
+    seconds: rounded(seconds),
+    stages,
+    stageReasons,
+    scenarios: scenarios.map(({ name, instances, comparisons, maxRatio }) => ({
+      name,
+      instances,
+      comparisons,
+      maxRatio: maxRatio && rounded(maxRatio),
+    })),
+    worstCases: worstCases.map(({ claim, exactness, boundOverWorst }) => ({
+      claim,
+      exactness,
+      boundOverWorst: rounded(boundOverWorst),
+    })),
+    logEValue: statistics.logEValue && rounded(statistics.logEValue),
+    level: statistics.level,
+    runs: statistics.runs,
+    interval: widest(statistics.intervals),
+  };
+}
+
+/** The sampled mean whose upper limit is closest to its bound, or beyond it. */
+function widest(intervals: Verdict['statistics']['intervals']): VerdictEntry['interval'] {
+  if (!intervals || intervals.length === 0) return undefined;
+  const { mean, lower, upper, ...rest } = intervals.reduce((a, b) => (b.upper > a.upper ? b : a));
+  return { ...rest, mean: rounded(mean), lower: rounded(lower), upper: rounded(upper) };
+}

@@ -1,0 +1,46 @@
+/** Finds a Huber function that attains a tight bound, for the figure next to an answer. */
+
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import type { Subject, Trial } from '../../simulation/experiment.js';
+import { seriesOf } from '../../api/seriesData.js';
+import { type Curve, pictureOf } from './picture.js';
+
+/** A function of one variable that attains the worst case after k iterations, with the run on it. */
+export interface AttainingCurve {
+  readonly k: number;
+  readonly picture: Curve;
+}
+
+/** The relative distance from the bound that still counts as attaining it. */
+const TOLERANCE = 1e-4;
+/** The iterations of the ternary search for the Huber threshold. */
+const ROUNDS = 30;
+
+/** Returns the Huber function or quadratic that attains a bound after k iterations, if there is one. */
+export function attainingCurve(about: Subject, k: number): AttainingCurve | undefined {
+  const { id, theorem, library } = about;
+  const trialAt = (kink: number): Trial => ({
+    instance: { objective: { scenario: 'convex/huber', instance: { L: 1, kink, start: 1 } } },
+    parameters: { T: k },
+  });
+  const ratioAt = (kink: number): number => {
+    const { instance, parameters: params } = trialAt(kink);
+    const { at, ratio } = seriesOf(id, theorem, library, { instance, params });
+    return ratio[at.indexOf(k)];
+  };
+  try {
+    let [low, high] = [1e-3, 1];
+    for (let i = 0; i < ROUNDS; i++) {
+      const third = (high - low) / 3;
+      if (ratioAt(low + third) < ratioAt(high - third)) low += third;
+      else high -= third;
+    }
+    // With its threshold beyond the initial point, the Huber function is a quadratic.
+    const kink = [low, 2].find((one) => Math.abs(ratioAt(one) - 1) < TOLERANCE);
+    const picture = kink === undefined ? undefined : pictureOf(about, trialAt(kink), 1, false);
+    return picture?.kind === 'curve' ? { k, picture } : undefined;
+  } catch (error) {
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
+    throw error;
+  }
+}

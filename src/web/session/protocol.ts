@@ -1,0 +1,80 @@
+/** The messages between the page and its worker for the interactive figure of a theorem. */
+
+import type { Series } from '../../api/seriesData.js';
+import type { Control, ControlValues } from './control.js';
+import type { Computed } from './controls.js';
+import type { Picture } from './picture.js';
+import type { Sweep } from './sweep.js';
+import type { TestCaseOption } from './testCases.js';
+
+/** A request to run a theorem on a test case, with the user's settings. */
+export interface Request {
+  /** A serial number, which the reply repeats. */
+  readonly number: number;
+  readonly theorem: string;
+  /** The key of a test case. The default is the one that shows the claim best. */
+  readonly testCase?: string;
+  /** The seed of the run, and of the instance if it is sampled. */
+  readonly seed: number;
+  /** The number of runs of a stochastic experiment. */
+  readonly runs: number;
+  /** Index of the claim that is shown. */
+  readonly claim: number;
+  readonly controlValues: ControlValues;
+  /** Omits the test cases that lack an assumption, since finding each of them takes a run. */
+  readonly isBrief?: boolean;
+  /** The key of a slider. The reply then includes both sides of the claim along that slider. */
+  readonly sweep?: string;
+}
+
+/** The result of a request. */
+export interface LiveAnswer {
+  readonly kind: 'answer';
+  readonly number: number;
+  readonly theorem: string;
+  readonly testCase: string;
+  readonly testCases: readonly TestCaseOption[];
+  readonly claim: number;
+  readonly controls: readonly Control[];
+  readonly computed: readonly Computed[];
+  /** For stochastic runs, `runs` holds the 10 % and 90 % quantiles. */
+  readonly series: Series;
+  /** The label of the horizontal axis. */
+  readonly axis: string;
+  /** A picture of the test case, if there is one. */
+  readonly picture?: Picture;
+  readonly sweep?: Sweep;
+  /** The hypotheses that this test case violates. */
+  readonly dropped: readonly string[];
+  readonly reading: SeriesReading;
+  /** Whether the instance is sampled from a scenario. */
+  readonly isSampled: boolean;
+  /** Whether the runs differ from each other. */
+  readonly random: boolean;
+  readonly seconds: number;
+}
+
+/** A test case that cannot be run, for example because a constant is missing. */
+export interface Failure {
+  readonly kind: 'failure';
+  readonly number: number;
+  readonly message: string;
+  readonly seconds: number;
+}
+
+export type Reply = LiveAnswer | Failure;
+
+/** The worker sends this once, when it has started. */
+export interface Ready {
+  readonly kind: 'ready';
+}
+
+/** A summary of a series. */
+export interface SeriesReading {
+  /** The largest ratio measured/bound and its index. It is undefined if the claim applies to no iteration. */
+  readonly worst?: { readonly ratio: number; readonly at: number };
+  /** The first index at which the bound is violated. */
+  readonly violated?: number;
+  /** Whether the bound is negative there. */
+  readonly unmeetable?: boolean;
+}

@@ -1,0 +1,249 @@
+/**
+ * Runs the test cases of the page's interactive figures. A test case is a problem instance with values for the
+ * theorem's parameters; testCaseGroup.ts lists their kinds. A control is a slider for one of these numbers, and a sweep
+ * repeats the test case along the range of one control.
+ */
+
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { buildSetup, type Subject, underTest } from '../../simulation/experiment.js';
+import type { Library } from '../../simulation/registry.js';
+import { violatedHypotheses } from '../../simulation/userTestCase.js';
+import { type Series, seriesOf } from '../../api/seriesData.js';
+import { axisName } from './axisName.js';
+import type { Slider } from './control.js';
+import { computedOf, controlsOf, withControlValues } from './controls.js';
+import { withDistantStart } from './distantInitialPoint.js';
+import { type IterationsToTarget, iterationsToTargets } from './iterationsToTarget.js';
+import { pictureIfAny } from './picture.js';
+import type { LiveAnswer, Reply, Request, SeriesReading } from './protocol.js';
+import { quantileBand } from './quantileBand.js';
+import { sweepOf } from './sweep.js';
+import { sentenceText } from './symbols.js';
+import { groupOf, type TestCaseGroup } from './testCaseGroup.js';
+import { TestCaseChoices } from './testCases.js';
+
+/** The number of runs at each point of a sweep. */
+const SWEPT_RUNS = 20;
+/** The number of test cases that are compared to choose the initial one. */
+const CANDIDATES = 5;
+const FEW_RUNS = 10;
+/** The number of runs from which the quantile band is computed. */
+const BAND_RUNS = 40;
+const SINGLE_RUNS = 12;
+
+/** The key of a test case that attains the bound, with its initial point moved away. */
+const DISTANT_START_KEY = 'fits from afar' as const;
+
+/** How well a test case illustrates a claim. */
+interface Candidate {
+  readonly key: string;
+  /** Largest measured/bound. */
+  readonly ratio: number;
+  readonly variables: number;
+  /** Whether the measured quantity is constant. */
+  readonly isFlat: boolean;
+}
+
+/** Answers the page's requests one at a time, and caches the test cases of each theorem. */
+export class Session {
+  private readonly testCases = new Map<string, TestCaseChoices>();
+  /** The key of the initial test case of each claim. */
+  private readonly best = new Map<string, string | undefined>();
+  private readonly first = new Map<string, ReturnType<TestCaseChoices['open']>>();
+
+  constructor(
+    private readonly library: Library,
+    /** Returns the time in seconds. */
+    private readonly clock: () => number,
+  ) {}
+
+  answer(request: Request): Reply {
+    const started = this.clock();
+    try {
+      const answer = this.compute(request);
+      return { ...answer, seconds: this.clock() - started };
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      return { kind: 'failure', number: request.number, message, seconds: this.clock() - started };
+    }
+  }
+
+  /** Computes the iterations until a bound is below each target. Throws if the bound depends on the trajectory. */
+  reach(id: string, claim: number, seed: number, targets: readonly number[]): IterationsToTarget[] {
+    const testCases = this.testCasesOf(id);
+    const { about, trial } = this.openedFirst(id, testCases, { claim, seed });
+    return iterationsToTargets(about, trial, claim, targets);
+  }
+
+  private compute({
+    number,
+    theorem,
+    testCase,
+    seed,
+    runs,
+    claim,
+    controlValues,
+    isBrief,
+    sweep,
+  }: Request): Omit<LiveAnswer, 'seconds'> {
+    const testCases = this.testCasesOf(theorem);
+    const opened =
+      testCase === undefined || testCase === DISTANT_START_KEY
+        ? this.openedFirst(theorem, testCases, { claim, seed })
+        : testCases.open(testCase, seed, claim);
+    const { about } = opened;
+    const trial = withControlValues(about, opened.trial, controlValues);
+    const { instance, parameters: params } = trial;
+    const claimIndex = about.theorem.claims[claim] ? claim : 0;
+    const given = {
+      instance,
+      params,
+      outside: true,
+      claim: claimIndex,
+      runs,
+      seed,
+      shownRuns: Math.min(runs, BAND_RUNS),
+    };
+    const controls = controlsOf(about, trial);
+    const along = controls.find((control) => control.kind === 'slider' && control.key === sweep) as Slider | undefined;
+    const all = seriesOf(theorem, about.theorem, this.library, given);
+    const isRandom = all.runs.length > 0;
+    // A single comparison has no band, so its runs are shown individually.
+    const runsShown = isRandom && all.at.length > 1 ? quantileBand(all.runs) : all.runs.slice(0, SINGLE_RUNS);
+    const series = { ...all, runs: runsShown };
+    return {
+      kind: 'answer',
+      number,
+      theorem,
+      testCase: opened.testCase.key,
+      testCases: [...(opened.testCase.key === DISTANT_START_KEY ? [opened.testCase] : []), ...testCases.list(isBrief)],
+      claim: claimIndex,
+      controls,
+      computed: computedOf(about, trial),
+      series,
+      axis: axisName(series.index, about.theorem),
+      picture: pictureIfAny(about, trial, seed, isRandom),
+      ...(along && {
+        sweep: sweepOf(about, trial, along, { claim: claimIndex, seed, runs: Math.min(runs, SWEPT_RUNS) }),
+      }),
+      dropped: [
+        ...(opened.drops ? [opened.drops] : []),
+        ...Array.from(violatedHypotheses(about, trial), ({ text }) => text),
+      ].map(sentenceText),
+      reading: readingOf(series),
+      isSampled: opened.testCase.key !== DISTANT_START_KEY && ['fits', 'lacks'].includes(groupOf(opened.testCase)),
+      random: isRandom,
+    };
+  }
+
+  /** Opens the initial test case of a claim, with a distant initial point if necessary. */
+  private openedFirst(
+    id: string,
+    testCases: TestCaseChoices,
+    { claim, seed }: { claim: number; seed: number },
+  ): ReturnType<TestCaseChoices['open']> {
+    const name = `${id} ${claim} ${seed}`;
+    const cached = this.first.get(name);
+    if (cached) return cached;
+    const opened = testCases.open(this.clearest(id, testCases, { claim, seed }), seed, claim);
+    const trial = withDistantStart(opened.about, opened.trial, claim, seed);
+    // With another initial point, the test case no longer attains the bound.
+    const testCase =
+      trial === opened.trial
+        ? opened.testCase
+        : { key: DISTANT_START_KEY, description: `${opened.testCase.description}, from afar` };
+    const found = { ...opened, trial, testCase };
+    this.first.set(name, found);
+    return found;
+  }
+
+  /**
+   * Chooses the test case that comes closest to the bound. Among those within 1 %, it prefers one that is not constant,
+   * and then the lowest dimension.
+   */
+  private clearest(
+    id: string,
+    testCases: TestCaseChoices,
+    { claim, seed }: { claim: number; seed: number },
+  ): string | undefined {
+    const name = `${id} ${claim}`;
+    if (this.best.has(name)) return this.best.get(name);
+    const near = testCases.list(true);
+    const candidatesIn = (group: TestCaseGroup): Candidate[] =>
+      near
+        .filter((testCase) => groupOf(testCase) === group)
+        .slice(0, CANDIDATES)
+        .flatMap(({ key }) => this.evaluate(id, testCases, key, { claim, seed }) ?? []);
+    const attaining = candidatesIn('attains');
+    const candidates = attaining.length > 0 ? attaining : candidatesIn('fits');
+    const closest = Math.max(...candidates.map(({ ratio }) => ratio));
+    const [first] = candidates
+      .filter(({ ratio }) => ratio >= 0.99 * closest)
+      .sort((a, b) => Number(a.isFlat) - Number(b.isFlat) || a.variables - b.variables);
+    this.best.set(name, first?.key);
+    return first?.key;
+  }
+
+  private evaluate(
+    id: string,
+    testCases: TestCaseChoices,
+    key: string,
+    { claim, seed }: { claim: number; seed: number },
+  ): Candidate | undefined {
+    try {
+      const { about, trial } = testCases.open(key, seed, claim);
+      const { instance, parameters: params } = trial;
+      const { ratio, violated, at, measured } = seriesOf(id, about.theorem, this.library, {
+        ...{ instance, params, outside: true, claim, seed, runs: FEW_RUNS },
+      });
+      const isRefuted = about.theorem.claims[claim]?.expected === 'violated';
+      if (at.length === 0 || violated.includes(true) !== isRefuted) return undefined;
+      const variables = buildSetup(about, instance).objective?.dim ?? Number.POSITIVE_INFINITY;
+      const [least, most] = [Math.min(...measured.values), Math.max(...measured.values)];
+      return {
+        key,
+        variables,
+        isFlat: at.length > 1 && least >= 0.99 * most,
+        ratio: Math.min(1, Math.max(0, ...ratio.filter(Number.isFinite))),
+      };
+    } catch (error) {
+      if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
+      throw error;
+    }
+  }
+
+  private testCasesOf(id: string): TestCaseChoices {
+    let cached = this.testCases.get(id);
+    if (!cached) {
+      cached = new TestCaseChoices(this.subjectOf(id));
+      this.testCases.set(id, cached);
+    }
+    return cached;
+  }
+
+  private subjectOf(id: string): Subject {
+    const theorem = this.library.theorems[id];
+    if (!theorem) throw new BoundlabError({ where: 'live page', problem: `unknown theorem "${id}"` });
+    return underTest(id, theorem, this.library);
+  }
+}
+
+/** Ratios that are this close are equal up to rounding. */
+const EQUAL = 1 - 1e-9;
+
+/**
+ * Finds the largest ratio of a series (the last one among equals) and its first violation. Iteration 0 counts only if
+ * there is no other, since many bounds are trivially attained there.
+ */
+export function readingOf({ at, ratio, violated, bound, is, index }: Series): SeriesReading {
+  const first = violated.indexOf(true);
+  const isStart = (i: number): boolean => index === 'k' && at[i] === 0 && !violated[i] && at.length > 1;
+  const worst = ratio.reduce<number | undefined>(
+    (best, value, i) => (isStart(i) || (best !== undefined && value < ratio[best] * EQUAL) ? best : i),
+    undefined,
+  );
+  return {
+    ...(worst !== undefined && { worst: { ratio: ratio[worst], at: at[worst] } }),
+    ...(first >= 0 && { violated: at[first], unmeetable: is === '<=' && bound[first] < 0 }),
+  };
+}

@@ -1,0 +1,68 @@
+/** Evaluates a claim along the range of one slider. */
+
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import type { Subject, Trial } from '../../simulation/experiment.js';
+import { seriesOf } from '../../api/seriesData.js';
+import { type Slider, valueAt } from './control.js';
+import { withControlValues } from './controls.js';
+
+/** Both sides of a claim at several values of a slider, each at the iteration with the largest ratio. */
+export interface Sweep {
+  readonly key: string;
+  readonly at: readonly number[];
+  readonly measured: readonly number[];
+  readonly bound: readonly number[];
+  readonly violated: readonly boolean[];
+  /** Whether all violations lie outside the theorem's hypotheses. */
+  readonly isOutsideOnly: boolean;
+}
+
+interface Options {
+  readonly claim: number;
+  readonly seed: number;
+  readonly runs: number;
+}
+
+const POINTS = 21;
+
+/** Computes a sweep. Values at which the test case cannot be run are omitted. */
+export function sweepOf(about: Subject, trial: Trial, control: Slider, options: Options): Sweep {
+  const positions = Array.from({ length: POINTS }, (_, i) => valueAt(control, i / (POINTS - 1)));
+  const rows = [...new Set(positions)].flatMap((value) => {
+    const point = rowAt(about, withControlValues(about, trial, { [control.key]: value }), options);
+    return point ? [{ value, ...point }] : [];
+  });
+  return {
+    key: control.key,
+    at: rows.map(({ value }) => value),
+    measured: rows.map(({ measured }) => measured),
+    bound: rows.map(({ bound }) => bound),
+    violated: rows.map(({ violated }) => violated),
+    isOutsideOnly: rows.every(({ violated, isOutside }) => !violated || isOutside),
+  };
+}
+
+interface Row {
+  readonly measured: number;
+  readonly bound: number;
+  readonly violated: boolean;
+  readonly isOutside: boolean;
+}
+
+function rowAt({ id, theorem, library }: Subject, { instance, parameters }: Trial, options: Options): Row | undefined {
+  try {
+    const given = { instance, params: parameters, outside: true, shownRuns: 0, ...options };
+    const { ratio, measured, bound, violated, outside } = seriesOf(id, theorem, library, given);
+    if (ratio.length === 0) return undefined;
+    const worst = ratio.reduce((best, value, i) => (value > ratio[best] ? i : best), 0);
+    return {
+      measured: measured.values[worst],
+      bound: bound[worst],
+      violated: violated.includes(true),
+      isOutside: outside !== undefined,
+    };
+  } catch (error) {
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
+    throw error;
+  }
+}

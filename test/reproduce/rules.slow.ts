@@ -1,0 +1,207 @@
+/** Shows that each rule of `reproduce` can fail, and that invalid demonstrations are rejected. */
+import { describe, expect, it } from 'vitest';
+import { experiment, on, theorem } from '../../src/api/definers.js';
+import { reproduce } from '../../src/api/reproduce.js';
+import { DefinitionError } from '../../src/common/errors.js';
+import type { DemoSpec } from '../../src/theorem/demoSpec.js';
+import { sampledNeighbouringRuns } from '../../src/math.js';
+import { stochasticGradientDescent } from '../../src/methods.js';
+import {
+  coordinateSigns,
+  linearLosses,
+  spectralDented,
+  spectralQuadratic,
+  spectralSoftAbsolute,
+} from '../../src/scenarios.js';
+import type { Theorem } from '../../src/simulation/theorem.js';
+
+const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });
+
+const descent = (demo: Partial<DemoSpec> = {}, claim = 'gap <= L*D^2/(4*k*h + 2)', sign = '-'): Theorem =>
+  theorem({
+    assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+    method: `x+ = x ${sign} h/L*∇f(x)`,
+    parameters: { h: '(0, 1]' },
+    claim,
+    demo: { on: on(quadratic(1e6), { h: 1 }), sweep: { k: [10, 1e4] }, exponent: -1, ...demo },
+  });
+
+const noisy = on(spectralDented({ d: 30, spread: 4, start: 1 }), coordinateSigns({ size: 1 }));
+const sgd = (demo: Partial<DemoSpec> = {}, bound = '2*Delta/(eta*k) + L*eta*sigma2'): Theorem =>
+  theorem({
+    assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
+    method: 'x+ = x - eta*g(x)',
+    parameters: { eta: '(0, 1/L]' },
+    claim: `E[meanGradSquared] <= ${bound} when k >= 1`,
+    demo: { on: ({ T }) => on(noisy, { eta: 0.8 / Math.sqrt(T) }), sweep: { T: [20, 2e4] }, exponent: -0.5, ...demo },
+  });
+
+/** The absolute value of a mean of n standard normal variables, whose 90% quantile is 1.645/sqrt(n). */
+const sampleMean = (factor: number): Theorem =>
+  theorem({
+    experiment: experiment({
+      run: (_, { random, number }) => ({ error: Math.abs(random.normal()) / Math.sqrt(number('n')) }),
+    }),
+    parameters: { n: '1..10000' },
+    claim: `P[error <= ${factor}/sqrt(n)] >= 0.9`,
+    demo: { on: on({}), sweep: { n: [10, 1e4] }, exponent: -0.5, runs: 1000 },
+  });
+
+const failedRules = (tested: Theorem, options = {}): string[] =>
+  reproduce(tested, options).failures.map(({ rule }) => rule);
+
+describe('a correct demonstration', () => {
+  it('passes, and returns plain JSON', () => {
+    const result = reproduce(descent());
+    expect(result).toMatchObject({ status: 'reproduced', agrees: true, runs: 1, reversed: { outcome: 'fails' } });
+    expect(JSON.parse(JSON.stringify(result))).toEqual(result);
+  });
+
+  it('depends on the seed and on nothing else', () => {
+    const [first, again, other] = [1, 1, 2].map((seed) => reproduce(sgd(), { seed }));
+    expect(first).toMatchObject({ status: 'reproduced', runs: 4, vacuous: false });
+    expect(again).toEqual(first);
+    expect(other.fitted).not.toBe(first.fitted);
+  });
+
+  it('reports a bound above the initial value as vacuous', () => {
+    expect(reproduce(descent({}, 'gap <= 1e6*L*D^2/(k + 1)'))).toMatchObject({ status: 'reproduced', vacuous: true });
+  });
+
+  it('reports progress, and can be cancelled during a run', () => {
+    const stop = new AbortController();
+    let calls = 0;
+    const onProgress = (): void => void (++calls === 3 && stop.abort(new Error('cancelled')));
+    expect(() => reproduce(descent(), {}, { onProgress, signal: stop.signal })).toThrow('cancelled');
+    expect(calls).toBe(3);
+  });
+});
+
+describe('the rule on the exponent', () => {
+  it('fails if the spectrum is too narrow for 1/k', () => {
+    const result = reproduce(descent({ on: on(quadratic(1e3), { h: 1 }) }));
+    expect(result).toMatchObject({ status: 'not-reproduced', agrees: false, failures: [{ rule: 'exponent' }] });
+  });
+
+  it('exposes an untuned step size by the halves, although the overall exponent agrees', () => {
+    const { fitted, failures } = reproduce(sgd({ on: on(noisy, { eta: 0.02 }), sweep: { k: [100, 1e5] } }));
+    expect(Math.abs(fitted! + 0.5)).toBeLessThan(0.1);
+    expect(failures).toEqual([{ rule: 'exponent', message: expect.stringContaining('halves') }]);
+  });
+});
+
+describe('the rule on the range', () => {
+  it('fails under three decades', () => {
+    expect(failedRules(descent({ sweep: { k: [10, 5000] } }))).toEqual(['range']);
+  });
+
+  it('fails if the interval is wider than the tolerance', () => {
+    expect(failedRules(sampleMean(1.7), { runs: 2 })).toContain('range');
+  });
+});
+
+describe('the rule on the bound', () => {
+  it('fails for a false bound on every run', () => {
+    expect(reproduce(descent({}, 'gap <= L*D^2/(100*k + 2)')).status).toBe('bound-exceeded');
+  });
+
+  it('fails for a false bound on an expectation', () => {
+    expect(reproduce(sgd({}, 'L*eta*sigma2/4')).status).toBe('bound-exceeded');
+  });
+
+  it.each([
+    [1.7, 'reproduced'],
+    [1, 'bound-exceeded'],
+  ])('compares a quantile with the bound %d/sqrt(n)', (factor, status) => {
+    const result = reproduce(sampleMean(factor));
+    expect(result.status).toBe(status);
+    // The standard error of the quantile is 0.046.
+    expect(Math.abs(result.points[0].measured! * Math.sqrt(10) - 1.645)).toBeLessThan(0.15);
+  });
+});
+
+describe('the rule on the reversed step', () => {
+  const stepLength = (skipReversal?: string): Theorem =>
+    theorem({
+      assumes: ['smooth(L)', 'lipschitz(G)'],
+      method: 'x+ = x - ∇f(x)/(L*(k + 1)^2)',
+      claim: 'moved <= G/(L*k^2) when k >= 1',
+      demo: {
+        on: spectralSoftAbsolute({ d: 10, spread: 4, start: 5 }),
+        sweep: { k: [1, 1000] },
+        exponent: -2,
+        skipReversal,
+      },
+    });
+
+  it('fails if gradient ascent shows the same rate, unless a reason is given', () => {
+    expect(failedRules(stepLength())).toEqual(['reversed-step']);
+    expect(reproduce(stepLength('any direction'))).toMatchObject({
+      status: 'reproduced',
+      reversed: { outcome: 'skipped' },
+    });
+  });
+
+  it('caps the iterations of a method that never reaches the target', () => {
+    const demo: Partial<DemoSpec> = {
+      on: ({ kappa }) => on(quadratic(kappa), { h: 1e-3 }),
+      sweep: { kappa: [2, 20] },
+      stepsTo: 0.5,
+      exponent: 1,
+    };
+    const result = reproduce(descent(demo, 'dist <= (1 - h*mu/L)^k*D', '+'));
+    expect(result).toMatchObject({ status: 'bound-exceeded', fitted: null });
+  });
+});
+
+it('estimates the distance of coupled runs without bias, also for T < n', () => {
+  // The examples are +w and -w. Half of all replacements change the example, and each draw of it then adds 2 eta.
+  const sampled = sampledNeighbouringRuns(stochasticGradientDescent({ eta: '1' }));
+  const stability = theorem({
+    assumes: ['finite-sum', 'lipschitz(G)@each'],
+    experiment: sampled,
+    testRanges: { T: '1..3' },
+    parameters: { T: '1..inf' },
+    claim: 'separation <= 2*G*sumEta/n',
+    demo: {
+      experiment: sampled,
+      on: ({ n }) => on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sampled({ n }), { T: 10 }),
+      ...{ sweep: { n: [2, 200] }, minDecades: 2, points: 4, exponent: -1, runs: 3000 },
+    },
+  });
+  for (const { x, measured } of reproduce(stability).points)
+    expect(Math.abs((measured! * x) / 10 - 1)).toBeLessThan(0.1);
+});
+
+it.each<[Record<string, unknown>, RegExp]>([
+  [{ exponent: undefined }, /"exponent" is missing/],
+  [{ exponnent: 1 }, /Did you mean "exponent"/],
+  [{ sweep: { k: [10] } }, /one variable with two positive ends/],
+  [{ sweep: { kappa: [1, 1000] } }, /kappa is not a parameter/],
+  [{ sweep: { h: [0.01, 10] }, on: on(quadratic(10), { T: 5 }) }, /hypotheses do not hold at h = 3.16/],
+  [{ sweep: { h: [0.001, 1] }, on: quadratic(10) }, /horizon T is missing/],
+  [
+    { on: on(spectralDented({ d: 2, spread: 1, start: 1 }), { h: 1 }) },
+    /strongly-convex\(mu\), which .* does not satisfy/,
+  ],
+  [{ on: on(quadratic(10), { h: 1, L: 0.5 }) }, /"L" is not a parameter/],
+  [{ claim: 'other' }, /no claim "other"/],
+  [{ against: 'kapa' }, /Did you mean "kappa"/],
+  [{ minDecades: 2 }, /must cover 3 decades/],
+  [{ stepsTo: 0.1 }, /k cannot be swept/],
+])('rejects the demonstration %j', (changes, message) => {
+  const attempt = () => reproduce(descent(changes));
+  expect(attempt).toThrow(DefinitionError);
+  expect(attempt).toThrow(message);
+});
+
+it('sweeps the size of an array in a theorem about data', () => {
+  const norms = theorem({
+    parameters: { d: '1..inf', x: '[-1, 1]^d' },
+    testRanges: { d: '1..4' },
+    claim: '|x| <= sqrt(d)',
+    demo: { on: ({ d }) => on({ x: new Array<number>(d).fill(0.5) }), sweep: { d: [1, 1000] }, exponent: 1 / 2 },
+  });
+  const { status, points } = reproduce(norms);
+  expect([status, points[4]]).toEqual(['reproduced', { x: 100, measured: 5, bound: 10 }]);
+});

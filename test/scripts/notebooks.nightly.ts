@@ -1,0 +1,74 @@
+/** Tests the script that executes notebooks and exports them as HTML. */
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+
+const jupyter = spawnSync('jupyter', ['nbconvert', '--version']).status === 0;
+if (!jupyter) console.log('no jupyter with nbconvert: notebooks are not executed');
+
+const folder = mkdtempSync(join(tmpdir(), 'notebooks-test-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+interface Cell {
+  readonly cell_type: 'code' | 'markdown';
+  readonly id: string;
+  readonly metadata: object;
+  readonly source: string;
+}
+
+const prose = (source: string): Cell => ({ cell_type: 'markdown', id: 'prose', metadata: {}, source });
+const code = (source: string): Cell =>
+  Object.assign({ execution_count: null, outputs: [] }, {
+    cell_type: 'code',
+    id: 'code',
+    metadata: {},
+    source,
+  } as const);
+
+/** Executes a notebook with the given cells, and writes its HTML page to the same folder. */
+function execute(...cells: Cell[]): { status: number | null; stdout: string } {
+  const metadata = { kernelspec: { display_name: 'TypeScript', language: 'typescript', name: 'tslab' } };
+  writeFileSync(join(folder, 'small.ipynb'), JSON.stringify({ cells, metadata, nbformat: 4, nbformat_minor: 5 }));
+  const args = ['scripts/build/notebooks.mjs', '--folder', folder, '--pages', folder];
+  return spawnSync('node', args, { encoding: 'utf8' });
+}
+
+describe.runIf(jupyter)('npm run notebooks', () => {
+  it('fails on a type error, which tslab reports only on stderr', { timeout: 120_000 }, () => {
+    const { status, stdout } = execute(code("const k: number = 'three';"));
+    expect(stdout).toMatch(/FAILED .*\n {2}cell 1: .*'string' is not assignable to type 'number'/);
+    expect(status).toBe(1);
+  });
+
+  it('installs a kernel that Jupyter finds', () => {
+    const env = { ...process.env, JUPYTER_DATA_DIR: folder };
+    expect(spawnSync('node', ['scripts/build/notebooks.mjs', '--install-kernel'], { env }).status).toBe(0);
+    const { kernelspecs } = JSON.parse(
+      spawnSync('jupyter', ['kernelspec', 'list', '--json'], { env }).stdout.toString(),
+    );
+    expect(kernelspecs.tslab).toMatchObject({ resource_dir: join(folder, 'kernels', 'tslab') });
+  });
+
+  it('fails on an exception', { timeout: 120_000 }, () => {
+    const { status, stdout } = execute(code("throw new Error('no such bound');"));
+    expect(stdout).toContain('no such bound');
+    expect(status).toBe(1);
+  });
+
+  it('exports a page whose formulas and images need no network', { timeout: 120_000 }, () => {
+    const circle = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="4"/></svg>';
+    const cell = code(`import { display } from 'tslab';\ndisplay.svg(${JSON.stringify(circle)});`);
+    const { status, stdout } = execute(prose('## A rate $1/k$\n\nof `$PATH`, and $$x^2$$'), cell);
+    expect({ status, stdout }).toMatchObject({ status: 0 });
+    const page = readFileSync(join(folder, 'small.html'), 'utf8');
+    expect(page.match(/<math/g)).toHaveLength(2);
+    expect(page).toContain('<code>$PATH</code>');
+    expect(page).toContain(
+      `<img alt="figure" src="data:image/svg+xml;base64,${Buffer.from(circle).toString('base64')}">`,
+    );
+    expect(page).not.toMatch(/<script|@@fragment/);
+  });
+});
