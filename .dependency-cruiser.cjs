@@ -8,12 +8,17 @@ const LAYERS = [
   'problems',
   'simulation',
   'library',
+  'theorem',
   'testing',
+  'reproduce',
   'pep',
   'proofs',
   'inference',
   'diagnostics',
   'api',
+  'plots',
+  'format',
+  'integrations',
   'web',
   'cli',
 ];
@@ -27,11 +32,13 @@ const oneOf = (files) => `^src/(${files.join('|')})$`;
 
 const layerOrder = (later, from) =>
   forbid('layer-order', 'A folder imports only from the folders before it.', from, {
-    path: `${folders([...later, 'build'])}${later.length > 0 ? '|^src/[^/]+$' : ''}`,
+    path: `${folders(later)}|^scripts/${later.length > 0 ? '|^src/[^/]+$' : ''}`,
   });
 
 /** Entry points that only re-export a catalogue. */
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
+
+const ENGINES = ['library', 'theorem', 'testing', 'reproduce', 'pep', 'proofs', 'inference'];
 
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(integer|rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
@@ -41,10 +48,10 @@ module.exports = {
     ...LAYERS.map((layer) => layerOrder(after(layer), { path: folders([layer]) })),
     forbid(
       'front-ends-use-the-api',
-      'The command line, the page and the entry points import code only from api and common. Types may come from anywhere.',
+      'The command line, the page and the entry points import code from no engine. Types may come from anywhere.',
       {
         path: '^src/(cli|web)/|^src/[^/]+$',
-        pathNot: oneOf(CATALOGUES.map((name) => `${name}.ts`)),
+        pathNot: ['^src/web/(data|session)/', oneOf(CATALOGUES.map((name) => `${name}.ts`))],
       },
       { path: `${folders(before('api').slice(1))}|^(theorems|scenarios)/`, dependencyTypesNot: ['type-only'] },
     ),
@@ -52,7 +59,7 @@ module.exports = {
       'entry-points-use-no-front-end',
       'An entry point of the library does not depend on the command line or the page.',
       { path: '^src/[^/]+$' },
-      { path: folders(after('api')) },
+      { path: folders(['web', 'cli']) },
     ),
     forbid(
       'engines-receive-the-handbook',
@@ -103,14 +110,17 @@ module.exports = {
       'plots-take-plain-data',
       'Figures are built from plain data, so a page can show them without the engines.',
       { path: '^src/plots/' },
-      { pathNot: '^src/plots/|^src/common/greek[.]ts$', dependencyTypesNot: ['type-only'] },
+      {
+        pathNot: '^src/plots/|^src/(common/greek|numerics/fitLine|api/axisScales)[.]ts$',
+        dependencyTypesNot: ['type-only'],
+      },
     ),
     forbid(
       'page-loads-no-engine',
       'The page draws the data that it is given, and asks its worker for more.',
       { path: '^src/web/app/' },
       {
-        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/handbook[.]ts$|^(theorems|scenarios)/`,
+        path: `${folders(ENGINES)}|^src/api/handbook[.]ts$|^(theorems|scenarios)/`,
         dependencyTypesNot: ['type-only'],
       },
     ),
@@ -121,17 +131,17 @@ module.exports = {
         path: '^src/cli/(commands/list|names|handbook)[.]ts$|^src/api/list[.]ts$|^src/api/catalog/(?!findables|claims|rarityScore|listEntry|buildIndex)',
       },
       {
-        path: `${folders(['library', 'testing', 'pep', 'proofs', 'inference'])}|^src/api/(handbook|catalog/(findables|listEntry))[.]ts$|^src/cli/loadTheoremFiles[.]ts$|^(theorems|scenarios)/(?!renamed[.]json)`,
+        path: `${folders(ENGINES)}|^src/api/(handbook|catalog/(findables|listEntry))[.]ts$|^src/cli/loadTheoremFiles[.]ts$|^(theorems|scenarios)/(?!renamed[.]json)`,
         dependencyTypesNot: ['type-only', 'dynamic-import'],
       },
     ),
     forbid(
       'engines-run-in-a-browser',
-      'Only the command line, the build, the adapters and the driver of external optimizers use modules of Node.',
+      'Only the command line, the adapters and the driver of external optimizers use modules of Node.',
       {
         path: '^(src|theorems|scenarios)/',
         pathNot:
-          '^src/(cli|build|api/node)/|^src/diagnostics/optimizers/(module|process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
+          '^src/(cli|api/node)/|^src/integrations/image[.]ts$|^src/diagnostics/optimizers/(module|process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
       { dependencyTypes: ['core'] },
     ),

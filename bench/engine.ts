@@ -10,12 +10,12 @@ import { quadratic } from '../scenarios/strongly-convex/quadratic.js';
 import { assumptions } from '../src/library/assumptions/index.generated.js';
 import { gap } from '../src/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
-import { theorem } from '../src/theorem/theorem.js';
 import { seededStreams } from '../src/numerics/random.js';
 import { at } from '../src/problems/scenario.js';
-import { composeInstance, prepare, underTest } from '../src/simulation/experiment.js';
+import { composeInstance, prepare, theoremUnderTest } from '../src/simulation/experiment.js';
 import type { Method } from '../src/simulation/method.js';
-import type { TestCase } from '../src/simulation/theorem.js';
+import type { DeclaredCase } from '../src/simulation/theorem.js';
+import { theorem } from '../src/theorem/theorem.js';
 import { simulation } from './leastSquares.js';
 
 /** The size of a measurement. */
@@ -35,25 +35,25 @@ function warmUp(): void {
   const library = { theorems: {}, works: {}, assumptions, scenarios: { huber, quadratic, gaussian } };
   const spectrum = [1, 2, 3];
   const start = [1, -1, 2];
-  const trials: [Method, TestCase][] = [
+  const trials: [Method, DeclaredCase][] = [
     [gradientDescent, { objective: at(huber, { L: 1, kink: 0.1, start: 1 }) }],
     [gradientDescent, { objective: at(quadratic, { spectrum, start }) }],
     [stochasticGradientDescent, { objective: at(quadratic, { spectrum, start }), noise: at(gaussian, { sigma2: 1 }) }],
   ];
   for (const [method, place] of trials) {
     const text = { title: 'Another theorem', method, parameters: { eta: '0.1' } };
-    const about = underTest(
+    const underTest = theoremUnderTest(
       'bench/another',
       theorem({ ...text, measures: [gap], claim: 'distSquared <= D^2' }),
       library,
     );
-    const trial = { instance: composeInstance(library, place), parameters: { T: 40 } };
+    const testCase = { instance: composeInstance(library, place), parameters: { T: 40 } };
     const modes = place.noise
       ? (['float64', 'precise', 'float64 moments'] as const)
       : (['float64', 'precise'] as const);
     for (const mode of modes) {
       const runs = mode === 'float64' ? 500 : 10;
-      for (let run = 0; run < runs; run++) prepare(about, trial, mode).run(seededStreams('another', run));
+      for (let run = 0; run < runs; run++) prepare(underTest, testCase, mode).run(seededStreams('another', run));
     }
   }
 }

@@ -2,13 +2,13 @@
 
 import { assumptions } from '../src/library/assumptions/index.generated.js';
 import { stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
-import { theorem } from '../src/theorem/theorem.js';
 import { type Stream, seededStreams, stream } from '../src/numerics/random.js';
 import { square } from '../src/problems/functions/links.js';
 import { ridges } from '../src/problems/functions/ridges.js';
 import { integer, record } from '../src/problems/generators.js';
 import { noise, scenario } from '../src/problems/scenario.js';
-import { prepare, type Subject, type Trial, underTest } from '../src/simulation/experiment.js';
+import { prepare, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
+import { theorem } from '../src/theorem/theorem.js';
 
 export const EQUATIONS = 500;
 export const STEP_SIZE = 0.5;
@@ -66,7 +66,7 @@ const sampling = noise({
   build: () => ({ facts: {}, sampling: 'uniform' }),
 });
 
-const about: Subject = underTest(
+const underTest: TheoremUnderTest = theoremUnderTest(
   'bench/least-squares',
   theorem({
     title: 'Least squares by SGD',
@@ -94,14 +94,14 @@ export function simulation(d: number, steps: number): (first: number, runs: numb
   const at = Array.from({ length: steps / EVERY + 1 }, (_, i) => i * EVERY);
   const prepared = NAMES.map((scenario) => {
     const instance = { objective: { scenario, instance: { d } }, noise: { scenario: 'sampling', instance: {} } };
-    const trial: Trial = { instance, parameters: { T: steps } };
-    return prepare(about, trial, 'float64');
+    const testCase: TestCase = { instance, parameters: { T: steps } };
+    return prepare(underTest, testCase, 'float64');
   });
   return (first, runs) => {
     let sum = 0;
     for (let run = first; run < first + runs; run++) {
       const { rows } = prepared[run % prepared.length].run(seededStreams(...seedOf(run)), at);
-      for (const row of rows) sum += row.distSquared as number;
+      for (const measurements of rows) sum += measurements.distSquared as number;
     }
     return sum;
   };

@@ -1,7 +1,7 @@
 /** Times the proof search on new theorems, and runs it on their false variants: `npm run bench:proofs [NAME...]`. */
 
-import { theorem } from '../src/theorem/theorem.js';
 import { proveClaim } from '../src/proofs/prove.js';
+import { theorem } from '../src/theorem/theorem.js';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.js';
 
 const names = process.argv.slice(2);

@@ -1,7 +1,7 @@
 /** The questions of the benchmarks of `ask`. */
 
-import type { InlineSpec } from '../src/theorem/inline.js';
 import { stream } from '../src/numerics/random.js';
+import type { InlineSpec } from '../src/theorem/inline.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

@@ -12,7 +12,7 @@ import { certified, proved, ratioAtNewPoint } from '../src/inference/confirm.js'
 import { openQuestions } from '../src/inference/open.js';
 import { comparePublished } from '../src/inference/published.js';
 import { type Question, questionOf } from '../src/inference/query.js';
-import { type Subject, underTest } from '../src/simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
 import { statedExample } from '../test/pep/examples/example.js';
 import { FAMILIES } from '../test/pep/examples/index.js';
 import { library } from '../test/support/library.js';
@@ -97,7 +97,7 @@ function withProof(question: Question, found: Answer): Answer {
   return { ...proved(question, found, report), proof: undefined };
 }
 
-function questions(of: Exclude<AskedSeries['of'], 'schedules'>): (readonly [id: string, () => Subject])[] {
+function questions(of: Exclude<AskedSeries['of'], 'schedules'>): (readonly [id: string, () => TheoremUnderTest])[] {
   if (of === 'examples')
     return Object.entries(FAMILIES).flatMap(([family, all]) =>
       Object.entries(all)
@@ -108,16 +108,16 @@ function questions(of: Exclude<AskedSeries['of'], 'schedules'>): (readonly [id: 
     return TO_PROVE.map((id) => {
       const stated = library.theorems[id];
       const claims = stated.claims.map((claim) => ({ ...claim, proof: undefined }));
-      return [id, () => underTest(id, { ...stated, claims }, library)];
+      return [id, () => theoremUnderTest(id, { ...stated, claims }, library)];
     });
   if (of !== 'own' && 'words' in of)
     return Object.keys(library.theorems)
       .filter((id) => of.words.some((word) => id.includes(word)))
-      .map((id) => [id, () => underTest(id, library.theorems[id], library)]);
+      .map((id) => [id, () => theoremUnderTest(id, library.theorems[id], library)]);
   const texts = of === 'own' ? OWN_QUESTIONS : Array.from({ length: of.random }, (_, i) => randomQuestion(i));
   return texts.map((text) => {
     const id = JSON.stringify(text);
-    return [id, () => underTest(id, inlineTheorem(text).theorem, library)];
+    return [id, () => theoremUnderTest(id, inlineTheorem(text).theorem, library)];
   });
 }
 
@@ -132,9 +132,9 @@ function keep(outcome: AskedTheorem): AskedTheorem {
 
 /** Optimizes the step sizes for each horizon, and returns the worst cases and the times. */
 function schedules(): AskedTheorem[] {
-  const about = underTest('schedule', inlineTheorem(SCHEDULE).theorem, library);
+  const underTest = theoremUnderTest('schedule', inlineTheorem(SCHEDULE).theorem, library);
   const cache = new TimedWork(series.solved, 'schedule');
-  const question = openQuestions(about).next().value!;
+  const question = openQuestions(underTest).next().value!;
   const all: AskedTheorem[] = [];
   let before = 0;
   for (const found of answering(question, { steps: SCHEDULE_STEPS, cache })) {
@@ -144,7 +144,7 @@ function schedules(): AskedTheorem[] {
   return all;
 }
 
-function outcomeOf([id, stated]: readonly [string, () => Subject], index: number): AskedTheorem {
+function outcomeOf([id, stated]: readonly [string, () => TheoremUnderTest], index: number): AskedTheorem {
   const question = (): Question => questionOf(stated(), 0);
   try {
     const before = cache.get(id);

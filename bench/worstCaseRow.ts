@@ -40,20 +40,20 @@ function measured({ name, steps: requested, accuracy }: Job): Measured & { reado
   const example = FAMILIES[family][title];
   const steps = requested ?? example.published ?? example.steps;
   const started = clock();
-  const about = statedExample(title, example);
+  const underTest = statedExample(title, example);
   const read = clock();
-  const solved = answer(about, { horizon: steps, symbols: example.at }, { accuracy });
+  const solved = answer(underTest, { horizon: steps, symbols: example.at }, { accuracy });
   const milliseconds = clock() - read;
-  const { solution, posed, worst } = solved;
+  const { solution, pep, worst } = solved;
   return {
     steps,
-    size: `${posed.sdp.order}/${posed.sdp.constraints.length}`,
+    size: `${pep.sdp.order}/${pep.sdp.constraints.length}`,
     reading: read - started,
     milliseconds,
     value: worst.value,
     width: (solution.upper - solution.lower) / (Math.abs(solution.value) || 1),
     megabytes: process.resourceUsage().maxRSS / 1024,
-    certified: () => isCertified(about, solved),
+    certified: () => isCertified(underTest, solved),
   };
 }
 

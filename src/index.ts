@@ -15,7 +15,6 @@ export { type CompareOptions, type Comparison, compare, type SweepOptions, sweep
 export type { Control, Progress } from './api/control.js';
 export type { DataInput, DataProblem } from './api/data.js';
 export * from './api/definers.js';
-export { type ExplanationOptions, explainVerdict, type Standing, verdictStatus } from './format/explain.js';
 export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
 export { library, type TheoremInput, type UserDefinitions } from './api/handbook.js';
 export type { ListResult } from './api/list.js';
@@ -45,6 +44,7 @@ export {
 export { type Series, type SeriesOptions, series } from './api/series.js';
 export { show, type TheoremDescription } from './api/show.js';
 export { type TestProblem, type TestProblemsOptions, testProblems } from './api/testProblems.js';
+export { type Standing, verdictStatus } from './api/verdictStatus.js';
 export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
 export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
 export {
@@ -55,10 +55,11 @@ export {
   ScenarioError,
   UnsupportedError,
 } from './common/errors.js';
+export { type ExplanationOptions, explainVerdict } from './format/explain.js';
 export type { Field, Scalar, Space, Vector } from './numerics/spaces/space.js';
 export type { Certificate } from './pep/certificate/certificate.js';
 export type { Compressor, Network, Noise, Objective, Problem } from './problems/problem.js';
 export type { Level } from './simulation/effort.js';
 export type { Library } from './simulation/registry.js';
-export type { Claim, Observation, ObserveContext, Quantifier, TestCase, Theorem } from './simulation/theorem.js';
+export type { Claim, DeclaredCase, Observation, ObserveContext, Quantifier, Theorem } from './simulation/theorem.js';
 export type { Counterexample, Verdict } from './testing/verdict.js';

@@ -5,12 +5,12 @@
  */
 
 import { writeFileSync } from 'node:fs';
+import { optimizeLate } from './api/node/jitFlags.js';
+import { BoundlabError } from './common/errors.js';
+import { escaped } from './common/escaped.js';
+import { imageOf } from './integrations/image.js';
 import type { Figure } from './plots/figure.js';
 import { type SvgSize, toSvg } from './plots/svg.js';
-import { imageOf } from './integrations/image.js';
-import { optimizeLate } from './api/node/jitFlags.js';
-import { escaped } from './common/escaped.js';
-import { BoundlabError } from './common/errors.js';
 
 // The kernel is a process of its own.
 optimizeLate();

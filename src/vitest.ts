@@ -7,12 +7,13 @@
 import { expect, vi } from 'vitest';
 import { type CheckOptions, check } from './api/check.js';
 import { type CheckIterateOptions, checkIterate } from './api/checkIterate.js';
-import { explainVerdict, holds } from './format/explain.js';
-import { explainIterate } from './format/iterate.js';
-import { formatRatio } from './common/layout.js';
 import { resolveTheorem } from './api/handbook.js';
 import type { OptimizerOptions, OptimizerSource } from './api/optimizer.js';
 import { isTight, largestRatio } from './api/tightness.js';
+import { holds } from './api/verdictStatus.js';
+import { formatRatio } from './common/layout.js';
+import { explainVerdict } from './format/explain.js';
+import { explainIterate } from './format/iterate.js';
 import type { Theorem } from './simulation/theorem.js';
 import type { Verdict } from './testing/verdict.js';
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../src/common/mathml.js';
 import { effortOf } from '../src/simulation/effort.js';
-import { underTest } from '../src/simulation/experiment.js';
-import { drawTrial, scenarioCombinations } from '../src/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../src/simulation/experiment.js';
+import { drawTestCase, scenarioCombinations } from '../src/simulation/generateTestCase.js';
 import { theoremsOf } from '../src/simulation/readingOrder.js';
 import { citation } from '../src/simulation/reference.js';
 import { TestRunner } from '../src/simulation/testRunner.js';
@@ -83,20 +83,20 @@ const HINT = 'See "Tests that are able to fail" in docs/how-to/add-to-the-handbo
 const withMethod = ids.filter((id) => theorems[id].method && (core.includes(id) || theorems[id].informativeFrom));
 
 describe.each(withMethod)('%s', (id) => {
-  const about = underTest(id, theorems[id], library);
-  const { informativeFrom, assumptions, claims } = about.theorem;
+  const underTest = theoremUnderTest(id, theorems[id], library);
+  const { informativeFrom, assumptions, claims } = underTest.theorem;
 
   it('kills both automatic mutants in named test cases, or states from which horizon its bound is informative', () => {
-    const claim = convergenceClaim(about);
+    const claim = convergenceClaim(underTest);
     if (informativeFrom)
-      expect(informativeFrom.parameters?.T).toBe(firstInformativeHorizon(about, claim!, informativeFrom));
-    const passes = !claim || informativeFrom !== undefined || killsAutomaticMutants(about, claim);
+      expect(informativeFrom.parameters?.T).toBe(firstInformativeHorizon(underTest, claim!, informativeFrom));
+    const passes = !claim || informativeFrom !== undefined || killsAutomaticMutants(underTest, claim);
     expect(passes, HINT).toBe(true);
   });
 
   if (assumptions.includes('unbiased') && core.includes(id))
     it('holds with the noise of sampled components', () => {
-      const sampled = scenarioCombinations(about).filter(({ parts }) =>
+      const sampled = scenarioCombinations(underTest).filter(({ parts }) =>
         parts.some(([axis, , { needs }]) => axis === 'noise' && needs.includes('finite-sum')),
       );
       // The data sets have more components than any network has nodes.
@@ -105,8 +105,10 @@ describe.each(withMethod)('%s', (id) => {
       );
       expect(setting, HINT).toBeDefined();
       if (!setting) return;
-      const pool = [{ trial: drawTrial(about, setting, 1, 0), scenario: setting.name, origin: 'drawn' as const }];
-      const runner = new TestRunner(about, 1, EFFORT);
+      const pool = [
+        { testCase: drawTestCase(underTest, setting, 1, 0), scenario: setting.name, origin: 'drawn' as const },
+      ];
+      const runner = new TestRunner(underTest, 1, EFFORT);
       for (const claim of claims.filter(({ expected }) => expected === 'holds'))
         expect(testClaim(runner, claim, pool).verdict).not.toBe('violated');
     });

@@ -1,14 +1,14 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 import { describe, expect, test } from 'vitest';
-import { theorem as parseTheorem, withTestRanges } from '../src/theorem/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
-import { type Subject, underTest } from '../src/simulation/experiment.js';
-import { drawTrial, NeverFits, scenarioCombinations } from '../src/simulation/generateTestCase.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
+import { drawTestCase, NeverFits, scenarioCombinations } from '../src/simulation/generateTestCase.js';
 import { endValue, numberOf, ruleOf, tableOf } from '../src/simulation/parameterRules.js';
 import { type Entry, TestRunner } from '../src/simulation/testRunner.js';
 import type { Theorem } from '../src/simulation/theorem.js';
-import { completedTrial } from '../src/simulation/userTestCase.js';
+import { completeTestCase } from '../src/simulation/userTestCase.js';
 import { testClaim } from '../src/testing/testClaim.js';
+import { theorem as parseTheorem, withTestRanges } from '../src/theorem/theorem.js';
 
 import { library } from './support/library.js';
 import { everyNth } from './support/nightly.js';
@@ -77,15 +77,15 @@ const extensionsOf = (id: string, { testRanges = {} }: Theorem): Record<string, 
   );
 
 /** Draws test cases from scenarios across the list. A scenario that does not fit is replaced by the next one. */
-function drawCases(about: Subject): Entry[] {
-  const all = scenarioCombinations(about);
+function drawCases(underTest: TheoremUnderTest): Entry[] {
+  const all = scenarioCombinations(underTest);
   return Array.from({ length: CASES }, (_, i): Entry => {
     const first = Math.floor(((i + 0.5) * all.length) / CASES);
     for (let offset = 0; ; offset++) {
       const setting = all[(first + offset) % all.length];
       try {
         return {
-          trial: drawTrial(about, setting, 1, i, undefined, {}, all.length > 1 ? 10 : undefined),
+          testCase: drawTestCase(underTest, setting, 1, i, undefined, {}, all.length > 1 ? 10 : undefined),
           scenario: setting.name,
           origin: 'drawn',
         };
@@ -98,10 +98,10 @@ function drawCases(about: Subject): Entry[] {
 
 /** The indices of the true claims that are violated on test cases from other test ranges. */
 function violatedClaims(id: string, theorem: Theorem, testRanges: Record<string, string>): number[] {
-  const about = underTest(id, withTestRanges(theorem, testRanges), library);
-  const pool = drawCases(about);
-  const runner = new TestRunner(about, 1, EFFORT);
-  return about.theorem.claims.flatMap((claim, index) =>
+  const underTest = theoremUnderTest(id, withTestRanges(theorem, testRanges), library);
+  const pool = drawCases(underTest);
+  const runner = new TestRunner(underTest, 1, EFFORT);
+  return underTest.theorem.claims.flatMap((claim, index) =>
     claim.expected === 'holds' && testClaim(runner, claim, pool).verdict === 'violated' ? [index] : [],
   );
 }
@@ -158,5 +158,7 @@ test.each([
   ['distributed/easgd-strongly-convex', { p: 16 }],
   ['stability/sgd-nonconvex-decaying-step', { m: 100 }],
 ])('a run of %s accepts %j', (id, params) => {
-  expect(completedTrial(underTest(id, library.theorems[id], library), { params }, 1).parameters).toMatchObject(params);
+  expect(completeTestCase(theoremUnderTest(id, library.theorems[id], library), { params }, 1).parameters).toMatchObject(
+    params,
+  );
 });

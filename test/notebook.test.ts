@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Figure } from '../src/plots/index.js';
 import { saveCsv, saveSvg, show, table, tableHtml } from '../src/notebook.js';
+import type { Figure } from '../src/plots/index.js';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],

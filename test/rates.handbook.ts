@@ -1,7 +1,7 @@
 /** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
 import { describe, expect, it } from 'vitest';
-import { storedRates } from '../src/web/data/storedRates.js';
 import { countDemos, reproduce } from '../src/api/reproduce.js';
+import { storedRates } from '../src/web/data/storedRates.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
 import { expectStored } from './support/storedRates.js';

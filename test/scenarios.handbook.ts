@@ -55,10 +55,10 @@ describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
       const setup = worldOf(instance);
       const facts = allFacts(library, setup[scenario.axis]!.facts);
       for (const [fact, constants] of Object.entries(facts)) {
-        const [property, subject = ''] = fact.split('@');
+        const [property, target = ''] = fact.split('@');
         const assumption = library.assumptions[property];
         expect(assumption, `the assumption ${property}`).toBeDefined();
-        const found = testAssumption(assumption, setup, constants, stream('audit', name, draw), subject);
+        const found = testAssumption(assumption, setup, constants, stream('audit', name, draw), target);
         expect(found, `${fact} ${JSON.stringify(constants)} on ${JSON.stringify(instance)}`).toBeUndefined();
       }
     }

@@ -62,8 +62,8 @@ function listAssumptions(cell: Cell): string[] {
   if (family === 'online')
     return [...FAMILIES.online, ...[shape, regularity, term].flatMap((name) => ONLINE[name] ?? name)];
   const each = family === 'single' ? '' : '@each';
-  const subject = needsSet(cell) ? '@set' : each;
-  return [...SHAPES[shape].assumes(each), regularity + subject, ...FAMILIES[family], ...TERMS[term], ...NOISES[noise]];
+  const target = needsSet(cell) ? '@set' : each;
+  return [...SHAPES[shape].assumes(each), regularity + target, ...FAMILIES[family], ...TERMS[term], ...NOISES[noise]];
 }
 
 function findObjectives(library: Library, cell: Cell, which: 'ordinary' | 'all'): Scenario[] {

@@ -30,20 +30,20 @@ export function deriveFacts(coefficients: Coefficients): Facts {
 }
 
 /** Returns the convexity, smoothness and Lipschitz continuity that some functions share. */
-function classFacts(coefficients: Coefficients, summands: readonly Summand[], subject: '' | '@each'): Facts {
+function classFacts(coefficients: Coefficients, summands: readonly Summand[], target: '' | '@each'): Facts {
   const { sides, spectrum } = coefficients;
   const leastFactor = Math.min(...summands.map(({ weight }) => weight)) * spectrum[spectrum.length - 1];
   const largestFactor = Math.max(...summands.map(({ weight }) => Math.abs(weight))) * spectrum[0];
   const curvature = leastCurvature(sides);
   const facts: Record<string, number[]> = {};
   if (leastFactor > 0) {
-    if (curvature > 0) facts[`strongly-convex${subject}`] = [roundedDown(leastFactor * curvature)];
-    if (curvature >= 0) facts[`convex${subject}`] = [];
-    else facts[`weakly-convex${subject}`] = [roundedUp(-largestFactor * curvature)];
+    if (curvature > 0) facts[`strongly-convex${target}`] = [roundedDown(leastFactor * curvature)];
+    if (curvature >= 0) facts[`convex${target}`] = [];
+    else facts[`weakly-convex${target}`] = [roundedUp(-largestFactor * curvature)];
   }
-  if (isSmooth(sides)) facts[`smooth${subject}`] = [roundedUp(largestFactor * largestCurvature(sides))];
+  if (isSmooth(sides)) facts[`smooth${target}`] = [roundedUp(largestFactor * largestCurvature(sides))];
   if (isLipschitz(sides))
-    facts[`lipschitz${subject}`] = [Math.max(...summands.map((summand) => gradientBound(coefficients, summand)))];
+    facts[`lipschitz${target}`] = [Math.max(...summands.map((summand) => gradientBound(coefficients, summand)))];
   return facts;
 }
 

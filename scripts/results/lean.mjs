@@ -5,10 +5,10 @@
  * record in theorems/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { theorems } from '../../theorems/index.generated.ts';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
 import { leanFile } from '../../src/proofs/lean/file.ts';
 import { exportClaim, isCurrent, provedClaims } from '../../src/proofs/lean/records.ts';
+import { theorems } from '../../theorems/index.generated.ts';
 
 const SAMPLE_SIZE = 3;
 const FLAGS = ['--all', '--changed', '--write'];

@@ -1,9 +1,9 @@
 /** Formats the verdicts on the recorded optimizers as the page real-optimizers.md. */
 
 import { readFileSync } from 'node:fs';
-import { changeLines, smallestText } from '../../src/format/optimizer.js';
 import type { OptimizerRecording, OptimizerVerdict } from '../../src/diagnostics/optimizers/examine.js';
 import { namedOptimizer } from '../../src/diagnostics/optimizers/referenceUpdateRules.js';
+import { changeLines, smallestText } from '../../src/format/optimizer.js';
 
 const LIBRARIES: Readonly<Record<string, string>> = {
   torch: 'PyTorch',

@@ -5,10 +5,10 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
-import { reproductionSvg } from '../../src/plots/index.js';
 import { library } from '../../src/api/handbook.js';
-import { type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 import { countDemos, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
+import { reproductionSvg } from '../../src/plots/index.js';
+import { type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 const ON_DATA = [
   'gd/nonconvex-min-gradient',
@@ -52,5 +52,5 @@ const panels = PICTURE.flatMap(({ id, model }) =>
     .filter((rate) => rate.id === id && rate.data?.model === model)
     .map((rate) => ({ ...rate, title: library.theorems[id].title })),
 );
-writeFileSync(new URL('picture.svg', import.meta.url), reproductionSvg(panels));
-writeFileSync(new URL('picture-dark.svg', import.meta.url), reproductionSvg(panels, { theme: 'dark' }));
+writeFileSync(new URL('../../docs/picture.svg', import.meta.url), reproductionSvg(panels));
+writeFileSync(new URL('../../docs/picture-dark.svg', import.meta.url), reproductionSvg(panels, { theme: 'dark' }));

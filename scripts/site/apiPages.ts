@@ -8,7 +8,7 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 const OPTIONS: TypeDocOptions & PluginOptions = {
   entryPoints: [pathOf('../../src/*.ts')],
   tsconfig: pathOf('tsconfig.json'),
-  out: pathOf('../.vitepress/generated/api'),
+  out: pathOf('../../docs/.vitepress/generated/api'),
   plugin: ['typedoc-plugin-markdown'],
   router: 'module',
   entryFileName: 'modules',

@@ -12,7 +12,7 @@ import { findDeadLinks } from './deadLinks.js';
 import { MAIN, writeReferencePages } from './referencePages.js';
 import { SCHEMAS } from './schemaPages.js';
 
-const DOCS = fileURLToPath(new URL('..', import.meta.url));
+const DOCS = fileURLToPath(new URL('../../docs/', import.meta.url));
 
 console.log('Generating the references');
 await writeApiPages();

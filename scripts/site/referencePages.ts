@@ -7,7 +7,7 @@ import { schemaSections } from './schemaPages.js';
 import { escapeCell } from './tables.js';
 
 export const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
-const OUTPUT = new URL('../.vitepress/generated/', import.meta.url);
+const OUTPUT = new URL('../../docs/.vitepress/generated/', import.meta.url);
 
 /** A line of `boundlab builtins --json`. */
 interface Builtin {

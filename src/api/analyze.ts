@@ -1,6 +1,7 @@
 /** The use case `analyze`: certified constants, step sizes and guarantees for a linear model on the user's data. */
 
 import { InstanceError } from '../common/errors.js';
+import { formatNumber } from '../common/layout.js';
 import type { CertifiedModel } from '../diagnostics/data/constants.js';
 import { lanczos, MAX_GRAM_ORDER } from '../diagnostics/data/eigenvalues.js';
 import { MAX_ITERATIONS } from '../diagnostics/data/guarantees.js';
@@ -10,12 +11,11 @@ import type { LossName } from '../diagnostics/data/model.js';
 import { hessianAt } from '../diagnostics/data/newton.js';
 import { evaluateAt } from '../diagnostics/data/objective.js';
 import { acceptsData, unmetAssumptions } from '../diagnostics/data/scenarios.js';
+import { areasOf, DISTRIBUTED } from './catalog/areas.js';
 import { type Control, reporter } from './control.js';
 import { DATA_OPTIONS, type DataInput, type DataOptions, type LoadedData, loadData } from './data.js';
-import { formatNumber } from '../common/layout.js';
 import { library } from './handbook.js';
 import { validateOptions } from './optionFields.js';
-import { areasOf, DISTRIBUTED } from './catalog/areas.js';
 
 export type { MethodComparison };
 

@@ -11,7 +11,7 @@ import { UNKNOWN } from '../language/ir/solve.js';
 import { notationField } from '../language/print/notation.js';
 import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
 import { inEngineSymbols, parameterText } from '../simulation/describe.js';
-import { underTest } from '../simulation/experiment.js';
+import { theoremUnderTest } from '../simulation/experiment.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -60,19 +60,19 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  * ask(query)[0].result; // 'gap <= L*D^2/(4*k + 2)'
  */
 export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: Control): AskResult[] {
-  const { displayName, ...about } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
+  const { displayName, ...underTest } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
   const { claimIndex, steps, proof } = options;
-  const set = inEngineSymbols(about.theorem, options.set);
-  const query = withUnknownParameters(about.theorem, about.id, set);
+  const set = inEngineSymbols(underTest.theorem, options.set);
+  const query = withUnknownParameters(underTest.theorem, underTest.id, set);
   if (steps !== undefined && !hasChoice(query))
     throw new InstanceError({
       where: '--steps',
-      problem: `this flag applies only to a query for a schedule (?_k) or for several parameters, and ${about.id} is neither`,
+      problem: `this flag applies only to a query for a schedule (?_k) or for several parameters, and ${underTest.id} is neither`,
       advice: 'Remove the flag, or write ?_k for the step size.',
     });
-  const answered = answerQuestions(underTest(about.id, query, about.library), {
+  const answered = answerQuestions(theoremUnderTest(underTest.id, query, underTest.library), {
     claim: claimIndex,
-    symbols: bindFixedValues(about.id, query, fixedValues(set)),
+    symbols: bindFixedValues(underTest.id, query, fixedValues(set)),
     steps,
     proof,
     cache: options.cache,

@@ -12,7 +12,7 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
 import { comparer } from '../simulation/compare.js';
 import { claimStatement, inEngineSymbols, symbolText } from '../simulation/describe.js';
-import { constantsOf, type Subject, scopeOf, underTest } from '../simulation/experiment.js';
+import { constantsOf, scopeOf, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { brokenConditions } from '../simulation/generateTestCase.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
 import type { Measure, RunView } from '../simulation/measure.js';
@@ -57,31 +57,31 @@ export function bound(
   options: BoundOptions = {},
 ): BoundResult {
   const loaded = resolveTheorem(theorem, options, ['claimIndex', 'ignoreAssumptions']);
-  const about = underTest(loaded.id, loaded.theorem, loaded.library);
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { claimIndex = 0, ignoreAssumptions } = options;
-  const claim = claimNumber(about, claimIndex);
-  expectKnownSymbols(about, Object.keys(symbols));
+  const claim = claimNumber(underTest, claimIndex);
+  expectKnownSymbols(underTest, Object.keys(symbols));
   // Binding can leave different symbols in different rows.
   const evaluators = new Map<string, (values: Values) => number>();
   const values = rowsOf(symbols).map((given) => {
-    const row = bindRow(about, given);
+    const row = bindRow(underTest, given);
     const names = Object.keys(row);
-    const evaluate = evaluators.get(names.join()) ?? boundEvaluator(about, claim, names, ignoreAssumptions);
+    const evaluate = evaluators.get(names.join()) ?? boundEvaluator(underTest, claim, names, ignoreAssumptions);
     evaluators.set(names.join(), evaluate);
     return evaluate(row);
   });
-  return { schema: 'boundlab/bound@1', id: about.id, claim: claimIndex, statement: claimStatement(claim), values };
+  return { schema: 'boundlab/bound@1', id: underTest.id, claim: claimIndex, statement: claimStatement(claim), values };
 }
 
-function bindRow(about: Subject, row: Values): Values {
-  const { parameters } = about.theorem;
+function bindRow(underTest: TheoremUnderTest, row: Values): Values {
+  const { parameters } = underTest.theorem;
   if (definedParameters(parameters, row).length === 0) return row;
-  const overrides = inEngineSymbols(about.theorem, row);
-  const constants = constantsOf(about, { overrides }, {}, floatField) as unknown as Values;
+  const overrides = inEngineSymbols(underTest.theorem, row);
+  const constants = constantsOf(underTest, { overrides }, {}, floatField) as unknown as Values;
   return bindParameters(parameters, row, constants);
 }
 
-function expectKnownSymbols({ id, theorem, library, mentioned }: Subject, given: readonly string[]): void {
+function expectKnownSymbols({ id, theorem, library, mentioned }: TheoremUnderTest, given: readonly string[]): void {
   const constants = requirementsOf(library, theorem, id, 'all').flatMap(({ requirement }) => requirement.symbols);
   const names = [
     ...new Set([
@@ -130,12 +130,12 @@ const formulasOf = (rule: ParameterRule): Expr[] =>
  * @throws {@link InstanceError} if the bound needs further symbols.
  */
 export function boundEvaluator(
-  about: Subject,
+  underTest: TheoremUnderTest,
   claim: Claim,
   given: readonly string[],
   ignoreAssumptions = false,
 ): (values: Values) => number {
-  const { id, theorem, library } = about;
+  const { id, theorem, library } = underTest;
   const where = `theorem ${id}`;
   const sequences = measuresIn(theorem, [claim.right]).filter(
     ({ symbol }) => freeSymbols(claim.right).includes(symbol) && !given.includes(symbolText(theorem, symbol)),
@@ -151,13 +151,13 @@ export function boundEvaluator(
   };
   const isComputable = (formula: Expr): boolean => missingIn([formula]).length === 0;
   const needed = [...new Set(missingIn([claim.right]))];
-  if (needed.length > 0 && !hasPlaceholder(claim.right)) throw missingSymbols(about, claim, needed);
+  if (needed.length > 0 && !hasPlaceholder(claim.right)) throw missingSymbols(underTest, claim, needed);
 
   // The hypotheses are tested as far as the given symbols determine them.
   const parameters = Object.entries(hypothesesOf(theorem)).filter(
     ([name, rule]) => missing(name).length === 0 && formulasOf(rule).every((end) => isComputable(end)),
   );
-  const restricted = underTest(
+  const restricted = theoremUnderTest(
     id,
     {
       ...theorem,
@@ -170,7 +170,7 @@ export function boundEvaluator(
   const when =
     claim.when && measuresIn(theorem, [claim.when]).length === 0 && isComputable(claim.when) ? claim.when : undefined;
   const sides = comparer({ ...claim, left: literal(0), when, assumes: [] }, floatField, where);
-  const originalNames = new Map([...about.mentioned].map((symbol) => [symbolText(theorem, symbol), symbol]));
+  const originalNames = new Map([...underTest.mentioned].map((symbol) => [symbolText(theorem, symbol), symbol]));
   let last: { readonly key: string; readonly scopeAt: (k?: number) => Record<string, Scalar> } | undefined;
   const prepare = (values: Values): NonNullable<typeof last>['scopeAt'] => {
     const overrides = Object.fromEntries(
@@ -180,7 +180,7 @@ export function boundEvaluator(
     const broken = ignoreAssumptions ? undefined : brokenConditions(restricted, testCase, {}).next().value?.text;
     if (broken) throw new InstanceError({ where, problem: `the hypotheses do not hold: ${broken}` });
     const scope = scopeOf(restricted, testCase, {}, floatField);
-    const tables = sequences.map((measure) => [measure.symbol, sequenceOf(about, claim, measure, scope)] as const);
+    const tables = sequences.map((measure) => [measure.symbol, sequenceOf(underTest, claim, measure, scope)] as const);
     return (k) => {
       const current = tables.map(([symbol, at]) => [symbol, at(k!)]);
       return { ...scope, ...(k !== undefined && { k: floatField.of(k) }), ...Object.fromEntries(current) };
@@ -196,7 +196,7 @@ export function boundEvaluator(
   };
 }
 
-const missingSymbols = ({ id, theorem }: Subject, claim: Claim, symbols: readonly string[]): InstanceError =>
+const missingSymbols = ({ id, theorem }: TheoremUnderTest, claim: Claim, symbols: readonly string[]): InstanceError =>
   new InstanceError({
     where: `theorem ${id}`,
     problem: `the bound needs a value for ${symbols.map((key) => symbolText(theorem, key)).join(', ')}`,
@@ -208,14 +208,14 @@ const missingSymbols = ({ id, theorem }: Subject, claim: Claim, symbols: readonl
  * Everything about the problem is `WITHHELD`: a placeholder that throws if the quantity uses it after all.
  */
 function sequenceOf(
-  about: Subject,
+  underTest: TheoremUnderTest,
   claim: Claim,
   measure: Measure,
   constants: Record<string, Scalar>,
 ): (k: number) => Scalar {
-  const { theorem } = about;
+  const { theorem } = underTest;
   const reject = (symbol: string): never => {
-    throw missingSymbols(about, claim, [symbol]);
+    throw missingSymbols(underTest, claim, [symbol]);
   };
   const scope = 'T' in constants ? constants : Object.defineProperty({ ...constants }, 'T', { get: () => reject('T') });
   const table: Scalar[] = [];

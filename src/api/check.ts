@@ -8,9 +8,9 @@ import { withoutGuesses } from '../testing/guesses.js';
 import type { Verdict } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';
 import { engines } from './engines.js';
-import { stageResult } from '../format/evidence.js';
 import { type LoadedTheorem, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { addSearchRounds, canSearchFurther, type SearchRound, searchRound } from './search.js';
+import { stageResult } from './stages.js';
 
 /** The options of {@link check}. */
 export interface CheckOptions extends UserDefinitions {

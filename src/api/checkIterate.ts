@@ -7,10 +7,16 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formatOf } from '../diagnostics/optimizers/floatPrecision.js';
-import { comparedRows } from '../simulation/comparisonRecords.js';
+import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
-import { buildSetup, claimFormulas, type Subject, type Trial, underTest } from '../simulation/experiment.js';
+import {
+  buildSetup,
+  claimFormulas,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../simulation/experiment.js';
 import type { Measure } from '../simulation/measure.js';
 import type { Method, Step, Views } from '../simulation/method.js';
 import { catchUnsupported, TestRunner } from '../simulation/testRunner.js';
@@ -73,32 +79,32 @@ export interface IterateCheck {
  */
 export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions): IterateCheck {
   const loaded = resolveTheorem(theorem, options, ['problem', 'k', 'iterates', 'set', 'claimIndex']);
-  const about = underTest(loaded.id, loaded.theorem, loaded.library);
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { problem, k, iterates = [], claimIndex } = options;
   if (!problem || !(iterates.length > 0 && iterates.length <= k + 1))
     throw new InstanceError({ where: 'options', problem: 'give `problem`, `k`, and from 1 to k + 1 iterates' });
   const set = { ...problem.set, ...options.set };
-  expectDeterministicSetting(about, set);
-  const testCase = testCaseOn(about, problem, { T: k, ...set });
+  expectDeterministicSetting(underTest, set);
+  const testCase = testCaseOn(underTest, problem, { T: k, ...set });
   if (k > testCase.parameters.T)
     throw new InstanceError({ where: 'k', expected: `at most the horizon T = ${set.T}`, received: String(k) });
-  for (const x of iterates) expectDimension(x, buildSetup(about, testCase.instance).objective!.dim);
-  const selected = claimIndex === undefined ? about.theorem.claims : [claimNumber(about, claimIndex)];
+  for (const x of iterates) expectDimension(x, buildSetup(underTest, testCase.instance).objective!.dim);
+  const selected = claimIndex === undefined ? underTest.theorem.claims : [claimNumber(underTest, claimIndex)];
   const results = selected
     .filter(({ expected }) => expected === 'holds' || claimIndex !== undefined)
-    .map((claim) => catchUnsupported(() => compareAt(about, claim, testCase, k, iterates)));
+    .map((claim) => catchUnsupported(() => compareAt(underTest, claim, testCase, k, iterates)));
   const claims = results.filter((result): result is IterateComparison => !(result instanceof UnsupportedError));
   if (claims.length === 0)
     throw new InstanceError({
-      where: `theorem ${about.id}`,
+      where: `theorem ${underTest.id}`,
       problem: (results[0] as UnsupportedError | undefined)?.reason ?? 'the theorem has only known false claims',
     });
   const verdict = (['violated', 'inconclusive'] as const).find((bad) => claims.some((claim) => claim.verdict === bad));
   return {
     schema: 'boundlab/iterate@1',
-    ...{ id: about.id, k, verdict: verdict ?? 'holds', claims },
+    ...{ id: underTest.id, k, verdict: verdict ?? 'holds', claims },
     instance: testCase.instance,
-    description: describeCase(about, testCase),
+    description: describeCase(underTest, testCase),
   };
 }
 
@@ -108,9 +114,9 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
  * @throws {@link UnsupportedError} if the claim cannot be evaluated from these iterates.
  */
 function compareAt(
-  { id, theorem, library }: Subject,
+  { id, theorem, library }: TheoremUnderTest,
   claim: Claim,
-  trial: Trial,
+  testCase: TestCase,
   k: number,
   iterates: CheckIterateOptions['iterates'],
 ): IterateComparison {
@@ -128,9 +134,10 @@ function compareAt(
   const first = k + 1 - iterates.length;
   const method = recordedMethod(theorem.method!, first, iterates);
   const runnerWith = (measures: readonly Measure[]): TestRunner =>
-    new TestRunner(underTest(id, { ...theorem, method, measures, claims: [claim] }, library), 1, effortOf({}));
-  const entry = { trial, scenario: 'iterates', origin: 'case' } as const;
-  const rowsAtK = (runner: TestRunner) => comparedRows(runner, claim, entry, { run: 0, as: 'every-run', step: k });
+    new TestRunner(theoremUnderTest(id, { ...theorem, method, measures, claims: [claim] }, library), 1, effortOf({}));
+  const entry = { testCase, scenario: 'iterates', origin: 'case' } as const;
+  const rowsAtK = (runner: TestRunner) =>
+    comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: k });
   const measures = measuresIn(theorem, claimFormulas(claim));
   const isKnown = (step: number): boolean => step === 0 || step >= first;
   try {
@@ -149,11 +156,11 @@ function compareAt(
     throw new UnsupportedError(`"${statement}" depends on ${needs}`);
   }
   const runner = runnerWith(measures);
-  const rows = rowsAtK(runner).sort((a, b) => b.comparison.ratio - a.comparison.ratio);
-  if (rows.length === 0) throw new UnsupportedError(`"${statement}" does not apply at k = ${k}`);
-  const suspects = rows.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome));
+  const records = rowsAtK(runner).sort((a, b) => b.comparison.ratio - a.comparison.ratio);
+  if (records.length === 0) throw new UnsupportedError(`"${statement}" does not apply at k = ${k}`);
+  const suspects = records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome));
   const decision = suspects.length > 0 ? decide(runner, claim, suspects, 'every-run') : undefined;
-  const { left: measured, right: bound } = (suspects[0] ?? rows[0]).comparison;
+  const { left: measured, right: bound } = (suspects[0] ?? records[0]).comparison;
   // With finite sides, an undecided excess is of the size of the rounding errors.
   if (decision?.outcome === 'unknown' && !Number.isFinite(measured - bound))
     return { ...header, verdict: 'inconclusive', measured, bound, reason: decision.reason };

@@ -1,6 +1,7 @@
 /** The use cases `compare` and `sweep`: several runs on the same problem, each next to its bound. */
 
 import { BoundlabError, InstanceError } from '../common/errors.js';
+import { formatValues } from '../common/layout.js';
 import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import { bindParameters, determinedParameters } from '../simulation/bindParameters.js';
@@ -10,17 +11,16 @@ import {
   constantsOf,
   floatField,
   SizeMismatch,
-  type Subject,
-  underTest,
+  type TheoremUnderTest,
+  theoremUnderTest,
 } from '../simulation/experiment.js';
-import { drawTrial } from '../simulation/generateTestCase.js';
+import { drawTestCase } from '../simulation/generateTestCase.js';
 import { candidates, satisfiesAll, scenarioNamed } from '../simulation/registry.js';
 import { Simulation } from '../simulation/simulation.js';
-import { claimNumber, completedTrial, outsideTheorem } from '../simulation/userTestCase.js';
+import { claimNumber, completeTestCase, outsideTheorem } from '../simulation/userTestCase.js';
+import { type Scales, scalesOf } from './axisScales.js';
 import { boundEvaluator } from './bound.js';
 import { type Control, reporter } from './control.js';
-import { formatValues } from '../common/layout.js';
-import { type Scales, scalesOf } from '../plots/plotWindow.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import type { ProblemReference } from './problems.js';
 import { type Series, seriesIn } from './seriesData.js';
@@ -82,15 +82,15 @@ const OPTION_NAMES = ['problem', 'steps', 'set', 'claimIndex', 'noise', 'seed', 
  * seriesFigure(compare(['gd/convex-last-iterate-exact', 'momentum/nesterov-convex'], { problem, steps: 200 }).curves);
  */
 export function compare(theorems: readonly TheoremInput[], options: CompareOptions, control?: Control): Comparison {
-  const subjects = theorems.map((theorem) => subjectOf(theorem, options, OPTION_NAMES));
+  const subjects = theorems.map((theorem) => resolveUnderTest(theorem, options, OPTION_NAMES));
   const given = Object.entries(options.set ?? {});
-  const has = ({ theorem }: Subject, name: string): boolean => Object.hasOwn(theorem.parameters, name);
+  const has = ({ theorem }: TheoremUnderTest, name: string): boolean => Object.hasOwn(theorem.parameters, name);
   // A name that no theorem has is passed on, so that the simulator reports it.
-  const applies = (about: Subject, name: string): boolean =>
-    has(about, name) || !subjects.some((one) => has(one, name));
-  const runs = subjects.map((about) => ({
-    about,
-    set: Object.fromEntries(given.filter(([name]) => applies(about, name))),
+  const applies = (underTest: TheoremUnderTest, name: string): boolean =>
+    has(underTest, name) || !subjects.some((one) => has(one, name));
+  const runs = subjects.map((underTest) => ({
+    underTest,
+    set: Object.fromEntries(given.filter(([name]) => applies(underTest, name))),
     swept: {},
   }));
   return simulateAll(runs, options, control, true);
@@ -104,14 +104,14 @@ export function compare(theorems: readonly TheoremInput[], options: CompareOptio
  * sweep('gd/convex-last-iterate-exact', { problem: draw('convex/huber'), steps: 50, values: { h: [0.25, 0.5, 1] } });
  */
 export function sweep(theorem: TheoremInput, options: SweepOptions, control?: Control): Comparison {
-  const about = subjectOf(theorem, options, [...OPTION_NAMES, 'values']);
+  const underTest = resolveUnderTest(theorem, options, [...OPTION_NAMES, 'values']);
   if (Object.keys(options.values ?? {}).length === 0)
     throw new InstanceError({ where: 'sweep', problem: 'no parameter has a list of values' });
   const combinations = Object.entries(options.values).reduce<Values[]>(
     (partial, [name, values]) => partial.flatMap((others) => values.map((value) => ({ ...others, [name]: value }))),
     [{}],
   );
-  const runs = combinations.map((swept) => ({ about, set: { ...options.set, ...swept }, swept }));
+  const runs = combinations.map((swept) => ({ underTest, set: { ...options.set, ...swept }, swept }));
   return simulateAll(runs, options, control, false);
 }
 
@@ -121,14 +121,18 @@ export function toComparison(all: readonly (Series & Partial<LabeledSeries>)[]):
   return { schema: 'boundlab/comparison@1', curves, scales: scalesOf(curves) };
 }
 
-function subjectOf(input: TheoremInput, options: CompareOptions, optionNames: readonly string[]): Subject {
+function resolveUnderTest(
+  input: TheoremInput,
+  options: CompareOptions,
+  optionNames: readonly string[],
+): TheoremUnderTest {
   const { id, theorem, library } = resolveTheorem(input, options, optionNames);
   expectMethod(id, theorem);
-  return underTest(id, theorem, library);
+  return theoremUnderTest(id, theorem, library);
 }
 
 /** @throws {@link InstanceError} unless the theorem is about a method on a class of functions. */
-export function expectMethod(id: string, { method, problem, instance }: Subject['theorem']): void {
+export function expectMethod(id: string, { method, problem, instance }: TheoremUnderTest['theorem']): void {
   if (!method || problem || instance)
     throw new InstanceError({
       where: `theorem ${id}`,
@@ -137,7 +141,7 @@ export function expectMethod(id: string, { method, problem, instance }: Subject[
 }
 
 interface PlannedRun {
-  readonly about: Subject;
+  readonly underTest: TheoremUnderTest;
   readonly set: Values;
   readonly swept: Values;
 }
@@ -155,18 +159,22 @@ function simulateAll(
       problem: 'a comparison needs `problem`, `steps` and at least one run',
     });
   const report = reporter(control);
-  const curves = runs.map(({ about, set, swept }, i) => {
+  const curves = runs.map(({ underTest, set, swept }, i) => {
     report(`run ${i + 1} of ${runs.length}`, undefined, i / runs.length);
-    const instance = instanceFor(about, options);
-    const varied = { ...swept, ...chooseParameter(about, instance, { ...set, T: steps }, claimIndex) };
-    const testCase = completedTrial(about, { instance, params: { ...set, ...varied }, horizon: steps, outside }, seed);
-    const series = seriesIn(new Simulation(about, testCase, options), claimIndex);
+    const instance = instanceFor(underTest, options);
+    const varied = { ...swept, ...chooseParameter(underTest, instance, { ...set, T: steps }, claimIndex) };
+    const testCase = completeTestCase(
+      underTest,
+      { instance, params: { ...set, ...varied }, horizon: steps, outside },
+      seed,
+    );
+    const series = seriesIn(new Simulation(underTest, testCase, options), claimIndex);
     if (series.at.length === 0)
       throw new InstanceError({
-        where: `theorem ${about.id}`,
+        where: `theorem ${underTest.id}`,
         problem: 'the claim applies to no iteration of this run',
       });
-    return { ...series, varied, label: [isNamed && about.id, formatValues(varied)].filter(Boolean).join(', ') };
+    return { ...series, varied, label: [isNamed && underTest.id, formatValues(varied)].filter(Boolean).join(', ') };
   });
   return toComparison(curves);
 }
@@ -178,8 +186,8 @@ function simulateAll(
 const ATTEMPTS = 200;
 
 /** Adds the noise, network and compressor that a theorem needs. The same scenario gives every theorem the same instance. */
-function instanceFor(about: Subject, { problem, noise, seed = 1 }: CompareOptions): ComposedInstance {
-  const { id, theorem, library } = about;
+function instanceFor(underTest: TheoremUnderTest, { problem, noise, seed = 1 }: CompareOptions): ComposedInstance {
+  const { id, theorem, library } = underTest;
   const objective = { scenario: problem.scenario, instance: problem.instance };
   const host = scenarioNamed(library, objective.scenario, 'problem');
   const others = candidates(library, theorem, `theorem ${id}`).filter(({ axis }) => axis !== 'objective');
@@ -200,7 +208,7 @@ function instanceFor(about: Subject, { problem, noise, seed = 1 }: CompareOption
     });
     const instance: ComposedInstance = { objective: { ...objective, beyond: true }, ...Object.fromEntries(parts) };
     try {
-      buildSetup(about, instance);
+      buildSetup(underTest, instance);
       return { ...instance, objective };
     } catch (error) {
       if (!(error instanceof SizeMismatch) || attempt === ATTEMPTS) throw error;
@@ -209,12 +217,12 @@ function instanceFor(about: Subject, { problem, noise, seed = 1 }: CompareOption
 }
 
 /** Lists the parameters that have a range but no value, either given or determined by a definition. */
-export function unsetParameters({ theorem: { parameters } }: Subject, set: Values): string[] {
+export function unsetParameters({ theorem: { parameters } }: TheoremUnderTest, set: Values): string[] {
   const withValues = [...Object.keys(set), ...determinedParameters(parameters, set)];
   return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !withValues.includes(name));
 }
 
-export const unsetParametersError = ({ id }: Subject, names: readonly string[]): InstanceError =>
+export const unsetParametersError = ({ id }: TheoremUnderTest, names: readonly string[]): InstanceError =>
   new InstanceError({
     where: `theorem ${id}`,
     problem: `the theorem does not prescribe ${names.join(' and ')}`,
@@ -224,29 +232,45 @@ export const unsetParametersError = ({ id }: Subject, names: readonly string[]):
 const CANDIDATES = 256;
 
 /** Chooses the only unset parameter, if there is one, so that the bound at the last iteration is smallest. */
-function chooseParameter(about: Subject, given: ComposedInstance, set: Values, claimIndex: number): Values {
-  const names = unsetParameters(about, set);
+function chooseParameter(
+  underTest: TheoremUnderTest,
+  given: ComposedInstance,
+  set: Values,
+  claimIndex: number,
+): Values {
+  const names = unsetParameters(underTest, set);
   if (names.length === 0) return {};
   const [name] = names;
-  const claim = claimNumber(about, claimIndex);
-  if (names.length > 1 || claim.is !== '<=') throw unsetParametersError(about, names);
+  const claim = claimNumber(underTest, claimIndex);
+  if (names.length > 1 || claim.is !== '<=') throw unsetParametersError(underTest, names);
   // A test case without parameters is built first. It throws if the problem violates the assumptions, which would
   // otherwise look like a missing parameter.
-  const unparameterized = { ...about, theorem: { ...about.theorem, parameters: {}, where: [], method: undefined } };
-  const { instance } = completedTrial(unparameterized, { instance: given, horizon: set.T }, 1);
-  const constants = Object.entries(constantsOf(about, instance, buildSetup(about, instance), floatField));
+  const unparameterized = {
+    ...underTest,
+    theorem: { ...underTest.theorem, parameters: {}, where: [], method: undefined },
+  };
+  const { instance } = completeTestCase(unparameterized, { instance: given, horizon: set.T }, 1);
+  const constants = Object.entries(constantsOf(underTest, instance, buildSetup(underTest, instance), floatField));
   const scope = Object.fromEntries(constants.map(([symbol, x]) => [symbol, floatField.toNumber(x)]));
-  const fixed = bindParameters(about.theorem.parameters, set, scope);
+  const fixed = bindParameters(underTest.theorem.parameters, set, scope);
   const values = { ...scope, ...fixed, k: set.T };
   const bounds = new Map<number, number>();
   try {
-    const evaluate = boundEvaluator(about, claim, [...Object.keys(values), name], true);
+    const evaluate = boundEvaluator(underTest, claim, [...Object.keys(values), name], true);
     for (let i = 0; i < CANDIDATES; i++) {
-      const testCase = drawTrial(about, { name, parts: [] }, 1, i, undefined, { instance, parameters: fixed }, 1);
+      const testCase = drawTestCase(
+        underTest,
+        { name, parts: [] },
+        1,
+        i,
+        undefined,
+        { instance, parameters: fixed },
+        1,
+      );
       // Round values are candidates too, since an optimum inside the range is often one.
       const candidate = testCase.parameters[name];
       for (const value of new Set([Number(candidate.toPrecision(2)), candidate])) {
-        const isOutside = outsideTheorem(about, { instance, parameters: { ...fixed, [name]: value } });
+        const isOutside = outsideTheorem(underTest, { instance, parameters: { ...fixed, [name]: value } });
         const bound = isOutside ? Number.NaN : evaluate({ ...values, [name]: value });
         if (Number.isFinite(bound)) bounds.set(value, bound);
       }
@@ -255,5 +279,5 @@ function chooseParameter(about: Subject, given: ComposedInstance, set: Values, c
     if (!(error instanceof BoundlabError)) throw error;
   }
   if (new Set(bounds.values()).size > 1) return { [name]: [...bounds].reduce((a, b) => (b[1] < a[1] ? b : a))[0] };
-  throw unsetParametersError(about, names);
+  throw unsetParametersError(underTest, names);
 }

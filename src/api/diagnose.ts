@@ -37,7 +37,7 @@ export interface MeasuredRows {
 }
 
 /** Measurements of one fixed function f. Losses of different batches must not be mixed. */
-export interface Measurements {
+export interface TrainingMeasurements {
   /** The machine epsilon of the arithmetic in which f was evaluated. */
   readonly epsilon: number;
   /** The iterates x_0, ..., x_steps, followed by the probes. */
@@ -117,7 +117,7 @@ const THEOREM = 'gd/nonconvex-min-gradient';
  * @throws {@link InstanceError} if a declared constant is unknown, or the loss is not finite at the initial point.
  * @see `boundlab.diagnose` in the Python package, which takes the measurements.
  */
-export function diagnose(measurements: Measurements, { constants = {} }: DiagnoseOptions = {}): Diagnosis {
+export function diagnose(measurements: TrainingMeasurements, { constants = {} }: DiagnoseOptions = {}): Diagnosis {
   const { points, steps, pairs, bisection, stepSize } = measurements;
   const unknown = Object.keys(constants).find((symbol) => !['L', 'mu', 'sigma2'].includes(symbol));
   if (unknown !== undefined)
@@ -166,7 +166,7 @@ interface Evidence {
 type Errors = readonly { readonly value: number; readonly gradient: number; readonly point: number }[];
 
 /** Near a minimizer the terms of f and of its gradient cancel, so their sizes at the initial point count too. */
-function roundingErrors({ epsilon, points }: Measurements): Errors {
+function roundingErrors({ epsilon, points }: TrainingMeasurements): Errors {
   const [first] = points;
   const unit = ALLOWANCE * epsilon;
   return points.map(({ value, gradientNorm, norm }) => ({
@@ -180,7 +180,7 @@ function roundingErrors({ epsilon, points }: Measurements): Errors {
  * Finds the midpoints at which f lies above its chord by more than rounding. This needs no gradient, so it is sound
  * even where automatic differentiation returns no subgradient.
  */
-function convexityViolations({ points, chords }: Measurements, errors: Errors) {
+function convexityViolations({ points, chords }: TrainingMeasurements, errors: Errors) {
   return chords
     .map((witness) => {
       const [a, middle, b] = witness.map((index) => points[index].value);
@@ -200,7 +200,7 @@ function smoothnessBound({ points: witness, distance, gradientDistance }: Measur
  * Returns upper bounds |∇f|^2/(2 (f - f*)) on the PL constant. They use that f* is at most the lowest value seen;
  * assuming f* = 0 would be unsound.
  */
-function plBounds({ points, saved }: Measurements, errors: Errors): Evidence[] {
+function plBounds({ points, saved }: TrainingMeasurements, errors: Errors): Evidence[] {
   const upper = (index: number): number => points[index].value + errors[index].value;
   const lowest = saved.reduce((best, index) => (upper(index) < upper(best) ? index : best), 0);
   return saved.map((index) => {
@@ -213,7 +213,7 @@ function plBounds({ points, saved }: Measurements, errors: Errors): Evidence[] {
  * Returns lower bounds on the variance of one row's gradient. Points at which the rows' gradients do not average to ∇f
  * are skipped, as happens if the loss is a sum and not a mean.
  */
-function varianceBounds({ rows, epsilon }: Measurements, errors: Errors): Evidence[] {
+function varianceBounds({ rows, epsilon }: TrainingMeasurements, errors: Errors): Evidence[] {
   const unit = ALLOWANCE * epsilon;
   return rows
     .filter(({ point, meanSquare, mismatch }) => mismatch <= errors[point].gradient + unit * Math.sqrt(meanSquare))
@@ -244,7 +244,7 @@ function bounding(
 }
 
 function conditionalBound(
-  { points, steps, stepSize }: Measurements,
+  { points, steps, stepSize }: TrainingMeasurements,
   L: number | undefined,
 ): ConditionalBound | undefined {
   if (stepSize === undefined || L === undefined) return undefined;

@@ -1,8 +1,8 @@
 /** Builds a theorem from an update rule and a claim, as given on the command line. */
 
+import type { Theorem } from '../simulation/theorem.js';
 import { fileOf, type InlineSpec, methodNames, specOf, withStandardSymbols } from '../theorem/inline.js';
 import { theorem as defineTheorem } from '../theorem/theorem.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 export interface InlineTheorem {
   readonly theorem: Theorem;

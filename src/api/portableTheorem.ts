@@ -1,10 +1,10 @@
 /** Converts the mathematical fields of a theorem to JSON and back, so that a proof file can be verified on its own. */
 import type { Notation } from '../language/ir/nodes.js';
 import * as methods from '../library/methods/index.generated.js';
+import type { ConfiguredMethod } from '../simulation/method.js';
+import type { Theorem } from '../simulation/theorem.js';
 import { specOf, theorem } from '../theorem/theorem.js';
 import type { Rules, TheoremSpec } from '../theorem/theoremSpec.js';
-import type { Tuned } from '../simulation/method.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 type Spec = TheoremSpec<Rules>;
 
@@ -42,7 +42,7 @@ export function portable(defined: Theorem): PortableTheorem | undefined {
     );
   const fields = { assumes, parameters, where, when, notation, symbols, claim, claims };
   if (isText(spec.method)) return { ...fields, method: spec.method };
-  const tuned = ('method' in spec.method ? spec.method : { method: spec.method }) as Partial<Tuned>;
+  const tuned = ('method' in spec.method ? spec.method : { method: spec.method }) as Partial<ConfiguredMethod>;
   const name = Object.keys(LIBRARY).find((one) => LIBRARY[one] === tuned.method);
   return name === undefined ? undefined : { ...fields, method: { name, with: tuned.with } };
 }

@@ -6,7 +6,7 @@ import { proveClaim } from '../proofs/prove.js';
 import type { FailureKind } from '../proofs/search/search.js';
 import { remaindersOf } from '../proofs/squaresLatex.js';
 import { claimStatement } from '../simulation/describe.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Proof } from '../simulation/proof.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
@@ -81,33 +81,39 @@ const OPTION_NAMES = ['claimIndex', 'timeLimit', 'latex', 'lean', 'standalone', 
  */
 export function prove(theorem: TheoremInput, options: ProveOptions = {}, control?: Control): ProveResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
-  const about = underTest(loaded.id, loaded.theorem, loaded.library);
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { claimIndex: index = 0, timeLimit = 60 } = options;
-  const claim = claimNumber(about, index);
+  const claim = claimNumber(underTest, index);
   const progress = reporter(control);
   const started = Date.now();
   progress(claim.proof ? 'Checking the proof' : 'Proof search');
-  const outcome = proveClaim(about.theorem, claim, {
+  const outcome = proveClaim(underTest.theorem, claim, {
     seconds: timeLimit,
     report: (message) => progress(`Proof search: ${message}`),
   });
   const seconds = (Date.now() - started) / 1000;
-  const otherClaims = about.theorem.claims.flatMap(({ expected }, i) => (i !== index && expected === 'holds' ? i : []));
+  const otherClaims = underTest.theorem.claims.flatMap(({ expected }, i) =>
+    i !== index && expected === 'holds' ? i : [],
+  );
   const result = {
     schema: SCHEMA,
-    id: about.id,
+    id: underTest.id,
     claim: index,
     statement: claimStatement(claim),
-    ...(loaded.isUserTheorem && { reading: about.theorem.reading() }),
+    ...(loaded.isUserTheorem && { reading: underTest.theorem.reading() }),
     ...(options.claimIndex === undefined && otherClaims.length > 0 && { otherClaims }),
     ...outcome,
     seconds,
   } as const;
   const isExported = options.latex || options.lean || options.proofFile;
-  return isExported && result.proof ? { ...result, files: exportProof(about, result, options) } : result;
+  return isExported && result.proof ? { ...result, files: exportProof(underTest, result, options) } : result;
 }
 
-function exportProof({ id, theorem }: Subject, result: ProveResult, options: ProveOptions): ProveResult['files'] {
+function exportProof(
+  { id, theorem }: TheoremUnderTest,
+  result: ProveResult,
+  options: ProveOptions,
+): ProveResult['files'] {
   const { claim: index, status, statement = '', proof = [], region = [] } = result;
   const file: ProofFile = {
     schema: PROOF_SCHEMA,

@@ -17,13 +17,13 @@ export interface RecordColumn {
  * claim i.
  */
 export function recordsOf(simulation: Simulation): RecordColumn[] {
-  const { claims } = simulation.subject.theorem;
+  const { claims } = simulation.underTest.theorem;
   const rows = Array.from({ length: simulation.runs }, (_, run) => {
     const sides = claims.map((claim) => simulation.inRun(claim, run));
-    return simulation.observed(run).rows.map((row, position) => ({
+    return simulation.observed(run).rows.map((measurements, position) => ({
       run,
-      at: rowIndices(row, floatField),
-      measured: rowScope({}, row, floatField),
+      at: rowIndices(measurements, floatField),
+      measured: rowScope({}, measurements, floatField),
       comparisons: sides.map((rows) => rows[position]?.comparison),
     }));
   }).flat();

@@ -15,8 +15,6 @@ import { standardSymbol } from '../language/ir/symbolTable.js';
 import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
 import { at } from '../problems/scenario.js';
-import { claimStatement } from '../simulation/describe.js';
-import { underTest } from '../simulation/experiment.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
 import { dataProblem, type ModelName } from '../reproduce/dataProblem.js';
 import { countDemos, DEFAULT_RUNS, type Demo, parseDemo, sweepsIterations } from '../reproduce/definition.js';
@@ -24,6 +22,8 @@ import { exponentOf } from '../reproduce/fit.js';
 import { isStochastic, moveToData, sweepRidge } from '../reproduce/onData.js';
 import { assess, type RuleFailure, refuteReversed } from '../reproduce/rules.js';
 import { Sweep, type SweepOptions } from '../reproduce/sweep.js';
+import { claimStatement } from '../simulation/describe.js';
+import { theoremUnderTest } from '../simulation/experiment.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, loadProblem } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -114,7 +114,7 @@ export function reproduce(theorem: TheoremInput, options: ReproduceOptions = {},
   const { demoIndex = 0, seed = 1 } = options;
   const report = reporter(control);
   const { demo, data } = chooseProblem(
-    parseDemo(underTest(loaded.id, loaded.theorem, loaded.library), demoIndex),
+    parseDemo(theoremUnderTest(loaded.id, loaded.theorem, loaded.library), demoIndex),
     options,
     report,
   );
@@ -201,7 +201,7 @@ function onUserData(
   problem: DataProblem,
   report: (message: string) => void,
 ): { demo: Demo; data: Reproduction['data'] } {
-  const { certified } = loadProblem(problem, demo.subject.library, { onProgress: ({ message }) => report(message) });
+  const { certified } = loadProblem(problem, demo.underTest.library, { onProgress: ({ message }) => report(message) });
   const { L, mu } = certified.constants;
   const isLinear = demo.spec.stepsTo !== undefined;
   return {
@@ -244,7 +244,7 @@ function statusOf(failures: readonly RuleFailure[], data: Reproduction['data']):
 }
 
 function tryReversed(demo: Demo, options: SweepOptions): Reproduction['reversed'] {
-  const skipped = demo.spec.skipReversal ?? (demo.subject.theorem.method ? undefined : 'the theorem has no method');
+  const skipped = demo.spec.skipReversal ?? (demo.underTest.theorem.method ? undefined : 'the theorem has no method');
   if (skipped !== undefined) return { outcome: 'skipped', reason: skipped };
   const reason = refuteReversed(demo, options);
   return reason === undefined
@@ -252,8 +252,8 @@ function tryReversed(demo: Demo, options: SweepOptions): Reproduction['reversed'
     : { outcome: 'fails', reason };
 }
 
-function labelsOf({ spec, swept, claim, subject: about }: Demo): Pick<Reproduction, 'variable' | 'xLabel' | 'yLabel'> {
-  const { symbolInfo, measures } = about.theorem;
+function labelsOf({ spec, swept, claim, underTest }: Demo): Pick<Reproduction, 'variable' | 'xLabel' | 'yLabel'> {
+  const { symbolInfo, measures } = underTest.theorem;
   const variable = spec.against ?? swept;
   const description = standardSymbol(variable, symbolInfo)?.description;
   const title =
@@ -269,10 +269,10 @@ function labelsOf({ spec, swept, claim, subject: about }: Demo): Pick<Reproducti
 }
 
 function problemOf(sweep: Sweep): Reproduction['problem'] {
-  const { instance } = sweep.lastTrial();
+  const { instance } = sweep.lastTestCase();
   return AXES.flatMap((axis) => instance[axis] ?? []).map(({ scenario, instance }) => ({
     scenario,
-    title: sweep.demo.subject.library.scenarios[scenario].title,
+    title: sweep.demo.underTest.library.scenarios[scenario].title,
     instance,
   }));
 }

@@ -2,12 +2,17 @@
 
 import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
-import { type ComparedRow, rowIndices } from '../simulation/comparisonRecords.js';
+import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecords.js';
 import { claimText } from '../simulation/describe.js';
-import { type ComposedInstance, floatField, type Subject, underTest } from '../simulation/experiment.js';
+import {
+  type ComposedInstance,
+  floatField,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../simulation/experiment.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
-import type { Claim, ObservedRow } from '../simulation/theorem.js';
-import { claimNumber, completedTrial, type UserTestCase } from '../simulation/userTestCase.js';
+import type { Claim, Measurements } from '../simulation/theorem.js';
+import { claimNumber, completeTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, theoremOnData } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -87,7 +92,7 @@ export function runWithExports(
   control?: Control,
 ): { table: RunTable; series?: Series[]; records?: RecordColumn[] } {
   const simulation = simulate(theorem, options, control);
-  if (claimIndex !== undefined) claimNumber(simulation.subject, claimIndex);
+  if (claimIndex !== undefined) claimNumber(simulation.underTest, claimIndex);
   return {
     table: tableOf(simulation),
     series: plot ? plotData(simulation, claimIndex) : undefined,
@@ -107,22 +112,26 @@ function simulate(theorem: TheoremInput, options: RunOptions, control?: Control)
     : { loaded: resolved, instance: options.instance };
   reporter(control)('simulating');
   const given = toSimulationOptions({ ...options, instance });
-  const { about, trial, runs } = chooseRun(underTest(loaded.id, loaded.theorem, loaded.library), given, options);
-  return new Simulation(about, trial, { ...given, runs: given.runs ?? runs });
+  const { underTest, testCase, runs } = chooseRun(
+    theoremUnderTest(loaded.id, loaded.theorem, loaded.library),
+    given,
+    options,
+  );
+  return new Simulation(underTest, testCase, { ...given, runs: given.runs ?? runs });
 }
 
-function chooseRun(about: Subject, given: UserTestCase, { tight, data, seed = 1 }: RunOptions): ChosenRun {
+function chooseRun(underTest: TheoremUnderTest, given: UserTestCase, { tight, data, seed = 1 }: RunOptions): ChosenRun {
   const hasProblem = given.instance !== undefined || given.scenario !== undefined;
   if (tight && hasProblem)
     throw new InstanceError({ where: 'tight', problem: 'this cannot be combined with an instance or a scenario' });
-  if (tight) return tightRun(about, given);
-  if (data) return typicalRunOn(about, given.instance as ComposedInstance, given, seed);
-  if (given.instance !== undefined) return { about, trial: completedTrial(about, given, seed) };
-  return (hasProblem ? undefined : demoRun(about, given)) ?? typicalRun(about, given, seed);
+  if (tight) return tightRun(underTest, given);
+  if (data) return typicalRunOn(underTest, given.instance as ComposedInstance, given, seed);
+  if (given.instance !== undefined) return { underTest, testCase: completeTestCase(underTest, given, seed) };
+  return (hasProblem ? undefined : demoRun(underTest, given)) ?? typicalRun(underTest, given, seed);
 }
 
 function plotData(simulation: Simulation, claimIndex: number | undefined): Series[] {
-  const indices = claimIndex === undefined ? [...simulation.subject.theorem.claims.keys()] : [claimIndex];
+  const indices = claimIndex === undefined ? [...simulation.underTest.theorem.claims.keys()] : [claimIndex];
   const series = indices.map((index) => seriesIn(simulation, index)).filter(({ at }) => at.length > 0);
   if (series.length === 0)
     throw new InstanceError({
@@ -134,8 +143,8 @@ function plotData(simulation: Simulation, claimIndex: number | undefined): Serie
 }
 
 function tableOf(simulation: Simulation): RunTable {
-  const { subject: about, trial, seed, runs, scenario, outside, constants } = simulation;
-  const { id, theorem } = about;
+  const { underTest, testCase, seed, runs, scenario, outside, constants } = simulation;
+  const { id, theorem } = underTest;
   const observed = Array.from({ length: runs }, (_, number) => simulation.observed(number));
   const columns = theorem.claims.map((claim) => columnOf(simulation, claim));
   return {
@@ -143,8 +152,8 @@ function tableOf(simulation: Simulation): RunTable {
     id,
     title: theorem.title,
     scenario,
-    instance: trial.instance,
-    params: trial.parameters,
+    instance: testCase.instance,
+    params: testCase.parameters,
     outside,
     seed,
     runs,
@@ -154,20 +163,20 @@ function tableOf(simulation: Simulation): RunTable {
       quantifier: claim.quantifier.kind,
       testMethod: columns[i].testMethod,
     })),
-    rows: observed[0].rows.map((row, index) => ({
-      at: rowIndices(row, floatField),
+    rows: observed[0].rows.map((measurements, index) => ({
+      at: rowIndices(measurements, floatField),
       measured: meansOf(observed.map(({ rows }) => rows[index])),
       claims: columns.map(({ sides }) => sides[index] ?? null),
     })),
   };
 }
 
-function meansOf(rows: readonly ObservedRow[]): Record<string, number> {
+function meansOf(rows: readonly Measurements[]): Record<string, number> {
   const measured = Object.keys(rowScope({}, rows[0], floatField)).filter(
     (symbol) => !(symbol in rowIndices(rows[0], floatField)),
   );
   const values = (symbol: string): number[] =>
-    rows.map((row) => floatField.toNumber(rowScope({}, row, floatField)[symbol]));
+    rows.map((measurements) => floatField.toNumber(rowScope({}, measurements, floatField)[symbol]));
   const mean = (all: readonly number[]): number => all.reduce((sum, value) => sum + value, 0) / all.length;
   return Object.fromEntries(measured.map((symbol) => [symbol, mean(values(symbol))]));
 }
@@ -212,7 +221,7 @@ function frequencies(simulation: Simulation, claim: Claim): Column {
   return { testMethod: `frequency of failures in ${runs} runs, against delta`, sides };
 }
 
-function sidesOf({ comparison }: ComparedRow): RunSides {
+function sidesOf({ comparison }: ComparisonRecord): RunSides {
   const { left, right, ratio } = comparison;
   return { left, right, ratio };
 }

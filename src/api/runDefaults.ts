@@ -1,5 +1,5 @@
 /**
- * Chooses the test case of the command `run` when the caller gives no instance. A test case (`Trial`) is a problem
+ * Chooses the test case of the command `run` when the caller gives no instance. A test case is a problem
  * instance with values for the parameters of the theorem (`about`).
  *
  * There are three sources: the theorem's demonstration, which is an experiment that sweeps one variable to measure the
@@ -11,24 +11,30 @@ import { InstanceError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import type { Scenario } from '../problems/scenario.js';
+import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, testCasesAt } from '../reproduce/definition.js';
 import { withDefaults } from '../simulation/bindParameters.js';
-import { buildSetup, type ComposedInstance, type Subject, type Trial, trialOf } from '../simulation/experiment.js';
+import {
+  buildSetup,
+  type ComposedInstance,
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../simulation/experiment.js';
 import { chooseParameters, type ScenarioCombination, scenarioCombinations } from '../simulation/generateTestCase.js';
 import { candidates, satisfiesAll } from '../simulation/registry.js';
 import { Simulation } from '../simulation/simulation.js';
 import {
   combinationOf,
-  completedTrial,
+  completeTestCase,
   parametersOf,
   ruledOut,
   type UserTestCase,
 } from '../simulation/userTestCase.js';
-import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, trialsAt } from '../reproduce/definition.js';
 
 /** A test case, with the theorem that is run on it and a number of runs that suits it. */
 export interface ChosenRun {
-  readonly about: Subject;
-  readonly trial: Trial;
+  readonly underTest: TheoremUnderTest;
+  readonly testCase: TestCase;
   readonly runs?: number;
 }
 
@@ -40,25 +46,25 @@ const DEMO_STEPS = 100;
  *
  * @returns undefined if there is no demonstration, or if the given values take it outside the hypotheses.
  */
-export function demoRun(about: Subject, given: UserTestCase): ChosenRun | undefined {
-  if (countDemos(about.theorem) === 0) return undefined;
-  const demo = parseDemo(about);
+export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun | undefined {
+  if (countDemos(underTest.theorem) === 0) return undefined;
+  const demo = parseDemo(underTest);
   const { swept, values, spec } = demo;
   const { [swept]: sweptValue, ...others } = Object(given.params) as Record<string, number>;
-  const fixed = parametersOf(about, { ...given, params: swept === 'T' ? given.params : others });
+  const fixed = parametersOf(underTest, { ...given, params: swept === 'T' ? given.params : others });
   const value = sweepsIterations(demo)
     ? (fixed.T ?? Math.max(DEMO_STEPS, values[0]))
     : (sweptValue ?? values[values.length >> 1]);
   if (value <= 0) return undefined;
-  const [{ instance, parameters }] = trialsAt(demo, value);
-  const defaults = { ...(about.theorem.method && { T: DEMO_STEPS }), ...parameters };
-  const params = withDefaults(about.theorem.parameters, fixed, defaults);
+  const [{ instance, parameters }] = testCasesAt(demo, value);
+  const defaults = { ...(underTest.theorem.method && { T: DEMO_STEPS }), ...parameters };
+  const params = withDefaults(underTest.theorem.parameters, fixed, defaults);
   // `demo.subject` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
   // theorem's `experiment`, the code that computes the measured values.
-  const chosen = spec.experiment ? demo.subject : about;
-  const trial = completedTrial(chosen, { instance, params, outside: true }, 1);
-  if (!given.outside && ruledOut(chosen, trial) !== undefined) return undefined;
-  return { about: chosen, trial, runs: spec.runs ?? DEFAULT_RUNS };
+  const chosen = spec.experiment ? demo.underTest : underTest;
+  const testCase = completeTestCase(chosen, { instance, params, outside: true }, 1);
+  if (!given.outside && ruledOut(chosen, testCase) !== undefined) return undefined;
+  return { underTest: chosen, testCase, runs: spec.runs ?? DEFAULT_RUNS };
 }
 
 /**
@@ -66,28 +72,28 @@ export function demoRun(about: Subject, given: UserTestCase): ChosenRun | undefi
  *
  * @throws {@link InstanceError} if none has the given horizon. Such an instance is often tight for one horizon only.
  */
-export function tightRun(about: Subject, given: UserTestCase): ChosenRun {
-  const fixed = parametersOf(about, given);
-  const all = about.theorem.tight.map((testCase) => trialOf(about.library, testCase));
-  const horizon = ({ parameters }: Trial): number => parameters.T ?? 0;
+export function tightRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun {
+  const fixed = parametersOf(underTest, given);
+  const all = underTest.theorem.tight.map((declaredCase) => resolveDeclaredCase(underTest.library, declaredCase));
+  const horizon = ({ parameters }: TestCase): number => parameters.T ?? 0;
   const [longest] = all
-    .filter((trial) => (fixed.T ?? horizon(trial)) === horizon(trial))
+    .filter((testCase) => (fixed.T ?? horizon(testCase)) === horizon(testCase))
     .sort((a, b) => horizon(b) - horizon(a));
   if (!longest)
     throw new InstanceError({
       where: 'tight',
       problem:
-        all.length === 0 ? `${about.id} lists no tight test case` : `no tight test case has the horizon ${fixed.T}`,
+        all.length === 0 ? `${underTest.id} lists no tight test case` : `no tight test case has the horizon ${fixed.T}`,
       advice:
         all.length === 0
           ? '`boundlab worst-case` may be able to construct one.'
           : `Their horizons are ${[...new Set(all.map(horizon))].sort((a, b) => a - b).join(', ')}.`,
     });
-  const params = withDefaults(about.theorem.parameters, fixed, longest.parameters);
+  const params = withDefaults(underTest.theorem.parameters, fixed, longest.parameters);
   const isChanged = Object.entries(fixed).some(([name, value]) => longest.parameters[name] !== value);
   return {
-    about,
-    trial: isChanged ? completedTrial(about, { ...given, instance: longest.instance, params }, 1) : longest,
+    underTest,
+    testCase: isChanged ? completeTestCase(underTest, { ...given, instance: longest.instance, params }, 1) : longest,
   };
 }
 
@@ -100,36 +106,41 @@ const [OBJECTIVES, ATTEMPTS] = [8, 40];
  * A random problem with noise, and parameters from the middle of their ranges. The instance of a scenario that is given
  * depends only on its name and the seed, so that different theorems run on the same problem.
  */
-export function typicalRun(about: Subject, given: UserTestCase, seed: number): ChosenRun {
-  const fixed = parametersOf(about, given);
+export function typicalRun(underTest: TheoremUnderTest, given: UserTestCase, seed: number): ChosenRun {
+  const fixed = parametersOf(underTest, given);
   const bases =
     given.scenario === undefined
-      ? distinctObjectives(scenarioCombinations(about))
-      : [combinationOf(about, given, undefined)];
+      ? distinctObjectives(scenarioCombinations(underTest))
+      : [combinationOf(underTest, given, undefined)];
   const attempts = bases.map((base) =>
-    attemptsOn(about, withRichestParts(about, base, given.scenario), given, fixed, seed),
+    attemptsOn(underTest, withRichestParts(underTest, base, given.scenario), given, fixed, seed),
   );
-  const dimension = ({ instance }: Trial): number => buildSetup(about, instance).objective?.dim ?? 0;
+  const dimension = ({ instance }: TestCase): number => buildSetup(underTest, instance).objective?.dim ?? 0;
   const admissible = attempts.flatMap(({ best }) => best ?? []).sort((a, b) => dimension(b) - dimension(a));
-  const useful = admissible.find((trial) => hasComparison(about, trial, seed));
-  if (useful) return { about, trial: useful };
+  const useful = admissible.find((testCase) => hasComparison(underTest, testCase, seed));
+  if (useful) return { underTest, testCase: useful };
   // The claims may apply only on a few instances, which the theorem lists.
   const isFree = given.scenario === undefined && Object.keys(fixed).length === 0;
-  if (isFree && about.theorem.tight.length > 0) return tightRun(about, given);
-  if (admissible.length > 0) return { about, trial: admissible[0] };
+  if (isFree && underTest.theorem.tight.length > 0) return tightRun(underTest, given);
+  if (admissible.length > 0) return { underTest, testCase: admissible[0] };
   // This reports the hypothesis that fails, unless the caller ignores the assumptions.
   const first = attempts.find((one) => one.first)?.first;
   const point = first ? { ...given, instance: first.instance, params: first.parameters } : given;
-  return { about, trial: completedTrial(about, point, seed) };
+  return { underTest, testCase: completeTestCase(underTest, point, seed) };
 }
 
 /** Runs on a given instance with parameters from the middle of their ranges, or with random ones if those are not admissible. */
-export function typicalRunOn(about: Subject, instance: ComposedInstance, given: UserTestCase, seed: number): ChosenRun {
-  const defaults = { T: DEMO_STEPS, ...medianChoices(about) };
-  const fixed = withDefaults(about.theorem.parameters, parametersOf(about, given), defaults);
-  const parameters = chooseParameters(about, instance, MIDDLE, fixed);
-  const isAdmissible = parameters && ruledOut(about, { instance, parameters }) === undefined;
-  return { about, trial: isAdmissible ? { instance, parameters } : completedTrial(about, given, seed) };
+export function typicalRunOn(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  given: UserTestCase,
+  seed: number,
+): ChosenRun {
+  const defaults = { T: DEMO_STEPS, ...medianChoices(underTest) };
+  const fixed = withDefaults(underTest.theorem.parameters, parametersOf(underTest, given), defaults);
+  const parameters = chooseParameters(underTest, instance, MIDDLE, fixed);
+  const isAdmissible = parameters && ruledOut(underTest, { instance, parameters }) === undefined;
+  return { underTest, testCase: isAdmissible ? { instance, parameters } : completeTestCase(underTest, given, seed) };
 }
 
 function distinctObjectives(all: readonly ScenarioCombination[]): ScenarioCombination[] {
@@ -140,11 +151,11 @@ function distinctObjectives(all: readonly ScenarioCombination[]): ScenarioCombin
 
 /** Replaces the noise, network and compressor by those with the most properties, which fit the most theorems. */
 function withRichestParts(
-  about: Subject,
+  underTest: TheoremUnderTest,
   { parts }: ScenarioCombination,
   pinned: string | undefined,
 ): ScenarioCombination['parts'] {
-  const { library, theorem, id } = about;
+  const { library, theorem, id } = underTest;
   const objective = parts.find(([axis]) => axis === 'objective')?.[2];
   // An idle scenario is the trivial one of its kind, such as no noise.
   const fits = ({ idle, needs }: Scenario): boolean =>
@@ -163,15 +174,15 @@ function withRichestParts(
 
 /** Returns the first test case that satisfies the hypotheses, and the first that could be built at all. */
 function attemptsOn(
-  about: Subject,
+  underTest: TheoremUnderTest,
   parts: ScenarioCombination['parts'],
   { scenario: pinned }: UserTestCase,
-  fixed: Trial['parameters'],
+  fixed: TestCase['parameters'],
   seed: number,
-): { best?: Trial; first?: Trial } {
-  const own = about.theorem.instance;
-  const withMedians = withDefaults(about.theorem.parameters, fixed, medianChoices(about));
-  let first: Trial | undefined;
+): { best?: TestCase; first?: TestCase } {
+  const own = underTest.theorem.instance;
+  const withMedians = withDefaults(underTest.theorem.parameters, fixed, medianChoices(underTest));
+  let first: TestCase | undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const located = parts.map(([axis, name, scenario]) => [
       axis,
@@ -181,25 +192,28 @@ function attemptsOn(
       ...Object.fromEntries(located),
       ...(own && { own: sample(own, hash(seed, attempt)) }),
     };
-    const typical = chooseParameters(about, instance, MIDDLE, withMedians);
-    for (const parameters of [typical, chooseParameters(about, instance, hash(seed, 'parameters', attempt), fixed)]) {
+    const typical = chooseParameters(underTest, instance, MIDDLE, withMedians);
+    for (const parameters of [
+      typical,
+      chooseParameters(underTest, instance, hash(seed, 'parameters', attempt), fixed),
+    ]) {
       if (!parameters) continue;
       first ??= { instance, parameters };
-      if (ruledOut(about, { instance, parameters }) === undefined) return { best: { instance, parameters }, first };
+      if (ruledOut(underTest, { instance, parameters }) === undefined) return { best: { instance, parameters }, first };
     }
   }
   return { first };
 }
 
 /** The values of a choice such as {0.9, 0, 0.5} are in no particular order. */
-function medianChoices({ theorem }: Subject): Trial['parameters'] {
+function medianChoices({ theorem }: TheoremUnderTest): TestCase['parameters'] {
   const entries = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
     rule.kind === 'choice' ? [[name, rule.values.toSorted((a, b) => a - b)[rule.values.length >> 1]]] : [],
   );
   return Object.fromEntries(entries);
 }
 
-function hasComparison(about: Subject, trial: Trial, seed: number): boolean {
-  const simulation = new Simulation(about, trial, { seed, runs: 1 });
-  return about.theorem.claims.some((claim) => simulation.inRun(claim, 0).some((row) => row !== undefined));
+function hasComparison(underTest: TheoremUnderTest, testCase: TestCase, seed: number): boolean {
+  const simulation = new Simulation(underTest, testCase, { seed, runs: 1 });
+  return underTest.theorem.claims.some((claim) => simulation.inRun(claim, 0).some((record) => record !== undefined));
 }

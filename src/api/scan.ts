@@ -3,9 +3,9 @@
 import { InstanceError } from '../common/errors.js';
 import { type Check, checkDefinition, number, text } from '../common/validateFields.js';
 import { claimText } from '../simulation/describe.js';
-import { type Subject, type Trial, underTest } from '../simulation/experiment.js';
+import { type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { Simulation, type SimulationOptions } from '../simulation/simulation.js';
-import { claimNumber, completedTrial } from '../simulation/userTestCase.js';
+import { claimNumber, completeTestCase } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { validateOptions } from './optionFields.js';
@@ -79,9 +79,9 @@ export function scan(input: TheoremInput, options: ScanOptions, control?: Contro
     'claimIndex',
     'at',
   ]);
-  const about = underTest(id, theorem, library);
+  const underTest = theoremUnderTest(id, theorem, library);
   const { x, y, claimIndex: number = 0, seed = 1 } = options;
-  const claim = claimNumber(about, number);
+  const claim = claimNumber(underTest, number);
   const report = reporter(control);
   const [xs, ys] = [lineOf(x), lineOf(y)];
   const points = ys.values.map((second) =>
@@ -91,9 +91,9 @@ export function scan(input: TheoremInput, options: ScanOptions, control?: Contro
       const testCases = options.at ? [options.at(values)].flat() : [withParameters(options, values)];
       const trials = testCases.map((testCase) => {
         validateOptions(testCase, SIMULATION_OPTIONS);
-        return completedTrial(about, { ...toSimulationOptions(testCase), outside: true }, seed);
+        return completeTestCase(underTest, { ...toSimulationOptions(testCase), outside: true }, seed);
       });
-      return worstOf(about, trials, number, options);
+      return worstOf(underTest, trials, number, options);
     }),
   );
   return {
@@ -117,18 +117,18 @@ function withParameters(
 }
 
 function worstOf(
-  about: Subject,
-  trials: readonly Trial[],
+  underTest: TheoremUnderTest,
+  testCases: readonly TestCase[],
   number: number,
   options: SimulationOptions,
 ): { ratio: number; inside: boolean } {
   let ratio = Number.NaN;
   let inside = true;
-  for (const trial of trials) {
-    const simulation = new Simulation(about, trial, options);
+  for (const testCase of testCases) {
+    const simulation = new Simulation(underTest, testCase, options);
     inside &&= simulation.outside === undefined;
-    for (const row of simulation.worst(about.theorem.claims[number]).rows)
-      if (row && row.at.k !== 0 && !(row.comparison.ratio <= ratio)) ratio = row.comparison.ratio;
+    for (const record of simulation.worst(underTest.theorem.claims[number]).rows)
+      if (record && record.at.k !== 0 && !(record.comparison.ratio <= ratio)) ratio = record.comparison.ratio;
   }
   return { ratio, inside };
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Verdict } from '../testing/verdict.js';
-import { type Standing, verdictStatus } from '../format/explain.js';
+import { type Standing, verdictStatus } from './verdictStatus.js';
 
 const KINDS = ['not as expected', 'inconclusive', 'mutant survived', 'not checked'] as const;
 

@@ -1,18 +1,23 @@
 /**
  * Computes the plot data of a claim: both of its sides along a run. A row is one point of a run at which the claim is
- * compared, usually an iteration. A `Trial` is a test case, and an ablation is a counterexample to the theorem with one
+ * compared, usually an iteration. A `TestCase` is a test case, and an ablation is a counterexample to the theorem with one
  * assumption removed.
  *
  * The library of theorems is a parameter, so that the page's worker can use this file without loading the bibliography.
  */
 
 import { InstanceError } from '../common/errors.js';
-import { changedSubject, perClaimChanges } from '../simulation/applyMutant.js';
+import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
 import { Typesetter } from '../simulation/claimLatex.js';
-import type { ComparedRow } from '../simulation/comparisonRecords.js';
+import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimText } from '../simulation/describe.js';
-import { type Subject, type Trial, trialOf, underTest } from '../simulation/experiment.js';
-import { drawTrial, scenarioCombinations } from '../simulation/generateTestCase.js';
+import {
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../simulation/experiment.js';
+import { drawTestCase, scenarioCombinations } from '../simulation/generateTestCase.js';
 import type { Library } from '../simulation/registry.js';
 import {
   type ByRow,
@@ -21,8 +26,8 @@ import {
   type SimulationOptions,
   sampledMean,
 } from '../simulation/simulation.js';
-import type { Claim, TestCase, Theorem } from '../simulation/theorem.js';
-import { claimNumber, completedTrial, type UserTestCase } from '../simulation/userTestCase.js';
+import type { Claim, DeclaredCase, Theorem } from '../simulation/theorem.js';
+import { claimNumber, completeTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { hallLower, hallUpper } from '../testing/statistics/limits.js';
 
 interface SeriesQuery extends UserTestCase, SimulationOptions {
@@ -92,15 +97,18 @@ const Z_BAND = 1.959963984540054;
 
 /** Simulates a theorem on one test case, and returns the plot data of one claim. */
 export function seriesOf(id: string, theorem: Theorem, library: Library, options: SeriesQuery = {}): Series {
-  const { about, trials, claimIndex, statedIndex } = resolveQuery(underTest(id, theorem, library), options);
-  const simulated = firstApplicable(about, claimNumber(about, claimIndex), trials, options);
+  const { underTest, testCases, claimIndex, statedIndex } = resolveQuery(
+    theoremUnderTest(id, theorem, library),
+    options,
+  );
+  const simulated = firstApplicable(underTest, claimNumber(underTest, claimIndex), testCases, options);
   return { ...seriesFrom(simulated, claimIndex, options.shownRuns), claim: statedIndex };
 }
 
 /** Computes the plot data of a claim from a finished simulation. */
 export function seriesIn(simulation: Simulation, claimIndex: number, maxRuns?: number): Series {
   return seriesFrom(
-    { simulation, ...summarizeRows(simulation, claimNumber(simulation.subject, claimIndex)) },
+    { simulation, ...summarizeRows(simulation, claimNumber(simulation.underTest, claimIndex)) },
     claimIndex,
     maxRuns,
   );
@@ -111,24 +119,24 @@ function seriesFrom(
   claimIndex: number,
   maxRuns: number = DEFAULT_MAX_RUNS,
 ): Series {
-  const { subject: about, trial } = simulation;
-  const claim = claimNumber(about, claimIndex);
+  const { underTest, testCase } = simulation;
+  const claim = claimNumber(underTest, claimIndex);
   const { index, positions } = chooseIndex(rows);
   const summaries = positions.map((position) => rows[position]!);
   const shownRuns = simulation.runs > 1 ? Math.min(simulation.runs, maxRuns) : 0;
-  const typesetter = new Typesetter(about.theorem);
+  const typesetter = new Typesetter(underTest.theorem);
   return {
     schema: 'boundlab/series@1',
-    id: about.id,
-    title: about.theorem.title,
+    id: underTest.id,
+    title: underTest.theorem.title,
     claim: claimIndex,
     text: claimText(claim),
     is: claim.is,
     quantifier: claim.quantifier.kind,
     latex: { left: typesetter.formula(claim.left), right: typesetter.formula(claim.right) },
     scenario: simulation.scenario,
-    instance: trial.instance,
-    params: trial.parameters,
+    instance: testCase.instance,
+    params: testCase.parameters,
     constants: simulation.constants,
     outside: simulation.outside,
     seed: simulation.seed,
@@ -158,19 +166,19 @@ function seriesFrom(
 }
 
 interface PlotTarget {
-  readonly about: Subject;
+  readonly underTest: TheoremUnderTest;
   readonly claimIndex: number;
   /** Index of the claim in the theorem as stated, before a counterexample changes it. */
   readonly statedIndex: number;
   /** The test cases to try, in order, until the claim applies to some row. */
-  readonly trials: Iterable<Trial>;
+  readonly testCases: Iterable<TestCase>;
 }
 
-function resolveQuery(about: Subject, options: SeriesQuery): PlotTarget {
-  const { id, theorem, library } = about;
+function resolveQuery(underTest: TheoremUnderTest, options: SeriesQuery): PlotTarget {
+  const { id, theorem, library } = underTest;
   const { counterexample, claim = 0 } = options;
   if (counterexample === undefined)
-    return { about, claimIndex: claim, statedIndex: claim, trials: trialsFor(about, claim, options) };
+    return { underTest, claimIndex: claim, statedIndex: claim, testCases: testCasesFor(underTest, claim, options) };
   const ablation = theorem.ablations[counterexample];
   if (!ablation)
     throw new InstanceError({
@@ -178,44 +186,49 @@ function resolveQuery(about: Subject, options: SeriesQuery): PlotTarget {
       problem: `${id} has no ablation with index ${counterexample}`,
       advice: `Indices start at 0, and the number of ablations is ${theorem.ablations.length}.`,
     });
-  const testCases: readonly TestCase[] = [ablation.on].flat();
-  const trials = testCases.map((testCase) => trialOf(library, testCase));
+  const declaredCases: readonly DeclaredCase[] = [ablation.on].flat();
+  const testCases = declaredCases.map((declaredCase) => resolveDeclaredCase(library, declaredCase));
   const variants = perClaimChanges(theorem, ablation).map((one) => ({
-    about: changedSubject(about, one),
+    underTest: changeTheorem(underTest, one),
     statedIndex: one.claim ?? 0,
   }));
-  const applies = (other: Subject): boolean =>
-    firstApplicable(other, other.theorem.claims[0], trials, { ...options, runs: 1 }).rows.some(
+  const applies = (other: TheoremUnderTest): boolean =>
+    firstApplicable(other, other.theorem.claims[0], testCases, { ...options, runs: 1 }).rows.some(
       (row) => row !== undefined,
     );
-  const first = variants.length === 1 ? variants[0] : (variants.find((one) => applies(one.about)) ?? variants[0]);
-  return { ...first, claimIndex: 0, trials };
+  const first = variants.length === 1 ? variants[0] : (variants.find((one) => applies(one.underTest)) ?? variants[0]);
+  return { ...first, claimIndex: 0, testCases };
 }
 
 /** The number of test cases to sample if the claim does not apply on those that attain the bound. */
 const DRAWS = 20;
 
 /** Uses the given test case, or else the tight cases, followed by sampled cases with the longest horizon. */
-function* trialsFor(about: Subject, claimIndex: number, options: SeriesQuery): Generator<Trial> {
-  const { id, theorem, library } = about;
+function* testCasesFor(underTest: TheoremUnderTest, claimIndex: number, options: SeriesQuery): Generator<TestCase> {
+  const { id, theorem, library } = underTest;
   const { seed = 1, instance, scenario, params, horizon } = options;
   const given = [instance, scenario, params, horizon].some((part) => part !== undefined);
-  if (given || theorem.tight.length > 0) yield completedTrial(about, options, seed);
+  if (given || theorem.tight.length > 0) yield completeTestCase(underTest, options, seed);
   if (given) return;
-  for (const testCase of theorem.tight) yield trialOf(library, testCase);
-  const assumptions = [...theorem.assumptions, ...claimNumber(about, claimIndex).assumes];
-  const narrower = underTest(id, { ...theorem, assumptions }, library);
+  for (const declaredCase of theorem.tight) yield resolveDeclaredCase(library, declaredCase);
+  const assumptions = [...theorem.assumptions, ...claimNumber(underTest, claimIndex).assumes];
+  const narrower = theoremUnderTest(id, { ...theorem, assumptions }, library);
   const combinations = scenarioCombinations(narrower);
   const [, longest] = theorem.horizon;
   for (let draw = 0; draw < DRAWS; draw++)
-    yield drawTrial(narrower, combinations[draw % combinations.length], seed, draw, [longest, longest]);
+    yield drawTestCase(narrower, combinations[draw % combinations.length], seed, draw, [longest, longest]);
 }
 
 /** Finds the first test case in which the claim applies to some row, and falls back to the first test case. */
-function firstApplicable(about: Subject, claim: Claim, trials: Iterable<Trial>, options: SeriesQuery): Simulated {
+function firstApplicable(
+  underTest: TheoremUnderTest,
+  claim: Claim,
+  testCases: Iterable<TestCase>,
+  options: SeriesQuery,
+): Simulated {
   let fallback: Simulated | undefined;
-  for (const trial of trials) {
-    const simulation = new Simulation(about, trial, options);
+  for (const testCase of testCases) {
+    const simulation = new Simulation(underTest, testCase, options);
     const simulated = { simulation, ...summarizeRows(simulation, claim) };
     if (simulated.rows.some((row) => row !== undefined)) return simulated;
     fallback ??= simulated;
@@ -273,12 +286,12 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
   };
 }
 
-function toRowSummary({ at, comparison }: ComparedRow): RowSummary {
+function toRowSummary({ at, comparison }: ComparisonRecord): RowSummary {
   const { left, right, ratio, outcome } = comparison;
   return { at, left, right, ratio, violated: outcome === 'violated' };
 }
 
-function meanOf(claim: Claim, compared: readonly ComparedRow[]): RowSummary {
+function meanOf(claim: Claim, compared: readonly ComparisonRecord[]): RowSummary {
   const { sides, summary } = sampledMean(claim, compared);
   const band = compared.length > 1 ? ([hallLower(summary, Z_BAND), hallUpper(summary, Z_BAND)] as const) : undefined;
   const [above, below] = band ? [band[0] > sides.right, band[1] < sides.right] : [false, false];
@@ -287,7 +300,7 @@ function meanOf(claim: Claim, compared: readonly ComparedRow[]): RowSummary {
 }
 
 /** Returns the 1 - `allowed` quantile of the runs. */
-function quantileOf(compared: readonly ComparedRow[], allowed: number, runs: number): RowSummary {
+function quantileOf(compared: readonly ComparisonRecord[], allowed: number, runs: number): RowSummary {
   const allowedFailures = Math.min(compared.length - 1, Math.floor(allowed * runs));
   const violations = compared.filter(({ comparison }) => comparison.outcome === 'violated').length;
   return {

@@ -1,14 +1,14 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
+import { mathText } from '../common/mathText.js';
 import { type Tier, tierOf } from '../library/loadTheorem.js';
 import { previewWorstCases, type WorstCasePreview } from '../pep/evidence.js';
 import { claimStatement, quantifierText } from '../simulation/describe.js';
-import { underTest } from '../simulation/experiment.js';
+import { theoremUnderTest } from '../simulation/experiment.js';
 import type { Citation } from '../simulation/reference.js';
 import { type Statement, statementOf } from '../simulation/statement.js';
 import { runLine } from '../testing/counterexample.js';
 import { type Control, reporter } from './control.js';
-import { mathText } from '../common/mathText.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
 /** The result of {@link show}: a theorem's statement, assumptions and sources as plain data. */
@@ -54,6 +54,6 @@ export function show(input: TheoremInput, options: UserDefinitions = {}, control
     })),
     sources: statement.sources.map(({ work, ...citation }) => ({ ...citation, reference: work })),
     tightCases: statement.tightCases.map((testCase) => ({ ...testCase, command: runLine(displayName, testCase) })),
-    ...previewWorstCases(underTest(id, theorem, library)),
+    ...previewWorstCases(theoremUnderTest(id, theorem, library)),
   };
 }

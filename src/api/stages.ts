@@ -1,3 +1,21 @@
 /** The stages of a check in report order, for front ends that must not load the handbook. */
 
+import type { Stage } from '../simulation/theorem.js';
+import type { StageOutcome } from '../testing/verdict.js';
+
 export { STAGES, type Stage } from '../simulation/theorem.js';
+
+const STAGE_NAMES: Readonly<Record<Stage, string>> = {
+  validation: 'validation',
+  units: 'units',
+  randomTests: 'random tests',
+  worstCase: 'worst case (PEP)',
+  certificate: 'certificate',
+  proof: 'proof',
+  search: 'adversarial search',
+  mutation: 'mutation tests',
+};
+
+/** 'random tests: passed' */
+export const stageResult = (stage: Stage, outcome: StageOutcome): string =>
+  `${STAGE_NAMES[stage]}: ${{ holds: 'passed', violated: 'failed' }[outcome as string] ?? outcome}`;

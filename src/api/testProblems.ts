@@ -4,9 +4,9 @@ import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { iterationText } from '../language/print/notation.js';
 import { hash } from '../numerics/random.js';
 import { worstCase } from '../pep/worstCase.js';
-import { composeInstance, type Subject, type Trial, underTest } from '../simulation/experiment.js';
+import { composeInstance, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { type Library, requirementsOf } from '../simulation/registry.js';
-import { completedTrial } from '../simulation/userTestCase.js';
+import { completeTestCase } from '../simulation/userTestCase.js';
 import { describeCase } from '../testing/describeTestCase.js';
 import { expectMethod, unsetParameters, unsetParametersError } from './compare.js';
 import { type Control, reporter } from './control.js';
@@ -94,13 +94,16 @@ export interface TheoremProblems {
 /** @throws {@link InstanceError} if the theorem assumes noise or a network, or a parameter has no value. */
 export function theoremProblems(theorem: TheoremInput, options: TestProblemsOptions): TheoremProblems {
   const loaded = resolveTheorem(theorem, options, ['count', 'seed', 'set', 'steps']);
-  const about = underTest(loaded.id, loaded.theorem, loaded.library);
-  const { library } = about;
-  const { assumptions, tight, horizon } = about.theorem;
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
+  const { library } = underTest;
+  const { assumptions, tight, horizon } = underTest.theorem;
   const set = { ...options.set, ...(options.steps !== undefined && { T: options.steps }) };
-  expectDeterministicSetting(about, set);
+  expectDeterministicSetting(underTest, set);
   const describe = (problem: ProblemReference, origin = 'random'): TestProblem => {
-    const { constants, parameters } = describeCase(about, testCaseOn(about, problem, { T: horizon[1], ...set }));
+    const { constants, parameters } = describeCase(
+      underTest,
+      testCaseOn(underTest, problem, { T: horizon[1], ...set }),
+    );
     const description = describeProblem(library, problem, assumptions);
     return {
       ...description,
@@ -122,20 +125,24 @@ export function theoremProblems(theorem: TheoremInput, options: TestProblemsOpti
     scenarios: objectivesSatisfying(library, assumptions),
     describe,
     special: (control) => [
-      ...[...worstFunctions(about, set, control)].flatMap(([origin, problem]) => admit(problem, origin)),
-      ...tight.flatMap((testCase) => admit(composeInstance(library, testCase).objective, 'tight example')),
+      ...[...worstFunctions(underTest, set, control)].flatMap(([origin, problem]) => admit(problem, origin)),
+      ...tight.flatMap((declaredCase) => admit(composeInstance(library, declaredCase).objective, 'tight example')),
     ],
   };
 }
 
 /** Builds the test case of a theorem on a problem. @throws {@link InstanceError} if it violates the hypotheses. */
-export function testCaseOn(about: Subject, { scenario, instance }: ProblemReference, set: Values): Trial {
-  return completedTrial(about, { instance: { objective: { scenario, instance } }, params: set }, 1);
+export function testCaseOn(
+  underTest: TheoremUnderTest,
+  { scenario, instance }: ProblemReference,
+  set: Values,
+): TestCase {
+  return completeTestCase(underTest, { instance: { objective: { scenario, instance } }, params: set }, 1);
 }
 
 /** @throws {@link InstanceError} unless an objective function and `set` determine the run that the theorem describes. */
-export function expectDeterministicSetting(about: Subject, set: Values): void {
-  const { id, theorem, library, mentioned } = about;
+export function expectDeterministicSetting(underTest: TheoremUnderTest, set: Values): void {
+  const { id, theorem, library, mentioned } = underTest;
   expectMethod(id, theorem);
   const other = requirementsOf(library, theorem, id).find(({ assumption }) => assumption.axis !== 'objective');
   if (other)
@@ -144,8 +151,8 @@ export function expectDeterministicSetting(about: Subject, set: Values): void {
       problem: `the assumption ${other.requirement.property} is about the ${other.assumption.axis}, but these problems have only an objective function`,
       advice: 'State a theorem whose method is your optimizer, and check that.',
     });
-  const unset = unsetParameters(about, set);
-  if (unset.length > 0) throw unsetParametersError(about, unset);
+  const unset = unsetParameters(underTest, set);
+  if (unset.length > 0) throw unsetParametersError(underTest, unset);
   if (mentioned.has('T') && set.T === undefined)
     throw new InstanceError({
       where: `theorem ${id}`,
@@ -155,12 +162,12 @@ export function expectDeterministicSetting(about: Subject, set: Values): void {
 }
 
 /** Yields the worst-case function of the first claim for each horizon at which it can be constructed. */
-function* worstFunctions(about: Subject, { T, ...symbols }: Values, control?: Control) {
+function* worstFunctions(underTest: TheoremUnderTest, { T, ...symbols }: Values, control?: Control) {
   const report = reporter(control);
   const horizons = [...new Set([...HORIZONS, T ?? 1])].sort((a, b) => a - b);
   let isTooLarge = false;
   const watch = {
-    posed({ constraints }: { readonly constraints: readonly unknown[] }) {
+    onProgram({ constraints }: { readonly constraints: readonly unknown[] }) {
       isTooLarge = constraints.length > MAX_CONSTRAINTS;
       if (isTooLarge) throw new UnsupportedError('the PEP is too large');
     },
@@ -169,15 +176,15 @@ function* worstFunctions(about: Subject, { T, ...symbols }: Values, control?: Co
   // Formulating a PEP has a cost too, so a long horizon is skipped.
   for (const horizon of horizons.filter((k) => k * k <= MAX_CONSTRAINTS)) {
     if (isTooLarge) return;
-    report(`worst-case function at ${iterationText(horizon, about.theorem.notation)}`);
+    report(`worst-case function at ${iterationText(horizon, underTest.theorem.notation)}`);
     try {
-      const { worstFunction } = worstCase(about, { horizon, symbols }, { construct: 'rough', watch });
+      const { worstFunction } = worstCase(underTest, { horizon, symbols }, { construct: 'rough', watch });
       const found = worstFunction?.trial?.instance.objective;
       if (!found) continue;
       for (const scale of START_SCALES) {
         // The minimizer of a constructed function is 0.
         const instance = { ...Object(found.instance), start: worstFunction.start.map((entry) => scale * entry) };
-        const origin = `worst case at ${iterationText(horizon, about.theorem.notation)}${scale === 1 ? '' : `, start scaled by ${scale}`}`;
+        const origin = `worst case at ${iterationText(horizon, underTest.theorem.notation)}${scale === 1 ? '' : `, start scaled by ${scale}`}`;
         yield [origin, { scenario: found.scenario, instance }] as const;
       }
     } catch (error) {

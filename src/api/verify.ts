@@ -1,7 +1,6 @@
 /** The use case `verify`: checks a certificate or a proof file in exact arithmetic, without the solver. */
 import { BoundlabError, InstanceError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
-import { readProof } from '../theorem/proofFields.js';
 import type { BoundComparison } from '../pep/certificate/bound.js';
 import { type Certificate, MalformedCertificate } from '../pep/certificate/certificate.js';
 import { recheck } from '../pep/certificate/recheck.js';
@@ -10,6 +9,7 @@ import { claimStatement } from '../simulation/describe.js';
 import type { Proof } from '../simulation/proof.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { readProof } from '../theorem/proofFields.js';
 import { type Control, reporter } from './control.js';
 import { library as handbook, resolveTheorem, type UserDefinitions } from './handbook.js';
 import { validateOptions } from './optionFields.js';

@@ -9,12 +9,12 @@ import type { Certificate } from '../pep/certificate/certificate.js';
 import { type Certified, certify } from '../pep/certificate/certify.js';
 import { confirmedVerdict } from '../pep/evidence.js';
 import { exactnessOf } from '../pep/exactness.js';
-import type { Posed } from '../pep/formulate.js';
+import type { FormulatedPep } from '../pep/formulate.js';
 import { toSdpa } from '../pep/gram/sdpa.js';
 import { type Minimized, minimize } from '../pep/minimize.js';
 import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
 import { claimStatement, inEngineSymbols } from '../simulation/describe.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -106,15 +106,15 @@ const DEFAULT_STEPS = [10, 5, 2, 1];
  */
 export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {}, control?: Control): WorstCaseResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
-  const about = underTest(loaded.id, loaded.theorem, loaded.library);
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { claimIndex = 0 } = options;
-  const claim = about.theorem.claims[claimIndex];
+  const claim = underTest.theorem.claims[claimIndex];
   if (!claim || !hasPlaceholder(claim.right)) {
-    const result = compareWithBound(about, options, loaded.displayName, control);
+    const result = compareWithBound(underTest, options, loaded.displayName, control);
     const needsFunction =
       options.valueOnly === 'unless violated' && result.verdict !== 'holds' && result.status === 'solved';
     return needsFunction
-      ? compareWithBound(about, { ...options, valueOnly: false }, loaded.displayName, control)
+      ? compareWithBound(underTest, { ...options, valueOnly: false }, loaded.displayName, control)
       : result;
   }
   if (options.certify)
@@ -125,7 +125,7 @@ export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {},
     });
   // `questionOf` puts a provisional bound in place of the ?, which determines the initial condition of the PEP.
   const result = compareWithBound(
-    questionOf(about, claimIndex).about,
+    questionOf(underTest, claimIndex).underTest,
     { ...options, claimIndex },
     loaded.displayName,
     control,
@@ -143,27 +143,27 @@ export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {},
 }
 
 function compareWithBound(
-  about: Subject,
+  underTest: TheoremUnderTest,
   options: WorstCaseOptions,
   displayName: string,
   control?: Control,
 ): WorstCaseResult {
   const watch = solverWatch(control);
-  const { isLemma } = about.theorem;
+  const { isLemma } = underTest.theorem;
   const { minimized, ...solved } = firstSupported(
     options.steps === undefined ? (isLemma ? [1] : DEFAULT_STEPS) : [options.steps],
-    (steps) => solve(about, { ...options, steps }, watch, displayName),
+    (steps) => solve(underTest, { ...options, steps }, watch, displayName),
   );
-  const { posed } = solved;
+  const { pep } = solved;
   const { summary, certificate } = options.certify
-    ? splitCertificate(certify(about, solved))
+    ? splitCertificate(certify(underTest, solved))
     : ({} as CertificateParts);
   const verified = summary?.status === 'verified' ? summary : undefined;
-  const worst = { ...solved.worst, ...(verified && exactnessOf(solved.worst, posed.left(verified.decimal))) };
+  const worst = { ...solved.worst, ...(verified && exactnessOf(solved.worst, pep.left(verified.decimal))) };
   const verdict = verified?.claim.proved && worst.exactness !== 'contradiction' ? 'holds' : confirmedVerdict(worst);
-  const claim = about.theorem.claims[worst.claim];
+  const claim = underTest.theorem.claims[worst.claim];
   const sdpa = options.export
-    ? toSdpa(posed.sdp, `${about.id}, claim ${worst.claim}, ${worst.horizon} steps`)
+    ? toSdpa(pep.sdp, `${underTest.id}, claim ${worst.claim}, ${worst.horizon} steps`)
     : undefined;
   const result = {
     ...worst,
@@ -177,26 +177,26 @@ function compareWithBound(
   return {
     ...result,
     outcome: decideOutcome(result),
-    ...(sdpa && { export: { optimum: describeOptimum(posed) } }),
+    ...(sdpa && { export: { optimum: describeOptimum(pep) } }),
     ...(minimized && { minimized }),
     ...((certificate || sdpa) && { files: { certificate, sdpa } }),
   };
 }
 
 function solve(
-  about: Subject,
+  underTest: TheoremUnderTest,
   options: WorstCaseOptions & { readonly steps: number },
   watch: SolvingWatch,
   displayName?: string,
 ): SolvedWorstCase & Pick<WorstCaseResult, 'minimized'> {
   const { steps: horizon, claimIndex: claim, tolerance: accuracy, valueOnly, lowDimension } = options;
-  const symbols = inEngineSymbols(about.theorem, options.set);
+  const symbols = inEngineSymbols(underTest.theorem, options.set);
   const settings = { construct: !valueOnly, displayName, now: Date.now, watch, accuracy, lowDimension };
   const query = { horizon, symbols, claim };
-  if (options.minimize === undefined) return answer(about, query, settings);
-  const { worst, ...minimized } = minimize(about, query, options.minimize, undefined, watch);
+  if (options.minimize === undefined) return answer(underTest, query, settings);
+  const { worst, ...minimized } = minimize(underTest, query, options.minimize, undefined, watch);
   const best = { horizon, claim: worst.claim, symbols: { ...symbols, [minimized.parameter]: minimized.best } };
-  return { ...answer(about, best, settings), minimized };
+  return { ...answer(underTest, best, settings), minimized };
 }
 
 /** Returns the result for the first supported horizon, or throws the reason of the first one. */
@@ -218,7 +218,7 @@ function solverWatch(control?: Control): SolvingWatch {
   const send = (): void =>
     report(`Solving an SDP with ${solver.constraints} constraints: iteration ${solver.iteration}`, solver);
   return {
-    posed({ order, constraints }) {
+    onProgram({ order, constraints }) {
       solver = { order, constraints: constraints.length, iteration: 0 };
       send();
     },
@@ -246,6 +246,6 @@ function decideOutcome(result: Omit<WorstCaseResult, 'outcome'>): WorstCaseResul
   return verdict === 'inconclusive' || certificate?.status === 'not verified' ? 'inconclusive' : 'passed';
 }
 
-function describeOptimum({ least, squared }: Posed): string {
+function describeOptimum({ least, squared }: FormulatedPep): string {
   return squared ? 'the square of the worst case' : least ? 'minus the worst case' : 'the worst case';
 }

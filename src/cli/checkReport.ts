@@ -1,7 +1,9 @@
 /** Prints the results of `check` and `cluster merge`, and computes their exit status. */
 
-import { type ExplanationOptions, explainVerdict, verdictStatus } from '../format/explain.js';
+import { verdictStatus } from '../api/verdictStatus.js';
 import { formatCount, joinSections, plural } from '../common/layout.js';
+import { type ExplanationOptions, explainVerdict } from '../format/explain.js';
+import { bold } from '../format/table.js';
 import type { Counterexample, Verdict } from '../testing/verdict.js';
 import {
   COLORS,
@@ -18,7 +20,6 @@ import { junit, type Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { errorText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
-import { bold } from '../format/table.js';
 import { EXIT } from './usage.js';
 
 /** More theorems than this are summarized. */

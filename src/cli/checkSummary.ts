@@ -1,12 +1,13 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
 
-import { assertedClaims, countKilled, maxRatio, warnings } from '../format/evidence.js';
-import { headline, verdictStatus } from '../format/explain.js';
-import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
 import { worstOverBound } from '../api/tightness.js';
+import { verdictStatus } from '../api/verdictStatus.js';
+import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
+import { assertedClaims, countKilled, maxRatio, warnings } from '../format/evidence.js';
+import { headline } from '../format/explain.js';
+import { columns, green, red, type TableCell, yellow } from '../format/table.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { Report } from './junit.js';
-import { columns, green, red, type TableCell, yellow } from '../format/table.js';
 
 export const COLORS = { 'as expected': green, inconclusive: yellow, wrong: red } as const;
 

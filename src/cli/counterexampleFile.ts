@@ -2,14 +2,14 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { replayCommand } from '../format/explain.js';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
 import { taskFileName } from '../api/tasks.js';
 import { BoundlabError } from '../common/errors.js';
 import { type Check, either, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
-import type { InlineSpec } from '../theorem/inline.js';
+import { replayCommand } from '../format/explain.js';
 import type { Counterexample } from '../testing/verdict.js';
+import type { InlineSpec } from '../theorem/inline.js';
 import { mapViolation } from './checkReport.js';
 import { defaultOutputPath, writeOutput } from './files.js';
 import type { Report } from './junit.js';

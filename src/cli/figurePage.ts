@@ -1,8 +1,8 @@
 /** Builds the HTML page that `--plot FILE.html` writes. */
 
-import type { Figure, ThemeName } from '../plots/index.js';
 import { plotlyScript } from '../api/node/plotly.js';
 import { escaped } from '../common/escaped.js';
+import type { Figure, ThemeName } from '../plots/index.js';
 import { jsonText } from '../web/html.js';
 
 /** Draws figures in the colors of a theme. */

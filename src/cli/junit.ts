@@ -1,6 +1,7 @@
 /** Writes results in the JUnit XML format, which continuous integration services display. */
 
-import { explainVerdict, verdictStatus } from '../format/explain.js';
+import { verdictStatus } from '../api/verdictStatus.js';
+import { explainVerdict } from '../format/explain.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { SerializedError } from './serializeError.js';
 

@@ -1,9 +1,9 @@
 /** Writes the file of `--plot` as an HTML page or as an image. */
 
 import { extname } from 'node:path';
-import { type Figure, seriesFigure, type ThemeName } from '../plots/index.js';
-import { imageOf } from '../integrations/image.js';
 import type { Series } from '../api/seriesData.js';
+import { imageOf } from '../integrations/image.js';
+import { type Figure, seriesFigure, type ThemeName } from '../plots/index.js';
 import { figurePage } from './figurePage.js';
 import { expectWritable, writeOutput } from './files.js';
 import { UsageError } from './usage.js';

@@ -1,17 +1,17 @@
 /** Runs `prove` for many claims on worker threads, and prints a table of the results. */
 
-import { readingLines } from '../format/proof.js';
 import type { ProveResult } from '../api/prove.js';
 import type { Shard } from '../api/tasks.js';
 import { listTasks, selectShard, type Task, type WorkPlan } from '../api/tasks.js';
 import { formatError } from '../common/errors.js';
+import { readingLines } from '../format/proof.js';
+import { bold, columns } from '../format/table.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { InlineOptions } from './inlineTheorem.js';
 import { loadWorkspace, select, type Workspace } from './loadTheoremFiles.js';
 import { fingerprintOf, ResultFolder, unfinished } from './results.js';
 import { errorText } from './serializeError.js';
 import { stderr, stdout } from './streams.js';
-import { bold, columns } from '../format/table.js';
 import { runTasks } from './taskRunner.js';
 import { EXIT } from './usage.js';
 

@@ -1,12 +1,12 @@
 /** Helpers for the commands that work on one theorem: `worst-case`, `ask` and `prove`. */
 import type { Control } from '../api/control.js';
-import type { ExplanationOptions } from '../format/explain.js';
 import type { LoadedTheorem } from '../api/handbook.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { ExplanationOptions } from '../format/explain.js';
+import { bold } from '../format/table.js';
 import { presentation } from './checkReport.js';
 import { loadedTheorem, selectOne, type Workspace } from './loadTheoremFiles.js';
 import { stderr, stdout } from './streams.js';
-import { bold } from '../format/table.js';
 
 export interface SelectedTheorem extends LoadedTheorem {
   /** The file that defines the theorem, unless it is built in or given on the command line. */

@@ -5,12 +5,7 @@
  * `published` compares it with the bound that the theorem itself claims.
  */
 
-import type { BestSchedule } from '../inference/bestSchedule.js';
-import { rangeText } from '../inference/validity.js';
-import type { Notation } from '../language/ir/nodes.js';
-import { inUserSymbols, iterationText } from '../language/print/notation.js';
 import type { AskResult } from '../api/ask.js';
-import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
 import {
   formatNumber,
   formatRatio,
@@ -20,6 +15,11 @@ import {
   type LabeledRow,
   plural,
 } from '../common/layout.js';
+import type { BestSchedule } from '../inference/bestSchedule.js';
+import { rangeText } from '../inference/validity.js';
+import type { Notation } from '../language/ir/nodes.js';
+import { inUserSymbols, iterationText } from '../language/print/notation.js';
+import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
 import { regionText } from './proof.js';
 
 /** Formats an answer as `boundlab ask` prints it. */

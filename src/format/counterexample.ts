@@ -1,6 +1,7 @@
 /** Describes a counterexample as text: the problem instance, both sides of the claim, and the confirmation. */
 
 import { Decimal } from 'decimal.js';
+import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../common/layout.js';
 import type { Notation } from '../language/ir/nodes.js';
 import { inUserSymbols, startText } from '../language/print/notation.js';
 import { AXES } from '../problems/assumption.js';
@@ -8,7 +9,6 @@ import type { ComposedInstance } from '../simulation/experiment.js';
 import type { Relation } from '../simulation/theorem.js';
 import type { CaseDescription, Counterexample } from '../testing/verdict.js';
 import { formatData, formatFields, isRecord } from './data.js';
-import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../common/layout.js';
 
 type Sides = Pick<Counterexample, 'measured' | 'bound'>;
 

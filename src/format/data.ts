@@ -1,5 +1,6 @@
 /** Formats the data of a test case: short arrays entry by entry, and long arrays as formulas. */
 
+import { formatNumber } from '../common/layout.js';
 import {
   type ClosedForm,
   countEntries,
@@ -7,7 +8,6 @@ import {
   MAX_LISTED_ENTRIES,
   type Piece,
 } from '../testing/closedForm.js';
-import { formatNumber } from '../common/layout.js';
 
 /** A constant vector with more entries than this is described by its length and its value. */
 const MAX_REPEATS = 8;

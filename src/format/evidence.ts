@@ -6,19 +6,10 @@
  * `order` has an unspecified constant, as in O(1/k).
  */
 
-import { inUserSymbols, iterationText } from '../language/print/notation.js';
-import type { Stage } from '../simulation/theorem.js';
-import type {
-  ClaimVerdict,
-  ExactRecord,
-  MutantResult,
-  Outcome,
-  SampledInterval,
-  StageOutcome,
-  Verdict,
-} from '../testing/verdict.js';
 import { isAttained, worstOverBound } from '../api/tightness.js';
 import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from '../common/layout.js';
+import { inUserSymbols, iterationText } from '../language/print/notation.js';
+import type { ClaimVerdict, ExactRecord, MutantResult, Outcome, SampledInterval, Verdict } from '../testing/verdict.js';
 
 /** The claims of a theorem without its known false claims. */
 export const assertedClaims = ({ claims }: Verdict): ClaimVerdict[] =>
@@ -47,21 +38,6 @@ export function ratioText(claim: ClaimVerdict): string | undefined {
   if (claim.testMethod === 'sampled mean') return `${text} (sample mean)`;
   return isAttained(ratio) ? `${text} (the bound is attained)` : text;
 }
-
-const STAGE_NAMES: Readonly<Record<Stage, string>> = {
-  validation: 'validation',
-  units: 'units',
-  randomTests: 'random tests',
-  worstCase: 'worst case (PEP)',
-  certificate: 'certificate',
-  proof: 'proof',
-  search: 'adversarial search',
-  mutation: 'mutation tests',
-};
-
-/** 'random tests: passed' */
-export const stageResult = (stage: Stage, outcome: StageOutcome): string =>
-  `${STAGE_NAMES[stage]}: ${{ holds: 'passed', violated: 'failed' }[outcome as string] ?? outcome}`;
 
 export function evidenceRows(verdict: Verdict): LabeledRow[] {
   // Claims with an unspecified constant get their rows from order.ts, so only the mutants are listed here.

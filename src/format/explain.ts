@@ -6,6 +6,8 @@
  * constant, as in O(1/k).
  */
 
+import { verdictStatus } from '../api/verdictStatus.js';
+import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from '../common/layout.js';
 import { shellWord } from '../common/shell.js';
 import { STAGES } from '../simulation/theorem.js';
 import type { ClaimVerdict, Counterexample, Verdict } from '../testing/verdict.js';
@@ -18,29 +20,7 @@ import {
   isClaimProved,
   ratioText,
 } from './evidence.js';
-import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from '../common/layout.js';
 import { orderRows, orderSummary } from './order.js';
-
-/** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
-export type Standing = 'as expected' | 'wrong' | 'inconclusive';
-
-/**
- * Compares a verdict with the expected one. The status is 'wrong' if a claim has the opposite verdict or a stage fails, and
- * 'inconclusive' if a claim or a stage is undecided. A known false claim is expected to be violated.
- *
- * @example
- * verdictStatus(check('gd/pl-linear')); // 'as expected'
- */
-export function verdictStatus({ claims, stages }: Verdict): Standing {
-  const unexpected = claims.filter(({ verdict, expected }) => verdict !== expected);
-  const outcomes = Object.values(stages);
-  if (unexpected.some(({ verdict }) => verdict !== 'inconclusive') || outcomes.includes('violated')) return 'wrong';
-  return unexpected.length > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'as expected';
-}
-
-/** Whether a test that expects the theorem to hold passes: every claim holds, every mutant is killed, and every proof checks. */
-export const holds = (verdict: Verdict): boolean =>
-  verdict.verdict === 'holds' && verdictStatus(verdict) === 'as expected';
 
 /** The first words of a report, and a remark on what they mean. */
 export interface Headline {

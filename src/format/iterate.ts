@@ -1,9 +1,10 @@
 /** Formats the result of `checkIterate` as text. */
-import type { Theorem } from '../simulation/theorem.js';
+
 import type { IterateCheck } from '../api/checkIterate.js';
+import { formatRows, joinSections, type LabeledRow } from '../common/layout.js';
+import type { Theorem } from '../simulation/theorem.js';
 import { sideRows, testCaseRows } from './counterexample.js';
 import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
-import { formatRows, joinSections, type LabeledRow } from '../common/layout.js';
 
 const HEADLINES: Readonly<Record<IterateCheck['verdict'], Headline>> = {
   violated: { ...VIOLATED, remark: 'by your iterate' },

@@ -5,11 +5,11 @@
  * checks that failed, and `matrix` is set for an optimizer that works on whole matrices, such as Muon.
  */
 
+import { optimizerStatus } from '../api/optimizer.js';
+import { COLUMNS, plural, wrap } from '../common/layout.js';
 import type { LineChange } from '../diagnostics/optimizers/changes.js';
 import type { OptimizerVerdict } from '../diagnostics/optimizers/examine.js';
 import { namedOptimizer } from '../diagnostics/optimizers/referenceUpdateRules.js';
-import { optimizerStatus } from '../api/optimizer.js';
-import { COLUMNS, plural, wrap } from '../common/layout.js';
 
 const LEGEND = '  (x+ is the next iterate, g(x) the gradient, and k the number of completed steps)';
 const COUNTS = ['', 'one change', 'two changes', 'three changes'];

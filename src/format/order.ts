@@ -4,8 +4,9 @@
  * A "profile" lists the smallest C that the runs allow, while one quantity such as k or the dimension grows. The claim
  * is supported if C levels off in every profile.
  */
-import type { OrderProfile, OrderResult } from '../testing/verdict.js';
+
 import { COLUMNS, formatCount, formatNumber, type LabeledRow } from '../common/layout.js';
+import type { OrderProfile, OrderResult } from '../testing/verdict.js';
 
 /** The columns that the labels of the rows and their indentation may take. */
 const LABEL_WIDTH = 22;

@@ -2,8 +2,16 @@
 import type { BestRateResult } from '../api/bestRate.js';
 import type { ProveResult } from '../api/prove.js';
 import type { VerificationResult } from '../api/verify.js';
+import {
+  formatNumber,
+  formatRows,
+  formatValues,
+  joinSections,
+  type LabeledRow,
+  plural,
+  wrap,
+} from '../common/layout.js';
 import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
-import { formatNumber, formatRows, formatValues, joinSections, type LabeledRow, plural, wrap } from '../common/layout.js';
 import { comparisonText } from './worstCase.js';
 
 export const regionText = (region: readonly string[]): string =>

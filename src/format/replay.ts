@@ -1,9 +1,10 @@
 /** Formats the result of `replay` as text. */
-import type { Theorem } from '../simulation/theorem.js';
+
 import type { Replay } from '../api/replay.js';
+import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../common/layout.js';
+import type { Theorem } from '../simulation/theorem.js';
 import { atText, sideRows, testCaseRows } from './counterexample.js';
 import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
-import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../common/layout.js';
 
 interface ReplayExplanationOptions extends ExplanationOptions {
   /** The claim when the counterexample was saved. */

@@ -1,7 +1,7 @@
 /** Formats the results of `schedule` as text. */
 
-import { COLUMNS } from '../common/layout.js';
 import { SCHEDULE_MODEL, type ScheduleResult } from '../api/schedule.js';
+import { COLUMNS } from '../common/layout.js';
 import { steps as stepsText } from '../common/pluralize.js';
 import { bold, columns, shortNumber, wrapped } from './table.js';
 

@@ -1,11 +1,11 @@
 /** Inserts the results of `ask` and `prove` into the source code of a theorem file. */
 
+import type { AskResult } from '../api/ask.js';
 import { InstanceError } from '../common/errors.js';
 import { formulaText } from '../language/print/formula.js';
 import { claimText } from '../simulation/describe.js';
 import type { Proof } from '../simulation/proof.js';
 import type { Claim } from '../simulation/theorem.js';
-import type { AskResult } from '../api/ask.js';
 import { sourceStrings } from './sourceStrings.js';
 
 /** These fields hold sentences, in which a question mark is punctuation. */

@@ -1,11 +1,7 @@
 /** Formats the result of `worstCase` as text: the verdict at this horizon, then the evidence. */
 
-import type { Notation } from '../language/ir/nodes.js';
-import { inUserSymbols, iterationText, startText } from '../language/print/notation.js';
-import type { BoundComparison } from '../pep/certificate/bound.js';
 import { worstOverBound } from '../api/tightness.js';
 import type { CertificateSummary, WorstCaseResult } from '../api/worstCase.js';
-import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
 import {
   formatNumber,
   formatRatio,
@@ -15,6 +11,10 @@ import {
   type LabeledRow,
   plural,
 } from '../common/layout.js';
+import type { Notation } from '../language/ir/nodes.js';
+import { inUserSymbols, iterationText, startText } from '../language/print/notation.js';
+import type { BoundComparison } from '../pep/certificate/bound.js';
+import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
 
 /** A value is printed if the solver's estimates are closer than this fraction of it. */
 const RESOLVED = 1e-3;

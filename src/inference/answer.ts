@@ -129,14 +129,14 @@ export function defaultPoint(space: SampleSpace): Symbols {
 
 /** Returns the fields that every answer has. */
 export function commonFields(
-  { about, claim }: Question,
+  { underTest, claim }: Question,
   { variables, fixed }: SampleSpace,
   values: readonly Observation[],
 ): Pick<Answer, 'schema' | 'id' | 'claim' | 'sampledRanges' | 'values' | 'relaxationReason'> {
   const samples = samplesOf(variables, values);
   return {
     schema: ANSWER_SCHEMA,
-    id: about.id,
+    id: underTest.id,
     claim,
     sampledRanges: Object.fromEntries(
       values.length === 0
@@ -154,13 +154,13 @@ export function commonFields(
 const rangeOf = (values: readonly number[]): [number, number] => [Math.min(...values), Math.max(...values)];
 
 /** Prints a formula in the symbols of a question's theorem. */
-export const printed = (formula: Expr, { about }: Pick<Question, 'about'>): string =>
+export const printed = (formula: Expr, { underTest }: Pick<Question, 'underTest'>): string =>
   formulaText(
     // The theorem may use the name D or Delta for something else.
     mapLeaves(formula, (use) =>
-      STARTS.some((one) => one === valueKey(use)) ? variableFor(about.theorem, valueKey(use)) : undefined,
+      STARTS.some((one) => one === valueKey(use)) ? variableFor(underTest.theorem, valueKey(use)) : undefined,
     ),
-    about.theorem.notation,
+    underTest.theorem.notation,
   );
 
 /** Returns the fields of an answer that state a formula and the claim that it makes. */
@@ -168,13 +168,13 @@ export function formulaFields(
   formula: Expr,
   question: Question,
 ): Pick<Answer, 'formula' | 'formulas' | 'bound' | 'result'> {
-  const { about, claim, right, parameter } = question;
+  const { underTest, claim, right, parameter } = question;
   const text = (expr: Expr): string => printed(expr, question);
   if (parameter !== undefined) {
     const best = text(withHorizon(formula));
     return { formula: best, formulas: { [parameter]: best }, result: `${text(symbolic(parameter))} = ${best}` };
   }
-  const { left, is, quantifier } = about.theorem.claims[claim];
+  const { left, is, quantifier } = underTest.theorem.claims[claim];
   const bound = text(right.op === 'placeholder' ? formula : tidied(filled(right, formula)));
   const measured = quantifier.kind === 'in-expectation' ? `E[${text(left)}]` : text(left);
   return { formula: text(formula), bound, result: `${measured} ${is} ${bound}` };

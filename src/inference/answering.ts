@@ -50,10 +50,10 @@ export function* answering(
   original: Question,
   { symbols, steps, cache = new Map() }: AnsweringOptions = {},
 ): Generator<Observation, Answer> {
-  const question = { ...original, about: withOptionalDefinitions(original.about) };
-  const { about, claim, parameter, chosen } = question;
+  const question = { ...original, underTest: withOptionalDefinitions(original.underTest) };
+  const { underTest, claim, parameter, chosen } = question;
   const unknowns = chosen?.map(({ name }) => name) ?? (parameter === undefined ? [] : [parameter]);
-  const fullSpace = new SampleSpace(about, about.theorem.claims[claim], { given: symbols, unknowns });
+  const fullSpace = new SampleSpace(underTest, underTest.theorem.claims[claim], { given: symbols, unknowns });
   if (chosen) return yield* answerSchedule(question, chosen, fullSpace, cache, steps);
   const values = parameter === undefined ? new CachedValues(question, cache, worstValue) : bestValues(question, cache);
   const survey = yield* surveyed(values, fullSpace);

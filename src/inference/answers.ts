@@ -2,7 +2,7 @@
  * The loop behind every front end of `ask`, which fills in the `?` of a theorem. For each `?` it solves performance
  * estimation problems (PEPs), fits a formula to their values, certifies it, and searches for a proof.
  */
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { Answer } from './answer.js';
 import { type AnsweringOptions, answering } from './answering.js';
 import { certified, proved } from './confirm.js';
@@ -27,9 +27,9 @@ export interface AnsweredQuestion {
 }
 
 /** Answers each `?` of a theorem, parameters first. Without a `?`, it compares the stated bound with the worst case. */
-export function answerQuestions(about: Subject, options: AnswerOptions = {}): AnsweredQuestion[] {
+export function answerQuestions(underTest: TheoremUnderTest, options: AnswerOptions = {}): AnsweredQuestion[] {
   const answered: AnsweredQuestion[] = [];
-  const questions = openQuestions(about, options.claim);
+  const questions = openQuestions(underTest, options.claim);
   for (let next = questions.next(); !next.done; next = questions.next(answered.at(-1)!.answer))
     answered.push({ question: next.value, answer: answerQuestion(next.value, options) });
   return answered;

@@ -103,13 +103,13 @@ function startsOf(chosen: readonly OpenParameter[], shorter: readonly BestChoice
  * @param shorter - The results for the horizons 1, 2, ... This call solves the next one.
  */
 export function bestChoice(
-  { about, claim }: Question,
+  { underTest, claim }: Question,
   chosen: readonly OpenParameter[],
   point: Symbols,
   shorter: readonly BestChoice[],
 ): BestChoice {
   const horizon = shorter.length + 1;
-  const choice = new StepsOfChoice(about, claim, chosen, horizon, point);
+  const choice = new StepsOfChoice(underTest, claim, chosen, horizon, point);
   const evaluations = new Map<string, SlopedValue>();
   const of = (x: readonly number[]): SlopedValue => cached(evaluations, x, () => choice.at(x));
   const lowest = <T extends { readonly value: number }>(all: readonly T[], count: number): T[] =>

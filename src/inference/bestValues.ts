@@ -11,7 +11,7 @@ import type { Expr } from '../language/ir/nodes.js';
 import { UNKNOWN } from '../language/ir/solve.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { ResultCache } from './cache.js';
 import { type Question, questionOf, unitOfUnknown } from './query.js';
 import { SampleSpace } from './samplePoints.js';
@@ -27,8 +27,8 @@ const MAX_HORIZON = 8;
 export const bestValues = (question: Question, cache: ResultCache): ValueSource =>
   new CachedValues(question, cache, bestValue, MAX_HORIZON);
 
-function bestValue({ about, claim, parameter = '' }: Question, symbols: Symbols, k: number): Observation | string {
-  const { best, worst, edge } = minimize(about, { horizon: k, claim, symbols }, parameter, RESOLUTION);
+function bestValue({ underTest, claim, parameter = '' }: Question, symbols: Symbols, k: number): Observation | string {
+  const { best, worst, edge } = minimize(underTest, { horizon: k, claim, symbols }, parameter, RESOLUTION);
   if (edge) return `the best ${parameter} lies at the ${edge} end of the search range`;
   return worst.status === 'solved' ? { k, at: symbols, value: best } : (worst.reason ?? worst.status);
 }
@@ -40,9 +40,9 @@ const MAX_MULTIPLE = 4;
  * Returns the question for the best values of some parameters. Each is searched up to a multiple of its natural unit,
  * such as 4/L or 4*D/G.
  */
-export function parameterQuestion(original: Subject, index: number, open: readonly OpenParameter[]): Question {
+export function parameterQuestion(original: TheoremUnderTest, index: number, open: readonly OpenParameter[]): Question {
   const names = open.map(({ name }) => name);
-  const within = (highOf: (parameter: string) => Expr): Subject => {
+  const within = (highOf: (parameter: string) => Expr): TheoremUnderTest => {
     const range = {
       kind: 'range',
       low: literal(0),
@@ -52,17 +52,19 @@ export function parameterQuestion(original: Subject, index: number, open: readon
     } as const;
     const ranges = Object.fromEntries(names.map((name) => [name, { ...range, high: highOf(name) }]));
     const { id, theorem, library } = original;
-    return questionOf(underTest(id, { ...theorem, parameters: { ...theorem.parameters, ...ranges } }, library), index)
-      .about;
+    return questionOf(
+      theoremUnderTest(id, { ...theorem, parameters: { ...theorem.parameters, ...ranges } }, library),
+      index,
+    ).underTest;
   };
-  const about = within(() => literal(MAX_MULTIPLE));
-  const { units } = new SampleSpace(about, about.theorem.claims[index], { unknowns: names });
+  const underTest = within(() => literal(MAX_MULTIPLE));
+  const { units } = new SampleSpace(underTest, underTest.theorem.claims[index], { unknowns: names });
   const highOf = (parameter: string): Expr => {
-    const unit = unitOfUnknown({ about, claim: index, right: UNKNOWN, parameter }, units);
+    const unit = unitOfUnknown({ underTest, claim: index, right: UNKNOWN, parameter }, units);
     return unit ? operation('multiply', MAX_MULTIPLE, unit) : literal(MAX_MULTIPLE);
   };
   return {
-    about: within(highOf),
+    underTest: within(highOf),
     claim: index,
     right: UNKNOWN,
     parameter: names[0],
@@ -71,7 +73,11 @@ export function parameterQuestion(original: Subject, index: number, open: readon
 }
 
 /** Returns the theorem with a formula for a parameter. */
-export function withParameter({ id, theorem, library }: Subject, parameter: string, formula: Expr): Subject {
+export function withParameter(
+  { id, theorem, library }: TheoremUnderTest,
+  parameter: string,
+  formula: Expr,
+): TheoremUnderTest {
   const parameters = { ...theorem.parameters, [parameter]: { kind: 'formula', formula } as const };
-  return underTest(id, { ...theorem, parameters }, library);
+  return theoremUnderTest(id, { ...theorem, parameters }, library);
 }

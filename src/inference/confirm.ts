@@ -15,7 +15,7 @@ import { certify } from '../pep/certificate/certify.js';
 import { STARTS, type Symbols } from '../pep/query/symbols.js';
 import { answer } from '../pep/worstCase.js';
 import { checkClaim, proveClaim } from '../proofs/prove.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';
 import type { Answer, AnswerCheck } from './answer.js';
 import { featureSets, sumOf } from './features.js';
@@ -35,9 +35,13 @@ export function certified(question: Question, found: Answer, displayName?: strin
   const point = found.values.findLast(({ k }) => k >= MIN_HORIZON && k <= MAX_HORIZON);
   if (!point || found.bound === undefined) return found;
   const { k, at } = point;
-  const about = stated(question, withNumbers(question, found, at, k));
-  const solved = answer(about, { horizon: k, claim: question.claim, symbols: at }, { construct: true, displayName });
-  const certificate = certify(about, solved);
+  const underTest = stated(question, withNumbers(question, found, at, k));
+  const solved = answer(
+    underTest,
+    { horizon: k, claim: question.claim, symbols: at },
+    { construct: true, displayName },
+  );
+  const certificate = certify(underTest, solved);
   const { worstFunction, exactness, boundOverWorst } = solved.worst;
   const bounded = certificate.status === 'verified' && certificate.claim.proved;
   const isTight = Math.abs(boundOverWorst - 1) <= TIGHTNESS_TOLERANCE;
@@ -72,9 +76,9 @@ export function ratioAtNewPoint(question: Question, found: Answer, k: number, i 
   const at = usual && space.scaled(usual, sizes);
   if (!at || found.bound === undefined) return undefined;
   try {
-    const about = stated(question, withNumbers(question, found, at, k));
+    const underTest = stated(question, withNumbers(question, found, at, k));
     const { worst, solution } = answer(
-      about,
+      underTest,
       { horizon: k, claim, symbols: at },
       { watch: sizeLimit(MAX_CONSTRAINTS) },
     );
@@ -87,8 +91,8 @@ export function ratioAtNewPoint(question: Question, found: Answer, k: number, i 
 }
 
 /** Returns the region to which an answer applies. */
-function spaceOf({ about, claim }: Question, { where = {} }: Answer): SampleSpace {
-  const all = new SampleSpace(about, about.theorem.claims[claim]);
+function spaceOf({ underTest, claim }: Question, { where = {} }: Answer): SampleSpace {
+  const all = new SampleSpace(underTest, underTest.theorem.claims[claim]);
   const restricted = Object.entries(where).filter(
     ([name, [low]]) => name !== 'k' && !(low === 1 && all.units.names.includes(name)),
   );
@@ -112,9 +116,9 @@ export function proved(question: Question, found: Answer, report?: (line: string
   if (found.bound === undefined) return found;
   const [introduced] = Object.keys(found.symbols ?? {});
   if (introduced !== undefined) return withoutProof(found, `the symbol ${introduced}`);
-  const { theorem } = stated(question, question.about.theorem.parse(found.bound), found.where);
+  const { theorem } = stated(question, question.underTest.theorem.parse(found.bound), found.where);
   const claim = theorem.claims[question.claim];
-  for (const { proof } of question.about.theorem.claims) {
+  for (const { proof } of question.underTest.theorem.claims) {
     const result = proof && checkClaim(theorem, { ...claim, proof });
     if (result?.status === 'proved') return { ...found, status: 'proved', proof, region: result.region };
   }
@@ -128,8 +132,8 @@ const withoutProof = (found: Answer, unsupported: string): Answer => ({
 });
 
 /** Returns the theorem with the bound that was found, restricted to the ranges in which it was found. */
-function stated({ about, claim }: Question, right: Expr, where: Answer['where'] = {}): Subject {
-  const { id, theorem, library } = about;
+function stated({ underTest, claim }: Question, right: Expr, where: Answer['where'] = {}): TheoremUnderTest {
+  const { id, theorem, library } = underTest;
   const [first = 0] = where.k ?? [];
   const claims = theorem.claims.map((one, i): Claim => {
     const when = conjunction([first > 1 ? fromIteration(first) : undefined, one.when]);
@@ -147,7 +151,7 @@ function stated({ about, claim }: Question, right: Expr, where: Answer['where'] 
       ? [name, { kind: 'formula', formula: literal(low) }]
       : [name, { ...rule, low: literal(low), high: literal(high), hypothesis: undefined }];
   });
-  return underTest(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
+  return theoremUnderTest(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
 }
 
 /**
@@ -155,7 +159,7 @@ function stated({ about, claim }: Question, right: Expr, where: Answer['where'] 
  */
 function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Expr {
   const { symbols = {}, sums = {} } = found;
-  const { parse } = question.about.theorem;
+  const { parse } = question.underTest.theorem;
   const bound = parse(found.bound!, Object.keys(symbols));
   // A PEP takes its initial condition from the bound, so the bound must mention D or Delta if the sample point has
   // them.

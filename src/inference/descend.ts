@@ -45,11 +45,11 @@ export function descend(
   for (let evaluations = 1; evaluations < maxEvaluations && Number.isFinite(center.value); evaluations++) {
     const { x, predicted } = modelMinimum(center, tangents, radius);
     if (!(predicted > MIN_DECREASE * center.value)) break;
-    const trial: Tangent = { x, ...of(x) };
+    const testCase: Tangent = { x, ...of(x) };
     const length = distance(x, center.x);
-    const ratio = (center.value - trial.value) / predicted;
-    if (Number.isFinite(trial.value)) tangents.push(trial);
-    if (ratio > 0) center = trial;
+    const ratio = (center.value - testCase.value) / predicted;
+    if (Number.isFinite(testCase.value)) tangents.push(testCase);
+    if (ratio > 0) center = testCase;
     if (ratio > GOOD && length > 0.9 * radius) radius *= 2;
     else if (!(ratio > POOR)) radius = Math.max(length, radius / 8) / 2;
     // Distant linearizations are poor models of a nonconvex function.

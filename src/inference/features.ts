@@ -59,16 +59,16 @@ export const quadraticFromStart = (
 });
 
 /** Returns the first of some names that the theorem does not use. */
-export function freeName({ about, claim }: Question, names: readonly string[]): string {
-  const { theorem } = about;
-  const symbols = completed(readClaim(about, theorem.claims[claim]), 1, {});
+export function freeName({ underTest, claim }: Question, names: readonly string[]): string {
+  const { theorem } = underTest;
+  const symbols = completed(readClaim(underTest, theorem.claims[claim]), 1, {});
   return [...names, `${names[0]}1`].find((name) => !(name in symbols) && !(name in theorem.definitions))!;
 }
 
 /** Yields the sets of features to try, the most useful first. All these features are dimensionless. */
 export function* featureSets(question: Question, space: SampleSpace): Generator<readonly Feature[]> {
-  const { about, claim } = question;
-  const parsed = readClaim(about, about.theorem.claims[claim]);
+  const { underTest, claim } = question;
+  const parsed = readClaim(underTest, underTest.theorem.claims[claim]);
   const symbols = completed(parsed, 1, {});
   const measured = parsed.measures.find(({ symbol }) => symbol === soleSymbol(parsed.claim.left));
   const { names: units } = space.units;
@@ -90,7 +90,7 @@ export function* featureSets(question: Question, space: SampleSpace): Generator<
   const distance = isMean
     ? feature(
         ['s', 'S'],
-        `the decrease of ${symbolText(about.theorem, measured.symbol)} on a linear function with slope 1`,
+        `the decrease of ${symbolText(underTest.theorem, measured.symbol)} on a linear function with slope 1`,
         (at, k) => 1 - end(LINEAR, at, k, measured),
       )
     : feature(
@@ -120,7 +120,7 @@ export function* featureSets(question: Question, space: SampleSpace): Generator<
   yield [steep, 'mu' in symbols ? flat : distance];
   if (!measured) return;
 
-  const symbol = symbolText(about.theorem, measured.symbol);
+  const symbol = symbolText(underTest.theorem, measured.symbol);
   if (parsed.needs.some(({ property }) => property === 'quadratic')) {
     const curvature = feature(['c', 'C'], `the curvature of the quadratic on which ${symbol} is largest`, (at, k) =>
       argmaxOn((c) => end(quadraticFromStart(c, at), at, k, measured), at.mu ?? FLAT * at.L, at.L),
@@ -187,10 +187,10 @@ export const parameterFeature = (name: string, space: SampleSpace): Feature => (
 /** Returns the features that the theorem names: computed parameters, definitions, and the sequences in its bound. */
 export function theoremFeatures(question: Question, space: SampleSpace): Feature[] {
   const { variables, units } = space;
-  const { about, claim, published } = question;
-  const { theorem } = about;
+  const { underTest, claim, published } = question;
+  const { theorem } = underTest;
   const original = theorem.claims[claim];
-  const dimensions = symbolDimensions(about);
+  const dimensions = symbolDimensions(underTest);
   const computed = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
     rule.kind === 'formula' && freeSymbols(rule.formula).some((symbol) => variables.includes(symbol)) ? [name] : [],
   );
@@ -203,7 +203,7 @@ export function theoremFeatures(question: Question, space: SampleSpace): Feature
           {
             name,
             unit: unitOf(dimensions[name]),
-            at: (given, k) => valueIn(formula, completed(readClaim(about, original), k, given)),
+            at: (given, k) => valueIn(formula, completed(readClaim(underTest, original), k, given)),
           },
         ];
   });

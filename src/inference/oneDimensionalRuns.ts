@@ -43,15 +43,15 @@ const proximal = l1Norm(0);
  * @param at - The iterations to report, in ascending order.
  */
 export function runOnLine(
-  { about, claim }: Question,
+  { underTest, claim }: Question,
   { objective, start = 1, variance }: LineProblem,
   measured: Measure,
   given: Symbols,
   k: number,
   at: readonly number[] = [k],
 ): number[] {
-  const { theorem } = about;
-  const symbols = completed(readClaim(about, theorem.claims[claim]), k, given);
+  const { theorem } = underTest;
+  const symbols = completed(readClaim(underTest, theorem.claims[claim]), k, given);
   const scope = symbols as unknown as Readonly<Record<string, Scalar>>;
   const parameters = methodParameters(theorem.method!, theorem.with, scope, floatField);
   const plan = {
@@ -74,7 +74,7 @@ export function runOnLine(
         : interpretMoments({ objective: problem, noise }, floatField);
     return trajectory(plan, problem, scope, run, seededStreams(1));
   });
-  return rows.map((row) => row[measured.symbol] as number);
+  return rows.map((measurements) => measurements[measured.symbol] as number);
 }
 
 /**

@@ -3,7 +3,7 @@
  */
 
 import { hasPlaceholder } from '../language/ir/formula.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { Answer } from './answer.js';
 import { parameterQuestion, withParameter } from './bestValues.js';
 import { type Question, questionOf } from './query.js';
@@ -16,14 +16,14 @@ import { openParameters } from './unknown.js';
  *
  * @param claim - The index of the only claim to consider.
  */
-export function* openQuestions(about: Subject, claim?: number): Generator<Question, void, Answer> {
-  const { theorem } = about;
+export function* openQuestions(underTest: TheoremUnderTest, claim?: number): Generator<Question, void, Answer> {
+  const { theorem } = underTest;
   const open = theorem.claims.flatMap(({ right }, i) => (hasPlaceholder(right) ? [i] : []));
   const indices = claim !== undefined ? [claim] : open.length > 0 ? open : [0];
   const parameters = openParameters(theorem);
-  let stated = about;
+  let stated = underTest;
   if (parameters.length > 0) {
-    const { formulas } = yield parameterQuestion(about, indices[0], parameters);
+    const { formulas } = yield parameterQuestion(underTest, indices[0], parameters);
     if (formulas === undefined) return;
     for (const { name, eachStep } of parameters)
       stated = (eachStep ? withSteps : withParameter)(stated, name, theorem.parse(formulas[name]));

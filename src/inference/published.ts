@@ -14,7 +14,7 @@ const MAX_CANDIDATES = 3;
 
 /** Adds the field `published` to the answer about a claim that has no `?`. */
 export function comparePublished(question: Question, answer: Answer, displayName?: string): Answer {
-  const { published: bound, about, claim } = question;
+  const { published: bound, underTest, claim } = question;
   if (bound === undefined || answer.values.length === 0) return answer;
   const values = [...answer.values, ...(answer.numbers ?? [])];
   const candidates = values.filter(({ exceedsBound }) => exceedsBound).sort((a, b) => a.k - b.k);
@@ -25,7 +25,7 @@ export function comparePublished(question: Question, answer: Answer, displayName
   const ratios = answer.values.map(({ slack }) => slack!);
   const verdict = counterexample ? 'violated' : candidates.length > 0 ? 'inconclusive' : 'holds';
   const tight = verdict === 'holds' && ratios.every((ratio) => Math.abs(ratio - 1) <= EQUAL);
-  const { expected } = about.theorem.claims[claim];
+  const { expected } = underTest.theorem.claims[claim];
   return {
     ...answer,
     published: {
@@ -40,13 +40,13 @@ export function comparePublished(question: Question, answer: Answer, displayName
 }
 
 function findCounterexample(
-  { about, claim }: Question,
+  { underTest, claim }: Question,
   at: Symbols,
   k: number,
   displayName?: string,
 ): PublishedBound['counterexample'] {
   try {
-    const worst = worstCase(about, { horizon: k, claim, symbols: at }, { construct: true, displayName });
+    const worst = worstCase(underTest, { horizon: k, claim, symbols: at }, { construct: true, displayName });
     if (confirmedVerdict(worst) !== 'violated') return undefined;
     const { simulated, replay } = worst.worstFunction!;
     return { k, at, measured: simulated, bound: worst.bound, replay };

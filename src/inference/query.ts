@@ -17,7 +17,7 @@ import { pose } from '../pep/formulate.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { STARTS } from '../pep/query/symbols.js';
 import { worstCase } from '../pep/worstCase.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { symbolDimensions } from '../testing/units.js';
@@ -27,7 +27,7 @@ import { filled, type OpenParameter } from './unknown.js';
 /** A claim whose right side has a `?`, or whose parameters have one. */
 export interface Question {
   /** The theorem with a provisional bound, so that its worst case can be computed. */
-  readonly about: Subject;
+  readonly underTest: TheoremUnderTest;
   readonly claim: number;
   /** The right side, such as `?` or `?*L*D^2/k^2`. */
   readonly right: Expr;
@@ -44,24 +44,24 @@ export interface Question {
  *
  * @throws {@link UnsupportedError} if the claim has no PEP formulation with a finite value.
  */
-export function questionOf(original: Subject, index: number): Question {
+export function questionOf(original: TheoremUnderTest, index: number): Question {
   const claim = claimNumber(original, index);
   if (!hasPlaceholder(claim.right)) {
     const right = isMeasured(original, index) ? operation('multiply', UNKNOWN, claim.right) : UNKNOWN;
-    return { about: original, claim: index, right, published: claim.right };
+    return { underTest: original, claim: index, right, published: claim.right };
   }
   const bound = filled(claim.right, literal(1));
   const hasInitialCondition = leavesOf(bound).some(
     (use) => STARTS.some((symbol) => symbol === valueKey(use)) || storedTimeOf(use) === 'initial',
   );
-  if (hasInitialCondition) return { about: withRight(original, index, bound), claim: index, right: claim.right };
+  if (hasInitialCondition) return { underTest: withRight(original, index, bound), claim: index, right: claim.right };
   // The bound mentions neither D nor Delta. The first one that makes the worst case finite is the initial condition.
   let firstError: unknown;
   for (const start of STARTS) {
-    const about = withRight(original, index, symbolic(start));
+    const underTest = withRight(original, index, symbolic(start));
     try {
-      const { value, status } = worstCase(about, { horizon: 2, claim: index });
-      if (status === 'solved' && Number.isFinite(value)) return { about, claim: index, right: claim.right };
+      const { value, status } = worstCase(underTest, { horizon: 2, claim: index });
+      if (status === 'solved' && Number.isFinite(value)) return { underTest, claim: index, right: claim.right };
       firstError ??= new UnsupportedError('the worst case is unbounded');
     } catch (error) {
       if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
@@ -72,14 +72,14 @@ export function questionOf(original: Subject, index: number): Question {
 }
 
 /** Tests whether the right side depends on the run. The question is then for its smallest sufficient multiple. */
-function isMeasured(about: Subject, claim: number): boolean {
+function isMeasured(underTest: TheoremUnderTest, claim: number): boolean {
   // A PEP needs values for D and Delta if the bound has both.
-  const { usedSymbols: symbolsUsed } = readClaim(about, about.theorem.claims[claim]);
+  const { usedSymbols: symbolsUsed } = readClaim(underTest, underTest.theorem.claims[claim]);
   const symbols = Object.fromEntries(STARTS.filter((name) => symbolsUsed.has(name)).map((name) => [name, 1]));
   // A claim may apply only to the first iteration.
   for (const horizon of [2, 1])
     try {
-      return pose(about, { horizon, claim, symbols }).measuredRight === 'ratio';
+      return pose(underTest, { horizon, claim, symbols }).measuredRight === 'ratio';
     } catch (error) {
       if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     }
@@ -87,16 +87,16 @@ function isMeasured(about: Subject, claim: number): boolean {
 }
 
 /** Returns the theorem with another right side in one claim. */
-export function withRight({ id, theorem, library }: Subject, index: number, right: Expr): Subject {
+export function withRight({ id, theorem, library }: TheoremUnderTest, index: number, right: Expr): TheoremUnderTest {
   const claims = theorem.claims.map((claim, i): Claim => (i === index ? { ...claim, right } : claim));
-  return underTest(id, { ...theorem, claims }, library);
+  return theoremUnderTest(id, { ...theorem, claims }, library);
 }
 
 /** Returns the unit of the `?`. */
-export function dimensionOfUnknown({ about, claim, right, parameter }: Question): Dimension {
-  const symbols = symbolDimensions(about);
+export function dimensionOfUnknown({ underTest, claim, right, parameter }: Question): Dimension {
+  const symbols = symbolDimensions(underTest);
   if (parameter !== undefined) return unitOf(symbols[parameter]);
-  const [left, rest] = [about.theorem.claims[claim].left, filled(right, literal(1))].map((formula) => {
+  const [left, rest] = [underTest.theorem.claims[claim].left, filled(right, literal(1))].map((formula) => {
     const unit = unitsOf(formula, symbols);
     return unit === 'zero' ? unitOf(undefined) : unit;
   });

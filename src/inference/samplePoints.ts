@@ -11,7 +11,7 @@ import { type Dimension, isPure } from '../language/ir/dimension.js';
 import { freeSymbols, numeralValue } from '../language/ir/formula.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { parameterFormula } from '../simulation/method.js';
 import { checkRule, ruleOf } from '../simulation/parameterRules.js';
 import { lookUpAssumption } from '../simulation/registry.js';
@@ -72,13 +72,13 @@ export interface SpaceOptions {
  * Returns the theorem with its definitions as default values instead of hypotheses. A frozen step size needs this,
  * because it keeps its value while the noise in its definition varies.
  */
-export function withOptionalDefinitions(about: Subject): Subject {
-  const hypothesis = checkRule(ruleOf('(-inf, inf)', about.id));
-  const rules = Object.entries(about.theorem.parameters).map(([name, rule]) => [
+export function withOptionalDefinitions(underTest: TheoremUnderTest): TheoremUnderTest {
+  const hypothesis = checkRule(ruleOf('(-inf, inf)', underTest.id));
+  const rules = Object.entries(underTest.theorem.parameters).map(([name, rule]) => [
     name,
     rule.kind === 'formula' ? { hypothesis, ...rule } : rule,
   ]);
-  return { ...about, theorem: { ...about.theorem, parameters: Object.fromEntries(rules) } };
+  return { ...underTest, theorem: { ...underTest.theorem, parameters: Object.fromEntries(rules) } };
 }
 
 /** The variables of a question with their ranges, and the values of the other symbols. */
@@ -100,16 +100,16 @@ export class SampleSpace {
   private readonly dimensions: Readonly<Record<string, string>>;
 
   constructor(
-    private readonly about: Subject,
+    private readonly underTest: TheoremUnderTest,
     private readonly claim: Claim,
     readonly options: SpaceOptions = {},
   ) {
     const { given = {}, unknowns = [], frozen, isWide } = options;
-    const symbols = completed(readClaim(about, claim), DEFAULT_HORIZON, given);
-    this.dimensions = symbolDimensions(about);
-    const constants = readClaim(about, claim).needs.flatMap((needed) => {
-      const { axis, constants: all = [] } = lookUpAssumption(about.library, needed, `theorem ${about.id}`);
-      return needed.symbols.map((name, i) => ({ name, axis, isOfMap: needed.subject === 'T', ...all[i] }));
+    const symbols = completed(readClaim(underTest, claim), DEFAULT_HORIZON, given);
+    this.dimensions = symbolDimensions(underTest);
+    const constants = readClaim(underTest, claim).needs.flatMap((needed) => {
+      const { axis, constants: all = [] } = lookUpAssumption(underTest.library, needed, `theorem ${underTest.id}`);
+      return needed.symbols.map((name, i) => ({ name, axis, isOfMap: needed.target === 'T', ...all[i] }));
     });
     const measured = (name: string): Measured => ({ name, unit: this.unitOf(name) });
     const starts = STARTS.filter((name) => name in symbols);
@@ -118,7 +118,7 @@ export class SampleSpace {
     const ofProblem = upper.filter(({ axis }) => axis === 'objective').map(({ name }) => name);
     const isFree = (name: string): boolean => !(name in given) && !unknowns.includes(name);
     // If the class has no constant, as for the proximal point method, the step size is normalized instead.
-    const lengths = Object.entries(about.theorem.parameters).flatMap(([name, rule]) =>
+    const lengths = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) =>
       starts.length > 0 &&
       upper.length === 0 &&
       rule.kind === 'range' &&
@@ -137,7 +137,7 @@ export class SampleSpace {
         const range = is === 'exact' ? COUNTS : is === 'lower' ? LOWER : this.hasUnit(name) ? SIZE : FRACTION;
         return { name, range };
       });
-    const parameters = Object.entries(about.theorem.parameters).flatMap(([name, rule]): SampledVariable[] =>
+    const parameters = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]): SampledVariable[] =>
       rule.kind !== 'formula' && isVaried(name) && (isWide || (rule.kind === 'range' && !rule.isInteger))
         ? [{ name, range: rule }]
         : [],
@@ -153,7 +153,7 @@ export class SampleSpace {
     this.sizes = sizes.flatMap(({ name, range }) => (range === SIZE && varied.includes(name) ? [name] : []));
     this.usual = Object.fromEntries(varied.map((name) => [name, symbols[name]]));
     this.ranges = Object.fromEntries(this.varied.map((one) => [one.name, this.ends(one, given)]));
-    const computed = (name: string): boolean => about.theorem.parameters[name]?.kind === 'formula';
+    const computed = (name: string): boolean => underTest.theorem.parameters[name]?.kind === 'formula';
     this.fixed = Object.fromEntries(
       Object.entries(symbols).filter(
         ([name]) => !['T', 'kappa', ...unknowns, ...this.units.names, ...varied].includes(name) && !computed(name),
@@ -163,9 +163,9 @@ export class SampleSpace {
 
   /** Returns the space with further restrictions. */
   with({ given, narrow, ...others }: SpaceOptions): SampleSpace {
-    const { about, claim, options } = this;
+    const { underTest, claim, options } = this;
     const both = { given: { ...options.given, ...given }, narrow: { ...options.narrow, ...narrow } };
-    return new SampleSpace(about, claim, { ...options, ...others, ...both });
+    return new SampleSpace(underTest, claim, { ...options, ...others, ...both });
   }
 
   /**
@@ -221,7 +221,7 @@ export class SampleSpace {
 
   /** Returns the values of all symbols at a point, including the computed ones. */
   symbolsAt(point: Symbols, k: number): Symbols {
-    return completed(readClaim(this.about, this.claim), k, point);
+    return completed(readClaim(this.underTest, this.claim), k, point);
   }
 
   /** Returns the equivalent point at which the normalized symbols have other values. */
@@ -255,7 +255,7 @@ export class SampleSpace {
    * noise.
    */
   tunedTo(variable: string): string[] {
-    const { method, parameters, with: own } = this.about.theorem;
+    const { method, parameters, with: own } = this.underTest.theorem;
     const inMethod = Object.keys(method?.parameters ?? {}).flatMap((name) =>
       freeSymbols(parameterFormula({ method: method!, with: own }, name)),
     );
@@ -279,7 +279,7 @@ export class SampleSpace {
    * simpler one.
    */
   get single(): readonly string[] {
-    return Object.entries(this.about.theorem.parameters).flatMap(([name, rule]) => {
+    return Object.entries(this.underTest.theorem.parameters).flatMap(([name, rule]) => {
       const isCount =
         rule.kind === 'choice'
           ? rule.values.every(Number.isInteger) && Math.max(...rule.values) > 1

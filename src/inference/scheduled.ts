@@ -44,7 +44,7 @@ export function* answerSchedule(
   cache: ResultCache,
   steps = chosen.some(({ eachStep }) => eachStep) ? SCHEDULE_STEPS : CONSTANT_STEPS,
 ): Generator<Observation, Answer> {
-  const { is } = question.about.theorem.claims[question.claim];
+  const { is } = question.underTest.theorem.claims[question.claim];
   if (is === '>=')
     return {
       ...commonFields(question, space, []),

@@ -11,10 +11,10 @@ import { operation, symbolic, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import type { LinearForm, Solution } from '../numerics/sdp/sdp.js';
 import { solveSdp } from '../numerics/sdp/solve.js';
-import { type Posed, pose } from '../pep/formulate.js';
+import { type FormulatedPep, pose } from '../pep/formulate.js';
 import type { Symbols } from '../pep/query/symbols.js';
-import { posedTerms, worstTerm } from '../pep/worstCase.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { formulateTerms, worstTerm } from '../pep/worstCase.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { parameterFormula } from '../simulation/method.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 import type { SlopedValue } from './descend.js';
@@ -36,11 +36,11 @@ const SHIFT = 1e-7;
 
 /** The worst case at one horizon, as a function of the values of the unknown parameters in each iteration. */
 export class StepsOfChoice {
-  private readonly about: Subject;
+  private readonly underTest: TheoremUnderTest;
   private readonly names: readonly string[];
 
   constructor(
-    original: Subject,
+    original: TheoremUnderTest,
     private readonly claim: number,
     chosen: readonly OpenParameter[],
     private readonly horizon: number,
@@ -50,32 +50,32 @@ export class StepsOfChoice {
       eachStep ? Array.from({ length: horizon }, (_, k) => `${name}${k}`) : [name];
     this.names = chosen.flatMap(namesOf);
     const { id, theorem, library } = chosen.reduce(
-      (about, one) => (one.eachStep ? withSteps(about, one.name, piecewise(namesOf(one))) : about),
+      (underTest, one) => (one.eachStep ? withSteps(underTest, one.name, piecewise(namesOf(one))) : underTest),
       original,
     );
     const parameters = { ...theorem.parameters, ...Object.fromEntries(this.names.map((name) => [name, UNRESTRICTED])) };
-    this.about = underTest(id, { ...theorem, parameters }, library);
+    this.underTest = theoremUnderTest(id, { ...theorem, parameters }, library);
   }
 
   /** Returns the worst case and its gradient. The value is infinite if the PEP cannot be solved. */
   at(steps: readonly number[]): SlopedValue {
-    const { about, claim, horizon } = this;
+    const { underTest, claim, horizon } = this;
     const question = (all: readonly number[]) => ({ horizon, claim, symbols: this.symbols(all) });
     try {
       // Finding a zero of the gradient needs more digits than finding the smallest value.
-      const { term, posed, solution } = worstTerm(posedTerms(about, question(steps)), ({ sdp }) =>
+      const { term, pep, solution } = worstTerm(formulateTerms(underTest, question(steps)), ({ sdp }) =>
         solveSdp(sdp, { gap: GAP }),
       );
       const { value, lower, upper } = solution;
       if (!(upper - lower <= ACCEPTED_GAP * Math.abs(value))) return { value: Number.POSITIVE_INFINITY, slope: [] };
       // By the envelope theorem, the derivative is that of the Lagrangian at the fixed solution.
-      const atSolution = lagrangian(posed, solution);
-      const worst = posed.left(value);
+      const atSolution = lagrangian(pep, solution);
+      const worst = pep.left(value);
       const slope = steps.map((step, k) => {
         const shift = SHIFT * Math.max(1, Math.abs(step));
-        const shifted = lagrangian(pose(about, { ...question(steps.with(k, step + shift)), term }), solution);
+        const shifted = lagrangian(pose(underTest, { ...question(steps.with(k, step + shift)), term }), solution);
         // For a distance, the objective of the SDP is its square.
-        return (posed.left(value + shifted - atSolution) - worst) / shift;
+        return (pep.left(value + shifted - atSolution) - worst) / shift;
       });
       return { value: worst, slope };
     } catch (error) {
@@ -94,7 +94,11 @@ const piecewise = (names: readonly string[]): Expr =>
   names.map<Expr>(symbolic).reduceRight((rest, one, k) => conditional(operation('=', NOW, k), one, rest));
 
 /** Returns the theorem with a formula in k in place of one of its parameters. */
-export function withSteps({ id, theorem, library }: Subject, parameter: string, formula: Expr): Subject {
+export function withSteps(
+  { id, theorem, library }: TheoremUnderTest,
+  parameter: string,
+  formula: Expr,
+): TheoremUnderTest {
   const method = theorem.method!;
   const changes = Object.keys(method.parameters).flatMap((name) => {
     const before = parameterFormula({ method, with: theorem.with }, name);
@@ -102,11 +106,15 @@ export function withSteps({ id, theorem, library }: Subject, parameter: string, 
     return after === before ? [] : [[name, after]];
   });
   const { [parameter]: _, ...parameters } = theorem.parameters;
-  return underTest(id, { ...theorem, parameters, with: { ...theorem.with, ...Object.fromEntries(changes) } }, library);
+  return theoremUnderTest(
+    id,
+    { ...theorem, parameters, with: { ...theorem.with, ...Object.fromEntries(changes) } },
+    library,
+  );
 }
 
 /** Evaluates the Lagrangian of an SDP at the primal and dual solution of a nearby one. */
-function lagrangian({ sdp }: Posed, solution: Solution): number {
+function lagrangian({ sdp }: FormulatedPep, solution: Solution): number {
   const { order, objective, constraints } = sdp;
   const sizeOf = ({ constant, gram, free }: LinearForm): number => {
     let total = constant;

@@ -91,8 +91,8 @@ export function isExceededLater(
   observations: readonly Observation[],
   space: SampleSpace,
 ): boolean {
-  const { about, claim, right, parameter } = question;
-  const { measures, needs, claim: parsed } = readClaim(about, about.theorem.claims[claim]);
+  const { underTest, claim, right, parameter } = question;
+  const { measures, needs, claim: parsed } = readClaim(underTest, underTest.theorem.claims[claim]);
   const measured = measures.find(({ symbol }) => symbol === soleSymbol(parsed.left));
   const isConvex = needs.some(({ fact }) => fact === 'strongly-convex');
   if (!measured || !isConvex || parameter !== undefined || parsed.is === '>=') return false;

@@ -34,7 +34,7 @@ const MAX_CONSTRAINTS = 600;
 
 /** Returns a solver callback that rejects an SDP with too many constraints. */
 export const sizeLimit = (most: number): SolvingWatch => ({
-  posed({ constraints }) {
+  onProgram({ constraints }) {
     if (constraints.length > most)
       throw new UnsupportedError(`a query solves only PEPs with at most ${most} interpolation conditions`);
   },
@@ -100,19 +100,19 @@ export class CachedValues implements ValueSource {
 
 /** Returns the value of the `?` in a bound that makes it equal to the worst case after k iterations. */
 export function worstValue(
-  { about, claim, right, published }: Question,
+  { underTest, claim, right, published }: Question,
   symbols: Symbols,
   k: number,
 ): Observation | string {
-  const { worst, posed } = answer(
-    about,
+  const { worst, pep } = answer(
+    underTest,
     { horizon: k, claim, symbols, most: MAX_PAIRS },
     { watch: sizeLimit(MAX_CONSTRAINTS) },
   );
   if (worst.status !== 'solved') return worst.reason ?? worst.status;
-  if (posed.measuredRight === 'difference') return 'both sides of the claim depend on the run';
+  if (pep.measuredRight === 'difference') return 'both sides of the claim depend on the run';
   // If the right side depends on the run, the worst case is the factor that it needs.
-  const isRatio = posed.measuredRight === 'ratio';
+  const isRatio = pep.measuredRight === 'ratio';
   if (isRatio && right.op === 'placeholder') return 'the right side depends on the run, and ? is not a factor of it';
   const value = isRatio ? worst.value : unknownIn(right, worst.value, { ...worst.symbols, k });
   const { relaxationReason, boundOverWorst: slack } = worst;

@@ -1,17 +1,6 @@
 /** Theorems as fast-check properties, and problems as arbitraries. The types of the package's root must not need this file. */
 
 import fc from 'fast-check';
-import { InstanceError } from '../common/errors.js';
-import { arbitraryOf } from '../problems/generators.js';
-import { claimStatement } from '../simulation/describe.js';
-import { effortOf } from '../simulation/effort.js';
-import { scenarioLabel, type Trial, underTest } from '../simulation/experiment.js';
-import { scenarioCombinations, TestCaseArbitrary } from '../simulation/generateTestCase.js';
-import type { Library } from '../simulation/registry.js';
-import { TestRunner } from '../simulation/testRunner.js';
-import { buildCounterexample } from '../testing/counterexample.js';
-import { testClaim } from '../testing/testClaim.js';
-import { counterexampleLines } from '../format/counterexample.js';
 import {
   library as handbook,
   libraryWith,
@@ -30,6 +19,17 @@ import {
   resolveSource,
 } from '../api/problems.js';
 import { type TestProblemsOptions, theoremProblems } from '../api/testProblems.js';
+import { InstanceError } from '../common/errors.js';
+import { counterexampleLines } from '../format/counterexample.js';
+import { arbitraryOf } from '../problems/generators.js';
+import { claimStatement } from '../simulation/describe.js';
+import { effortOf } from '../simulation/effort.js';
+import { scenarioLabel, type TestCase, theoremUnderTest } from '../simulation/experiment.js';
+import { scenarioCombinations, TestCaseArbitrary } from '../simulation/generateTestCase.js';
+import type { Library } from '../simulation/registry.js';
+import { TestRunner } from '../simulation/testRunner.js';
+import { buildCounterexample } from '../testing/counterexample.js';
+import { testClaim } from '../testing/testClaim.js';
 
 /** The options of {@link property}. */
 export interface PropertyOptions extends UserDefinitions {
@@ -47,9 +47,9 @@ export interface PropertyOptions extends UserDefinitions {
  * @example
  * fc.assert(property('gd/pl-linear'), { numRuns: 500 });
  */
-export function property(theorem: TheoremInput, options: PropertyOptions = {}): fc.IProperty<[Trial]> {
+export function property(theorem: TheoremInput, options: PropertyOptions = {}): fc.IProperty<[TestCase]> {
   const { id, theorem: definition, library, displayName = id } = resolveTheorem(theorem, options, ['seed']);
-  const about = underTest(id, definition, library);
+  const underTest = theoremUnderTest(id, definition, library);
   const { seed = 1 } = options;
   const claims = [...definition.claims.entries()].filter(([, { expected }]) => expected === 'holds');
   if (claims.length === 0)
@@ -58,15 +58,15 @@ export function property(theorem: TheoremInput, options: PropertyOptions = {}): 
       problem: 'the theorem has no claim that a single test case can refute',
       advice: 'Use `check`, or the matcher toHold.',
     });
-  return fc.property(new TestCaseArbitrary(about, scenarioCombinations(about)), (trial) => {
-    const runner = new TestRunner(about, seed, effortOf({}));
-    const entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'drawn' } as const;
+  return fc.property(new TestCaseArbitrary(underTest, scenarioCombinations(underTest)), (testCase) => {
+    const runner = new TestRunner(underTest, seed, effortOf({}));
+    const entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' } as const;
     const results = claims.map(([index, claim]) => ({ index, ...testClaim(runner, claim, [entry]) }));
-    const { index = 0, refuting } = results.find(({ verdict }) => verdict === 'violated') ?? {};
-    if (refuting) {
+    const { index = 0, violation } = results.find(({ verdict }) => verdict === 'violated') ?? {};
+    if (violation) {
       const counterexample = buildCounterexample(
-        about,
-        { ...refuting, claim: index },
+        underTest,
+        { ...violation, claim: index },
         { seed, level: 'default', displayName },
       );
       const lines = counterexampleLines('Counterexample', counterexample);

@@ -1,9 +1,9 @@
 /** Renders figures as PNG or SVG images with Plotly in a headless Chromium. */
 
 import type { Page } from 'playwright-core';
-import type { Figure } from '../plots/index.js';
 import { startChromium } from '../api/node/browser.js';
 import { plotlyScript } from '../api/node/plotly.js';
+import type { Figure } from '../plots/index.js';
 
 export type ImageFormat = 'png' | 'svg';
 

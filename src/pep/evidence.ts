@@ -12,7 +12,7 @@ import { inUserSymbols } from '../language/print/notation.js';
 import type { Sdp } from '../numerics/sdp/sdp.js';
 import { auxiliaryValues } from '../simulation/describe.js';
 import type { Level } from '../simulation/effort.js';
-import type { Subject, Trial } from '../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../simulation/experiment.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import type { ExactRecord } from '../testing/verdict.js';
 import {
@@ -62,21 +62,21 @@ const ACCURACY = 1e-6;
  * Compares each claim of a theorem with its worst cases. Above the default level, it also certifies an upper bound on
  * each worst case in exact arithmetic.
  */
-export const exactEvidence: ExactEngine = (subject, level, isThorough = false) =>
-  subject.theorem.claims.map(({ expected }, claim) => {
-    const first = checkClaim(subject, claim, level);
+export const exactEvidence: ExactEngine = (underTest, level, isThorough = false) =>
+  underTest.theorem.claims.map(({ expected }, claim) => {
+    const first = checkClaim(underTest, claim, level);
     const isUndecided = isThorough && expected === 'holds' && 'verdict' in first && first.verdict === 'holds';
-    const found = isUndecided ? acrossRanges(subject, claim, first) : first;
+    const found = isUndecided ? acrossRanges(underTest, claim, first) : first;
     return (
-      ('verdict' in found && found.verdict === 'violated' ? undefined : refuteWithoutNoise(subject, claim)) ?? found
+      ('verdict' in found && found.verdict === 'violated' ? undefined : refuteWithoutNoise(underTest, claim)) ?? found
     );
   });
 
 /** Extends a result without a violation to the ends of the parameter ranges, and to longer horizons. */
-function acrossRanges(subject: Subject, claim: number, first: WorstCaseResult): WorstCaseResult {
-  const { points, crossing } = searchParameterBox(subject, claim, (draw, horizon, most) => {
-    const [applicable] = applicableHorizons(subject, claim, [horizon]);
-    const found = solvedIfSmall(subject, { horizon: applicable, claim, draw, most });
+function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCaseResult): WorstCaseResult {
+  const { points, crossing } = searchParameterBox(underTest, claim, (draw, horizon, most) => {
+    const [applicable] = applicableHorizons(underTest, claim, [horizon]);
+    const found = solvedIfSmall(underTest, { horizon: applicable, claim, draw, most });
     // At a degenerate corner the solver may fail, and a relaxation may be loose. Neither is evidence against the claim.
     const isReliable = found?.worst.status === 'solved' && !found.solution.faint && !isLoose(found.worst);
     return isReliable && verdictOf(found.worst) !== 'inconclusive'
@@ -91,37 +91,37 @@ function acrossRanges(subject: Subject, claim: number, first: WorstCaseResult): 
     .filter(({ found }) => verdictOf(found.worst) === 'violated')
     .sort((a, b) => b.ratio - a.ratio);
   if (excess) {
-    const { verdict, witness } = confirmWithRun(subject, excess.found);
-    if (verdict !== 'violated') return { verdict, worst, reason: reasonOf(subject, excess.found, 'inconclusive') };
+    const { verdict, witness } = confirmWithRun(underTest, excess.found);
+    if (verdict !== 'violated') return { verdict, worst, reason: reasonOf(underTest, excess.found, 'inconclusive') };
     const sameSymbols = points.filter(({ draw }) => draw === excess.draw).map(({ found }) => found);
-    const earliest = earliestViolation(subject, claim, sameSymbols, excess.found, excess.draw) ?? {
+    const earliest = earliestViolation(underTest, claim, sameSymbols, excess.found, excess.draw) ?? {
       found: excess.found,
       witness,
     };
-    const reason = reasonOf(subject, earliest.found, verdict);
+    const reason = reasonOf(underTest, earliest.found, verdict);
     return { verdict, worst: [...worst, recordOf(earliest.found)], reason, witness: earliest.witness };
   }
   if (!crossing) return { ...first, worst };
   const { last, horizon } = crossing;
   const size = isDifference(last.found) ? 'is below' : `is ${Number(last.ratio.toPrecision(3))} of`;
-  const reason = `${locationOf(subject, last.found.worst)}, the worst case ${size} the bound, and rises so fast that it may exceed it after about ${steps(horizon)}`;
+  const reason = `${locationOf(underTest, last.found.worst)}, the worst case ${size} the bound, and rises so fast that it may exceed it after about ${steps(horizon)}`;
   return { ...first, worst, suspicion: { ratio: last.ratio, reason } };
 }
 
 /** Solves a PEP unless it has many more constraints than the given number, or a Gram matrix that is large for them. */
 function solvedIfSmall(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   query: WorstCaseQuery & { readonly most: number },
 ): SolvedWorstCase | undefined {
   const watch = {
-    posed({ constraints, order }: Sdp) {
+    onProgram({ constraints, order }: Sdp) {
       if (constraints.length > 1.5 * query.most || order > 3 * Math.sqrt(query.most))
         throw new UnsupportedError('the PEP is too large');
     },
     iterated() {},
   };
   try {
-    return answer(subject, query, { watch });
+    return answer(underTest, query, { watch });
   } catch (error) {
     if (error instanceof UnsupportedError || error instanceof InstanceError) return undefined;
     throw error;
@@ -135,13 +135,13 @@ const NOISELESS: Grid = { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 150 
  * Tries to refute a stochastic claim with exact gradients. A noiseless worst case below the bound says nothing about
  * noisy ones, so it is not reported.
  */
-function refuteWithoutNoise(subject: Subject, claim: number): WorstCaseResult | undefined {
+function refuteWithoutNoise(underTest: TheoremUnderTest, claim: number): WorstCaseResult | undefined {
   for (const silent of [0, 1] as const) {
-    const { answers } = solveOnGrid(subject, claim, NOISELESS, { construct: 'rough', silent });
+    const { answers } = solveOnGrid(underTest, claim, NOISELESS, { construct: 'rough', silent });
     for (const found of answers) {
-      const { verdict, witness } = confirmWithRun(subject, found);
+      const { verdict, witness } = confirmWithRun(underTest, found);
       if (verdict === 'violated')
-        return { verdict, worst: [], reason: `even without noise, ${reasonOf(subject, found, verdict)}`, witness };
+        return { verdict, worst: [], reason: `even without noise, ${reasonOf(underTest, found, verdict)}`, witness };
     }
     if (answers.length > 0) return undefined;
   }
@@ -153,18 +153,18 @@ const ROUGH = { construct: 'rough' } as const;
 
 /** Solves the PEPs of a claim on a grid. `why` is the first reason for which one could not be solved. */
 function solveOnGrid(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   claim: number,
   { horizons, draws, most }: Grid,
   { construct, silent }: { readonly construct?: 'rough'; readonly silent?: Declared } = {},
 ): { answers: SolvedWorstCase[]; why: string } {
   const answers: SolvedWorstCase[] = [];
-  const applicable = applicableHorizons(subject, claim, horizons);
+  const applicable = applicableHorizons(underTest, claim, horizons);
   let why = applicable.length > 0 ? '' : 'the claim applies to none of the tested horizons';
   for (const draw of draws)
     for (const horizon of applicable)
       try {
-        answers.push(answer(subject, { horizon, claim, draw, most, silent }, { construct }));
+        answers.push(answer(underTest, { horizon, claim, draw, most, silent }, { construct }));
       } catch (error) {
         if (!(error instanceof UnsupportedError || error instanceof InstanceError)) throw error;
         why ||= error instanceof UnsupportedError ? error.reason : error.message;
@@ -173,12 +173,12 @@ function solveOnGrid(
 }
 
 /** Tests for each claim whether it has a PEP at a horizon of the default level. Solves nothing. */
-export function claimsWithPep(subject: Subject): boolean[] {
+export function claimsWithPep(underTest: TheoremUnderTest): boolean[] {
   const [draw] = DRAWS;
-  return subject.theorem.claims.map((_, claim) =>
-    applicableHorizons(subject, claim, GRIDS.default.horizons).some((horizon) => {
+  return underTest.theorem.claims.map((_, claim) =>
+    applicableHorizons(underTest, claim, GRIDS.default.horizons).some((horizon) => {
       try {
-        pose(subject, { horizon, claim, draw, most: GRIDS.full.most });
+        pose(underTest, { horizon, claim, draw, most: GRIDS.full.most });
         return true;
       } catch (error) {
         if (error instanceof UnsupportedError || error instanceof InstanceError) return false;
@@ -197,19 +197,21 @@ export interface WorstCasePreview {
 }
 
 /** Computes a few worst cases of each claim for display, or gives the reason why there are none. */
-export function previewWorstCases(subject: Subject): WorstCasePreview {
-  const claims = subject.theorem.claims.map((_, claim) => solveOnGrid(subject, claim, PREVIEW));
+export function previewWorstCases(underTest: TheoremUnderTest): WorstCasePreview {
+  const claims = underTest.theorem.claims.map((_, claim) => solveOnGrid(underTest, claim, PREVIEW));
   const solved = claims.flatMap(({ answers }) => answers).filter(({ worst }) => worst.status === 'solved');
   if (solved.length > 0) return { worstCases: solved.map(recordOf) };
   return { worstCases: [], whyNoWorstCases: noPepReason(claims.map(({ why }) => why || 'the solver did not finish')) };
 }
 
-function checkClaim(subject: Subject, claim: number, level: Level): WorstCaseResult | { why: string } {
-  const { answers: all, why } = solveOnGrid(subject, claim, GRIDS[level], ROUGH);
+function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): WorstCaseResult | { why: string } {
+  const { answers: all, why } = solveOnGrid(underTest, claim, GRIDS[level], ROUGH);
   if (all.length === 0) return { why };
   if (level === 'default')
-    all.push(...furtherGrids(subject, claim, all).flatMap((grid) => solveOnGrid(subject, claim, grid, ROUGH).answers));
-  const modelError = findInfeasibleRun(subject, claim) ?? findContradiction(all.map(({ worst }) => worst));
+    all.push(
+      ...furtherGrids(underTest, claim, all).flatMap((grid) => solveOnGrid(underTest, claim, grid, ROUGH).answers),
+    );
+  const modelError = findInfeasibleRun(underTest, claim) ?? findContradiction(all.map(({ worst }) => worst));
   if (modelError) return { verdict: 'inconclusive', worst: [], modelError };
   // A worst case below the solver's accuracy cannot be decided. It is discarded, unless all are of this kind.
   const resolved = all.filter(({ solution, worst }) => !solution.faint || verdictOf(worst) !== 'inconclusive');
@@ -232,18 +234,18 @@ function checkClaim(subject: Subject, claim: number, level: Level): WorstCaseRes
   // Confirming a violation takes many runs, and one counterexample is enough.
   const confirmed: ReturnType<typeof confirmWithRun>[] = [];
   for (const found of answers) {
-    confirmed.push(confirmWithRun(subject, found));
+    confirmed.push(confirmWithRun(underTest, found));
     if (confirmed.at(-1)!.verdict === 'violated') break;
   }
   const verdicts = confirmed.map(({ verdict }) => verdict);
   const earlier =
-    verdicts.at(-1) === 'violated' && earliestViolation(subject, claim, answers, answers[verdicts.length - 1]);
+    verdicts.at(-1) === 'violated' && earliestViolation(underTest, claim, answers, answers[verdicts.length - 1]);
   if (earlier) {
     const all = [...answers, earlier.found].map(recordOf);
     return {
       verdict: 'violated',
       worst: all,
-      reason: reasonOf(subject, earlier.found, 'violated'),
+      reason: reasonOf(underTest, earlier.found, 'violated'),
       witness: earlier.witness,
     };
   }
@@ -254,16 +256,16 @@ function checkClaim(subject: Subject, claim: number, level: Level): WorstCaseRes
     worst: answers.map(recordOf),
     reason:
       verdict !== 'holds'
-        ? reasonOf(subject, answers[decisive], verdict)
+        ? reasonOf(underTest, answers[decisive], verdict)
         : discarded && describeDiscarded(discarded.worst, all, answers),
     witness: confirmed[decisive].witness,
-    certified: verdict === 'holds' ? certificates(subject, answers, level) : undefined,
+    certified: verdict === 'holds' ? certificates(underTest, answers, level) : undefined,
   };
 }
 
 /** Chooses the grids that the default level adds after seeing the first worst cases. */
-function furtherGrids(subject: Subject, claim: number, first: readonly SolvedWorstCase[]): Grid[] {
-  const { kind } = claimNumber(subject, claim).quantifier;
+function furtherGrids(underTest: TheoremUnderTest, claim: number, first: readonly SolvedWorstCase[]): Grid[] {
+  const { kind } = claimNumber(underTest, claim).quantifier;
   return [
     ...(isTightening(first) ? [LONGER_HORIZON] : isNear(first) ? [MIDDLE_HORIZONS] : []),
     ...(kind === 'in-expectation' ? [BALANCED_CONSTANTS] : []),
@@ -275,21 +277,21 @@ function furtherGrids(subject: Subject, claim: number, first: readonly SolvedWor
  * violation is the earliest.
  */
 function earliestViolation(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   claim: number,
   answers: readonly SolvedWorstCase[],
   { worst: violated }: SolvedWorstCase,
   draw = DRAWS[0],
-): { readonly found: SolvedWorstCase; readonly witness: Trial } | undefined {
+): { readonly found: SolvedWorstCase; readonly witness: TestCase } | undefined {
   const satisfied = answers.filter(({ worst }) => verdictOf(worst) === 'holds').map(({ worst }) => worst.horizon);
   let above = violated.horizon;
-  let below = Math.max(subject.theorem.horizon[0] - 1, 0, ...satisfied.filter((horizon) => horizon < above));
-  let best: { found: SolvedWorstCase; witness: Trial } | undefined;
+  let below = Math.max(underTest.theorem.horizon[0] - 1, 0, ...satisfied.filter((horizon) => horizon < above));
+  let best: { found: SolvedWorstCase; witness: TestCase } | undefined;
   while (above - below > 1) {
     const middle = Math.floor((above + below) / 2);
     const points = { horizons: [middle], draws: [draw], most: GRIDS.default.most };
-    const [found] = solveOnGrid(subject, claim, points, ROUGH).answers;
-    const confirmed = found?.worst.horizon === middle ? confirmWithRun(subject, found) : undefined;
+    const [found] = solveOnGrid(underTest, claim, points, ROUGH).answers;
+    const confirmed = found?.worst.horizon === middle ? confirmWithRun(underTest, found) : undefined;
     if (confirmed?.verdict === 'violated' && confirmed.witness) {
       best = { found, witness: confirmed.witness };
       above = middle;
@@ -304,9 +306,9 @@ const FEASIBILITY_RUNS = 3;
 /**
  * Describes a simulated run that is not feasible for the PEP. Such a run shows that the PEP does not model the theorem.
  */
-function findInfeasibleRun(subject: Subject, claim: number): string | undefined {
-  for (const horizon of applicableHorizons(subject, claim, GRIDS.default.horizons)) {
-    const embeddings = take(attempts(subject, claim, horizon), FEASIBILITY_RUNS);
+function findInfeasibleRun(underTest: TheoremUnderTest, claim: number): string | undefined {
+  for (const horizon of applicableHorizons(underTest, claim, GRIDS.default.horizons)) {
+    const embeddings = take(attempts(underTest, claim, horizon), FEASIBILITY_RUNS);
     const found = embeddings.find(({ infeasibility: fault }) => fault);
     if (found)
       return `a run of ${horizon} steps on ${found.scenario} is not feasible for the PEP: ${found.infeasibility!.what}`;
@@ -364,15 +366,15 @@ function describeDiscarded(
  * values are floating-point estimates, and refute nothing by themselves.
  */
 function confirmWithRun(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   found: SolvedWorstCase,
-): { verdict: WorstCaseResult['verdict']; witness?: Trial } {
-  const { worst, posed, solution } = found;
+): { verdict: WorstCaseResult['verdict']; witness?: TestCase } {
+  const { worst, pep, solution } = found;
   const verdict = verdictOf(worst);
   if (verdict !== 'violated' || solution.status !== 'solved') return { verdict: withoutRefutation(verdict) };
   try {
-    const { simulated, trial } = worstFunction(subject, posed, solution);
-    if (violates(worst, simulated)) return { verdict, witness: trial };
+    const { simulated, trial: testCase } = worstFunction(underTest, pep, solution);
+    if (violates(worst, simulated)) return { verdict, witness: testCase };
   } catch (error) {
     if (!(error instanceof UnsupportedError)) throw error;
   }
@@ -388,13 +390,17 @@ function withoutRefutation(verdict: WorstCaseResult['verdict']): WorstCaseResult
  * Certifies upper bounds on the worst cases in exact arithmetic. One that is at most the bound proves the claim at that
  * horizon and those parameters.
  */
-function certificates(subject: Subject, answers: readonly SolvedWorstCase[], level: Level): CertificateResult {
+function certificates(
+  underTest: TheoremUnderTest,
+  answers: readonly SolvedWorstCase[],
+  level: Level,
+): CertificateResult {
   if (level === 'default')
     return { attempts: 0, records: [], reason: 'certificates are computed only with --level full' };
   let reason: string | undefined;
   const records = answers.flatMap((found) => {
     const { claim, horizon, symbols, bound } = found.worst;
-    const certificate = certify(subject, found);
+    const certificate = certify(underTest, found);
     if (certificate.status === 'verified' && certificate.claim.proved)
       return [{ claim, horizon, symbols, upper: certificate.upper, quantity: certificate.bounds, bound }];
     reason ??=
@@ -435,7 +441,7 @@ function violates({ least, bound }: WorstCase, measured: number): boolean {
 }
 
 /** Whether the PEP maximizes left - right plus an arbitrary offset, so that its value and bound are not the sides of the claim. */
-const isDifference = ({ posed }: SolvedWorstCase): boolean => posed.measuredRight === 'difference';
+const isDifference = ({ pep }: SolvedWorstCase): boolean => pep.measuredRight === 'difference';
 
 function recordOf(found: SolvedWorstCase): ExactRecord {
   const { claim, horizon, symbols, value, bound, boundOverWorst, exactness, relaxationReason } = found.worst;
@@ -446,16 +452,16 @@ function recordOf(found: SolvedWorstCase): ExactRecord {
   };
 }
 
-function locationOf({ theorem }: Subject, { horizon, symbols }: WorstCase): string {
+function locationOf({ theorem }: TheoremUnderTest, { horizon, symbols }: WorstCase): string {
   const values = Object.entries({ ...inUserSymbols(symbols), ...auxiliaryValues(theorem, { ...symbols, T: horizon }) })
     .filter(([symbol]) => symbol !== 'T' && !theorem.auxiliary?.parameters.includes(symbol))
     .map(([symbol, x]) => `${symbol} = ${Number(x.toPrecision(6))}`);
   return `after ${steps(horizon)}, with ${values.join(', ')}`;
 }
 
-function reasonOf(subject: Subject, found: SolvedWorstCase, verdict: 'violated' | 'inconclusive'): string {
+function reasonOf(underTest: TheoremUnderTest, found: SolvedWorstCase, verdict: 'violated' | 'inconclusive'): string {
   const { value, bound, lower, upper, status, relaxationReason, reason, classes } = found.worst;
-  const start = `${locationOf(subject, found.worst)}, the worst case`;
+  const start = `${locationOf(underTest, found.worst)}, the worst case`;
   const functions = classes.join(' + ');
   if (status === 'unbounded')
     return `${start} over ${functions} seems unbounded, but no counterexample was constructed`;
@@ -468,7 +474,7 @@ function reasonOf(subject: Subject, found: SolvedWorstCase, verdict: 'violated' 
   const digits = value.toPrecision(6) === bound.toPrecision(6) ? 10 : 6;
   const rounded = (x: number): number => Number(x.toPrecision(digits));
   const [unit, against] =
-    found.posed.measuredRight === 'ratio' ? [' times the right side', ''] : ['', `, the bound ${rounded(bound)}`];
+    found.pep.measuredRight === 'ratio' ? [' times the right side', ''] : ['', `, the bound ${rounded(bound)}`];
   if (verdict === 'violated') return `${start} over ${functions} is ${rounded(value)}${unit}${against}`;
   const why = caveat ?? `no counterexample was constructed (lower estimate ${rounded(lower)})`;
   return `${start} is estimated to be at most ${rounded(upper)}${unit}${against}; ${why}`;

@@ -4,7 +4,7 @@ import { UnsupportedError } from '../common/errors.js';
 import { NOW } from '../language/ir/build.js';
 import { evaluate, operation, symbolic } from '../language/ir/formula.js';
 import type { Level } from '../simulation/effort.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { WorstCaseClaim } from '../simulation/theorem.js';
 import type { ExtremeEngine } from '../testing/extremes.js';
 import { minimize } from './minimize.js';
@@ -17,11 +17,11 @@ const RESOLUTION = 1e-4;
 const ACCURACY = 1e-6;
 
 /** Computes the worst case of `sup[...]` at a few horizons, at the best value of the parameter if one is tuned. */
-export const extremePoints: ExtremeEngine = (about, extreme, level) => {
-  const { horizon } = about.theorem;
+export const extremePoints: ExtremeEngine = (underTest, extreme, level) => {
+  const { horizon } = underTest.theorem;
   const horizons = HORIZONS[level].map((steps) => Math.min(Math.max(steps, horizon[0]), horizon[1]));
   return [...new Set(horizons)].map((steps) => {
-    const found = solved(about, extreme, steps);
+    const found = solved(underTest, extreme, steps);
     if (found.worst.relaxationReason)
       throw new UnsupportedError(`only an upper bound on the worst case is known: ${found.worst.relaxationReason}`);
     if (found.worst.status !== 'solved')
@@ -39,7 +39,7 @@ export const extremePoints: ExtremeEngine = (about, extreme, level) => {
 };
 
 function solved(
-  about: Subject,
+  underTest: TheoremUnderTest,
   { left, right, best }: WorstCaseClaim,
   horizon: number,
 ): { worst: WorstCase; best?: number } {
@@ -54,7 +54,7 @@ function solved(
     expected: 'holds',
     nonNegative: false,
   } as const;
-  const alone: Subject = { ...about, theorem: { ...about.theorem, claims: [claim] } };
+  const alone: TheoremUnderTest = { ...underTest, theorem: { ...underTest.theorem, claims: [claim] } };
   if (!best) return { worst: worstCase(alone, { horizon }) };
   const found = minimize(alone, { horizon }, best, RESOLUTION);
   return { worst: found.worst, best: Number(found.best.toPrecision(4)) };

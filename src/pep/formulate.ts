@@ -8,7 +8,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Problem } from '../problems/problem.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { Oracle } from '../simulation/method.js';
 import { trajectory } from '../simulation/trajectory.js';
 import type { Condition } from './classes/functionClass.js';
@@ -22,8 +22,8 @@ import { COMPARATOR } from './functions/unknownLosses.js';
 import { gramField } from './gram/affine.js';
 import { type GramOracle, gramOracle } from './gram/gramOracle.js';
 import { type GramProgram, gramProgram } from './gram/gramProgram.js';
-import type { GramRow } from './gram/gramVector.js';
 import { type GramSpace, gramSpace } from './gram/gramSpace.js';
+import type { GramVector } from './gram/gramVector.js';
 import { type AffineProgram, compared, divided } from './gram/homogeneous.js';
 import { expectFew, withinMemory } from './gram/memory.js';
 import { tiltable } from './gram/tilt.js';
@@ -34,10 +34,10 @@ import { startConditions, startOf } from './query/starts.js';
 import type { Symbols } from './query/symbols.js';
 
 /** Wraps the symbolic oracle, in order to observe a run. It receives the space, the oracle and the initial point. */
-export type Listener = (space: GramSpace, oracle: GramOracle, start: GramRow, functions: Functions) => Oracle;
+export type Listener = (space: GramSpace, oracle: GramOracle, start: GramVector, functions: Functions) => Oracle;
 
 /** A worst case as a semidefinite program. */
-export interface Posed extends Omit<Goal, 'objective' | 'extra' | 'unit'>, GramProgram {
+export interface FormulatedPep extends Omit<Goal, 'objective' | 'extra' | 'unit'>, GramProgram {
   readonly claim: number;
   readonly symbols: Symbols;
   /** Evaluates both sides of the claim at these symbols, on a run in any arithmetic. */
@@ -48,7 +48,7 @@ export interface Posed extends Omit<Goal, 'objective' | 'extra' | 'unit'>, GramP
   readonly relaxed?: string;
   readonly functions: Functions;
   /** The coefficients of x_0. */
-  readonly start: GramRow;
+  readonly start: GramVector;
   /**
    * The number of orthogonal blocks of coordinates. Inner products across blocks are 0, whatever the Gram matrix
    * contains.
@@ -66,10 +66,14 @@ export interface Posed extends Omit<Goal, 'objective' | 'extra' | 'unit'>, GramP
  * @throws {@link UnsupportedError} with the reason, if the claim has no PEP formulation.
  * @throws {@link InstanceError} if the horizon or a symbol is out of range.
  */
-export function pose(subject: Subject, query: WorstCaseQuery, listen: Listener = (_space, oracle) => oracle): Posed {
-  const { id } = subject;
+export function pose(
+  underTest: TheoremUnderTest,
+  query: WorstCaseQuery,
+  listen: Listener = (_space, oracle) => oracle,
+): FormulatedPep {
+  const { id } = underTest;
   const { horizon, most = Number.POSITIVE_INFINITY, silent } = query;
-  const question = readQuestion(subject, query);
+  const question = readQuestion(underTest, query);
   const { symbols, premises, units, usedSymbols, isStartMeasured: isMeasured } = question;
   const space = gramSpace(premises.blocks, units);
   const start = space.freshPoint();
@@ -124,9 +128,9 @@ export function pose(subject: Subject, query: WorstCaseQuery, listen: Listener =
   all.conditions.push(...pinnedValues(named, forms));
   const difference = measuredRight === 'difference' ? compared(all, units) : undefined;
   const program: AffineProgram = unit ? divided(all, unit, space, units) : (difference ?? all);
-  const posedForms = [program.objective, ...program.conditions.map(({ form }) => form)];
+  const formulatedForms = [program.objective, ...program.conditions.map(({ form }) => form)];
   const tilts = space.blocks === 1 ? balanced : [];
-  const tilted = tilts.filter(({ part, by }) => tiltable(posedForms, unknownFunctions, part, by));
+  const tilted = tilts.filter(({ part, by }) => tiltable(formulatedForms, unknownFunctions, part, by));
   const relaxed = [...oracle.relaxations, ...unknownFunctions.flatMap(({ chosen: { of } }) => of.relaxed ?? [])];
   if (ofSum.conditions.length > 0) relaxed.push(SUM_RELAXATION);
   const { sdp, position, heights } = gramProgram(program, space, tilted, units);

@@ -5,7 +5,7 @@ import { didYouMean } from '../common/suggestions.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import { determinedParameters } from '../simulation/bindParameters.js';
 import { parameterText } from '../simulation/describe.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 import { pose } from './formulate.js';
 import type { WorstCaseQuery } from './query/query.js';
@@ -45,22 +45,22 @@ const GOLDEN = (Math.sqrt(5) - 1) / 2;
  * @throws {@link UnsupportedError} if the claim has no PEP formulation.
  */
 export function minimize(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   question: WorstCaseQuery,
   requested: string,
   resolution = RESOLUTION,
   watch?: SolvingWatch,
 ): Minimized {
-  const parameter = freeParameter(subject, requested, question.symbols ?? {});
-  const rule = subject.theorem.parameters[parameter];
-  const { symbols, claim } = pose(subject, question);
-  const sign = subject.theorem.claims[claim].is === '>=' ? -1 : 1;
+  const parameter = freeParameter(underTest, requested, question.symbols ?? {});
+  const rule = underTest.theorem.parameters[parameter];
+  const { symbols, claim } = pose(underTest, question);
+  const sign = underTest.theorem.claims[claim].is === '>=' ? -1 : 1;
   const found = new Map<number, WorstCase>();
   let failure: InstanceError | undefined;
   const cost = (value: number): number => {
     const set = { ...question.symbols, [parameter]: value };
     try {
-      const worst = found.get(value) ?? worstCase(subject, { ...question, claim, symbols: set }, { watch });
+      const worst = found.get(value) ?? worstCase(underTest, { ...question, claim, symbols: set }, { watch });
       found.set(value, worst);
       return Number.isNaN(worst.value) ? Number.POSITIVE_INFINITY : sign * worst.value;
     } catch (error) {
@@ -98,7 +98,7 @@ export function minimize(
 }
 
 /** Returns the parameter to vary: the requested one, or the free one that it is computed from. */
-function freeParameter({ theorem, id }: Subject, requested: string, given: Symbols): string {
+function freeParameter({ theorem, id }: TheoremUnderTest, requested: string, given: Symbols): string {
   const all = Object.entries(theorem.parameters);
   const free = all.filter(([, { kind }]) => kind !== 'formula').map(([name]) => name);
   const rule = theorem.parameters[requested];

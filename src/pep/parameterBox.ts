@@ -6,7 +6,7 @@
  * to 1 locates a parameter in its range, and a draw is the resulting choice of all constants and parameters. A ray is a
  * sequence of worst cases for one draw at doubling horizons.
  */
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { claimedHorizons } from '../simulation/hypotheses.js';
 import { readClaim } from './query/readClaim.js';
 import { DRAWS, type Draw } from './query/symbols.js';
@@ -51,7 +51,7 @@ const LOWER_KEY = 'lower bounds';
 type Positions = Readonly<Record<string, number>>;
 
 /** Searches the ranges of the parameters and the horizons for the largest worst case relative to the bound. */
-export function searchParameterBox(about: Subject, claim: number, solveOnce: Solve): BoxSearch {
+export function searchParameterBox(underTest: TheoremUnderTest, claim: number, solveOnce: Solve): BoxSearch {
   const points = new Map<string, BoxPoint | undefined>();
   let isViolated = false;
   const solve: Solve = (draw, horizon, most) => {
@@ -61,7 +61,7 @@ export function searchParameterBox(about: Subject, claim: number, solveOnce: Sol
     return points.get(key);
   };
   const atPositions = (positions: Positions, horizon = 2) => solve(drawAt(positions), horizon, MAX_CONDITIONS.short);
-  const dimensions = dimensionsOf(about, claim);
+  const dimensions = dimensionsOf(underTest, claim);
   const corners = admissibleCorners(dimensions, atPositions);
   const ratioAt = (positions: Positions, horizon = 2): number => atPositions(positions, horizon)?.ratio ?? 0;
   const highest = (score: (positions: Positions) => number): Positions[] =>
@@ -76,7 +76,7 @@ export function searchParameterBox(about: Subject, claim: number, solveOnce: Sol
     ratioAt(corner) > ratioAt(corner, 1) ? ratioAt(corner) ** 2 / (ratioAt(corner, 1) || 1) : 0,
   );
   const draws = [DRAWS[0], ...[...worst, ...gaining].map(drawAt)];
-  const [, longest] = claimedHorizons(about.theorem);
+  const [, longest] = claimedHorizons(underTest.theorem);
   const rays = draws.map((draw) => doubleHorizon(draw, solve));
   const [suspect] = rays.filter((ray) => crossingOf(ray) <= longest).sort((a, b) => crossingOf(a) - crossingOf(b));
   const all = (): BoxPoint[] => [...points.values()].filter((point) => point !== undefined);
@@ -88,8 +88,8 @@ export function searchParameterBox(about: Subject, claim: number, solveOnce: Sol
   return { points: all(), ...(!isViolated && horizon <= longest && { crossing: { last: ray.at(-1)!, horizon } }) };
 }
 
-function dimensionsOf(about: Subject, claim: number): string[] {
-  const { parameters, constants } = readClaim(about, about.theorem.claims[claim]);
+function dimensionsOf(underTest: TheoremUnderTest, claim: number): string[] {
+  const { parameters, constants } = readClaim(underTest, underTest.theorem.claims[claim]);
   const hasLower = constants.some(({ is, dimension }) => is === 'lower' || (is === 'upper' && dimension === '1'));
   return [
     ...Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula'),

@@ -6,9 +6,9 @@
 import { BoundlabError, InstanceError, UnsupportedError } from '../common/errors.js';
 import { lowRank } from '../numerics/sdp/lowRank.js';
 import type { Sdp, Solution } from '../numerics/sdp/sdp.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { type ExactnessFields, exactnessOf } from './exactness.js';
-import { type Posed, pose } from './formulate.js';
+import { type FormulatedPep, pose } from './formulate.js';
 import { solved } from './gram/solved.js';
 import type { WorstCaseQuery } from './query/query.js';
 import type { Symbols } from './query/symbols.js';
@@ -74,7 +74,7 @@ const ACCURACY = { most: 1e-10, least: 1e-4 };
 
 /** Callbacks for the progress of the solver: one before it starts, and one after each iteration. */
 export interface SolvingWatch {
-  posed(program: Sdp): void;
+  onProgram(program: Sdp): void;
   iterated(): void;
 }
 
@@ -91,7 +91,7 @@ export interface SolveOptions extends WorstCaseOptions {
 /** A worst case with its SDP and solution, for export and for certificates. */
 export interface SolvedWorstCase {
   readonly worst: WorstCase;
-  readonly posed: Posed;
+  readonly pep: FormulatedPep;
   readonly solution: Solution;
 }
 
@@ -101,65 +101,71 @@ export interface SolvedWorstCase {
  * @throws {@link UnsupportedError} with the reason, if the claim has no PEP formulation.
  * @throws {@link InstanceError} if the horizon or a symbol is out of range.
  */
-export function answer(subject: Subject, question: WorstCaseQuery, options: SolveOptions = {}): SolvedWorstCase {
+export function answer(
+  underTest: TheoremUnderTest,
+  question: WorstCaseQuery,
+  options: SolveOptions = {},
+): SolvedWorstCase {
   const { construct = false, displayName, now = () => 0, watch, accuracy, lowDimension } = options;
   if (accuracy !== undefined && !(accuracy >= ACCURACY.most && accuracy <= ACCURACY.least))
     throw new InstanceError({ where: 'accuracy', expected: 'a number from 1e-10 to 1e-4', received: String(accuracy) });
   const started = now();
-  const programs = posedTerms(subject, question);
+  const programs = formulateTerms(underTest, question);
   const built = now();
-  const { posed, solution } = worstTerm(programs, ({ sdp }) => {
-    watch?.posed(sdp);
+  const { pep, solution } = worstTerm(programs, ({ sdp }) => {
+    watch?.onProgram(sdp);
     return solved(sdp, { gap: accuracy, iterated: watch?.iterated });
   });
   const isLow = lowDimension && solution.status === 'solved';
-  const toConstruct = isLow ? lowRank(posed.sdp, solution, { iterated: watch?.iterated }) : solution;
+  const toConstruct = isLow ? lowRank(pep.sdp, solution, { iterated: watch?.iterated }) : solution;
   const finished = now();
-  const ends = [posed.left(solution.lower), posed.left(solution.upper)];
-  const [lower, upper] = posed.least ? ends.reverse() : ends;
-  const value = posed.left(solution.value);
+  const ends = [pep.left(solution.lower), pep.left(solution.upper)];
+  const [lower, upper] = pep.least ? ends.reverse() : ends;
+  const value = pep.left(solution.value);
   const worst = {
     schema: WORST_CASE_SCHEMA as typeof WORST_CASE_SCHEMA,
-    id: subject.id,
-    claim: posed.claim,
+    id: underTest.id,
+    claim: pep.claim,
     horizon: question.horizon,
-    symbols: posed.symbols,
+    symbols: pep.symbols,
     status: solution.status,
     value,
-    lower: posed.relaxed && !posed.least ? Number.NEGATIVE_INFINITY : lower,
-    upper: posed.relaxed && posed.least ? Number.POSITIVE_INFINITY : upper,
-    least: posed.least,
-    bound: posed.bound,
-    boundOverWorst: posed.bound / value,
+    lower: pep.relaxed && !pep.least ? Number.NEGATIVE_INFINITY : lower,
+    upper: pep.relaxed && pep.least ? Number.POSITIVE_INFINITY : upper,
+    least: pep.least,
+    bound: pep.bound,
+    boundOverWorst: pep.bound / value,
     residuals: solution.residuals,
     iterations: solution.iterations,
     seconds: { build: (built - started) / 1000, solve: (finished - built) / 1000 },
-    classes: posed.classes,
-    relaxationReason: posed.relaxed,
+    classes: pep.classes,
+    relaxationReason: pep.relaxed,
     reason: solution.reason,
     ...(construct
-      ? constructed(subject, posed, toConstruct, { displayName: displayName, rough: construct === 'rough' })
+      ? constructed(underTest, pep, toConstruct, { displayName: displayName, rough: construct === 'rough' })
       : {}),
-    ...(lowDimension ? { lowDimension: pointsOf(posed, toConstruct) } : {}),
+    ...(lowDimension ? { lowDimension: pointsOf(pep, toConstruct) } : {}),
   };
-  return { worst: Object.assign(worst, exactnessOf(worst)), posed, solution };
+  return { worst: Object.assign(worst, exactnessOf(worst)), pep, solution };
 }
 
 /** Formulates one program for each term of a maximum, and a single one for any other left side. */
-export function posedTerms(subject: Subject, question: WorstCaseQuery): Posed[] {
-  const first = pose(subject, question);
-  return Array.from({ length: first.terms }, (_, term) => (term === 0 ? first : pose(subject, { ...question, term })));
+export function formulateTerms(underTest: TheoremUnderTest, question: WorstCaseQuery): FormulatedPep[] {
+  const first = pose(underTest, question);
+  return Array.from({ length: first.terms }, (_, term) =>
+    term === 0 ? first : pose(underTest, { ...question, term }),
+  );
 }
 
 /** Solves the programs of all terms. Returns one that is unbounded or unsolved if there is one, and otherwise the worst. */
 export function worstTerm(
-  programs: readonly Posed[],
-  solve: (posed: Posed) => Solution,
-): { readonly term: number; readonly posed: Posed; readonly solution: Solution } {
-  const all = programs.map((posed, term) => ({ term, posed, solution: solve(posed) }));
+  programs: readonly FormulatedPep[],
+  solve: (pep: FormulatedPep) => Solution,
+): { readonly term: number; readonly pep: FormulatedPep; readonly solution: Solution } {
+  const all = programs.map((pep, term) => ({ term, pep, solution: solve(pep) }));
   // The upper estimate decides, so that it bounds the worst case of every term.
-  const excess = ({ posed, solution }: (typeof all)[number]): number =>
-    (posed.least ? -1 : 1) * (posed.left(solution.upper) - posed.bound);
+  const excess = ({ pep, solution }: (typeof all)[number]): number =>
+    (pep.least ? -1 : 1) * (pep.left(solution.upper) - pep.bound);
   return (
     all.find(({ solution }) => solution.status === 'unbounded') ??
     all.find(({ solution }) => solution.status !== 'solved') ??
@@ -168,22 +174,26 @@ export function worstTerm(
 }
 
 /** Like {@link answer}, but returns only the result. */
-export function worstCase(subject: Subject, question: WorstCaseQuery, options: SolveOptions = {}): WorstCase {
-  return answer(subject, question, options).worst;
+export function worstCase(
+  underTest: TheoremUnderTest,
+  question: WorstCaseQuery,
+  options: SolveOptions = {},
+): WorstCase {
+  return answer(underTest, question, options).worst;
 }
 
 function constructed(
-  subject: Subject,
-  posed: Posed,
+  underTest: TheoremUnderTest,
+  pep: FormulatedPep,
   solution: Solution,
   options: WorstFunctionOptions,
 ): Pick<WorstCase, 'worstFunction' | 'whyNoFunction'> {
-  const found = constructOrReason(solution, () => worstFunction(subject, posed, solution, options));
+  const found = constructOrReason(solution, () => worstFunction(underTest, pep, solution, options));
   return typeof found === 'string' ? { whyNoFunction: found } : { worstFunction: found };
 }
 
-function pointsOf(posed: Posed, solution: Solution): WorstCase['lowDimension'] {
-  const found = constructOrReason(solution, () => worstPoints(posed, solution));
+function pointsOf(pep: FormulatedPep, solution: Solution): WorstCase['lowDimension'] {
+  const found = constructOrReason(solution, () => worstPoints(pep, solution));
   return typeof found === 'string' ? { why: found } : found;
 }
 

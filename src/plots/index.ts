@@ -1,9 +1,11 @@
 /** Plotly figures as plain data: `boundlab/plots`. */
+
+export type { Scales } from '../api/axisScales.js';
 export { type AnalysisFigureOptions, analysisFigure } from './analysis.js';
 export type * from './figure.js';
 export { notation } from './notation.js';
 export { type OrderFigureOptions, orderFigure } from './order.js';
-export type { Scales, WorstPoint } from './plotWindow.js';
+export type { WorstPoint } from './plotWindow.js';
 export { type RateFigureOptions, type RatePoints, rateFigure } from './rate.js';
 export { type ReproductionPlot, type ReproductionSvgOptions, reproductionSvg } from './reproduction.js';
 export { type ScanFigureOptions, scanFigure } from './scan.js';

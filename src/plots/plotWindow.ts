@@ -1,13 +1,8 @@
-/** Chooses the scales and the ranges of the axes for a plot of runs and bounds. */
+/** Chooses the ranges of the axes for a plot of runs and bounds. */
 
+import type { Scales } from '../api/axisScales.js';
 import type { Series } from '../api/seriesData.js';
-import { fitLine, maximum, minimum, paddedRange, quantile } from './scales.js';
-
-/**
- * On 'log-log' axes a power of k is a line, and on 'log-linear' axes a geometric decay is. 'linear' allows negative
- * values.
- */
-export type Scales = 'log-log' | 'log-linear' | 'linear';
+import { maximum, minimum, paddedRange, quantile } from './scales.js';
 
 /** The worst case over a function class after k iterations. */
 export interface WorstPoint {
@@ -63,23 +58,6 @@ export function chooseWindow(all: readonly Series[], scales: Scales, worst: read
   const visible = [...bounds, ...mainValues, ...typical].filter((value) => value >= floor && value <= ceiling);
   const range = paddedRange(visible, true, 0.06);
   return { logX, logY, x, y: { type: 'log', range }, bottom: range ? 10 ** (range[0] - 1) : floor };
-}
-
-/** Uses a log axis for mostly positive values. The k axis is logarithmic too, unless a bound decays geometrically. */
-export function scalesOf(all: readonly Series[]): Scales {
-  const values = all.flatMap(({ measured, bound }) => [...measured.values, ...bound]);
-  const positive = values.filter((value) => value > 0).length;
-  if (positive < values.length / 2) return 'linear';
-  const steps = all.every(({ index, at }) => index === 'k' && at.filter((k) => k > 0).length > 2);
-  return steps && !all.some(decaysGeometrically) ? 'log-log' : 'log-linear';
-}
-
-/** Tests whether the logarithm of the bound is closer to linear in k than in log k. */
-function decaysGeometrically({ at, bound }: Series): boolean {
-  const points = at.flatMap((k, i) => (k > 0 && bound[i] > 0 && Number.isFinite(bound[i]) ? [[k, bound[i]]] : []));
-  const y = points.map(([, value]) => Math.log(value));
-  const unexplained = (x: readonly number[]): number => 1 - fitLine(x, y).determination;
-  return unexplained(points.map(([k]) => k)) < unexplained(points.map(([k]) => Math.log(k)));
 }
 
 /** Returns the value if the axis can show it, and otherwise null, which leaves a gap. */

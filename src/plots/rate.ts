@@ -1,7 +1,8 @@
 /** Draws measured values on log-log axes, with a fitted and a claimed power law. */
 
+import { fitLine } from '../numerics/fitLine.js';
 import type { Figure, ScatterTrace } from './figure.js';
-import { fitLine, logTicks, paddedRange, shortNumber } from './scales.js';
+import { logTicks, paddedRange, shortNumber } from './scales.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
 
 /** Values that decay like a power of k, with the fitted and the claimed exponent. */

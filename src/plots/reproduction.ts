@@ -1,7 +1,7 @@
 /** Draws the results of `reproduce` as SVG text, which needs neither a browser nor Plotly. */
 
-import { GREEK } from '../common/greek.js';
 import type { Reproduction } from '../api/reproduce.js';
+import { GREEK } from '../common/greek.js';
 import { FONT, type Theme, type ThemeName, themeOf } from './theme.js';
 
 /** The fields of a result that its figure shows. */

@@ -2,23 +2,6 @@
 
 import type { FigureAxis } from './figure.js';
 
-/** A least-squares line y = intercept + slope x, with its coefficient of determination R^2. */
-export interface FittedLine {
-  readonly slope: number;
-  readonly intercept: number;
-  readonly determination: number;
-}
-
-export function fitLine(x: readonly number[], y: readonly number[]): FittedLine {
-  const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [meanX, meanY] = [mean(x), mean(y)];
-  const product = (a: readonly number[], meanA: number, b: readonly number[], meanB: number): number =>
-    a.reduce((sum, value, i) => sum + (value - meanA) * (b[i] - meanB), 0);
-  const [xx, xy, yy] = [product(x, meanX, x, meanX), product(x, meanX, y, meanY), product(y, meanY, y, meanY)];
-  const slope = xx > 0 ? xy / xx : 0;
-  return { slope, intercept: meanY - slope * meanX, determination: xx > 0 && yy > 0 ? xy ** 2 / (xx * yy) : 1 };
-}
-
 /**
  * Returns the range of the values, widened at both ends by the fraction `margin`. On a log axis the ends are exponents
  * of 10.

@@ -3,10 +3,11 @@
  * iteration.
  */
 
+import { type Scales, scalesOf } from '../api/axisScales.js';
 import type { Series } from '../api/seriesData.js';
 import type { Coordinate, ErrorBars, Figure, FigureAxis, Marker, ScatterTrace } from './figure.js';
 import { displaySymbol, notation } from './notation.js';
-import { chooseWindow, type PlotWindow, plottable, type Scales, scalesOf, type WorstPoint } from './plotWindow.js';
+import { chooseWindow, type PlotWindow, plottable, type WorstPoint } from './plotWindow.js';
 import { logTicks, shortNumber } from './scales.js';
 import { axis, frame, type Heading, type Theme, type ThemeName, themeOf, translucent } from './theme.js';
 

@@ -1,9 +1,9 @@
 /**
  * Defines assumptions such as smooth(L), and parses references to them in theorems.
  *
- * A "fact" is an assumption that a concrete problem satisfies, with the values of its constants. The "subject" of a
+ * A "fact" is an assumption that a concrete problem satisfies, with the values of its constants. The "target" of a
  * reference is the text after the @, which says what the assumption is about: 'each' component, the feasible 'set', or
- * a named function or operator. Without one, the subject is f.
+ * a named function or operator. Without one, the target is f.
  */
 
 import { DefinitionError } from '../common/errors.js';
@@ -44,13 +44,13 @@ export interface Assumption {
   readonly holds?: readonly AssumedCondition[];
   /**
    * Tests an assumption that is not defined by conditions, on a problem that declares it. Returns a description of the
-   * violation, if it finds one. `subject` is the text after the @, such as 'each'.
+   * violation, if it finds one. `target` is the text after the @, such as 'each'.
    */
   readonly audit?: (
     setup: ProblemSetup,
     constants: readonly number[],
     stream: Stream,
-    subject: string,
+    target: string,
   ) => string | undefined;
 }
 
@@ -164,7 +164,7 @@ function parseConditions(
 export interface Requirement {
   readonly property: string;
   readonly symbols: readonly string[];
-  readonly subject: string;
+  readonly target: string;
   /** The key of the corresponding fact, such as 'smooth@each'. */
   readonly fact: string;
 }
@@ -178,12 +178,12 @@ export function requirement(text: string): Requirement {
       expected: "a property such as smooth(L) or smooth(L)@each, or a condition such as '|∇f(x)| <= G'",
       received: JSON.stringify(text),
     });
-  const [, property, symbols, subject = ''] = match;
+  const [, property, symbols, target = ''] = match;
   return {
     property: property!,
     symbols: symbols ? symbols.split(',').map((name) => symbolFor(name.trim())) : [],
-    subject,
-    fact: subject ? `${property}@${subject}` : property!,
+    target,
+    fact: target ? `${property}@${target}` : property!,
   };
 }
 
@@ -205,15 +205,15 @@ export function conditionAssumption(text: string): Assumption {
 
 /**
  * Parses an assumption that is written as a formula. A condition on another function p is rewritten as the same
- * condition on f, with the subject p.
+ * condition on f, with the target p.
  */
 function conditionRequirement(text: string): Requirement {
   const { constants, holds } = conditionAssumption(text);
   const symbols = constants!.map(({ symbol }) => symbolFor(symbol));
   const map = mapConditionIn(holds![0])?.map.name;
-  if (map) return { property: text, symbols, subject: map, fact: `${text}@${map}` };
+  if (map) return { property: text, symbols, target: map, fact: `${text}@${map}` };
   const other = holds!.length === 1 ? aboutObjective(holds![0]) : undefined;
-  if (!other) return { property: text, symbols, subject: '', fact: text };
+  if (!other) return { property: text, symbols, target: '', fact: text };
   const property = conditionText(other.plain);
-  return { property, symbols, subject: other.subject, fact: `${property}@${other.subject}` };
+  return { property, symbols, target: other.target, fact: `${property}@${other.target}` };
 }

@@ -2,7 +2,7 @@
 
 /**
  * The properties of a concrete problem with their constants, such as `{ smooth: [L], convex: [] }`. A suffix names the
- * subject: `smooth@each` is about every component. Without a suffix, the subject is f.
+ * target: `smooth@each` is about every component. Without a suffix, the target is f.
  */
 export type Facts = Readonly<Record<string, readonly number[]>>;
 

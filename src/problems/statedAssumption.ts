@@ -5,7 +5,7 @@ import { symbolic } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import type { Assumption, Requirement } from './assumption.js';
 import { conditionsLatex, conditionText } from './conditions/print.js';
-import { aboutSubject } from './conditions/targets.js';
+import { withTarget } from './conditions/targets.js';
 
 interface StatedAssumption {
   readonly definition: string;
@@ -17,7 +17,7 @@ interface StatedAssumption {
 /** Returns `|∇f_i(x) - ∇f_i(y)| <= M*|x - y|` for `smooth(M)@each`. */
 export function statedAssumption(
   { definition, latex, holds, constants = [] }: Assumption,
-  { symbols, subject }: Requirement,
+  { symbols, target }: Requirement,
 ): StatedAssumption {
   if (!holds) return { definition, latex };
   const renamed = (part: Expr): Expr | undefined => {
@@ -25,6 +25,6 @@ export function statedAssumption(
     const symbol = symbols[constants.findIndex((one) => one.symbol === part.variable.name)];
     return symbol === undefined ? undefined : symbolic(symbol);
   };
-  const conditions = holds.map((condition) => aboutSubject(mapCondition(condition, renamed), subject));
+  const conditions = holds.map((condition) => withTarget(mapCondition(condition, renamed), target));
   return { definition, text: conditions.map(conditionText).join(', '), latex: conditionsLatex(conditions) };
 }

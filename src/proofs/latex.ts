@@ -37,8 +37,8 @@ const weightsOf = ({ scale: _, squares: __, ...weights }: Multipliers = {}): [st
   Object.entries(weights).map(([key, weight]) => [key, String(weight)]);
 
 function titleOf(name: string): string {
-  const [property, subject] = name.split('@');
-  const of = subject === 'each' ? ' of each component' : subject && subject !== 'set' ? ` of $${subject}$` : '';
+  const [property, target] = name.split('@');
+  const of = target === 'each' ? ' of each component' : target && target !== 'set' ? ` of $${target}$` : '';
   return `the ${property === 'pl' ? 'PL' : property.replaceAll('-', ' ')} inequality${of}`;
 }
 

@@ -9,10 +9,15 @@ import { DefinitionError, formatValue } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
 import { type Check, checkFields, code, either, listOf, text } from '../common/validateFields.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
-import type { DemoSpec } from '../theorem/demoSpec.js';
 import { type CaseInput, type CaseSpec, caseOf, on } from '../simulation/caseSpec.js';
-import { type Subject, type Trial, trialOf, underTest } from '../simulation/experiment.js';
+import {
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../simulation/experiment.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
+import type { DemoSpec } from '../theorem/demoSpec.js';
 
 /** A validated demonstration. */
 export interface Demo {
@@ -20,7 +25,7 @@ export interface Demo {
   /** The location for error messages. */
   readonly where: string;
   /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
-  readonly subject: Subject;
+  readonly underTest: TheoremUnderTest;
   readonly claim: Claim;
   /** The name of the swept variable, and its values. */
   readonly swept: string;
@@ -75,8 +80,8 @@ export const sweepsIterations = ({ swept }: Pick<Demo, 'swept'>): boolean => swe
  *
  * @throws {@link DefinitionError} if there is none with this index, or a field is invalid.
  */
-export function parseDemo(subject: Subject, index = 0): Demo {
-  const { id, theorem } = subject;
+export function parseDemo(underTest: TheoremUnderTest, index = 0): Demo {
+  const { id, theorem } = underTest;
   const count = countDemos(theorem);
   if (index >= count)
     throw new DefinitionError({
@@ -92,11 +97,11 @@ export function parseDemo(subject: Subject, index = 0): Demo {
   checkFields(spec, FIELDS, where);
   const missing = (['on', 'sweep', 'exponent'] as const).find((field) => spec[field] === undefined);
   if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
-  return withSpec(subject, spec, where);
+  return withSpec(underTest, spec, where);
 }
 
 /** Builds a demonstration from a specification whose fields have already been checked for their types. */
-export function withSpec(subject: Subject, spec: DemoSpec, where: string): Demo {
+export function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
   const [[swept, [first, last]]] = Object.entries(spec.sweep);
   const reject = (problem: string, advice = ''): never => {
     throw new DefinitionError({ where, problem, advice });
@@ -108,15 +113,15 @@ export function withSpec(subject: Subject, spec: DemoSpec, where: string): Demo 
     if (!(Number.isInteger(first) && Number.isInteger(last) && first < last))
       reject(`the ends of ${swept} must be increasing integers`);
   } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
-    if (!Object.hasOwn(subject.theorem.parameters, swept))
+    if (!Object.hasOwn(underTest.theorem.parameters, swept))
       reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
   }
-  if (!subject.theorem.method && (swept === 'k' || spec.stepsTo))
+  if (!underTest.theorem.method && (swept === 'k' || spec.stepsTo))
     reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
   const values = logSpaced(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
   if (values.length < 4) reject(`the sweep has only ${values.length} different values`, 'Widen its range.');
-  const reduced = reduce(subject, spec, demonstratedClaim(subject.theorem, spec, where));
-  return { spec, where, subject: reduced, claim: reduced.theorem.claims[0], swept, values };
+  const reduced = reduce(underTest, spec, demonstratedClaim(underTest.theorem, spec, where));
+  return { spec, where, underTest: reduced, claim: reduced.theorem.claims[0], swept, values };
 }
 
 function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): Claim {
@@ -140,7 +145,7 @@ function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): 
  * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
  * iteration can dominate the cost.
  */
-function reduce({ id, theorem, library }: Subject, { experiment }: DemoSpec, claim: Claim): Subject {
+function reduce({ id, theorem, library }: TheoremUnderTest, { experiment }: DemoSpec, claim: Claim): TheoremUnderTest {
   const single: Theorem = {
     ...theorem,
     assumptions: [...theorem.assumptions, ...claim.assumes],
@@ -150,9 +155,9 @@ function reduce({ id, theorem, library }: Subject, { experiment }: DemoSpec, cla
       instance: experiment.shape as Theorem['instance'],
     }),
   };
-  const { mentioned } = underTest(id, single, library);
+  const { mentioned } = theoremUnderTest(id, single, library);
   const measures = theorem.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((key) => mentioned.has(key)));
-  return underTest(id, { ...single, measures }, library);
+  return theoremUnderTest(id, { ...single, measures }, library);
 }
 
 /** Values from `first` to `last` in geometric progression. If both are integers, the values are distinct integers. */
@@ -164,23 +169,26 @@ export function logSpaced(first: number, last: number, count: number): number[] 
 }
 
 /** The test cases at one value of the swept variable. In a sweep over k, the value is the horizon. */
-export function trialsAt({ spec, subject, swept, where }: Demo, value: number): Trial[] {
-  const parameters = [...Object.keys(subject.theorem.parameters), 'T'];
+export function testCasesAt({ spec, underTest, swept, where }: Demo, value: number): TestCase[] {
+  const parameters = [...Object.keys(underTest.theorem.parameters), 'T'];
   const name = swept === 'k' ? 'T' : swept;
   const isFunction = typeof spec.on === 'function' && !('scenario' in spec.on);
   const cases = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
   return ([cases].flat() as CaseInput[]).map((one) => {
     const given = on(one, parameters.includes(name) ? { [name]: value } : {});
-    const testCase = caseOf(subject.theorem.checked?.isAboutData ? withData(given, parameters) : given, parameters);
+    const declaredCase = caseOf(
+      underTest.theorem.checked?.isAboutData ? withData(given, parameters) : given,
+      parameters,
+    );
     // A test case may override a constant, but the constants of a demonstration must be the certified ones.
-    const [unknown] = Object.keys(testCase.overrides ?? {});
+    const [unknown] = Object.keys(declaredCase.overrides ?? {});
     if (unknown !== undefined)
       throw new DefinitionError({
         where,
         problem: `"${unknown}" is not a parameter`,
         advice: suggestKnown(unknown, parameters),
       });
-    return trialOf(subject.library, testCase);
+    return resolveDeclaredCase(underTest.library, declaredCase);
   });
 }
 

@@ -5,16 +5,16 @@
 import { DefinitionError } from '../common/errors.js';
 import { dimension, sameDimension } from '../language/ir/dimension.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
-import { type CaseSpec, on } from '../simulation/caseSpec.js';
 import type { Vector } from '../numerics/spaces/space.js';
 import type { Problem } from '../problems/problem.js';
 import type { ScenarioInstance } from '../problems/scenario.js';
-import { buildSetup, type Subject } from '../simulation/experiment.js';
+import { type CaseSpec, on } from '../simulation/caseSpec.js';
+import { buildSetup, type TheoremUnderTest } from '../simulation/experiment.js';
 import type { Measure } from '../simulation/measure.js';
 import type { Oracle } from '../simulation/method.js';
 import { requirementsOf, satisfiesAll } from '../simulation/registry.js';
 import type { DataProblem } from './dataProblem.js';
-import { type Demo, logSpaced, sweepsIterations, trialsAt, withSpec } from './definition.js';
+import { type Demo, logSpaced, sweepsIterations, testCasesAt, withSpec } from './definition.js';
 
 /** The ranges of the sweep. An iteration with the full gradient costs as much as hundreds with a minibatch. */
 const [FULL_GRADIENTS, MINIBATCHES] = [
@@ -23,8 +23,8 @@ const [FULL_GRADIENTS, MINIBATCHES] = [
 ] as const;
 
 /** Whether the method uses stochastic gradients. */
-export const isStochastic = ({ subject, where }: Demo): boolean =>
-  requirementsOf(subject.library, subject.theorem, where).some(({ assumption }) => assumption.axis === 'noise');
+export const isStochastic = ({ underTest, where }: Demo): boolean =>
+  requirementsOf(underTest.library, underTest.theorem, where).some(({ assumption }) => assumption.axis === 'noise');
 
 const ADVICE = 'Choose a theorem on smooth non-convex functions, such as sgd/nonconvex-fixed-step.';
 
@@ -35,17 +35,19 @@ const ADVICE = 'Choose a theorem on smooth non-convex functions, such as sgd/non
  * assumptions.
  */
 export function moveToData(demo: Demo, problem: DataProblem): Demo {
-  const { subject, spec, swept, where } = demo;
+  const { underTest, spec, swept, where } = demo;
   const parts = partsFor(demo, problem);
-  if (!subject.theorem.method || !sweepsIterations(demo))
+  if (!underTest.theorem.method || !sweepsIterations(demo))
     throw new DefinitionError({
       where,
       problem: `on real data, ${swept} cannot be swept`,
       advice: `${ADVICE} For one run on a data file, use \`boundlab run\` with --data.`,
     });
 
-  const measures = isStochastic(demo) ? subject.theorem.measures.map(withSparseGradients) : subject.theorem.measures;
-  const moved = withScenarios({ ...subject, theorem: { ...subject.theorem, measures } }, parts);
+  const measures = isStochastic(demo)
+    ? underTest.theorem.measures.map(withSparseGradients)
+    : underTest.theorem.measures;
+  const moved = withScenarios({ ...underTest, theorem: { ...underTest.theorem, measures } }, parts);
   const { exponent, claim, yLabel } = spec;
   const cases = ({ T }: Readonly<Record<string, number>>) => casesOn(demo, T, parts);
   const sweep = { [swept]: isStochastic(demo) ? MINIBATCHES : FULL_GRADIENTS };
@@ -63,7 +65,7 @@ const LINEAR = { first: 10, last: 1e4, points: 7, stepsTo: 1e-6 };
  * @throws {@link DefinitionError} if the problem does not satisfy the assumptions, or its condition number is about 1.
  */
 export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number) => DataProblem): Demo {
-  const { subject, spec, where } = demo;
+  const { underTest, spec, where } = demo;
   if (kappa < 2)
     throw new DefinitionError({
       where,
@@ -81,7 +83,7 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
       ? `The loss without it has ${Number.isFinite(kappa) ? `kappa = ${kappa.toPrecision(3)}` : 'no finite kappa'}.`
       : 'The last point is the loss without it.';
   return withSpec(
-    withScenarios(subject, [...parts.values()].flat()),
+    withScenarios(underTest, [...parts.values()].flat()),
     {
       on: ({ kappa }) => casesOn(demo, kappa, parts.get(kappa)!),
       sweep: { kappa: [first, last] },
@@ -97,10 +99,10 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
 
 /** The objective, and the noise if the method needs it. */
 function partsFor(demo: Demo, problem: DataProblem): ScenarioInstance[] {
-  const { subject, where } = demo;
+  const { underTest, where } = demo;
   const parts = isStochastic(demo) ? [problem.objective, problem.noise] : [problem.objective];
-  const unmet = requirementsOf(subject.library, subject.theorem, where).flatMap(({ requirement: { fact } }) =>
-    parts.some(({ scenario }) => satisfiesAll(subject.library, scenario, [fact])) ? [] : fact,
+  const unmet = requirementsOf(underTest.library, underTest.theorem, where).flatMap(({ requirement: { fact } }) =>
+    parts.some(({ scenario }) => satisfiesAll(underTest.library, scenario, [fact])) ? [] : fact,
   );
   if (unmet.length > 0)
     throw new DefinitionError({
@@ -111,9 +113,12 @@ function partsFor(demo: Demo, problem: DataProblem): ScenarioInstance[] {
   return parts;
 }
 
-function withScenarios(subject: Subject, parts: readonly ScenarioInstance[]): Subject {
+function withScenarios(underTest: TheoremUnderTest, parts: readonly ScenarioInstance[]): TheoremUnderTest {
   const scenarios = Object.fromEntries(parts.map(({ scenario }) => [scenario.title, scenario]));
-  return { ...subject, library: { ...subject.library, scenarios: { ...subject.library.scenarios, ...scenarios } } };
+  return {
+    ...underTest,
+    library: { ...underTest.library, scenarios: { ...underTest.library.scenarios, ...scenarios } },
+  };
 }
 
 /** The unit of a step size, and of 1/L. */
@@ -121,13 +126,13 @@ const STEP_SIZE = dimension('X^2/F');
 
 /** The test cases of one point on another problem. A step size that is given as a number keeps its ratio to 1/L. */
 function casesOn(demo: Demo, value: number, parts: readonly ScenarioInstance[]): CaseSpec[] {
-  const { subject } = demo;
+  const { underTest } = demo;
   const isStepSize = (name: string): boolean =>
-    sameDimension(dimension(standardSymbol(name, subject.theorem.symbolInfo)?.unit ?? '1'), STEP_SIZE);
-  return trialsAt(demo, value).map(({ instance, parameters }) => {
+    sameDimension(dimension(standardSymbol(name, underTest.theorem.symbolInfo)?.unit ?? '1'), STEP_SIZE);
+  return testCasesAt(demo, value).map(({ instance, parameters }) => {
     const ratio = (): number => {
       const [{ scenario, instance: own }] = parts;
-      const [before, after] = [buildSetup(subject, instance).objective!, scenario.build(own) as Problem];
+      const [before, after] = [buildSetup(underTest, instance).objective!, scenario.build(own) as Problem];
       return (before.facts.smooth?.[0] ?? 1) / (after.facts.smooth?.[0] ?? 1);
     };
     const scaled = Object.entries(parameters).map(([name, x]) => [name, isStepSize(name) ? x * ratio() : x]);

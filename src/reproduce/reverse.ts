@@ -5,19 +5,19 @@
 import { sharedArena } from '../numerics/arena.js';
 import type { Objective } from '../problems/problem.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
-import { buildSetup, type Prepared, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { buildSetup, type Prepared, prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { interpretFloat } from '../simulation/interpret.js';
 import type { Method } from '../simulation/method.js';
 
 /** Prepares a run in which the method gets negated gradients, while the measures still see the true function. */
-export function prepareReversed(subject: Subject, trial: Trial): Prepared {
-  const setup = negateGradients(buildSetup(subject, trial.instance));
-  const { title, latex, parameters, init } = subject.theorem.method!;
+export function prepareReversed(underTest: TheoremUnderTest, testCase: TestCase): Prepared {
+  const setup = negateGradients(buildSetup(underTest, testCase.instance));
+  const { title, latex, parameters, init } = underTest.theorem.method!;
   const method: Method = {
     ...{ title, latex, parameters },
     init: (context, values) => init({ ...context, oracle: interpretFloat(setup, sharedArena()).oracle }, values),
   };
-  return prepare({ ...subject, theorem: { ...subject.theorem, method } }, trial, 'float64');
+  return prepare({ ...underTest, theorem: { ...underTest.theorem, method } }, testCase, 'float64');
 }
 
 /** This also negates the oracles that are derived from gradients: stochastic, inexact and partial gradients. */

@@ -14,11 +14,11 @@ import {
   measuredSymbols,
   type Prepared,
   prepare,
-  type Subject,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from '../simulation/experiment.js';
-import { exactTrial, ruledOut } from '../simulation/userTestCase.js';
-import { type Demo, logSpaced, trialsAt } from './definition.js';
+import { exactTestCase, ruledOut } from '../simulation/userTestCase.js';
+import { type Demo, logSpaced, testCasesAt } from './definition.js';
 import type { Sample, Samples, Statistic } from './fit.js';
 
 export interface SweepOptions {
@@ -26,7 +26,7 @@ export interface SweepOptions {
   /** The number of runs, if the method turns out to be random. */
   readonly runs: number;
   /** Replaces the simulator's preparation of a test case. */
-  readonly prepare?: (subject: Subject, trial: Trial) => Prepared;
+  readonly prepare?: (underTest: TheoremUnderTest, testCase: TestCase) => Prepared;
   /** Called before each run and during long ones, with the fraction of the runs that are finished. */
   readonly report: (message: string, fraction: number) => void;
 }
@@ -46,13 +46,13 @@ export class Sweep {
   isRandom = false;
   private readonly test: Comparer;
   private readonly points: Samples[] = [];
-  private readonly instances = new Map<string, Trial['instance']>();
+  private readonly instances = new Map<string, TestCase['instance']>();
 
   constructor(
     readonly demo: Demo,
     private readonly options: SweepOptions,
   ) {
-    this.test = comparer(demo.claim, floatField, demo.where, { measured: measuredSymbols(demo.subject) });
+    this.test = comparer(demo.claim, floatField, demo.where, { measured: measuredSymbols(demo.underTest) });
   }
 
   /** Returns the first `count` points. */
@@ -77,7 +77,7 @@ export class Sweep {
 
   /** The constants and parameters at the last point. */
   constants(): Record<string, number> {
-    const { T, ...scope } = this.prepare(this.lastTrial()).scope;
+    const { T, ...scope } = this.prepare(this.lastTestCase()).scope;
     // With stepsTo, the horizon is only the cap on the iterations.
     const entries = Object.entries(this.demo.spec.stepsTo || T === undefined ? scope : { ...scope, T });
     const numbers = entries.map(([name, value]) => [name, toNumber(value)] as const);
@@ -90,10 +90,12 @@ export class Sweep {
    */
   initialValue(): number | undefined {
     if (this.instances.size > 1) return undefined;
-    const trial = this.lastTrial();
-    const prepared = this.prepare({ ...trial, parameters: { ...trial.parameters, T: 1 } });
+    const testCase = this.lastTestCase();
+    const prepared = this.prepare({ ...testCase, parameters: { ...testCase.parameters, T: 1 } });
     const { scope, rows } = prepared.run(seededStreams(this.options.seed), [0, 1], true);
-    const scopes = rows.map((row) => rowScope(scope, row, floatField)).filter((all) => this.hasSymbols(all));
+    const scopes = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.hasSymbols(all));
     return scopes.map((all) => toNumber(this.test.left(all))).find((left) => left > 0 && Number.isFinite(left));
   }
 
@@ -103,11 +105,11 @@ export class Sweep {
     const { quantifier } = claim;
     if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
     const delta = comparer({ ...claim, left: quantifier.delta }, floatField, where).left;
-    return { kind: 'quantile', failureProbability: toNumber(delta(this.prepare(this.lastTrial()).scope)) };
+    return { kind: 'quantile', failureProbability: toNumber(delta(this.prepare(this.lastTestCase()).scope)) };
   }
 
-  lastTrial(): Trial {
-    return this.trials(this.demo.values.at(-1)!)[0];
+  lastTestCase(): TestCase {
+    return this.testCases(this.demo.values.at(-1)!)[0];
   }
 
   /**
@@ -115,37 +117,37 @@ export class Sweep {
    * = 0.
    */
   private hasSymbols(scope: Scope): boolean {
-    const measured = measuredSymbols(this.demo.subject);
-    return [...this.demo.subject.mentioned].every((symbol) => !measured.has(symbol) || symbol in scope);
+    const measured = measuredSymbols(this.demo.underTest);
+    return [...this.demo.underTest.mentioned].every((symbol) => !measured.has(symbol) || symbol in scope);
   }
 
   /**
    * Returns the test cases at one point. Equal instances are the same object, so that each problem is built only once.
    */
-  private trials(value: number): Trial[] {
-    const { subject, spec, swept, where } = this.demo;
-    return trialsAt(this.demo, value).map(({ instance, parameters }) => {
+  private testCases(value: number): TestCase[] {
+    const { underTest, spec, swept, where } = this.demo;
+    return testCasesAt(this.demo, value).map(({ instance, parameters }) => {
       const key = JSON.stringify(instance);
       const params = spec.stepsTo === undefined ? parameters : { ...parameters, T: MAX_STEPS };
-      if (subject.theorem.method && params.T === undefined)
+      if (underTest.theorem.method && params.T === undefined)
         throw new DefinitionError({
           where,
           problem: 'the horizon T is missing',
           advice: 'Add { T: 1000 } to on(...).',
         });
-      // `exactTrial` validates the constants of an instance that is larger than its scenario's range.
+      // `exactTestCase` validates the constants of an instance that is larger than its scenario's range.
       if (!this.instances.has(key))
-        this.instances.set(key, exactTrial(subject, { instance, params, outside: true }).instance);
-      const trial = { instance: this.instances.get(key)!, parameters: params };
-      const reason = ruledOut(subject, trial);
+        this.instances.set(key, exactTestCase(underTest, { instance, params, outside: true }).instance);
+      const testCase = { instance: this.instances.get(key)!, parameters: params };
+      const reason = ruledOut(underTest, testCase);
       if (reason !== undefined)
         throw new DefinitionError({ where, problem: `the hypotheses do not hold at ${swept} = ${value}: ${reason}` });
-      return trial;
+      return testCase;
     });
   }
 
-  private prepare(trial: Trial): Prepared {
-    return this.options.prepare?.(this.demo.subject, trial) ?? prepare(this.demo.subject, trial, 'float64');
+  private prepare(testCase: TestCase): Prepared {
+    return this.options.prepare?.(this.demo.underTest, testCase) ?? prepare(this.demo.underTest, testCase, 'float64');
   }
 
   /**
@@ -159,7 +161,7 @@ export class Sweep {
   ): Samples[] {
     const { swept, values } = this.demo;
     const { seed, runs, report } = this.options;
-    const alternatives = this.trials(value).map((trial) => this.prepare(trial));
+    const alternatives = this.testCases(value).map((testCase) => this.prepare(testCase));
     const byRun: Sample[][] = [];
     for (let run = 0; run < (this.isRandom ? runs : 1); run++) {
       const fraction = (position + run / runs) / (swept === 'k' ? 1 : values.length);
@@ -180,7 +182,7 @@ export class Sweep {
     return at.map((k) =>
       this.worstOf(
         scope,
-        rows.filter((row) => row.k === k),
+        rows.filter((measurements) => measurements.k === k),
         k,
       ),
     );
@@ -192,7 +194,7 @@ export class Sweep {
     const at = [...new Set([0.25, 0.5, 0.75, 1].map((fraction) => Math.ceil(fraction * horizon)))];
     const { scope, rows } = prepared.run(streams, at, true, () => void progress());
     // In a theorem about data, k is an input.
-    const last = this.demo.subject.theorem.checked?.isAboutData
+    const last = this.demo.underTest.theorem.checked?.isAboutData
       ? rows
       : rows.filter(({ k = horizon }) => k === horizon);
     return this.worstOf(scope, last, value);
@@ -203,7 +205,9 @@ export class Sweep {
    * example.
    */
   private worstOf(scope: Scope, rows: readonly Readonly<Record<string, number | Scalar>>[], value: number): Sample {
-    const scopes = rows.map((row) => rowScope(scope, row, floatField)).filter((all) => this.test.applies(all));
+    const scopes = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.test.applies(all));
     if (scopes.length === 0) this.rejectInapplicable(value);
     return scopes.map((all) => this.compare(all, value)).reduce((a, b) => (b.excess > a.excess ? b : a));
   }
@@ -257,15 +261,15 @@ export class Sweep {
       exceeds: false,
     };
     const at = GRID.filter((k) => k > 0 && k <= Math.min(MAX_STEPS, PATIENCE * bound));
-    prepared.run(streams, at, true, (row) => {
+    prepared.run(streams, at, true, (measurements) => {
       progress();
-      const scope = rowScope(start.scope, row, floatField);
+      const scope = rowScope(start.scope, measurements, floatField);
       const left = toNumber(test.left(scope));
-      if (row.k === bound) {
+      if (measurements.k === bound) {
         const { excess, exceeds } = this.compare(scope, value);
         sample = { ...sample, excess, exceeds };
       }
-      if (left <= target) sample = { ...sample, value: row.k as number };
+      if (left <= target) sample = { ...sample, value: measurements.k as number };
       return left <= target || !Number.isFinite(left);
     });
     return sample;

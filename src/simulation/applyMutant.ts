@@ -4,7 +4,7 @@
  */
 
 import { keysOfMeasure } from '../language/ir/formula.js';
-import { type Subject, underTest } from './experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from './experiment.js';
 import { applyChange, type Change, type Claim, type Theorem } from './theorem.js';
 
 /** Expands a change that applies to any claim into one change for each claim that should hold. */
@@ -17,18 +17,21 @@ export function perClaimChanges<C extends Change>(theorem: Theorem, change: C): 
 }
 
 /** Applies a change, and keeps only the measures of the changed claim. The others may not exist on its test case. */
-export function changedSubject(subject: Subject, change: Change & { readonly on?: unknown }): Subject {
-  return withUsedMeasures(subject, applyChange(subject.theorem, change));
+export function changeTheorem(
+  underTest: TheoremUnderTest,
+  change: Change & { readonly on?: unknown },
+): TheoremUnderTest {
+  return withUsedMeasures(underTest, applyChange(underTest.theorem, change));
 }
 
 /** Reduces a theorem to one claim, whose assumptions become the theorem's. Measures of other claims would only cost time. */
-export function withOnlyClaim(subject: Subject, claim: Claim): Subject {
-  const assumptions = [...subject.theorem.assumptions, ...claim.assumes];
-  return withUsedMeasures(subject, { ...subject.theorem, assumptions, claims: [{ ...claim, assumes: [] }] });
+export function withOnlyClaim(underTest: TheoremUnderTest, claim: Claim): TheoremUnderTest {
+  const assumptions = [...underTest.theorem.assumptions, ...claim.assumes];
+  return withUsedMeasures(underTest, { ...underTest.theorem, assumptions, claims: [{ ...claim, assumes: [] }] });
 }
 
-function withUsedMeasures({ id, library }: Subject, changed: Theorem): Subject {
-  const { mentioned } = underTest(id, changed, library);
+function withUsedMeasures({ id, library }: TheoremUnderTest, changed: Theorem): TheoremUnderTest {
+  const { mentioned } = theoremUnderTest(id, changed, library);
   const measures = changed.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((form) => mentioned.has(form)));
-  return underTest(id, { ...changed, measures }, library);
+  return theoremUnderTest(id, { ...changed, measures }, library);
 }

@@ -3,7 +3,7 @@
 import { DefinitionError, formatValue } from '../common/errors.js';
 import { AXES } from '../problems/assumption.js';
 import type { ScenarioInstance } from '../problems/scenario.js';
-import type { TestCase } from './theorem.js';
+import type { DeclaredCase } from './theorem.js';
 
 /** Values by symbol: parameters, the horizon T, and constants that override those of the problem. */
 export type Values = Readonly<Record<string, number>>;
@@ -84,7 +84,7 @@ export function on(...parts: readonly (CaseInput | Readonly<Record<string, numbe
 }
 
 /** Converts a test case for the engines. A value that is not a parameter overrides a constant. */
-export function caseOf(input: CaseInput, parameters: readonly string[]): TestCase {
+export function caseOf(input: CaseInput, parameters: readonly string[]): DeclaredCase {
   const { scenarios, own, values } = on(input);
   const pick = (isParameter: boolean): Values =>
     Object.fromEntries(Object.entries(values).filter(([name]) => parameters.includes(name) === isParameter));

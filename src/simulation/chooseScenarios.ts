@@ -5,7 +5,7 @@
 
 import { hash } from '../numerics/random.js';
 import type { Scenario } from '../problems/scenario.js';
-import type { Subject } from './experiment.js';
+import type { TheoremUnderTest } from './experiment.js';
 import type { ScenarioCombination } from './generateTestCase.js';
 import { factNames } from './registry.js';
 
@@ -15,14 +15,14 @@ import { factNames } from './registry.js';
  * of properties, in an order that depends on the seed.
  */
 export function chooseCombinations(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   all: readonly ScenarioCombination[],
   limit: number,
   seed: number,
 ): readonly ScenarioCombination[] {
   if (all.length <= limit) return all;
-  const { library, id } = subject;
-  const general = mostGeneralScenarios(subject, all);
+  const { library, id } = underTest;
+  const general = mostGeneralScenarios(underTest, all);
   const userScenarios = new Set(library.userScenarios?.map((name) => library.scenarios[name]));
   const used = new Set<Scenario>();
   const sizes = new Map<string, number>();
@@ -47,7 +47,7 @@ export function chooseCombinations(
 }
 
 /** Returns the scenarios of each component whose sets of properties are minimal. */
-function mostGeneralScenarios({ library }: Subject, settings: readonly ScenarioCombination[]): Set<Scenario> {
+function mostGeneralScenarios({ library }: TheoremUnderTest, settings: readonly ScenarioCombination[]): Set<Scenario> {
   const axes = new Map<string, Set<Scenario>>();
   for (const [axis, , scenario] of settings.flatMap(({ parts }) => parts))
     axes.set(axis, (axes.get(axis) ?? new Set()).add(scenario));

@@ -12,7 +12,7 @@ import { compile, freeSymbols, previousKeys } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { assumedName, floatField, roughField } from './experiment.js';
-import { type Claim, isQualitativeLimit, type ObservedRow } from './theorem.js';
+import { type Claim, isQualitativeLimit, type Measurements } from './theorem.js';
 import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
 
 /** The result of comparing the two sides of a claim in one row. */
@@ -298,28 +298,32 @@ function quotient(A: Field, a: Scalar, b: Scalar): number {
 }
 
 /** Returns the scope of a run, extended by the values of one row. */
-export function rowScope(scope: Readonly<Record<string, Scalar>>, row: ObservedRow, A: Field): Record<string, Scalar> {
-  return overwrite(extensibleCopy(scope), row, A);
+export function rowScope(
+  scope: Readonly<Record<string, Scalar>>,
+  measurements: Measurements,
+  A: Field,
+): Record<string, Scalar> {
+  return overwrite(extensibleCopy(scope), measurements, A);
 }
 
 /** Does the same for successive rows without allocating. Each result is valid until the next call. */
 export function rowScopes(
   scope: Readonly<Record<string, Scalar>>,
   A: Field,
-): (row: ObservedRow) => Record<string, Scalar> {
+): (measurements: Measurements) => Record<string, Scalar> {
   let all: Record<string, Scalar> | undefined;
-  let last: ObservedRow = {};
-  return (row) => {
-    for (const symbol in last) if (!(symbol in row)) all = undefined;
-    last = row;
-    all = overwrite(all ?? extensibleCopy(scope), row, A);
+  let last: Measurements = {};
+  return (measurements) => {
+    for (const symbol in last) if (!(symbol in measurements)) all = undefined;
+    last = measurements;
+    all = overwrite(all ?? extensibleCopy(scope), measurements, A);
     return all;
   };
 }
 
-function overwrite(all: Record<string, Scalar>, row: ObservedRow, A: Field): Record<string, Scalar> {
-  for (const symbol in row) {
-    const value = row[symbol];
+function overwrite(all: Record<string, Scalar>, measurements: Measurements, A: Field): Record<string, Scalar> {
+  for (const symbol in measurements) {
+    const value = measurements[symbol];
     all[symbol] = typeof value === 'number' ? A.of(value) : value;
   }
   return all;

@@ -13,14 +13,14 @@ import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { claimText } from './describe.js';
-import { floatField, measuredSymbols, type Observed, type Precision, type Trial } from './experiment.js';
+import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
 import { fitSlope } from './fitRate.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
-import { averagedIn, type Claim, type ObservedRow } from './theorem.js';
+import { averagedIn, type Claim, type Measurements } from './theorem.js';
 import { SLOPE_MARGIN } from './tolerances.js';
 
 /** One comparison, with everything that is needed to repeat it. */
-export interface ComparedRow {
+export interface ComparisonRecord {
   readonly comparison: Comparison;
   readonly entry: Entry;
   readonly run: number;
@@ -32,19 +32,19 @@ export interface ComparedRow {
 /** The symbols that identify a row and are not measured. */
 const INDICES = ['k', 'i', 'j', 't'];
 
-export function rowIndices(row: ObservedRow, A: Field): Record<string, number> {
-  const { k, i, j, t } = row;
+export function rowIndices(measurements: Measurements, A: Field): Record<string, number> {
+  const { k, i, j, t } = measurements;
   if (typeof k === 'number' && (i ?? j ?? t) === undefined) return { k };
   const at: Record<string, number> = {};
   for (const symbol of INDICES) {
-    const value = row[symbol];
+    const value = measurements[symbol];
     if (value !== undefined) at[symbol] = typeof value === 'number' ? value : A.toNumber(value);
   }
   return at;
 }
 
 /** What is compared with the bound if no statistical test is needed: a single run, or an exact expectation. */
-export type Directness = 'every-run' | 'expectation';
+export type ComparisonMode = 'every-run' | 'expectation';
 
 /**
  * Compares a claim with the rows of one run, or with the exact expectation of a test case. `options.only` repeats
@@ -52,28 +52,28 @@ export type Directness = 'every-run' | 'expectation';
  *
  * @throws UnsupportedError if the arithmetic or the exact expectation is not available.
  */
-export function comparedRows(
+export function comparisonRecords(
   runner: TestRunner,
   claim: Claim,
   entry: Entry,
   options: {
     run: number;
     precision?: Precision;
-    only?: readonly ComparedRow[];
+    only?: readonly ComparisonRecord[];
     step?: number;
     /** Ascending iterations that include all in which the claim applies. The others are not measured. */
     within?: readonly number[];
-    as: Directness;
+    mode: ComparisonMode;
     outside?: boolean;
     /** Changes the values of a run before they are compared. */
     adjust?: (observed: Observed) => Observed;
   },
-): ComparedRow[] {
-  const { run, precision, only, step, within, as, outside, adjust } = options;
-  const where = `theorem ${runner.subject.id}, claim "${claimText(claim)}"`;
+): ComparisonRecord[] {
+  const { run, precision, only, step, within, mode, outside, adjust } = options;
+  const where = `theorem ${runner.underTest.id}, claim "${claimText(claim)}"`;
   const comparerIn = (A: Field): Comparer =>
-    comparer(claim, A, where, { outside, measured: measuredSymbols(runner.subject) });
-  const compared: ComparedRow[] = [];
+    comparer(claim, A, where, { outside, measured: measuredSymbols(runner.underTest) });
+  const compared: ComparisonRecord[] = [];
   const collect = (comparison: Comparison, index: number, at: Record<string, number>): void => {
     compared.push({ comparison, entry, run, index, at });
   };
@@ -81,13 +81,13 @@ export function comparedRows(
   const canSelectSteps =
     !adjust && !leastOf(claim) && steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
   const selectedSteps = canSelectSteps ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
-  if (as === 'expectation') {
-    const exact = runner.exact(entry.trial, averagedIn(claim), precision, selectedSteps);
+  if (mode === 'expectation') {
+    const exact = runner.exact(entry.testCase, averagedIn(claim), precision, selectedSteps);
     if (exact instanceof UnsupportedError) throw exact;
     const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
     compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, collect);
   } else {
-    const direct = runner.direct(entry.trial, run, precision, selectedSteps);
+    const direct = runner.direct(entry.testCase, run, precision, selectedSteps);
     const observed = adjust?.(direct) ?? direct;
     if (claim.quantifier.kind === 'rate') compareSlope(claim, observed, where, collect);
     else compareRows(comparerIn(observed.A), observed, step, collect);
@@ -100,14 +100,18 @@ export function comparedRows(
  * Returns the iterations in which some claim applies, such as the last one for `when k = T`. Returns undefined if that
  * depends on the run, or if they are most of the iterations.
  */
-export function applicableSteps(runner: TestRunner, claims: readonly Claim[], trial: Trial): number[] | undefined {
-  if (runner.subject.theorem.observe || claims.some(({ when }) => !when)) return undefined;
-  const scope = extensibleCopy(runner.scope(trial));
-  const measured = measuredSymbols(runner.subject);
+export function applicableSteps(
+  runner: TestRunner,
+  claims: readonly Claim[],
+  testCase: TestCase,
+): number[] | undefined {
+  if (runner.underTest.theorem.observe || claims.some(({ when }) => !when)) return undefined;
+  const scope = extensibleCopy(runner.scope(testCase));
+  const measured = measuredSymbols(runner.underTest);
   const isKnown = (symbol: string): boolean => symbol === 'k' || (symbol in scope && !measured.has(symbol));
   if (!claims.every(({ when }) => freeSymbols(when!).every(isKnown))) return undefined;
   const conditions = claims.map(({ when }) => compile(when!, floatField));
-  const { T } = trial.parameters;
+  const { T } = testCase.parameters;
   const steps: number[] = [];
   for (let k = 0; k <= T; k++) {
     scope.k = floatField.of(k);
@@ -117,7 +121,7 @@ export function applicableSteps(runner: TestRunner, claims: readonly Claim[], tr
 }
 
 /** Returns a key that identifies a row across runs of the same test case. */
-export function rowName({ at, index }: ComparedRow): string {
+export function rowName({ at, index }: ComparisonRecord): string {
   return JSON.stringify(Object.keys(at).length > 0 ? at : index);
 }
 
@@ -130,13 +134,17 @@ function compareRows(
   collect: Collect,
 ): void {
   const scopeOf = rowScopes(scope, A);
-  rows.forEach((row, index) => {
-    if (step !== undefined && rowIndices(row, A).k !== step) return;
-    const all = scopeOf(row);
+  rows.forEach((measurements, index) => {
+    if (step !== undefined && rowIndices(measurements, A).k !== step) return;
+    const all = scopeOf(measurements);
     if (!test.applies(all)) return;
     const floor = roundingErrors[index] ?? {};
     const rounding = (): number => test.rounding(all, floor);
-    collect(test.compare(test.left(all), test.right(all), all, test.floor(floor), rounding), index, rowIndices(row, A));
+    collect(
+      test.compare(test.left(all), test.right(all), all, test.floor(floor), rounding),
+      index,
+      rowIndices(measurements, A),
+    );
   });
 }
 
@@ -164,12 +172,16 @@ function compareMeans(
       A.of(0),
     ),
   );
-  rows.forEach((row, index) => {
-    if (step !== undefined && rowIndices(row, A).k !== step) return;
-    const all = rowScope(scope, row, A);
+  rows.forEach((measurements, index) => {
+    if (step !== undefined && rowIndices(measurements, A).k !== step) return;
+    const all = rowScope(scope, measurements, A);
     const applies = test.applies(all);
     const onPath = (i: number): Record<string, Scalar> => scopes[i](paths[i].observed.rows[index]);
-    if (claim.when && dependsOnRun(claim.when, row) && paths.some((_, i) => test.applies(onPath(i)) !== applies))
+    if (
+      claim.when &&
+      dependsOnRun(claim.when, measurements) &&
+      paths.some((_, i) => test.applies(onPath(i)) !== applies)
+    )
       throw randomPartError(
         'a condition',
         claim.when,
@@ -177,7 +189,7 @@ function compareMeans(
       );
     if (!applies) return;
     let right = test.right(all);
-    const rights = dependsOnRun(claim.right, row) ? paths.map((_, i) => test.right(onPath(i))) : [];
+    const rights = dependsOnRun(claim.right, measurements) ? paths.map((_, i) => test.right(onPath(i))) : [];
     if (rights.some((one) => Math.abs(A.compare(one, right)) > 0)) {
       if (averagedIn(claim).length === 1) throw randomPartError('a right side', claim.right, 'Write E[...] around it.');
       right = rights.reduce((sum, one, i) => A.add(sum, A.mul(weights[i], one)), A.of(0));
@@ -196,7 +208,7 @@ function compareMeans(
         const path = rowScope(observed.scope, observed.rows[index], A);
         return sum + probability * test.rounding(path, observed.roundingErrors[index] ?? {});
       }, 0);
-    collect(test.compare(mean, right, all, floor, rounding), index, rowIndices(row, A));
+    collect(test.compare(mean, right, all, floor, rounding), index, rowIndices(measurements, A));
   });
 }
 
@@ -220,10 +232,10 @@ export function pathWeight(A: Field, probability: number): Scalar {
 function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string, collect: Collect): void {
   const test: Comparer = comparer(claim, A, where);
   const points: { x: number; y: number; all: Record<string, Scalar>; at: Record<string, number> }[] = [];
-  for (const row of rows) {
-    const all = rowScope(scope, row, A);
+  for (const measurements of rows) {
+    const all = rowScope(scope, measurements, A);
     const y = Math.log(Math.max(A.toNumber(test.left(all)), Number.MIN_VALUE));
-    if (test.applies(all)) points.push({ x: Math.log(A.toNumber(all.k)), y, all, at: rowIndices(row, A) });
+    if (test.applies(all)) points.push({ x: Math.log(A.toNumber(all.k)), y, all, at: rowIndices(measurements, A) });
   }
   if (points.length < 3) return;
   const slope = fitSlope(points);
@@ -237,6 +249,6 @@ function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string,
 }
 
 /** Tests whether a formula uses a measured value, and so may differ between runs. */
-export function dependsOnRun(formula: Expr, row: ObservedRow): boolean {
-  return freeSymbols(formula).some((symbol) => symbol in row && !INDICES.includes(symbol));
+export function dependsOnRun(formula: Expr, measurements: Measurements): boolean {
+  return freeSymbols(formula).some((symbol) => symbol in measurements && !INDICES.includes(symbol));
 }

@@ -6,9 +6,9 @@ import { ALPHA_CHECK, MAX_CHECKS } from './samplingSchedule.js';
  * The budgets of a check. They are counts and not seconds, so that verdicts do not depend on the speed of the machine.
  */
 export interface Effort {
-  /** The number of random test cases of a theorem. Each combination of scenarios gets at least `trialsEach`. */
+  /** The number of random test cases of a theorem. Each combination of scenarios gets at least `testCasesEach`. */
   readonly trials: number;
-  readonly trialsEach: number;
+  readonly testCasesEach: number;
   /** The maximum number of combinations of scenarios, so that the cost does not grow with the library. */
   readonly settings: number;
   /** The number of runs of a random test case, for a claim about every run. */
@@ -84,7 +84,7 @@ export function effortOf({ level = 'default', runs, falseAlarm, isNew = false }:
 export const LEVELS = {
   default: {
     trials: 40,
-    trialsEach: 1,
+    testCasesEach: 1,
     settings: 40,
     runs: 8,
     precise: 4,
@@ -102,7 +102,7 @@ export const LEVELS = {
   },
   full: {
     trials: 400,
-    trialsEach: 10,
+    testCasesEach: 10,
     settings: 200,
     runs: 32,
     precise: 20,
@@ -120,7 +120,7 @@ export const LEVELS = {
   },
   deep: {
     trials: 2000,
-    trialsEach: 40,
+    testCasesEach: 40,
     settings: Number.POSITIVE_INFINITY,
     runs: 128,
     precise: 60,

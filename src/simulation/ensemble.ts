@@ -1,12 +1,12 @@
 /**
- * Samples many runs of one test case (a `Trial`) for a statistical test. A row holds the measured values of one
+ * Samples many runs of one test case for a statistical test. A row holds the measured values of one
  * iteration of a run.
  */
 
 import type { Streams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
-import type { Prepared, Trial } from './experiment.js';
-import type { ObservedRow } from './theorem.js';
+import type { Prepared, TestCase } from './experiment.js';
+import type { Measurements } from './theorem.js';
 
 /** The number of iterations of a sampled run at which a claim is compared. */
 const CHECKPOINTS = 5;
@@ -23,17 +23,17 @@ export function checkpoints(horizon: number): number[] {
 export class Ensemble {
   readonly scope: Readonly<Record<string, Scalar>>;
   /** samples[run][row] */
-  private readonly samples: (readonly ObservedRow[])[] = [];
+  private readonly samples: (readonly Measurements[])[] = [];
   private readonly at: readonly number[] | undefined;
   /** Rounding errors of the rows of the first run. */
   readonly roundingErrors: readonly Readonly<Record<string, number>>[];
 
   constructor(
     private readonly prepared: Prepared,
-    readonly trial: Trial,
+    readonly testCase: TestCase,
     private readonly streams: (run: number) => Streams,
   ) {
-    this.at = trial.parameters.T === undefined ? undefined : checkpoints(trial.parameters.T);
+    this.at = testCase.parameters.T === undefined ? undefined : checkpoints(testCase.parameters.T);
     const first = prepared.run(streams(0), this.at);
     this.scope = first.scope;
     this.roundingErrors = first.roundingErrors;
@@ -56,7 +56,7 @@ export class Ensemble {
   }
 
   /** The rows of one run. */
-  rows(run: number): readonly ObservedRow[] {
+  rows(run: number): readonly Measurements[] {
     return this.samples[run];
   }
 }

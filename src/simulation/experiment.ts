@@ -2,7 +2,7 @@
  * Builds the problem and the constants of a test case, and prepares the test case to run in a given arithmetic.
  *
  * A problem has up to four parts, called axes: objective, noise, network and compressor. A scenario generates instances
- * of one part. A test case (`Trial`) is an instance of each part with values for the parameters, and the setup is the
+ * of one part. A test case is an instance of each part with values for the parameters, and the setup is the
  * problem that is built from these instances. The scope holds the values of the constants and parameters, and a row
  * holds the measured values of one iteration. In a mode with `moments`, a run computes exact expectations instead of
  * sampling.
@@ -35,7 +35,7 @@ import { filled } from './compile/frame.js';
 import { type Interpretation, interpretField, interpretFloat, interpretMoments } from './interpret.js';
 import { expectMemory } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
-import type { Claim, ObservedRow, ParameterRule, TestCase, Theorem } from './theorem.js';
+import type { Claim, DeclaredCase, Measurements, ParameterRule, Theorem } from './theorem.js';
 import { methodParameters, type TrajectoryPlan, trajectory } from './trajectory.js';
 
 export const preciseField = precise as unknown as Field;
@@ -85,14 +85,14 @@ export interface NamedInstance {
 }
 
 /** A test case as plain JSON, in the form in which it is generated, shrunk and saved. */
-export interface Trial {
+export interface TestCase {
   readonly instance: ComposedInstance;
   /** The values of the free parameters, and of computed ones that are overridden. */
   readonly parameters: Readonly<Record<string, number>>;
 }
 
 /** A theorem under test, with its id and its library. */
-export interface Subject {
+export interface TheoremUnderTest {
   readonly id: string;
   readonly theorem: Theorem;
   readonly library: Library;
@@ -100,7 +100,7 @@ export interface Subject {
   readonly mentioned: ReadonlySet<string>;
 }
 
-export function underTest(id: string, theorem: Theorem, library: Library): Subject {
+export function theoremUnderTest(id: string, theorem: Theorem, library: Library): TheoremUnderTest {
   const formulas: Expr[] = [
     ...theorem.where,
     ...Object.values(theorem.with),
@@ -120,7 +120,7 @@ export function underTest(id: string, theorem: Theorem, library: Library): Subje
 }
 
 /** The symbols whose values come from a run: the measures at this iteration, at the previous one and at the start. */
-export function measuredSymbols({ theorem: { measures } }: Subject): ReadonlySet<string> {
+export function measuredSymbols({ theorem: { measures } }: TheoremUnderTest): ReadonlySet<string> {
   if (!symbolsByMeasures.has(measures))
     symbolsByMeasures.set(measures, new Set(measures.flatMap(({ symbol }) => keysOfMeasure(symbol))));
   return symbolsByMeasures.get(measures)!;
@@ -149,11 +149,11 @@ export function scenarioLabel(instance: ComposedInstance): string {
  *
  * @throws InstanceError with the path of the first invalid entry.
  */
-export function buildSetup(subject: Subject, instance: ComposedInstance): ProblemSetup {
+export function buildSetup(underTest: TheoremUnderTest, instance: ComposedInstance): ProblemSetup {
   const cached = setups.get(instance);
-  if (cached?.library === subject.library && cached.shape === subject.theorem.instance) return cached.setup;
-  const setup = createSetup(subject, instance);
-  setups.set(instance, { library: subject.library, shape: subject.theorem.instance, setup });
+  if (cached?.library === underTest.library && cached.shape === underTest.theorem.instance) return cached.setup;
+  const setup = createSetup(underTest, instance);
+  setups.set(instance, { library: underTest.library, shape: underTest.theorem.instance, setup });
   return setup;
 }
 
@@ -166,7 +166,7 @@ const problems = new WeakMap<NamedInstance, { library: Library; problem: Problem
 /** The number of nodes of a network differs from the number of workers. */
 export class SizeMismatch extends InstanceError {}
 
-function createSetup({ theorem, library, id }: Subject, instance: ComposedInstance): ProblemSetup {
+function createSetup({ theorem, library, id }: TheoremUnderTest, instance: ComposedInstance): ProblemSetup {
   const part = (axis: Axis, problem?: Problem): never | undefined => {
     const located = instance[axis];
     if (!located) return undefined;
@@ -236,14 +236,14 @@ const factsBySetup = new WeakMap<ProblemSetup, { library: Library; facts: Facts 
  * Returns the values of all constants by symbol: those of the assumptions and scenarios, and D, Delta, kappa, n and d.
  */
 export function constantsOf(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
   setup: ProblemSetup,
   A: Field,
 ): Record<string, Scalar> {
-  const inputs = [subject, instance, setup, A];
+  const inputs = [underTest, instance, setup, A];
   if (!latest || inputs.some((one, i) => one !== latest!.inputs[i]))
-    latest = { inputs, constants: computeConstants(subject, instance, setup, A) };
+    latest = { inputs, constants: computeConstants(underTest, instance, setup, A) };
   return extensibleCopy(latest.constants);
 }
 
@@ -251,12 +251,12 @@ export function constantsOf(
 let latest: { readonly inputs: readonly object[]; readonly constants: Record<string, Scalar> } | undefined;
 
 function computeConstants(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
   setup: ProblemSetup,
   A: Field,
 ): Record<string, Scalar> {
-  const { library, theorem, id, mentioned } = subject;
+  const { library, theorem, id, mentioned } = underTest;
   const facts = factsOf(library, setup);
   const constants: Record<string, Scalar> = {};
   for (const axis of AXES)
@@ -319,19 +319,24 @@ function throwFloatOnly(): never {
  * Returns the constants and the parameters. Computed parameters are evaluated in the arithmetic, in their declared
  * order.
  */
-export function scopeOf(subject: Subject, trial: Trial, setup: ProblemSetup, A: Field): Record<string, Scalar> {
-  const { theorem, id } = subject;
-  const scope = constantsOf(subject, trial.instance, setup, A);
-  if (trial.parameters.T !== undefined) scope.T = A.of(trial.parameters.T);
+export function scopeOf(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  setup: ProblemSetup,
+  A: Field,
+): Record<string, Scalar> {
+  const { theorem, id } = underTest;
+  const scope = constantsOf(underTest, testCase.instance, setup, A);
+  if (testCase.parameters.T !== undefined) scope.T = A.of(testCase.parameters.T);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
-    const given = trial.parameters[name];
+    const given = testCase.parameters[name];
     if (given !== undefined) scope[name] = exactEnd(rule, given, scope, A) ?? A.of(given);
     else if (rule.kind === 'formula') scope[name] = compile(rule.formula, A)(scope);
     else
       throw new InstanceError({
         where: `theorem ${id}`,
         problem: `the test case has no value for the parameter ${name}`,
-        source: formatValue(trial.parameters),
+        source: formatValue(testCase.parameters),
       });
   }
   return scope;
@@ -357,7 +362,7 @@ export type Mode = Precision | `${Precision} moments`;
 export interface Observed {
   readonly A: Field;
   readonly scope: Readonly<Record<string, Scalar>>;
-  readonly rows: readonly ObservedRow[];
+  readonly rows: readonly Measurements[];
   readonly roundingErrors: readonly Readonly<Record<string, number>>[];
 }
 
@@ -377,16 +382,16 @@ export interface Prepared {
  * @throws UnsupportedError if the mode does not support the theorem.
  */
 export function prepare(
-  subject: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   mode: Mode,
   transform: (setup: ProblemSetup) => ProblemSetup = (setup) => setup,
 ): Prepared {
-  const { theorem } = subject;
-  expectSteps(subject, trial.parameters.T);
-  const setup = transform(buildSetup(subject, trial.instance));
+  const { theorem } = underTest;
+  expectSteps(underTest, testCase.parameters.T);
+  const setup = transform(buildSetup(underTest, testCase.instance));
   const A = FIELDS[mode.replace(' moments', '') as Precision];
-  const scope = scopeOf(subject, trial, setup, A);
+  const scope = scopeOf(underTest, testCase, setup, A);
   if (theorem.observe) {
     let ready: (() => Interpretation) | undefined;
     const machine = (): Interpretation => {
@@ -399,14 +404,14 @@ export function prepare(
       run(streams) {
         // Refresh the data outside the run, so that it stays in the arena for the next one.
         ready?.();
-        return observeCustom(subject, setup, { scope, A, mode, machine }, streams);
+        return observeCustom(underTest, setup, { scope, A, mode, machine }, streams);
       },
     };
   }
 
   const interpretation = cachedInterpretation(setup, mode, A);
-  const horizon = trial.parameters.T;
-  const previous = theorem.measures.some(({ symbol }) => subject.mentioned.has(previousKey(symbol)));
+  const horizon = testCase.parameters.T;
+  const previous = theorem.measures.some(({ symbol }) => underTest.mentioned.has(previousKey(symbol)));
   let steps: number[] | undefined;
   const everyStep = (): number[] => (steps ??= filled(horizon + 1, (k) => k));
   const method = theorem.method!;
@@ -441,7 +446,7 @@ export function prepare(
 }
 
 /** @throws InstanceError if the horizon is missing, invalid or too large for the memory. */
-function expectSteps({ theorem, id }: Subject, steps: number | undefined): void {
+function expectSteps({ theorem, id }: TheoremUnderTest, steps: number | undefined): void {
   if (steps === undefined && !theorem.method) return;
   const where = `theorem ${id}`;
   if (!Number.isInteger(steps) || steps! < 0)
@@ -473,7 +478,7 @@ function interpret(setup: ProblemSetup, mode: Mode, A: Field): Interpretation {
 }
 
 function observeCustom(
-  { theorem, id }: Subject,
+  { theorem, id }: TheoremUnderTest,
   setup: ProblemSetup,
   { scope, A, mode, machine }: Pick<Prepared, 'scope' | 'A'> & { mode: Mode; machine: () => Interpretation },
   streams: Streams,
@@ -496,11 +501,14 @@ function observeCustom(
   const context = { streams, parameters: scope, constants: scope, A, number, machine };
   const { constants, rows, roundingErrors = {} } = sharedArena().during(() => theorem.observe!(setup, context));
   // In float64 a number is its own scalar.
-  const lift = (row: ObservedRow): ObservedRow =>
+  const lift = (measurements: Measurements): Measurements =>
     A === floatField
-      ? row
+      ? measurements
       : Object.fromEntries(
-          Object.entries(row).map(([symbol, value]) => [symbol, typeof value === 'number' ? A.of(value) : value]),
+          Object.entries(measurements).map(([symbol, value]) => [
+            symbol,
+            typeof value === 'number' ? A.of(value) : value,
+          ]),
         );
   return {
     A,
@@ -511,18 +519,18 @@ function observeCustom(
 }
 
 /** Converts a test case from a theorem file to plain JSON. */
-export function composeInstance(library: Library, testCase: TestCase): ComposedInstance {
+export function composeInstance(library: Library, declaredCase: DeclaredCase): ComposedInstance {
   const located = (axis: Axis): Partial<ComposedInstance> => {
-    const component = testCase[axis];
+    const component = declaredCase[axis];
     return component ? { [axis]: { scenario: nameOf(library, component.scenario), instance: component.instance } } : {};
   };
   return {
     ...Object.assign({}, ...AXES.map(located)),
-    ...(testCase.own === undefined ? {} : { own: testCase.own }),
-    ...(testCase.overrides ? { overrides: testCase.overrides } : {}),
+    ...(declaredCase.own === undefined ? {} : { own: declaredCase.own }),
+    ...(declaredCase.overrides ? { overrides: declaredCase.overrides } : {}),
   };
 }
 
-export function trialOf(library: Library, testCase: TestCase): Trial {
-  return { instance: composeInstance(library, testCase), parameters: testCase.parameters ?? {} };
+export function resolveDeclaredCase(library: Library, declaredCase: DeclaredCase): TestCase {
+  return { instance: composeInstance(library, declaredCase), parameters: declaredCase.parameters ?? {} };
 }

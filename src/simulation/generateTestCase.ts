@@ -2,7 +2,7 @@
  * Generates the test cases of a theorem with fast-check, whose generators are called arbitraries.
  *
  * A scenario generates instances of one part of a problem, such as its objective or its noise, and a combination has
- * one scenario for each part. A test case (`Trial`) consists of such instances, the parameters and the horizon (the
+ * one scenario for each part. A test case consists of such instances, the parameters and the horizon (the
  * number of iterations). A parameter is drawn as a position in its range, from 0 at the lower end to 1 at the upper
  * end.
  */
@@ -28,9 +28,9 @@ import {
   constantsOf,
   floatField,
   SizeMismatch,
-  type Subject,
   scopeOf,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from './experiment.js';
 import { withHypothesesAsRanges } from './hypotheses.js';
 import { parameterFormula } from './method.js';
@@ -57,15 +57,15 @@ export interface ScenarioCombination {
  * Returns the combinations of scenarios on which a theorem is tested. They cover every scenario without forming the
  * full product: see `coveringCombinations`.
  */
-export function scenarioCombinations(subject: Subject): ScenarioCombination[] {
-  if (!combinationsBySubject.has(subject)) combinationsBySubject.set(subject, findCombinations(subject));
-  return [...combinationsBySubject.get(subject)!];
+export function scenarioCombinations(underTest: TheoremUnderTest): ScenarioCombination[] {
+  if (!combinationsByTheorem.has(underTest)) combinationsByTheorem.set(underTest, findCombinations(underTest));
+  return [...combinationsByTheorem.get(underTest)!];
 }
 
-const combinationsBySubject = new WeakMap<Subject, readonly ScenarioCombination[]>();
+const combinationsByTheorem = new WeakMap<TheoremUnderTest, readonly ScenarioCombination[]>();
 
-function findCombinations(subject: Subject): ScenarioCombination[] {
-  const { library, theorem, id } = subject;
+function findCombinations(underTest: TheoremUnderTest): ScenarioCombination[] {
+  const { library, theorem, id } = underTest;
   const axes = candidates(library, theorem, `theorem ${id}`);
   const empty = axes.find(({ scenarios }) => scenarios.length === 0);
   if (empty && empty.axis === 'objective' && theorem.problem)
@@ -88,7 +88,7 @@ function findCombinations(subject: Subject): ScenarioCombination[] {
     });
   }
   const all = combinations(library, axes);
-  const whyUnusable = unusableReasons(subject);
+  const whyUnusable = unusableReasons(underTest);
   const usable = all.filter((combination) => whyUnusable(combination) === undefined);
   if (usable.length > 0 || all.length === 0) return usable;
   throw new DefinitionError({
@@ -106,10 +106,10 @@ function findCombinations(subject: Subject): ScenarioCombination[] {
 const COMBINATIONS_PER_SUPPLEMENT = 2;
 
 /** Returns further combinations for the long search. Their objectives are extreme cases of the assumptions. */
-export function supplementaryCombinations(subject: Subject, seed: number): ScenarioCombination[] {
-  const { library, theorem, id } = subject;
+export function supplementaryCombinations(underTest: TheoremUnderTest, seed: number): ScenarioCombination[] {
+  const { library, theorem, id } = underTest;
   const axes = candidates(library, theorem, `theorem ${id}`, 'supplements');
-  const whyUnusable = unusableReasons(subject);
+  const whyUnusable = unusableReasons(underTest);
   return (axes.find(({ axis }) => axis === 'objective')?.scenarios ?? []).flatMap((objective) => {
     const restricted = axes.map((one) => (one.axis === 'objective' ? { ...one, scenarios: [objective] } : one));
     const order = ({ name }: ScenarioCombination): number => hash(seed, id, name) >>> 0;
@@ -121,15 +121,18 @@ export function supplementaryCombinations(subject: Subject, seed: number): Scena
 }
 
 /** Returns combinations of the theorem's scenarios that also satisfy further assumptions, such as those of one claim. */
-export function combinationsSatisfying(subject: Subject, assumptions: readonly string[]): ScenarioCombination[] {
-  const { library, theorem, id } = subject;
+export function combinationsSatisfying(
+  underTest: TheoremUnderTest,
+  assumptions: readonly string[],
+): ScenarioCombination[] {
+  const { library, theorem, id } = underTest;
   const needs = requirementsOf(library, { assumptions, claims: [] }, `theorem ${id}`);
   const axes = candidates(library, theorem, `theorem ${id}`).map(({ axis, scenarios }) => {
     const facts = needs.filter(({ assumption }) => assumption.axis === axis).map(({ requirement }) => requirement.fact);
     return { axis, scenarios: scenarios.filter(([, scenario]) => satisfiesAll(library, scenario, facts)) };
   });
   if (axes.some(({ scenarios }) => scenarios.length === 0)) return [];
-  const whyUnusable = unusableReasons(subject);
+  const whyUnusable = unusableReasons(underTest);
   return combinations(library, axes).filter((combination) => whyUnusable(combination) === undefined);
 }
 
@@ -146,11 +149,11 @@ function combinations(library: Library, axes: Candidates): ScenarioCombination[]
 }
 
 /** Returns a function that names the oracle that the theorem needs and a combination does not provide. */
-function unusableReasons(subject: Subject): (combination: ScenarioCombination) => string | undefined {
+function unusableReasons(underTest: TheoremUnderTest): (combination: ScenarioCombination) => string | undefined {
   const withAttempts = attemptBudget();
   return (combination) =>
-    missingOracle(subject, combination.name, (T) =>
-      withAttempts((attempts) => drawTrial(subject, combination, 1, 0, [T, T], {}, attempts)),
+    missingOracle(underTest, combination.name, (T) =>
+      withAttempts((attempts) => drawTestCase(underTest, combination, 1, 0, [T, T], {}, attempts)),
     );
 }
 
@@ -256,7 +259,7 @@ export interface TestCaseOptions {
   /** The smallest and the largest horizon. Default: the test range of the theorem. */
   readonly horizon?: readonly [number, number];
   /** Parts of the instance and parameters that are given. With given parameters, the conditions are not enforced. */
-  readonly fixed?: Partial<Trial>;
+  readonly fixed?: Partial<TestCase>;
   /** The number of draws that may violate the conditions. */
   readonly attempts?: number;
 }
@@ -277,9 +280,9 @@ interface RandomChoices {
  * The test cases of a theorem on some combinations of scenarios. Each satisfies the assumptions, ranges and conditions,
  * and shrinks to ones with fewer iterations, fewer coordinates and rounder numbers that also do.
  */
-export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
+export class TestCaseArbitrary extends fc.Arbitrary<TestCase> {
   constructor(
-    private readonly subject: Subject,
+    private readonly underTest: TheoremUnderTest,
     private readonly combinations: readonly ScenarioCombination[],
     private readonly options: TestCaseOptions = {},
   ) {
@@ -287,7 +290,7 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
   }
 
   /** @throws {@link NeverFits} if none of the combinations has an admissible test case. */
-  generate(random: fc.Random): fc.Value<Trial> {
+  generate(random: fc.Random): fc.Value<TestCase> {
     const { length } = this.combinations;
     const first = random.nextInt(0, length - 1);
     const withAttempts = attemptBudget();
@@ -300,31 +303,31 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
         if (!(error instanceof NeverFits || error instanceof FilterExhausted)) throw error;
         if (offset === length - 1)
           throw new NeverFits({
-            where: `theorem ${this.subject.id}`,
+            where: `theorem ${this.underTest.id}`,
             problem: error.problem,
             advice: CHECK_CONDITIONS,
           });
       }
   }
 
-  canShrinkWithoutContext(value: unknown): value is Trial {
+  canShrinkWithoutContext(value: unknown): value is TestCase {
     return typeof value === 'object' && value !== null && 'instance' in value && 'parameters' in value;
   }
 
-  shrink(testCase: Trial): fc.Stream<fc.Value<Trial>> {
+  shrink(testCase: TestCase): fc.Stream<fc.Value<TestCase>> {
     // A test case from beyond the test ranges may stay there.
-    const isWithinRanges = unlessRejected(() => admissible(this.subject, testCase));
-    const subject = isWithinRanges ? this.subject : withHypothesesAsRanges(this.subject);
+    const isWithinRanges = unlessRejected(() => admissible(this.underTest, testCase));
+    const underTest = isWithinRanges ? this.underTest : withHypothesesAsRanges(this.underTest);
     return fc
-      .stream(simplerTestCases(this.subject, testCase))
-      .filter((simpler) => unlessRejected(() => admissible(subject, simpler)) === true)
+      .stream(simplerTestCases(this.underTest, testCase))
+      .filter((simpler) => unlessRejected(() => admissible(underTest, simpler)) === true)
       .map((simpler) => new fc.Value(simpler, undefined));
   }
 
-  private draw(combination: ScenarioCombination, random: fc.Random, attempts: number): Trial {
-    const { subject, options } = this;
-    const { horizon = subject.theorem.horizon, fixed = {} } = options;
-    const choices = randomChoices(subject, combination);
+  private draw(combination: ScenarioCombination, random: fc.Random, attempts: number): TestCase {
+    const { underTest, options } = this;
+    const { horizon = underTest.theorem.horizon, fixed = {} } = options;
+    const choices = randomChoices(underTest, combination);
     let rejection: Error | undefined;
     let [outside, mismatches] = [0, 0];
     let reused: Pick<ComposedInstance, 'objective'> = {};
@@ -332,7 +335,7 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
       const { value } = choices.generate(random, EDGE_BIAS);
       const instance = { ...value.instance, ...reused, ...fixed.instance };
       try {
-        return { instance, parameters: parametersAt(subject, instance, value.positions, horizon, fixed.parameters) };
+        return { instance, parameters: parametersAt(underTest, instance, value.positions, horizon, fixed.parameters) };
       } catch (error) {
         if (!(error instanceof OutsideRegion || error instanceof InstanceError)) throw error;
         if (error instanceof OutsideRegion) outside++;
@@ -342,7 +345,7 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
       }
     }
     throw new NeverFits({
-      where: `theorem ${subject.id}`,
+      where: `theorem ${underTest.id}`,
       problem: `no admissible parameters were found in ${attempts} attempts on ${combination.name} (${rejection?.message})`,
       advice: CHECK_CONDITIONS,
     });
@@ -352,16 +355,19 @@ export class TestCaseArbitrary extends fc.Arbitrary<Trial> {
 const PLAIN_OBJECTS = { noNullPrototype: true } as const;
 
 /** Building an arbitrary takes as long as a draw, and the search draws thousands of test cases one by one. */
-const arbitraries = new WeakMap<ScenarioCombination, { subject: Subject; choices: fc.Arbitrary<RandomChoices> }>();
+const arbitraries = new WeakMap<
+  ScenarioCombination,
+  { underTest: TheoremUnderTest; choices: fc.Arbitrary<RandomChoices> }
+>();
 
-function randomChoices(subject: Subject, combination: ScenarioCombination): fc.Arbitrary<RandomChoices> {
-  if (arbitraries.get(combination)?.subject !== subject)
-    arbitraries.set(combination, { subject, choices: buildChoices(subject, combination) });
+function randomChoices(underTest: TheoremUnderTest, combination: ScenarioCombination): fc.Arbitrary<RandomChoices> {
+  if (arbitraries.get(combination)?.underTest !== underTest)
+    arbitraries.set(combination, { underTest, choices: buildChoices(underTest, combination) });
   return arbitraries.get(combination)!.choices;
 }
 
-function buildChoices(subject: Subject, { parts }: ScenarioCombination): fc.Arbitrary<RandomChoices> {
-  const { instance: ownData } = subject.theorem;
+function buildChoices(underTest: TheoremUnderTest, { parts }: ScenarioCombination): fc.Arbitrary<RandomChoices> {
+  const { instance: ownData } = underTest.theorem;
   const components = parts.map(([axis, name, scenario]) => [
     axis,
     arbitraryOf(scenario.instance).map((instance) => ({ scenario: name, instance })),
@@ -371,12 +377,12 @@ function buildChoices(subject: Subject, { parts }: ScenarioCombination): fc.Arbi
     PLAIN_OBJECTS,
   );
   return fc
-    .tuple(instance, looserConstant(subject), positionsArbitrary(subject))
+    .tuple(instance, looserConstant(underTest), positionsArbitrary(underTest))
     .map(([generated, looser, positions]) => ({ instance: { ...generated, ...looser }, positions }));
 }
 
 /** A third of the test cases declare one constant up to twice as loose as it is, which a bound must tolerate. */
-function looserConstant({ library, theorem, id }: Subject): fc.Arbitrary<Pick<ComposedInstance, 'slack'>> {
+function looserConstant({ library, theorem, id }: TheoremUnderTest): fc.Arbitrary<Pick<ComposedInstance, 'slack'>> {
   const facts = requirementsOf(library, theorem, `theorem ${id}`, 'all')
     .filter(
       ({ requirement, assumption }) => requirement.symbols.length > 0 && assumption.constants?.[0]?.is !== 'exact',
@@ -389,7 +395,7 @@ function looserConstant({ library, theorem, id }: Subject): fc.Arbitrary<Pick<Co
   return fc.noBias(fc.oneof({ weight: 2, arbitrary: fc.constant({}) }, { weight: 1, arbitrary: looser }));
 }
 
-function positionsArbitrary({ theorem }: Subject): fc.Arbitrary<Positions> {
+function positionsArbitrary({ theorem }: TheoremUnderTest): fc.Arbitrary<Positions> {
   const parameters = Object.entries(theorem.parameters).flatMap(([name, rule]) => {
     if (rule.kind === 'formula') return [];
     return [[name, positionArbitrary(rule.kind === 'choice' ? 'interior' : rule.isInteger ? 'integer' : 'real')]];
@@ -402,17 +408,17 @@ function positionsArbitrary({ theorem }: Subject): fc.Arbitrary<Positions> {
  *
  * @throws {@link NeverFits} if no admissible test case is found.
  */
-export function drawTrial(
-  subject: Subject,
+export function drawTestCase(
+  underTest: TheoremUnderTest,
   combination: ScenarioCombination,
   seed: number,
   index: number,
   horizon?: TestCaseOptions['horizon'],
   fixed?: TestCaseOptions['fixed'],
   attempts?: number,
-): Trial {
-  const testCases = new TestCaseArbitrary(subject, [combination], { horizon, fixed, attempts });
-  return fc.sample(testCases, { seed: hash(seed, subject.id, combination.name, index), numRuns: 1, examples: [] })[0];
+): TestCase {
+  const testCases = new TestCaseArbitrary(underTest, [combination], { horizon, fixed, attempts });
+  return fc.sample(testCases, { seed: hash(seed, underTest.id, combination.name, index), numRuns: 1, examples: [] })[0];
 }
 
 /**
@@ -421,17 +427,17 @@ export function drawTrial(
  * @param positions - A seed for random positions, or given ones. A parameter without one is in the middle of its range.
  */
 export function chooseParameters(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
   positions: ParameterChoices | number,
-  fixed: Trial['parameters'],
-): Trial['parameters'] | undefined {
-  const [, longest] = subject.theorem.horizon;
+  fixed: TestCase['parameters'],
+): TestCase['parameters'] | undefined {
+  const [, longest] = underTest.theorem.horizon;
   const chosen =
     typeof positions === 'number'
-      ? fc.sample(positionsArbitrary(subject), { seed: positions, numRuns: 1, examples: [] })[0]
+      ? fc.sample(positionsArbitrary(underTest), { seed: positions, numRuns: 1, examples: [] })[0]
       : positions;
-  return unlessRejected(() => parametersAt(subject, instance, chosen, [longest, longest], fixed));
+  return unlessRejected(() => parametersAt(underTest, instance, chosen, [longest, longest], fixed));
 }
 
 /** A draw violates a range or a condition of the theorem. Another draw may not. */
@@ -448,18 +454,18 @@ function unlessRejected<T>(compute: () => T): T | undefined {
 
 /** Converts positions to values, in the order in which the ranges of the parameters depend on each other. */
 function parametersAt(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
   positions: ParameterChoices,
   horizon: readonly [number, number],
-  fixed: Trial['parameters'] = {},
+  fixed: TestCase['parameters'] = {},
 ): Record<string, number> {
-  const { theorem, id } = subject;
-  const setup = buildSetup(subject, instance);
+  const { theorem, id } = underTest;
+  const setup = buildSetup(underTest, instance);
   const generated: Record<string, number> = {};
-  if (theorem.steps || subject.mentioned.has('T'))
+  if (theorem.steps || underTest.mentioned.has('T'))
     generated.T = fixed.T ?? integerAt(...horizon, (positions.T as number) ?? 0.5);
-  const constants = constantsOf(subject, instance, setup, floatField) as unknown as Record<string, number>;
+  const constants = constantsOf(underTest, instance, setup, floatField) as unknown as Record<string, number>;
   const scope = Object.assign(constants, generated);
   const bound = bindParameters(theorem.parameters, fixed, scope);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
@@ -476,7 +482,7 @@ function parametersAt(
       expectWithin(name, rule.hypothesis, scope, `theorem ${id}, testRanges.${name}`);
   }
   const free = Object.keys(fixed).length === 0;
-  const broken = free && brokenConditions(subject, { instance, parameters: generated }, setup).next().value;
+  const broken = free && brokenConditions(underTest, { instance, parameters: generated }, setup).next().value;
   if (broken) throw withoutStackTrace(() => new OutsideRegion(broken.text));
   return generated;
 }
@@ -495,8 +501,8 @@ function expectWithin(name: string, hypothesis: ParameterRule, scope: Record<str
 }
 
 /** Whether a trial lies within the test ranges of the parameters and satisfies the `where` conditions. */
-export function admissible(subject: Subject, trial: Trial): boolean {
-  return brokenConditions(subject, trial, buildSetup(subject, trial.instance)).next().value === undefined;
+export function admissible(underTest: TheoremUnderTest, testCase: TestCase): boolean {
+  return brokenConditions(underTest, testCase, buildSetup(underTest, testCase.instance)).next().value === undefined;
 }
 
 /** A hypothesis that a test case does not satisfy. */
@@ -509,20 +515,20 @@ export interface BrokenHypothesis {
 
 /** Yields every range, definition and condition that a test case does not satisfy. */
 export function* brokenConditions(
-  subject: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   setup: ProblemSetup,
-  rules = subject.theorem.parameters,
+  rules = underTest.theorem.parameters,
 ): Generator<BrokenHypothesis, undefined> {
-  const { theorem, id } = subject;
-  const scope = scopeOf(subject, trial, setup, floatField);
+  const { theorem, id } = underTest;
+  const scope = scopeOf(underTest, testCase, setup, floatField);
   const value = (formula: Expr): number => compile(formula, floatField)(scope) as unknown as number;
   for (const [name, rule] of Object.entries(rules)) {
     const broken = brokenRule(userName(name), rule, scope[name] as unknown as number, value);
     if (broken !== undefined) yield { hypothesis: userName(name), text: broken };
   }
   // A scenario certifies an infinite constant where it has no bound: the assumption is false there.
-  for (const { requirement } of requirementsOf(subject.library, theorem, `theorem ${id}`))
+  for (const { requirement } of requirementsOf(underTest.library, theorem, `theorem ${id}`))
     for (const symbol of requirement.symbols)
       if (floatField.toNumber(scope[symbol]) === Number.POSITIVE_INFINITY)
         yield { hypothesis: symbol, text: `${symbol} = Infinity` };

@@ -1,5 +1,5 @@
 /** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
-import type { Subject } from './experiment.js';
+import type { TheoremUnderTest } from './experiment.js';
 import type { ParameterRule, Theorem } from './theorem.js';
 
 /** The hypothesis on a parameter: its test range, unless the theorem states a wider one. */
@@ -12,9 +12,9 @@ export function hypothesesOf({ parameters }: Pick<Theorem, 'parameters'>): Theor
 }
 
 /** Returns a theorem under test whose parameters range over their whole hypotheses. */
-export const withHypothesesAsRanges = (subject: Subject): Subject => ({
-  ...subject,
-  theorem: { ...subject.theorem, parameters: hypothesesOf(subject.theorem) },
+export const withHypothesesAsRanges = (underTest: TheoremUnderTest): TheoremUnderTest => ({
+  ...underTest,
+  theorem: { ...underTest.theorem, parameters: hypothesesOf(underTest.theorem) },
 });
 
 /** The smallest and the largest horizon for which a theorem makes its claims. The largest may be infinite. */

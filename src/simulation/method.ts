@@ -61,7 +61,7 @@ export interface Method<P extends MethodParameters = MethodParameters> {
 }
 
 /** A method with formulas for its parameters, as a theorem names it: `heavyBall({ beta: '0.9' })`. */
-export interface Tuned {
+export interface ConfiguredMethod {
   readonly method: Method;
   readonly with: Readonly<Record<string, string>>;
 }
@@ -86,7 +86,7 @@ export const bindMethod = (method: Method, formulas: Readonly<Record<string, str
   ),
 });
 
-export type Tunable<P> = Method & ((formulas: { readonly [K in keyof P]?: string | number }) => Tuned);
+export type Tunable<P> = Method & ((formulas: { readonly [K in keyof P]?: string | number }) => ConfiguredMethod);
 
 const KINDS: readonly unknown[] = ['scalar', 'schedule', 'integer'] satisfies ParameterKind[];
 const isParameter: Check = (value) =>
@@ -143,11 +143,11 @@ export function method(definition: Method | UpdateRuleMethod): Tunable<MethodPar
 }
 
 /** A method, or just its update rule, which then also serves as its title. */
-export type MethodText = Method | Tuned | string | readonly string[];
+export type MethodText = Method | ConfiguredMethod | string | readonly string[];
 
 /** @param setting - What the theorem has declared, which decides how lines are read. */
-export function methodOf(text: MethodText, setting: RuleSetting = {}, where = 'method'): Method | Tuned {
-  if (typeof text !== 'string' && !Array.isArray(text)) return text as Method | Tuned;
+export function methodOf(text: MethodText, setting: RuleSetting = {}, where = 'method'): Method | ConfiguredMethod {
+  if (typeof text !== 'string' && !Array.isArray(text)) return text as Method | ConfiguredMethod;
   const steps = [text].flat() as string[];
   // Many theorems have the same lines, and can share their compiled code.
   const names = steps.flatMap((line) => parseStatements({ text: line, where })).flatMap(symbolsOfStatement);
@@ -199,7 +199,7 @@ function fromUpdateRule(
 }
 
 function tunable<const P extends MethodParameters>(definition: Method<P>): Tunable<P> {
-  const tuned = (formulas: Readonly<Record<string, string | number>>): Tuned => {
+  const tuned = (formulas: Readonly<Record<string, string | number>>): ConfiguredMethod => {
     // The names are validated by the theorem that uses the method. Doing so here would check its lines at import.
     return {
       method: tuned as unknown as Method,

@@ -9,7 +9,7 @@ import { BoundlabError, MissingOracleError, UnsupportedError } from '../common/e
 import { seededStreams } from '../numerics/random.js';
 import type { Facts } from '../problems/facts.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
-import { factsOf, prepare, type Subject, type Trial } from './experiment.js';
+import { factsOf, prepare, type TestCase, type TheoremUnderTest } from './experiment.js';
 import type { Method } from './method.js';
 import { requirementsOf } from './registry.js';
 
@@ -23,8 +23,12 @@ const cache = new WeakMap<Method, Map<string, string | undefined>>();
  *
  * @param draw - Returns a test case of the combination with a given horizon.
  */
-export function missingOracle(subject: Subject, combination: string, draw: (T: number) => Trial): string | undefined {
-  const { id, theorem, library } = subject;
+export function missingOracle(
+  underTest: TheoremUnderTest,
+  combination: string,
+  draw: (T: number) => TestCase,
+): string | undefined {
+  const { id, theorem, library } = underTest;
   const { method, measures, horizon } = theorem;
   if (!method) return undefined;
   const results = cache.get(method) ?? new Map<string, string | undefined>();
@@ -35,7 +39,7 @@ export function missingOracle(subject: Subject, combination: string, draw: (T: n
     if (!results.has(name)) {
       const T = Math.max(horizon[0], Math.min(PROBE_STEPS, horizon[1]));
       try {
-        prepare(subject, draw(T), 'float64', transform).run(seededStreams('lacking'));
+        prepare(underTest, draw(T), 'float64', transform).run(seededStreams('lacking'));
         results.set(name, undefined);
       } catch (error) {
         if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;

@@ -5,9 +5,9 @@ import { literal } from '../language/ir/build.js';
 import { compile } from '../language/ir/formula.js';
 import { type Moments, moments } from '../numerics/sampleMoments.js';
 import { rowScope } from './compare.js';
-import { type ComparedRow, comparedRows } from './comparisonRecords.js';
+import { type ComparisonRecord, comparisonRecords } from './comparisonRecords.js';
 import { type EffortOptions, effortOf } from './effort.js';
-import { floatField, type Observed, type Subject, scenarioLabel, type Trial } from './experiment.js';
+import { floatField, type Observed, scenarioLabel, type TestCase, type TheoremUnderTest } from './experiment.js';
 import { expectMemory } from './memory.js';
 import { type Entry, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, everyRun } from './theorem.js';
@@ -43,21 +43,21 @@ export class Simulation {
   private readonly entry: Entry;
 
   constructor(
-    readonly subject: Subject,
-    readonly trial: Trial,
+    readonly underTest: TheoremUnderTest,
+    readonly testCase: TestCase,
     options: SimulationOptions,
   ) {
     this.seed = options.seed ?? 1;
-    this.scenario = scenarioLabel(trial.instance);
-    this.outside = outsideTheorem(subject, trial);
-    this.runner = new TestRunner(subject, this.seed, effortOf({ level: options.level }));
-    this.entry = { trial, scenario: this.scenario, origin: 'case' };
-    this.runs = this.runner.isRandom(trial) ? (options.runs ?? RUNS) : 1;
-    expectMemory(`theorem ${subject.id}`, this.runs, trial.parameters.T ?? 0);
+    this.scenario = scenarioLabel(testCase.instance);
+    this.outside = outsideTheorem(underTest, testCase);
+    this.runner = new TestRunner(underTest, this.seed, effortOf({ level: options.level }));
+    this.entry = { testCase, scenario: this.scenario, origin: 'case' };
+    this.runs = this.runner.isRandom(testCase) ? (options.runs ?? RUNS) : 1;
+    expectMemory(`theorem ${underTest.id}`, this.runs, testCase.parameters.T ?? 0);
   }
 
   observed(run: number): Observed {
-    return this.runner.direct(this.trial, run);
+    return this.runner.direct(this.testCase, run);
   }
 
   /** The constants and parameters, without internal keys such as "@quadratic". */
@@ -75,33 +75,35 @@ export class Simulation {
   }
 
   /** Compares a claim in every row of one run, ignoring its quantifier. */
-  inRun(claim: Claim, run: number): ByRow<ComparedRow> {
+  inRun(claim: Claim, run: number): ByRow<ComparisonRecord> {
     const rowByRow = claim.quantifier.kind === 'rate' ? { ...claim, quantifier: everyRun, nonNegative: false } : claim;
-    return byRow(comparedRows(this.runner, rowByRow, this.entry, { run, as: 'every-run', outside: !!this.outside }));
+    return byRow(
+      comparisonRecords(this.runner, rowByRow, this.entry, { run, mode: 'every-run', outside: !!this.outside }),
+    );
   }
 
   /** For a claim about a rate: compares the fitted log-log slope of each run with the claimed one, and keeps the worst. */
-  slope(claim: Claim): ByRow<ComparedRow> {
+  slope(claim: Claim): ByRow<ComparisonRecord> {
     const runs = Array.from({ length: this.runs }, (_, run) =>
-      comparedRows(this.runner, claim, this.entry, { run, as: 'every-run' }),
+      comparisonRecords(this.runner, claim, this.entry, { run, mode: 'every-run' }),
     );
     return byRow(runs.flat().sort(byRatio));
   }
 
   /** Returns the exact expectation and how it was computed, or undefined if it is not available. */
-  expectation(claim: Claim): { testMethod: string; rows: ByRow<ComparedRow> } | undefined {
-    const exact = this.runner.exact(this.trial, averagedIn(claim));
+  expectation(claim: Claim): { testMethod: string; rows: ByRow<ComparisonRecord> } | undefined {
+    const exact = this.runner.exact(this.testCase, averagedIn(claim));
     if (exact instanceof UnsupportedError) return undefined;
-    const compared = comparedRows(this.runner, claim, this.entry, {
+    const compared = comparisonRecords(this.runner, claim, this.entry, {
       run: 0,
-      as: 'expectation',
+      mode: 'expectation',
       outside: !!this.outside,
     });
     return { testMethod: `exact expectation by ${exact.technique}`, rows: byRow(compared) };
   }
 
   /** Returns the comparisons of all runs for each row, from the best to the worst. */
-  ranked(claim: Claim): ByRow<readonly ComparedRow[]> {
+  ranked(claim: Claim): ByRow<readonly ComparisonRecord[]> {
     const runs = Array.from({ length: this.runs }, (_, run) => this.inRun(claim, run));
     return this.observed(0).rows.map((_, index) => {
       const compared = runs.flatMap((rows) => rows[index] ?? []);
@@ -110,25 +112,28 @@ export class Simulation {
   }
 
   /** Returns the comparison with the largest ratio for each row. */
-  worst(claim: Claim): { testMethod: string; rows: ByRow<ComparedRow> } {
+  worst(claim: Claim): { testMethod: string; rows: ByRow<ComparisonRecord> } {
     const testMethod = this.runs > 1 ? `the worst of ${this.runs} runs` : 'one run';
     return { testMethod, rows: this.ranked(claim).map((compared) => compared?.at(-1)) };
   }
 }
 
-function byRatio(a: ComparedRow, b: ComparedRow): number {
+function byRatio(a: ComparisonRecord, b: ComparisonRecord): number {
   return a.comparison.ratio - b.comparison.ratio;
 }
 
 /** The last comparison of each row. */
-function byRow(compared: readonly ComparedRow[]): ByRow<ComparedRow> {
-  const rows: (ComparedRow | undefined)[] = [];
-  for (const comparedRow of compared) rows[comparedRow.index] = comparedRow;
+function byRow(compared: readonly ComparisonRecord[]): ByRow<ComparisonRecord> {
+  const rows: (ComparisonRecord | undefined)[] = [];
+  for (const record of compared) rows[record.index] = record;
   return rows;
 }
 
 /** The sampled mean of the left side in a row, against the bound of its first run. */
-export function sampledMean(claim: Claim, compared: readonly ComparedRow[]): { sides: RunSides; summary: Moments } {
+export function sampledMean(
+  claim: Claim,
+  compared: readonly ComparisonRecord[],
+): { sides: RunSides; summary: Moments } {
   const summary = moments(Float64Array.from(compared, ({ comparison }) => comparison.left));
   const { right } = compared.reduce((first, other) => (other.run < first.run ? other : first)).comparison;
   const left = summary.mean;

@@ -12,7 +12,7 @@ import type { Stream } from '../numerics/random.js';
 import { floatsOf } from '../numerics/spaces/float64.js';
 import type { Scalar, Vector } from '../numerics/spaces/space.js';
 import type { AssumedCondition } from '../problems/assumption.js';
-import { aboutSubject } from '../problems/conditions/targets.js';
+import { withTarget } from '../problems/conditions/targets.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { CompiledCondition, DRAWS_SLOT } from './compile/condition.js';
 import { COUNT_SLOT, frameOf, type RunFrame } from './compile/frame.js';
@@ -33,7 +33,7 @@ const DRAWS_FOR_ALL = 500;
  * Searches for a violation of a condition at random points of a problem.
  *
  * @param constants - The values of the condition's constants.
- * @param subject - 'each' for every component, 'set' for feasible points only, or the name of an operator.
+ * @param target - 'each' for every component, 'set' for feasible points only, or the name of an operator.
  * @returns A description of the violation, or undefined if none was found.
  */
 export function findViolation(
@@ -41,24 +41,24 @@ export function findViolation(
   constants: Readonly<Record<string, number>>,
   setup: ProblemSetup,
   stream: Stream,
-  subject: string,
+  target: string,
 ): string | undefined {
-  const code = codeOf(condition, subject);
+  const code = codeOf(condition, target);
   const arena = sharedArena();
   return arena.during(() =>
-    new ConditionSearch(code, constants, setup, interpretFloat(setup, arena), stream, subject).from(0),
+    new ConditionSearch(code, constants, setup, interpretFloat(setup, arena), stream, target).from(0),
   );
 }
 
 const compiled = new WeakMap<AssumedCondition, Map<string, CompiledCondition>>();
 
-function codeOf(condition: AssumedCondition, subject: string): CompiledCondition {
+function codeOf(condition: AssumedCondition, target: string): CompiledCondition {
   const bySubject = compiled.get(condition) ?? new Map<string, CompiledCondition>();
   compiled.set(condition, bySubject);
-  let code = bySubject.get(subject);
+  let code = bySubject.get(target);
   if (!code) {
-    code = new CompiledCondition(aboutSubject(condition, subject), true);
-    bySubject.set(subject, code);
+    code = new CompiledCondition(withTarget(condition, target), true);
+    bySubject.set(target, code);
   }
   return code;
 }
@@ -83,7 +83,7 @@ class ConditionSearch {
     { objective: problem, noise }: ProblemSetup,
     private readonly interpretation: Interpretation,
     private readonly stream: Stream,
-    subject: string,
+    target: string,
   ) {
     const { layout: room, minimizerSlot: star, quantifiers } = code;
     const { space, vectorFrom, oracle } = interpretation;
@@ -91,14 +91,8 @@ class ConditionSearch {
     this.isExact = noise?.sampling !== undefined;
     // Assumptions on noise and on losses apply at feasible points only.
     const isOfSet =
-      subject === 'set' || this.isRandom || quantifiers.some(({ kind }) => kind === 'round') || code.usesProjection;
-    this.samples = new TestPoints(
-      problem!,
-      interpretation,
-      stream,
-      isOfSet && problem!.proximal !== undefined,
-      subject,
-    );
+      target === 'set' || this.isRandom || quantifiers.some(({ kind }) => kind === 'round') || code.usesProjection;
+    this.samples = new TestPoints(problem!, interpretation, stream, isOfSet && problem!.proximal !== undefined, target);
     this.values = { ...constants };
     const names = [
       ...Object.keys(constants),

@@ -29,10 +29,10 @@ import {
   type AsymptoticClaim,
   applyChange,
   type Claim,
+  type DeclaredCase,
   mapQuantifier,
   type Quantifier,
   type Relation,
-  type TestCase,
   type Theorem,
   type WorstCaseClaim,
 } from './theorem.js';
@@ -242,10 +242,10 @@ function claimOf(claim: Claim, typesetter: Typesetter, { works }: Library): Clai
   };
 }
 
-function caseOf(library: Library, testCase: TestCase): TestCaseStatement {
-  return { instance: composeInstance(library, testCase), params: testCase.parameters ?? {} };
+function caseOf(library: Library, declaredCase: DeclaredCase): TestCaseStatement {
+  return { instance: composeInstance(library, declaredCase), params: declaredCase.parameters ?? {} };
 }
 
-function casesOf(library: Library, on: TestCase | readonly TestCase[] | undefined): TestCaseStatement[] {
-  return on === undefined ? [] : [on].flat().map((testCase) => caseOf(library, testCase as TestCase));
+function casesOf(library: Library, on: DeclaredCase | readonly DeclaredCase[] | undefined): TestCaseStatement[] {
+  return on === undefined ? [] : [on].flat().map((declaredCase) => caseOf(library, declaredCase as DeclaredCase));
 }

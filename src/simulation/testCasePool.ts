@@ -10,7 +10,7 @@ import { hash } from '../numerics/random.js';
 import { requirement } from '../problems/assumption.js';
 import { chooseCombinations } from './chooseScenarios.js';
 import type { Effort } from './effort.js';
-import { buildSetup, factsOf, type Subject, scenarioLabel, trialOf } from './experiment.js';
+import { buildSetup, factsOf, resolveDeclaredCase, scenarioLabel, type TheoremUnderTest } from './experiment.js';
 import {
   attemptBudget,
   combinationsSatisfying,
@@ -21,7 +21,7 @@ import {
 } from './generateTestCase.js';
 import type { Library } from './registry.js';
 import type { Entry } from './testRunner.js';
-import type { TestCase } from './theorem.js';
+import type { DeclaredCase } from './theorem.js';
 
 /**
  * Returns the theorem's own examples, and the same number of generated test cases for each combination of scenarios.
@@ -30,10 +30,10 @@ import type { TestCase } from './theorem.js';
  * @param round - Other rounds generate other test cases.
  * @throws {@link NeverFits} if no combination has an admissible test case.
  */
-export function drawPool(subject: Subject, seed: number, effort: Effort, round = 0): Entry[] {
-  const { theorem, library, id } = subject;
-  const combinations = chooseCombinations(subject, scenarioCombinations(subject), effort.settings, seed);
-  const count = Math.max(effort.trialsEach, Math.round(effort.trials / combinations.length));
+export function drawPool(underTest: TheoremUnderTest, seed: number, effort: Effort, round = 0): Entry[] {
+  const { theorem, library, id } = underTest;
+  const combinations = chooseCombinations(underTest, scenarioCombinations(underTest), effort.settings, seed);
+  const count = Math.max(effort.testCasesEach, Math.round(effort.trials / combinations.length));
   const examples = caseEntries(library, theorem.tight).map((entry): Entry => ({ ...entry, origin: 'tight' }));
   const withAttempts = attemptBudget();
   const generated: Entry[] = [];
@@ -42,7 +42,7 @@ export function drawPool(subject: Subject, seed: number, effort: Effort, round =
     const combinationSeed = hash(seed, id, combination.name, 'round', round);
     try {
       generated.push(
-        ...withAttempts((attempts) => sampleCombination(subject, combination, combinationSeed, count, attempts)),
+        ...withAttempts((attempts) => sampleCombination(underTest, combination, combinationSeed, count, attempts)),
       );
     } catch (error) {
       if (!(error instanceof NeverFits)) throw error;
@@ -51,10 +51,10 @@ export function drawPool(subject: Subject, seed: number, effort: Effort, round =
   };
   for (const combination of combinations) draw(combination);
   for (const { assumes } of theorem.claims) {
-    const isCovered = (): boolean => generated.some((entry) => satisfies(subject, entry, assumes));
+    const isCovered = (): boolean => generated.some((entry) => satisfies(underTest, entry, assumes));
     if (assumes.length === 0 || isCovered()) continue;
     const order = ({ name }: ScenarioCombination): number => hash(seed, id, name, round) >>> 0;
-    for (const combination of combinationsSatisfying(subject, assumes).sort((a, b) => order(a) - order(b)))
+    for (const combination of combinationsSatisfying(underTest, assumes).sort((a, b) => order(a) - order(b)))
       if (!isCovered()) draw(combination);
   }
   if (generated.length === 0 && failure) throw failure;
@@ -62,8 +62,8 @@ export function drawPool(subject: Subject, seed: number, effort: Effort, round =
 }
 
 /** Whether a test case has the properties that some assumptions name. */
-function satisfies(subject: Subject, { trial }: Entry, assumptions: readonly string[]): boolean {
-  const facts = factsOf(subject.library, buildSetup(subject, trial.instance));
+function satisfies(underTest: TheoremUnderTest, { testCase }: Entry, assumptions: readonly string[]): boolean {
+  const facts = factsOf(underTest.library, buildSetup(underTest, testCase.instance));
   return assumptions.every((text) => requirement(text).fact in facts);
 }
 
@@ -71,21 +71,21 @@ function satisfies(subject: Subject, { trial }: Entry, assumptions: readonly str
 const SHORT = 4;
 
 function sampleCombination(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   combination: ScenarioCombination,
   seed: number,
   count: number,
   attempts: number,
 ): Entry[] {
-  const { claims, observe, horizon } = subject.theorem;
+  const { claims, observe, horizon } = underTest.theorem;
   const sample = (origin: Entry['origin'], numRuns: number, range: readonly [number, number]): Entry[] =>
     fc
-      .sample(new TestCaseArbitrary(subject, [combination], { horizon: range, attempts }), {
+      .sample(new TestCaseArbitrary(underTest, [combination], { horizon: range, attempts }), {
         seed: hash(seed, origin),
         numRuns,
         examples: [],
       })
-      .map((trial) => ({ trial, scenario: combination.name, origin }));
+      .map((testCase) => ({ testCase, scenario: combination.name, origin }));
   const [first, ...others] = sample('drawn', count, horizon);
   const hasExpectation = !observe && claims.some(({ quantifier }) => quantifier.kind === 'in-expectation');
   const short = hasExpectation ? sample('short', 1, [horizon[0], Math.max(horizon[0], SHORT)]) : [];
@@ -93,9 +93,9 @@ function sampleCombination(
 }
 
 /** Converts test cases that a theorem lists. */
-export function caseEntries(library: Library, on: TestCase | readonly TestCase[]): Entry[] {
-  return [on].flat().map((testCase) => {
-    const trial = trialOf(library, testCase as TestCase);
-    return { trial, scenario: scenarioLabel(trial.instance), origin: 'case' };
+export function caseEntries(library: Library, on: DeclaredCase | readonly DeclaredCase[]): Entry[] {
+  return [on].flat().map((declaredCase) => {
+    const testCase = resolveDeclaredCase(library, declaredCase as DeclaredCase);
+    return { testCase, scenario: scenarioLabel(testCase.instance), origin: 'case' };
   });
 }

@@ -1,5 +1,5 @@
 /**
- * Runs the test cases (`Trial`) of one theorem, and caches the runs.
+ * Runs the test cases of one theorem, and caches the runs.
  *
  * A run yields one row of measured values for each iteration. An expectation is computed exactly, by propagating
  * moments or by enumerating all sample paths, or it is estimated from an ensemble of sampled runs.
@@ -13,11 +13,18 @@ import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { Ensemble } from './ensemble.js';
 import { enumeratePaths } from './enumerate.js';
-import { type Observed, type Precision, type Prepared, prepare, type Subject, type Trial } from './experiment.js';
+import {
+  type Observed,
+  type Precision,
+  type Prepared,
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+} from './experiment.js';
 
 /** A test case with the names of its scenarios and its origin. */
 export interface Entry {
-  readonly trial: Trial;
+  readonly testCase: TestCase;
   readonly scenario: string;
   readonly origin: 'drawn' | 'short' | 'tight' | 'case' | 'worst';
 }
@@ -52,10 +59,10 @@ export class TestRunner {
   private readonly prepared = new Map<string, Prepared>();
   private readonly randomness = new Map<string, boolean>();
   private readonly identities = new Map<string, Identity>();
-  private readonly identityByObject = new WeakMap<Trial, Identity>();
+  private readonly identityByObject = new WeakMap<TestCase, Identity>();
 
   constructor(
-    readonly subject: Subject,
+    readonly underTest: TheoremUnderTest,
     readonly seed: number,
     readonly effort: Effort,
     /** Is applied to every problem setup before it runs. */
@@ -63,24 +70,24 @@ export class TestRunner {
   ) {}
 
   /** Returns one run in the given precision. `at` selects the iterations, by default all. */
-  direct(trial: Trial, run: number, precision: Precision = 'float64', at?: readonly number[]): Observed {
-    return getOrCompute(this.runs, this.cacheKey(trial, run, precision, at), () =>
-      this.prepare(trial, precision).run(this.streams(trial, run), at),
+  direct(testCase: TestCase, run: number, precision: Precision = 'float64', at?: readonly number[]): Observed {
+    return getOrCompute(this.runs, this.cacheKey(testCase, run, precision, at), () =>
+      this.prepare(testCase, precision).run(this.streams(testCase, run), at),
     );
   }
 
   /** Returns the constants and the parameters of a test case in float64. */
-  scope(trial: Trial): Prepared['scope'] {
-    return this.prepare(trial, 'float64').scope;
+  scope(testCase: TestCase): Prepared['scope'] {
+    return this.prepare(testCase, 'float64').scope;
   }
 
   /** Tests whether a run of the test case uses random numbers. */
-  isRandom(trial: Trial): boolean {
-    return getOrCompute(this.randomness, this.cacheKey(trial), () => {
+  isRandom(testCase: TestCase): boolean {
+    return getOrCompute(this.randomness, this.cacheKey(testCase), () => {
       let usesRandomness = false;
-      const watched = watchedStreams(this.streams(trial, 0), () => (usesRandomness = true));
-      const observed = this.prepare(trial, 'float64').run(watched);
-      this.runs.set(this.cacheKey(trial, 0, 'float64', undefined), observed);
+      const watched = watchedStreams(this.streams(testCase, 0), () => (usesRandomness = true));
+      const observed = this.prepare(testCase, 'float64').run(watched);
+      this.runs.set(this.cacheKey(testCase, 0, 'float64', undefined), observed);
       return usesRandomness;
     });
   }
@@ -91,25 +98,25 @@ export class TestRunner {
    * @param at - The iterations, by default all.
    */
   exact(
-    trial: Trial,
+    testCase: TestCase,
     lefts: readonly Expr[],
     precision: Precision = 'float64',
     at?: readonly number[],
   ): ExactExpectation | UnsupportedError {
     const affine = lefts.every((left) => isAffine(left, this.measured()));
-    return getOrCompute(this.expectations, this.cacheKey(trial, precision, affine, at), () => {
+    return getOrCompute(this.expectations, this.cacheKey(testCase, precision, affine, at), () => {
       const moments = affine
-        ? this.byMoments(trial, precision, at)
+        ? this.byMoments(testCase, precision, at)
         : new UnsupportedError('the claim is not affine in the measured quantities');
-      return moments instanceof UnsupportedError ? this.byEnumeration(trial, precision, moments, at) : moments;
+      return moments instanceof UnsupportedError ? this.byEnumeration(testCase, precision, moments, at) : moments;
     });
   }
 
-  ensemble(trial: Trial): Ensemble {
+  ensemble(testCase: TestCase): Ensemble {
     return getOrCompute(
       this.ensembles,
-      this.cacheKey(trial),
-      () => new Ensemble(this.prepare(trial, 'float64'), trial, this.identify(trial).streams),
+      this.cacheKey(testCase),
+      () => new Ensemble(this.prepare(testCase, 'float64'), testCase, this.identify(testCase).streams),
     );
   }
 
@@ -117,48 +124,55 @@ export class TestRunner {
    * Returns the random streams of one run. They depend only on the seed, the theorem's id and the data of the test
    * case.
    */
-  streams(trial: Trial, run: number): Streams {
-    return this.identify(trial).streams(run);
+  streams(testCase: TestCase, run: number): Streams {
+    return this.identify(testCase).streams(run);
   }
 
   /** Returns a short key for the caches. The data of a test case can be long, so it is serialized only once. */
-  private cacheKey(trial: Trial, ...more: readonly unknown[]): string {
-    return [this.identify(trial).number, ...more].join('|');
+  private cacheKey(testCase: TestCase, ...more: readonly unknown[]): string {
+    return [this.identify(testCase).number, ...more].join('|');
   }
 
-  private identify(trial: Trial): Identity {
-    let identity = this.identityByObject.get(trial);
+  private identify(testCase: TestCase): Identity {
+    let identity = this.identityByObject.get(testCase);
     if (!identity) {
-      const text = JSON.stringify(trial);
+      const text = JSON.stringify(testCase);
       identity = getOrCompute(this.identities, text, () => ({
         number: this.identities.size,
-        streams: streamsByRun(this.seed, this.subject.id, text),
+        streams: streamsByRun(this.seed, this.underTest.id, text),
       }));
-      this.identityByObject.set(trial, identity);
+      this.identityByObject.set(testCase, identity);
     }
     return identity;
   }
 
   private measured(): ReadonlySet<string> {
-    return new Set(this.subject.theorem.measures.map(({ symbol }) => symbol));
+    return new Set(this.underTest.theorem.measures.map(({ symbol }) => symbol));
   }
 
-  private byMoments(trial: Trial, precision: Precision, at?: readonly number[]): ExactExpectation | UnsupportedError {
+  private byMoments(
+    testCase: TestCase,
+    precision: Precision,
+    at?: readonly number[],
+  ): ExactExpectation | UnsupportedError {
     return catchUnsupported(() => {
-      const prepared = this.prepare(trial, `${precision} moments`);
-      return { technique: 'moments', paths: [{ probability: 1, observed: prepared.run(this.streams(trial, 0), at) }] };
+      const prepared = this.prepare(testCase, `${precision} moments`);
+      return {
+        technique: 'moments',
+        paths: [{ probability: 1, observed: prepared.run(this.streams(testCase, 0), at) }],
+      };
     });
   }
 
   private byEnumeration(
-    trial: Trial,
+    testCase: TestCase,
     precision: Precision,
     moments: UnsupportedError,
     at: readonly number[] | undefined,
   ): ExactExpectation | UnsupportedError {
-    const found = getOrCompute(this.enumerated, this.cacheKey(trial, precision, at), () =>
+    const found = getOrCompute(this.enumerated, this.cacheKey(testCase, precision, at), () =>
       catchUnsupported((): ExactExpectation => {
-        const prepared = this.prepare(trial, precision);
+        const prepared = this.prepare(testCase, precision);
         const paths: RunPath[] = [];
         let observed: Observed;
         enumeratePaths(
@@ -167,7 +181,7 @@ export class TestRunner {
             observed = prepared.run(streams, at);
           },
           (probability) => paths.push({ probability, observed }),
-          this.streams(trial, 0).of('enumeration'),
+          this.streams(testCase, 0).of('enumeration'),
         );
         return { technique: 'enumeration', paths };
       }),
@@ -175,9 +189,9 @@ export class TestRunner {
     return found instanceof UnsupportedError ? new UnsupportedError(`${moments.message}; ${found.message}`) : found;
   }
 
-  private prepare(trial: Trial, mode: Parameters<typeof prepare>[2]): Prepared {
-    return getOrCompute(this.prepared, this.cacheKey(trial, mode), () =>
-      prepare(this.subject, trial, mode, this.transform),
+  private prepare(testCase: TestCase, mode: Parameters<typeof prepare>[2]): Prepared {
+    return getOrCompute(this.prepared, this.cacheKey(testCase, mode), () =>
+      prepare(this.underTest, testCase, mode, this.transform),
     );
   }
 }

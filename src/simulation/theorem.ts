@@ -17,7 +17,7 @@ import type { InstanceGenerator } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario, ScenarioInstance } from '../problems/scenario.js';
 import type { Measure } from './measure.js';
-import type { BoundMethod, Method, Oracle, Tuned } from './method.js';
+import type { BoundMethod, ConfiguredMethod, Method, Oracle } from './method.js';
 import type { Proof } from './proof.js';
 import type { DeclaredStanding } from './standing.js';
 
@@ -164,12 +164,12 @@ export type ParameterRule<F = Expr> = (
 };
 
 /** The values of symbols in one row, as numbers or as scalars of the run's arithmetic. */
-export type ObservedRow = Readonly<Record<string, number | Scalar>>;
+export type Measurements = Readonly<Record<string, number | Scalar>>;
 
 /** The measured values of one run: its constants, and one row for each iteration. */
 export interface Observation {
-  readonly constants: ObservedRow;
-  readonly rows: readonly ObservedRow[];
+  readonly constants: Measurements;
+  readonly rows: readonly Measurements[];
   /** Absolute rounding errors of symbols, in each row, where they are known. */
   readonly roundingErrors?: Readonly<Record<string, number>>;
 }
@@ -196,7 +196,7 @@ export interface Machine {
 }
 
 /** A test case as a theorem file gives it: instances of scenarios, the theorem's own data, and parameters. */
-export interface TestCase {
+export interface DeclaredCase {
   readonly objective?: ScenarioInstance;
   readonly noise?: ScenarioInstance;
   readonly network?: ScenarioInstance;
@@ -231,7 +231,7 @@ export interface Change {
 
 export interface Mutant extends Change {
   /** The test cases on which it fails. Default: the test cases of the theorem. */
-  readonly on?: TestCase | readonly TestCase[];
+  readonly on?: DeclaredCase | readonly DeclaredCase[];
 }
 
 export interface Ablation extends Change {
@@ -239,7 +239,7 @@ export interface Ablation extends Change {
   readonly drops: string;
   /** The conditions among them. */
   readonly droppedConditions?: readonly Expr[];
-  readonly on: TestCase | readonly TestCase[];
+  readonly on: DeclaredCase | readonly DeclaredCase[];
 }
 
 /** A claim about the exact worst case over the whole class, at the best value of a parameter where one is chosen. */
@@ -357,7 +357,7 @@ export interface Theorem {
   /** A theorem of the handbook without a tier belongs to the supplement. */
   readonly tier?: 'core';
   /** A test case whose horizon is the first at which the convergence bound is below the trivial one. */
-  readonly informativeFrom?: TestCase;
+  readonly informativeFrom?: DeclaredCase;
   /** The description, unit and LaTeX of the theorem's own symbols. */
   readonly symbolInfo: Readonly<Record<string, SymbolInfo>>;
   /** The equations of each name in `where`. Unless the theorem is about data, its formulas contain their values instead. */
@@ -419,7 +419,9 @@ export interface Theorem {
    * A custom experiment. `twoRunsOf` is set if it measures the distance between two runs of a method from different
    * initial points.
    */
-  readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & { readonly twoRunsOf?: Tuned };
+  readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
+    readonly twoRunsOf?: ConfiguredMethod;
+  };
   /** 'any' if `observe` computes in the arithmetic it is given. */
   readonly precision: 'float64' | 'any';
   /** The units of symbols that have no standard unit. */
@@ -427,7 +429,7 @@ export interface Theorem {
   readonly claims: readonly Claim[];
   readonly worstCaseClaims: readonly WorstCaseClaim[];
   readonly asymptoticClaims: readonly AsymptoticClaim[];
-  readonly tight: readonly TestCase[];
+  readonly tight: readonly DeclaredCase[];
   readonly mutants: readonly Mutant[];
   readonly ablations: readonly Ablation[];
   /** The `demo` field as it was written. `parseDemo` validates it. */

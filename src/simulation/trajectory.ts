@@ -16,7 +16,7 @@ import type { Interpretation } from './interpret.js';
 import type { Measure, Observer, RunView } from './measure.js';
 import type { BoundMethod, Method, MethodContext } from './method.js';
 import { parameterFormula } from './method.js';
-import type { ObservedRow } from './theorem.js';
+import type { Measurements } from './theorem.js';
 import { MEASURE_ROUNDING } from './tolerances.js';
 
 export interface TrajectoryPlan {
@@ -32,13 +32,13 @@ export interface TrajectoryPlan {
   /** Also give the absolute rounding error of each symbol, in float64. */
   readonly roundingErrors: boolean;
   /** Receives the last row of each of those iterations, and stops the run by returning true. */
-  readonly until?: (row: ObservedRow) => boolean | undefined;
+  readonly until?: (measurements: Measurements) => boolean | undefined;
 }
 
 export interface Trajectory {
   /** The values measured at k = 0, each under its `initialKey`. */
-  readonly initial: ObservedRow;
-  readonly rows: readonly ObservedRow[];
+  readonly initial: Measurements;
+  readonly rows: readonly Measurements[];
   /** The absolute rounding errors of the symbols in each row. */
   readonly roundingErrors: readonly RoundingErrors[];
 }
@@ -141,7 +141,7 @@ export function trajectory(
   for (const one of observers) if (one.each) each.push(one.each);
 
   const { names, first, before } = symbolsFor(plan.measures);
-  const rows: ObservedRow[] = [];
+  const rows: Measurements[] = [];
   const roundingErrors: RoundingErrors[] = [];
   let initial: Record<string, Scalar> = {};
   let valuesBefore: Measured[] = [];

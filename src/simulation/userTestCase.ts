@@ -1,7 +1,7 @@
 /**
  * Validates and completes a test case that the user gives, and finds the hypotheses that it violates.
  *
- * A complete test case (`Trial`) has parameters and an instance for each axis that the theorem needs: objective, noise,
+ * A complete test case has parameters and an instance for each axis that the theorem needs: objective, noise,
  * network or compressor. Each instance belongs to a scenario, which generates such instances and certifies their
  * properties (facts). A tight case is a test case that the theorem lists because it attains the bound.
  */
@@ -20,22 +20,22 @@ import {
   factsOf,
   floatField,
   type NamedInstance,
-  type Subject,
-  type Trial,
-  trialOf,
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
 } from './experiment.js';
 import {
   type BrokenHypothesis,
   brokenConditions,
-  drawTrial,
+  drawTestCase,
   NeverFits,
   type ScenarioCombination,
   scenarioCombinations,
 } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf } from './hypotheses.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
-import { type Claim, firstAsymptoticIndex, type TestCase } from './theorem.js';
-import { auditTrial } from './validateScenario.js';
+import { type Claim, type DeclaredCase, firstAsymptoticIndex } from './theorem.js';
+import { auditTestCase } from './validateScenario.js';
 
 /** A test case from the user: the JSON data of a counterexample, or some parts that are to be completed. */
 export interface UserTestCase {
@@ -53,61 +53,70 @@ const PARTS = [...AXES, 'own'] as const;
 const numbers = recordOf(number, 'a number');
 
 /** Returns the test case of `replay`. Nothing is generated, so the instance and the parameters must be complete. */
-export function exactTrial(subject: Subject, given: UserTestCase): Trial {
-  const instance = composedOf(subject, given);
+export function exactTestCase(underTest: TheoremUnderTest, given: UserTestCase): TestCase {
+  const instance = composedOf(underTest, given);
   if (!instance) throw new InstanceError({ where: 'instance', problem: 'no instance was given', advice: SEE_EXAMPLES });
-  const missing = neededParts(subject).find((part) => instance[part] === undefined);
+  const missing = neededParts(underTest).find((part) => instance[part] === undefined);
   if (missing)
     throw new InstanceError({
       where: 'instance',
-      problem: `the field "${missing}" is missing, and ${subject.id} needs it`,
+      problem: `the field "${missing}" is missing, and ${underTest.id} needs it`,
       advice: SEE_EXAMPLES,
     });
-  const parameters = parametersOf(subject, given);
-  if (subject.theorem.method && parameters.T === undefined)
+  const parameters = parametersOf(underTest, given);
+  if (underTest.theorem.method && parameters.T === undefined)
     throw new InstanceError({
       where: 'params',
       problem: 'the horizon T (the number of iterations) is missing',
       advice: 'Add T to the parameters.',
     });
-  return expectHypotheses(subject, { instance, parameters }, given, ruledOut);
+  return expectHypotheses(underTest, { instance, parameters }, given, ruledOut);
 }
 
 /**
  * Returns the test case of `run`. Missing parts come from the theorem's tight case if no problem is given, and are
  * generated otherwise.
  */
-export function completedTrial(subject: Subject, given: UserTestCase, seed: number): Trial {
-  const instance = composedOf(subject, given);
-  const parameters = parametersOf(subject, given);
-  const tight = longest(subject.theorem.tight);
-  const why = subject.theorem.horizonHypothesis && parameters.T !== undefined ? ruledOut : outsideTheorem;
+export function completeTestCase(underTest: TheoremUnderTest, given: UserTestCase, seed: number): TestCase {
+  const instance = composedOf(underTest, given);
+  const parameters = parametersOf(underTest, given);
+  const tight = longest(underTest.theorem.tight);
+  const why = underTest.theorem.horizonHypothesis && parameters.T !== undefined ? ruledOut : outsideTheorem;
   if (!instance && !given.scenario && tight) {
-    const trial = trialOf(subject.library, tight);
+    const testCase = resolveDeclaredCase(underTest.library, tight);
     const fits = Object.keys(parameters).length === 0;
-    if (fits) return trial;
-    const requested = withDefaults(subject.theorem.parameters, parameters, trial.parameters);
-    const bound = bindTrial(subject, { ...trial, parameters: requested });
-    const overridden = { ...trial, parameters: { ...trial.parameters, ...bound.parameters } };
+    if (fits) return testCase;
+    const requested = withDefaults(underTest.theorem.parameters, parameters, testCase.parameters);
+    const bound = bindTestCase(underTest, { ...testCase, parameters: requested });
+    const overridden = { ...testCase, parameters: { ...testCase.parameters, ...bound.parameters } };
     // The conditions of the theorem may call for another problem, such as one with more components.
-    const isUnfit = !given.outside && why(subject, overridden)?.startsWith('"');
-    return expectHypotheses(subject, (isUnfit && fittingTrial(subject, requested, seed)) || overridden, given, why);
+    const isUnfit = !given.outside && why(underTest, overridden)?.startsWith('"');
+    return expectHypotheses(
+      underTest,
+      (isUnfit && fittingTestCase(underTest, requested, seed)) || overridden,
+      given,
+      why,
+    );
   }
-  const combination = combinationOf(subject, given, instance);
+  const combination = combinationOf(underTest, given, instance);
   const fixed = { instance: { slack: undefined, ...instance }, parameters };
-  return expectHypotheses(subject, drawTrial(subject, combination, seed, 0, undefined, fixed), given, why);
+  return expectHypotheses(underTest, drawTestCase(underTest, combination, seed, 0, undefined, fixed), given, why);
 }
 
 /** Draws from each scenario in the search for a problem that fits given parameters. */
 const FITTING_DRAWS = 4;
 
 /** A random problem on which the given parameters satisfy the conditions of the theorem, if one is found. */
-function fittingTrial(subject: Subject, parameters: Trial['parameters'], seed: number): Trial | undefined {
+function fittingTestCase(
+  underTest: TheoremUnderTest,
+  parameters: TestCase['parameters'],
+  seed: number,
+): TestCase | undefined {
   for (let draw = 0; draw < FITTING_DRAWS; draw++)
-    for (const combination of scenarioCombinations(subject)) {
+    for (const combination of scenarioCombinations(underTest)) {
       try {
-        const trial = drawTrial(
-          subject,
+        const testCase = drawTestCase(
+          underTest,
           combination,
           seed,
           draw,
@@ -115,7 +124,7 @@ function fittingTrial(subject: Subject, parameters: Trial['parameters'], seed: n
           { instance: { slack: undefined }, parameters },
           1,
         );
-        if (outsideTheorem(subject, trial) === undefined) return trial;
+        if (outsideTheorem(underTest, testCase) === undefined) return testCase;
       } catch (error) {
         if (!(error instanceof NeverFits)) throw error;
       }
@@ -123,9 +132,9 @@ function fittingTrial(subject: Subject, parameters: Trial['parameters'], seed: n
   return undefined;
 }
 
-function longest(cases: readonly TestCase[]): TestCase | undefined {
-  const horizon = ({ parameters }: TestCase): number => parameters?.T ?? 0;
-  return cases.reduce<TestCase | undefined>(
+function longest(cases: readonly DeclaredCase[]): DeclaredCase | undefined {
+  const horizon = ({ parameters }: DeclaredCase): number => parameters?.T ?? 0;
+  return cases.reduce<DeclaredCase | undefined>(
     (best, other) => (best && horizon(best) >= horizon(other) ? best : other),
     undefined,
   );
@@ -133,12 +142,12 @@ function longest(cases: readonly TestCase[]): TestCase | undefined {
 
 const SEE_EXAMPLES = '`boundlab show ID` and saved counterexamples have examples of instances.';
 
-function neededParts({ theorem, library, id }: Subject): (typeof PARTS)[number][] {
+function neededParts({ theorem, library, id }: TheoremUnderTest): (typeof PARTS)[number][] {
   const axes = candidates(library, theorem, `theorem ${id}`).map(({ axis }) => axis);
   return theorem.instance ? [...axes, 'own'] : axes;
 }
 
-function composedOf(subject: Subject, { instance, scenario }: UserTestCase): ComposedInstance | undefined {
+function composedOf(underTest: TheoremUnderTest, { instance, scenario }: UserTestCase): ComposedInstance | undefined {
   if (instance === undefined) return undefined;
   if (instance === null || typeof instance !== 'object' || Array.isArray(instance))
     throw new InstanceError({
@@ -149,12 +158,12 @@ function composedOf(subject: Subject, { instance, scenario }: UserTestCase): Com
     });
   const fields: readonly string[] = [...PARTS, 'slack', 'overrides'];
   const parts = Object.keys(instance).filter((key) => fields.includes(key));
-  const composed = (parts.length > 0 ? instance : bare(subject, instance, scenario)) as ComposedInstance;
+  const composed = (parts.length > 0 ? instance : bare(underTest, instance, scenario)) as ComposedInstance;
   const extra = Object.keys(composed).find((key) => !fields.includes(key));
   if (extra !== undefined)
     throw new InstanceError({
       where: 'instance',
-      problem: `unknown field "${extra}"; the fields are ${neededParts(subject).join(', ')}`,
+      problem: `unknown field "${extra}"; the fields are ${neededParts(underTest).join(', ')}`,
       advice: SEE_EXAMPLES,
     });
   for (const name of ['slack', 'overrides'] as const) {
@@ -163,27 +172,27 @@ function composedOf(subject: Subject, { instance, scenario }: UserTestCase): Com
       throw new InstanceError({ where: `instance, ${name}`, expected, received: formatValue(composed[name]) });
   }
   const located = AXES.flatMap((axis) =>
-    composed[axis] === undefined ? [] : [[axis, validateComponent(subject, axis, composed[axis])] as const],
+    composed[axis] === undefined ? [] : [[axis, validateComponent(underTest, axis, composed[axis])] as const],
   );
   const validated: ComposedInstance = { ...composed, ...Object.fromEntries(located) };
-  if (subject.theorem.instance && composed.own !== undefined)
-    checkHypotheses(subject.theorem.instance, composed.own, 'instance, own');
-  if (located.some(([, { beyond }]) => beyond)) auditTrial(subject, { instance: validated, parameters: {} });
+  if (underTest.theorem.instance && composed.own !== undefined)
+    checkHypotheses(underTest.theorem.instance, composed.own, 'instance, own');
+  if (located.some(([, { beyond }]) => beyond)) auditTestCase(underTest, { instance: validated, parameters: {} });
   return validated;
 }
 
 /** Wraps the bare data of one scenario, or of the theorem's own instance. */
-function bare(subject: Subject, instance: object, scenario: string | undefined): ComposedInstance {
+function bare(underTest: TheoremUnderTest, instance: object, scenario: string | undefined): ComposedInstance {
   if (scenario) {
-    const { axis } = scenarioNamed(subject.library, scenario, 'scenario');
+    const { axis } = scenarioNamed(underTest.library, scenario, 'scenario');
     return { [axis]: { scenario, instance } };
   }
-  if (subject.theorem.instance && neededParts(subject).length === 1) return { own: instance };
+  if (underTest.theorem.instance && neededParts(underTest).length === 1) return { own: instance };
   return instance as ComposedInstance;
 }
 
 /** Validates one component. If it is outside the generated range, it is marked so that its constants are tested. */
-function validateComponent({ library }: Subject, axis: string, located: NamedInstance): NamedInstance {
+function validateComponent({ library }: TheoremUnderTest, axis: string, located: NamedInstance): NamedInstance {
   const where = `instance, ${axis}`;
   if (located === null || typeof located !== 'object' || typeof located.scenario !== 'string')
     throw new InstanceError({
@@ -211,7 +220,10 @@ function validateComponent({ library }: Subject, axis: string, located: NamedIns
 }
 
 /** Validates the given parameters, and adds the horizon to them as T. */
-export function parametersOf({ theorem, id }: Subject, { params, horizon }: UserTestCase): Record<string, number> {
+export function parametersOf(
+  { theorem, id }: TheoremUnderTest,
+  { params, horizon }: UserTestCase,
+): Record<string, number> {
   const where = 'params';
   if (typeof (params ?? {}) !== 'object' || Array.isArray(params))
     throw new InstanceError({
@@ -235,28 +247,28 @@ export function parametersOf({ theorem, id }: Subject, { params, horizon }: User
 
 /** A combination of scenarios that contains the given ones. */
 export function combinationOf(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   { scenario, outside }: UserTestCase,
   instance: ComposedInstance | undefined,
 ): ScenarioCombination {
   const requested = [scenario, ...AXES.map((axis) => instance?.[axis]?.scenario)].filter((name) => name !== undefined);
-  for (const name of requested) scenarioNamed(subject.library, name, 'scenario');
-  const all = scenarioCombinations(subject);
+  for (const name of requested) scenarioNamed(underTest.library, name, 'scenario');
+  const all = scenarioCombinations(underTest);
   const found = all.find(({ parts }) => requested.every((name) => parts.some(([, part]) => part === name)));
   if (found) return found;
   const names = [...new Set(all.flatMap(({ parts }) => parts.map(([, name]) => name)))];
   const mayBeUntested = (name: string): boolean => {
-    const { demoOnly, onlyFor = [] } = subject.library.scenarios[name];
+    const { demoOnly, onlyFor = [] } = underTest.library.scenarios[name];
     return demoOnly || onlyFor.length > 0;
   };
   // The tested combinations are not the full product, so valid scenarios may never occur together.
   if (!outside && requested.some((name) => !names.includes(name) && !mayBeUntested(name)))
     throw new InstanceError({
       where: 'scenario',
-      problem: `${requested.join(' + ')} does not satisfy the assumptions of ${subject.id}`,
+      problem: `${requested.join(' + ')} does not satisfy the assumptions of ${underTest.id}`,
       advice: `Use one of ${listed(names)}, or add --ignore-assumptions to run it anyway.`,
     });
-  const replaced = requested.map((name) => [name, scenarioNamed(subject.library, name, 'scenario')] as const);
+  const replaced = requested.map((name) => [name, scenarioNamed(underTest.library, name, 'scenario')] as const);
   const parts = all[0].parts.map(([axis, ...own]) => [
     axis,
     ...(replaced.find(([, other]) => other.axis === axis) ?? own),
@@ -265,39 +277,44 @@ export function combinationOf(
 }
 
 /** Binds the parameters of a test case with the constants of its problem. */
-function bindTrial(subject: Subject, { instance, parameters }: Trial): Trial {
-  const constants = constantsOf(subject, instance, buildSetup(subject, instance), floatField);
+function bindTestCase(underTest: TheoremUnderTest, { instance, parameters }: TestCase): TestCase {
+  const constants = constantsOf(underTest, instance, buildSetup(underTest, instance), floatField);
   const values = constants as unknown as Record<string, number>;
-  return { instance, parameters: bindParameters(subject.theorem.parameters, parameters, values) };
+  return { instance, parameters: bindParameters(underTest.theorem.parameters, parameters, values) };
 }
 
-function expectHypotheses(subject: Subject, given: Trial, { outside }: UserTestCase, why = outsideTheorem): Trial {
-  const hasDefined = definedParameters(subject.theorem.parameters, given.parameters).length > 0;
-  const trial = hasDefined ? bindTrial(subject, given) : given;
-  const broken = outside ? undefined : why(subject, trial);
+function expectHypotheses(
+  underTest: TheoremUnderTest,
+  given: TestCase,
+  { outside }: UserTestCase,
+  why = outsideTheorem,
+): TestCase {
+  const hasDefined = definedParameters(underTest.theorem.parameters, given.parameters).length > 0;
+  const testCase = hasDefined ? bindTestCase(underTest, given) : given;
+  const broken = outside ? undefined : why(underTest, testCase);
   if (broken !== undefined)
     throw new InstanceError({
-      where: `theorem ${subject.id}`,
+      where: `theorem ${underTest.id}`,
       problem: `the hypotheses do not hold: ${broken}`,
       advice: 'Add --ignore-assumptions to run it anyway.',
     });
-  return trial;
+  return testCase;
 }
 
 /** Describes the first hypothesis that a test case violates, if any. */
-export function outsideTheorem(subject: Subject, trial: Trial): string | undefined {
-  return violatedHypotheses(subject, trial).next().value?.text;
+export function outsideTheorem(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
+  return violatedHypotheses(underTest, testCase).next().value?.text;
 }
 
 /** Does the same, and also checks the hypothesis on the horizon. */
-export function ruledOut(subject: Subject, trial: Trial): string | undefined {
-  const { T } = trial.parameters;
-  const [low, high] = claimedHorizons(subject.theorem);
+export function ruledOut(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
+  const { T } = testCase.parameters;
+  const [low, high] = claimedHorizons(underTest.theorem);
   const isBeyond = T !== undefined && (T < low || T > high);
   return (
-    outsideTheorem(subject, trial) ??
+    outsideTheorem(underTest, testCase) ??
     (isBeyond
-      ? `${symbolText(subject.theorem, 'T')} = ${T}, not in ${low}..${Number.isFinite(high) ? high : 'inf'}`
+      ? `${symbolText(underTest.theorem, 'T')} = ${T}, not in ${low}..${Number.isFinite(high) ? high : 'inf'}`
       : undefined)
   );
 }
@@ -306,10 +323,13 @@ export function ruledOut(subject: Subject, trial: Trial): string | undefined {
 export const EXACT_GRADIENTS = 'exact gradients';
 
 /** Yields all hypotheses that a test case violates: assumptions, overridden constants, ranges and conditions. */
-export function* violatedHypotheses(subject: Subject, trial: Trial): Generator<BrokenHypothesis, undefined> {
-  const { library, theorem, id } = subject;
-  const { instance } = trial;
-  const setup = buildSetup(subject, instance);
+export function* violatedHypotheses(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+): Generator<BrokenHypothesis, undefined> {
+  const { library, theorem, id } = underTest;
+  const { instance } = testCase;
+  const setup = buildSetup(underTest, instance);
   const certified = factsOf(library, setup);
   const requirements = requirementsOf(library, theorem, `theorem ${id}`);
   const noise = instance.noise?.scenario;
@@ -335,12 +355,12 @@ export function* violatedHypotheses(subject: Subject, trial: Trial): Generator<B
     }
   }
   // The conditions cannot be evaluated if a constant has no value.
-  if (hasConstants) yield* brokenConditions(subject, trial, setup, hypothesesOf(theorem));
+  if (hasConstants) yield* brokenConditions(underTest, testCase, setup, hypothesesOf(theorem));
 }
 
 /** 'smooth(L)@each' */
-function textOf({ property, symbols, subject }: Requirement): string {
-  return `${property}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${subject ? `@${subject}` : ''}`;
+function textOf({ property, symbols, target }: Requirement): string {
+  return `${property}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${target ? `@${target}` : ''}`;
 }
 
 /**
@@ -348,7 +368,7 @@ function textOf({ property, symbols, subject }: Requirement): string {
  *
  * @throws InstanceError for any other index.
  */
-export function claimNumber({ theorem, id }: Subject, index: number): Claim {
+export function claimNumber({ theorem, id }: TheoremUnderTest, index: number): Claim {
   const claim = Number.isInteger(index) ? theorem.claims[index] : undefined;
   const extreme = theorem.worstCaseClaims[index - theorem.claims.length];
   if (!claim && extreme)

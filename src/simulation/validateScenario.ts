@@ -14,7 +14,7 @@ import { sample } from '../problems/generators.js';
 import type { Problem } from '../problems/problem.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
-import { buildSetup, type Subject, type Trial } from './experiment.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from './experiment.js';
 import { type Library, satisfiesAll, scenarioNamed } from './registry.js';
 import { findViolation } from './spotCheckCondition.js';
 import { catchUnsupported } from './testRunner.js';
@@ -93,18 +93,18 @@ function expectObjective({ objective: problem }: ProblemSetup, name: string): vo
  *
  * @throws ScenarioError if one of them is false.
  */
-export function auditTrial(subject: Subject, { instance }: Trial): void {
-  const setup = buildSetup(subject, instance);
+export function auditTestCase(underTest: TheoremUnderTest, { instance }: TestCase): void {
+  const setup = buildSetup(underTest, instance);
   for (const axis of AXES) {
     const located = instance[axis];
     if (!located) continue;
     for (const [property, constants] of Object.entries(setup[axis]?.facts ?? {})) {
-      const violation = violationOf(subject.library, setup, property, constants, `scenario ${located.scenario}`);
+      const violation = violationOf(underTest.library, setup, property, constants, `scenario ${located.scenario}`);
       if (violation === undefined) continue;
       throw new ScenarioError({
         where: `scenario ${located.scenario}`,
         problem: `the scenario declares ${property}(${constants.join(', ')}), but ${violation}`,
-        advice: `${located.beyond ? 'This instance is outside the range that the scenario generates.' : `The scenario is wrong, not ${subject.id}.`} Instance: ${JSON.stringify(located.instance)}`,
+        advice: `${located.beyond ? 'This instance is outside the range that the scenario generates.' : `The scenario is wrong, not ${underTest.id}.`} Instance: ${JSON.stringify(located.instance)}`,
       });
     }
   }
@@ -117,7 +117,7 @@ function violationOf(
   constants: readonly number[],
   where: string,
 ): string | undefined {
-  const [property, subject = ''] = fact.split('@');
+  const [property, target = ''] = fact.split('@');
   const assumption = ownValue(library.assumptions, property);
   if (!assumption)
     throw new DefinitionError({
@@ -130,7 +130,7 @@ function violationOf(
   const nanReason = notANumber(setup.objective);
   if (nanReason) return nanReason;
   const found = catchUnsupported(() =>
-    testAssumption(assumption, setup, constants, stream('audit', where, fact), subject),
+    testAssumption(assumption, setup, constants, stream('audit', where, fact), target),
   );
   return found instanceof UnsupportedError ? undefined : found;
 }
@@ -141,15 +141,15 @@ export function testAssumption(
   setup: ProblemSetup,
   constants: readonly number[],
   stream: Stream,
-  subject: string,
+  target: string,
 ): string | undefined {
-  if (audit) return audit(setup, constants, stream, subject);
+  if (audit) return audit(setup, constants, stream, target);
   // A setup without noise satisfies the assumptions on noise. A compressor needs a problem for its dimension.
   if (!setup.objective || (axis !== 'noise' && !setup[axis]))
     return `there is no ${setup.objective ? axis : 'problem'}`;
   const values = Object.fromEntries(declared.map(({ symbol }, i) => [symbol, constants[i]]));
   for (const condition of holds) {
-    const found = catchUnsupported(() => findViolation(condition, values, setup, stream, subject));
+    const found = catchUnsupported(() => findViolation(condition, values, setup, stream, target));
     if (found instanceof UnsupportedError) return found.reason;
     if (found !== undefined) return `"${condition.text}" is false${found}`;
   }

@@ -15,7 +15,7 @@ import {
 } from '../language/ir/traverse.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Streams } from '../numerics/random.js';
-import { floatField, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { floatField, prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import type { Method } from '../simulation/method.js';
 import type { Theorem } from '../simulation/theorem.js';
 
@@ -23,8 +23,12 @@ import type { Theorem } from '../simulation/theorem.js';
 const DIGITS = 6;
 
 /** Returns the points that one run draws: the further points of a lemma, comparators, and initial values with `any`. */
-export function arbitraryPoints(subject: Subject, testCase: Trial, streams: Streams): Record<string, number[]> {
-  const { theorem } = subject;
+export function arbitraryPoints(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  streams: Streams,
+): Record<string, number[]> {
+  const { theorem } = underTest;
   const { method } = theorem;
   const names = arbitraryPointNames(theorem);
   if (!method || names.length === 0) return {};
@@ -38,7 +42,7 @@ export function arbitraryPoints(subject: Subject, testCase: Trial, streams: Stre
     return method.init(Object.create(context, { oracle: { value: oracle } }), parameters);
   };
   const recorder = Object.create(method, { init: { value: init } });
-  prepare({ ...subject, theorem: { ...theorem, method: recorder } }, testCase, 'float64').run(streams, [0]);
+  prepare({ ...underTest, theorem: { ...theorem, method: recorder } }, testCase, 'float64').run(streams, [0]);
   return Object.fromEntries(names.map((name, i) => [name, points[i]]));
 }
 

@@ -5,7 +5,7 @@
  */
 import { AXES } from '../problems/assumption.js';
 import type { GeneratorForm } from '../problems/generators.js';
-import type { ComposedInstance, Subject, Trial } from '../simulation/experiment.js';
+import type { ComposedInstance, TestCase, TheoremUnderTest } from '../simulation/experiment.js';
 import { admissible, chooseParameters } from '../simulation/generateTestCase.js';
 import { type NumericRange, positionOf, valueAt } from '../simulation/rangePositions.js';
 import { attempt } from './perturbTestCase.js';
@@ -23,14 +23,14 @@ const MAX_CHANGE = 1e-4;
 
 export interface AscentObjective {
   /** The value to maximize, or undefined where it does not exist. */
-  ratioOf(testCase: Trial): number | undefined;
+  ratioOf(testCase: TestCase): number | undefined;
   /** Whether the budget allows this many more evaluations. */
   canAfford(evaluations: number): boolean;
 }
 
 /** Returns the best test case that the ascent reaches. The horizon, the sizes and all integers stay fixed. */
-export function ascend(subject: Subject, start: Trial, objective: AscentObjective): Trial {
-  const chart = chartAt(subject, start);
+export function ascend(underTest: TheoremUnderTest, start: TestCase, objective: AscentObjective): TestCase {
+  const chart = chartAt(underTest, start);
   const evaluate = (x: readonly number[]): Evaluated | undefined => {
     const testCase = chart.testCaseAt(x);
     const value = testCase && objective.ratioOf(testCase);
@@ -56,7 +56,7 @@ export function ascend(subject: Subject, start: Trial, objective: AscentObjectiv
 interface Evaluated {
   readonly x: readonly number[];
   readonly value: number;
-  readonly testCase: Trial;
+  readonly testCase: TestCase;
 }
 
 type Evaluate = (x: readonly number[]) => Evaluated | undefined;
@@ -89,20 +89,22 @@ function lineSearch(from: Evaluated, direction: readonly number[], first: number
  * positions for `start` itself.
  */
 function chartAt(
-  subject: Subject,
-  start: Trial,
-): { origin: number[]; testCaseAt(x: readonly number[]): Trial | undefined } {
+  underTest: TheoremUnderTest,
+  start: TestCase,
+): { origin: number[]; testCaseAt(x: readonly number[]): TestCase | undefined } {
   const { T, ...parameters } = start.parameters;
-  const build = (change: (value: number, range: NumericRange) => number): Trial | undefined => {
-    const instance = mapInstance(subject, start.instance, change);
+  const build = (change: (value: number, range: NumericRange) => number): TestCase | undefined => {
+    const instance = mapInstance(underTest, start.instance, change);
     const choices = Object.entries(parameters).map(([name, value]) => [
       name,
       (range: NumericRange) => (range.isInteger ? value : change(value, range)),
     ]);
-    const discrete = Object.entries(parameters).filter(([name]) => subject.theorem.parameters[name]?.kind === 'choice');
+    const discrete = Object.entries(parameters).filter(
+      ([name]) => underTest.theorem.parameters[name]?.kind === 'choice',
+    );
     const fixed = { ...(T !== undefined && { T }), ...Object.fromEntries(discrete) };
-    const chosen = chooseParameters(subject, instance, Object.fromEntries(choices), fixed);
-    return chosen && admissible(subject, { instance, parameters: chosen })
+    const chosen = chooseParameters(underTest, instance, Object.fromEntries(choices), fixed);
+    return chosen && admissible(underTest, { instance, parameters: chosen })
       ? { instance, parameters: chosen }
       : undefined;
   };
@@ -124,7 +126,11 @@ function chartAt(
 
 type Change = (value: number, range: NumericRange) => number;
 
-function mapInstance({ library, theorem }: Subject, instance: ComposedInstance, change: Change): ComposedInstance {
+function mapInstance(
+  { library, theorem }: TheoremUnderTest,
+  instance: ComposedInstance,
+  change: Change,
+): ComposedInstance {
   const components = AXES.flatMap((axis) => {
     const component = instance[axis];
     if (!component) return [];

@@ -29,15 +29,15 @@ export function checkAsymptoticClaims(
   circumstances: ReplaySettings,
   options: AsymptoticOptions,
 ): AsymptoticVerdicts {
-  const { theorem } = runner.subject;
+  const { theorem } = runner.underTest;
   let counterexample: Counterexample | undefined;
   const claims = theorem.asymptoticClaims.map((claim, i): ClaimVerdict => {
     const { order, reason, violation } = testAsymptoticClaim(runner, claim, options);
     const index = firstAsymptoticIndex(theorem) + i;
     if (violation && !counterexample) {
-      const { subject, refuting, constant } = violation;
+      const { underTest, violation: refuting, constant } = violation;
       counterexample = {
-        ...buildCounterexample(subject, { ...refuting, claim: 0 }, circumstances),
+        ...buildCounterexample(underTest, { ...refuting, claim: 0 }, circumstances),
         claim: index,
         constant,
       };

@@ -8,11 +8,11 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
-import { scenarioLabel, type Trial } from '../simulation/experiment.js';
+import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
-import { auditTrial } from '../simulation/validateScenario.js';
-import type { ClaimResult, Refuting } from './claimResult.js';
+import { auditTestCase } from '../simulation/validateScenario.js';
+import type { ClaimResult, Violation } from './claimResult.js';
 import { samplingCost } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
 import { estimateRatios, testBySampling } from './sampled.js';
@@ -34,7 +34,7 @@ const MIN_RUNS = 2048;
 
 /** A test case and its estimated ratio. `late` says whether that ratio is from the later iterations of the run. */
 interface Candidate {
-  readonly trial: Trial;
+  readonly testCase: TestCase;
   readonly late: boolean;
   readonly ratio: number;
 }
@@ -60,14 +60,14 @@ export class CandidateFilter {
 
   keep(candidate: Candidate): void {
     const candidates = candidate.late ? this.candidates.late : this.candidates.early;
-    candidates.set(JSON.stringify(candidate.trial), candidate);
+    candidates.set(JSON.stringify(candidate.testCase), candidate);
     if (candidates.size <= ROUNDS[0].survivors) return;
     const [lowest] = [...candidates].reduce((a, b) => (b[1].ratio < a[1].ratio ? b : a));
     candidates.delete(lowest);
   }
 
   /** Tests the best candidates since the last call. `spent` is the work of the new estimates, at most `work`. */
-  testCandidates(work: number): { readonly refuting?: Refuting; readonly open?: string; readonly spent: number } {
+  testCandidates(work: number): { readonly violation?: Violation; readonly open?: string; readonly spent: number } {
     let spent = 0;
     const finalists = [this.candidates.early, this.candidates.late].flatMap((candidates) => {
       let remaining = [...candidates.values()];
@@ -77,50 +77,53 @@ export class CandidateFilter {
         remaining = highest(remaining)
           .slice(0, survivors)
           .map((candidate) => {
-            const runs = Math.min(maxRuns, Math.floor(each / samplingCost(this.runner.subject, candidate.trial, 1)));
-            spent += samplingCost(this.runner.subject, candidate.trial, runs);
+            const runs = Math.min(
+              maxRuns,
+              Math.floor(each / samplingCost(this.runner.underTest, candidate.testCase, 1)),
+            );
+            spent += samplingCost(this.runner.underTest, candidate.testCase, runs);
             return runs > PILOT_SAMPLE ? { ...candidate, ratio: this.reestimate(candidate, runs) } : candidate;
           });
       }
       return highest(remaining).slice(0, 1);
     });
     let open: string | undefined;
-    for (const { trial, ratio } of highest(finalists)) {
+    for (const { testCase, ratio } of highest(finalists)) {
       if (this.tests >= MAX_TESTS || !(ratio > MIN_RATIO)) break;
-      const found = attempt(() => this.test(trial));
-      if (found?.refuting) return { refuting: found.refuting, spent };
+      const found = attempt(() => this.test(testCase));
+      if (found?.violation) return { violation: found.violation, spent };
       if (found?.isOff) open ??= found.reason;
     }
     return { open, spent };
   }
 
-  private reestimate({ trial, late }: Candidate, runs: number): number {
-    const { subject, seed, effort } = this.runner;
+  private reestimate({ testCase, late }: Candidate, runs: number): number {
+    const { underTest, seed, effort } = this.runner;
     const { claim } = this.target;
-    const independent = new TestRunner(subject, hash(seed, 'sieve', runs), effort);
-    const rows = attempt(() => estimateRatios(independent, claim, entryOf(trial), runs)) ?? [];
+    const independent = new TestRunner(underTest, hash(seed, 'sieve', runs), effort);
+    const rows = attempt(() => estimateRatios(independent, claim, entryOf(testCase), runs)) ?? [];
     return Math.max(-1, ...rows.flatMap(({ ratio, at }) => ((at.k ?? 0) > this.middle === late ? [ratio] : [])));
   }
 
-  private test(trial: Trial): ClaimResult | undefined {
-    const { subject, seed, effort } = this.runner;
+  private test(testCase: TestCase): ClaimResult | undefined {
+    const { underTest, seed, effort } = this.runner;
     const { index, claim } = this.target;
     // An exact expectation needs no statistical test.
     if (
       claim.quantifier.kind === 'in-expectation' &&
-      !(this.runner.exact(trial, averagedIn(claim)) instanceof UnsupportedError)
+      !(this.runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError)
     )
       return undefined;
-    auditTrial(subject, trial);
-    const affordable = Math.round(TEST_WORK / samplingCost(subject, trial, 1));
+    auditTestCase(underTest, testCase);
+    const affordable = Math.round(TEST_WORK / samplingCost(underTest, testCase, 1));
     const runs = Math.max(MIN_RUNS, Math.min(effort.reserve, affordable));
-    const independent = new TestRunner(subject, hash(seed, 'sifted', index, this.tests++), {
+    const independent = new TestRunner(underTest, hash(seed, 'sifted', index, this.tests++), {
       ...effort,
       cap: runs,
       reserve: runs,
       utmost: runs,
     });
-    return testBySampling(independent, claim, [entryOf(trial)], 1, true);
+    return testBySampling(independent, claim, [entryOf(testCase)], 1, true);
   }
 }
 
@@ -128,6 +131,6 @@ function highest(all: readonly Candidate[]): Candidate[] {
   return all.toSorted((a, b) => b.ratio - a.ratio);
 }
 
-function entryOf(trial: Trial): Entry {
-  return { trial, scenario: scenarioLabel(trial.instance), origin: 'drawn' };
+function entryOf(testCase: TestCase): Entry {
+  return { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
 }

@@ -3,22 +3,22 @@
  *
  * The stages are validation, units, random tests, worst case, certificate, proof, adversarial search and mutation
  * tests. The subject is the theorem under test with its library of scenarios, and the pool is its list of random test
- * cases. A `Refuting` is a confirmed violation, from which the counterexample is built.
+ * cases. A `Violation` is a confirmed violation, from which the counterexample is built.
  */
 
 import { notationField } from '../language/print/notation.js';
-import type { ComparedRow } from '../simulation/comparisonRecords.js';
+import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
-import { type Subject, underTest } from '../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
 import type { Library } from '../simulation/registry.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
-import { auditTrial } from '../simulation/validateScenario.js';
+import { auditTestCase } from '../simulation/validateScenario.js';
 import { checkAsymptoticClaims } from './asymptoticClaims.js';
-import type { ClaimResult, Refuting } from './claimResult.js';
+import type { ClaimResult, Violation } from './claimResult.js';
 import { buildCounterexample } from './counterexample.js';
 import { untestedGenerality } from './coverage.js';
 import { type DeterministicEngines, DeterministicStages } from './deterministicStages.js';
@@ -54,17 +54,19 @@ export interface CheckOptions extends EffortOptions, DeterministicEngines {
 
 /** Checks one theorem with all stages that apply at the level. */
 export function check(id: string, theorem: Theorem, library: Library, options: CheckOptions = {}): Verdict {
-  const subject = underTest(id, theorem, library);
+  const underTest = theoremUnderTest(id, theorem, library);
   const started = options.now?.() ?? 0;
   options.onStage?.('validation');
-  const pool = validatedPool(subject, options);
-  return pool instanceof NoTestCase ? untested(subject, pool, options) : checkStages(subject, pool, started, options);
+  const pool = validatedPool(underTest, options);
+  return pool instanceof NoTestCase
+    ? untested(underTest, pool, options)
+    : checkStages(underTest, pool, started, options);
 }
 
-function validatedPool(subject: Subject, options: CheckOptions): Entry[] | NoTestCase {
+function validatedPool(underTest: TheoremUnderTest, options: CheckOptions): Entry[] | NoTestCase {
   try {
-    const pool = drawPool(subject, options.seed ?? 1, effortOf(options));
-    checkWellFormed(subject, pool);
+    const pool = drawPool(underTest, options.seed ?? 1, effortOf(options));
+    checkWellFormed(underTest, pool);
     return pool;
   } catch (error) {
     if (error instanceof NoTestCase) return error;
@@ -73,7 +75,7 @@ function validatedPool(subject: Subject, options: CheckOptions): Entry[] | NoTes
 }
 
 /** The verdict if no test case satisfies the assumptions: a check that can't fail shows nothing. */
-function untested({ id, theorem }: Subject, error: NoTestCase, options: CheckOptions): Verdict {
+function untested({ id, theorem }: TheoremUnderTest, error: NoTestCase, options: CheckOptions): Verdict {
   const reason = `nothing was tested: ${error.problem}. ${error.advice}`;
   const outcomes: Partial<Record<Stage, StageOutcome>> = {
     validation: 'holds',
@@ -149,8 +151,13 @@ interface Evidence {
   readonly searched: SearchStage;
 }
 
-function checkStages(subject: Subject, pool: readonly Entry[], started: number, options: CheckOptions): Verdict {
-  const { id, theorem } = subject;
+function checkStages(
+  underTest: TheoremUnderTest,
+  pool: readonly Entry[],
+  started: number,
+  options: CheckOptions,
+): Verdict {
+  const { id, theorem } = underTest;
   const { seed = 1, level = 'default', runs, displayName = id, now = () => 0, onStage, maxConstant } = options;
   const effort = effortOf(options);
   const stages: Partial<Record<Stage, StageOutcome>> = { validation: 'holds' };
@@ -160,18 +167,18 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
     if (result.why) why[stage] ??= result.why;
     if (result.outcome !== 'not-applicable') options.onStageEnd?.(stage, result.outcome);
   };
-  const firstCases = pool.slice(0, 3).map(({ trial }) => trial);
-  const units = testUnits(subject, firstCases);
+  const firstCases = pool.slice(0, 3).map(({ testCase }) => testCase);
+  const units = testUnits(underTest, firstCases);
   finish('units', units);
 
   onStage?.('random tests');
-  const runner = new TestRunner(subject, seed, effort);
+  const runner = new TestRunner(underTest, seed, effort);
   const results = theorem.claims.map((claim) => {
     const result = retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
     return claim.expected === 'violated' ? refutedByClimbing(runner, claim, result) : result;
   });
   const outcomes = results.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
-  const coverageWarning = untestedGenerality(subject);
+  const coverageWarning = untestedGenerality(underTest);
   if (coverageWarning)
     finish('randomTests', { outcome: worstStage([...outcomes, 'inconclusive']), why: coverageWarning });
   else if (results.length > 0 || theorem.worstCaseClaims.length > 0)
@@ -218,24 +225,24 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
   const testCases = [...[...searched.highest.values()].map(({ entry }) => entry), ...pool];
   const worstCase = (other: TestRunner): WorstCaseStage => worstCaseStage(other, level, options.exact);
   const mutants = [
-    ...theorem.mutants.map((mutant) => testMutant(subject, mutant, testCases, runner, worstCase)),
+    ...theorem.mutants.map((mutant) => testMutant(underTest, mutant, testCases, runner, worstCase)),
     ...extreme.mutants,
     ...asymptotic.mutants,
   ];
-  const ablations = theorem.ablations.map((ablation) => testAblation(subject, ablation, runner));
+  const ablations = theorem.ablations.map((ablation) => testAblation(underTest, ablation, runner));
   finish('mutation', { outcome: mutationStage(mutants, ablations, why) });
 
   const evidence = { runner, pool, results, exact, searched };
   const ordinary = theorem.claims.map((_, index) => claimVerdict(evidence, index));
   const claims = [...ordinary, ...extreme.claims, ...asymptotic.claims];
-  const refuting = firstRefuting(
-    subject,
+  const violation = firstViolation(
+    underTest,
     runner,
     ordinary.map((_, index) => refutationOf(evidence, index)),
   );
-  const isUnexpected = refuting !== undefined && ordinary[refuting.claim].expected === 'holds';
-  if (isUnexpected) auditTrial(subject, refuting.comparedRow.entry.trial);
-  const found = refuting && buildCounterexample(subject, refuting, circumstances);
+  const isUnexpected = violation !== undefined && ordinary[violation.claim].expected === 'holds';
+  if (isUnexpected) auditTestCase(underTest, violation.record.entry.testCase);
+  const found = violation && buildCounterexample(underTest, violation, circumstances);
   const testedRanges = listTestedRanges(theorem, searched);
   const auxiliary = theorem.auxiliary?.parameters ?? [];
   const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
@@ -276,17 +283,17 @@ function checkStages(subject: Subject, pool: readonly Entry[], started: number, 
   };
 }
 
-function refutationOf({ results, searched, exact }: Evidence, index: number): Refuting | undefined {
-  const found = results[index].refuting ?? searched.refuted.get(index);
-  const worst = exact.refuted.get(index)?.refuting;
+function refutationOf({ results, searched, exact }: Evidence, index: number): Violation | undefined {
+  const found = results[index].violation ?? searched.refuted.get(index);
+  const worst = exact.refuted.get(index)?.violation;
   return found && worst ? clearerCounterexample(found, worst) : (found ?? worst);
 }
 
 /** Returns the counterexample to a claim that should hold, or else the comparison with the largest ratio in the search. */
-function highestComparison(evidence: Evidence, index: number): ComparedRow | undefined {
-  const { expected } = evidence.runner.subject.theorem.claims[index];
+function highestComparison(evidence: Evidence, index: number): ComparisonRecord | undefined {
+  const { expected } = evidence.runner.underTest.theorem.claims[index];
   const counterexample = expected === 'holds' ? refutationOf(evidence, index) : undefined;
-  return counterexample?.comparedRow ?? evidence.searched.highest.get(index);
+  return counterexample?.record ?? evidence.searched.highest.get(index);
 }
 
 /** The expanded formulas of a claim would show the auxiliary parameters, which the author did not write. */
@@ -295,7 +302,7 @@ const claimText = ({ auxiliary }: Theorem, claim: Claim): string =>
 
 function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
   const { runner, pool, results, exact, searched } = evidence;
-  const claim = runner.subject.theorem.claims[index];
+  const claim = runner.underTest.theorem.claims[index];
   const result = results[index];
   const byWorstCase = exact.refuted.get(index)?.reason;
   const isViolated = searched.refuted.has(index) || byWorstCase !== undefined;
@@ -312,7 +319,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
   const insensitiveConstants = holds ? findInsensitiveConstants(runner, claim, evidenceOfClaim) : [];
   return {
     index,
-    text: claimText(runner.subject.theorem, claim),
+    text: claimText(runner.underTest.theorem, claim),
     statement: claimStatement(claim),
     relation: claim.is,
     ...(claim.assumes.length > 0 ? { assumes: claim.assumes } : {}),
@@ -329,24 +336,24 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
 }
 
 /** Prefers the worst-case function if it violates the claim much earlier, or as early and by much more. */
-function clearerCounterexample(met: Refuting, worst: Refuting): Refuting {
-  const [steps, fewer] = [met, worst].map(({ comparedRow }) => comparedRow.at.k ?? 1);
-  const [excess, clearer] = [met, worst].map(({ comparedRow }) => comparedRow.comparison.ratio - 1);
+function clearerCounterexample(met: Violation, worst: Violation): Violation {
+  const [steps, fewer] = [met, worst].map(({ record }) => record.at.k ?? 1);
+  const [excess, clearer] = [met, worst].map(({ record }) => record.comparison.ratio - 1);
   return fewer < steps / 2 || (fewer <= steps && clearer > 5 * excess) ? worst : met;
 }
 
 /** Selects the counterexample to report, and shrinks it. A violation of a claim that should hold is preferred. */
-function firstRefuting(
-  subject: Subject,
+function firstViolation(
+  underTest: TheoremUnderTest,
   runner: TestRunner,
-  refutations: readonly (Refuting | undefined)[],
-): (Refuting & { claim: number }) | undefined {
-  const { claims } = subject.theorem;
-  const all = refutations.flatMap((refuting, claim) => (refuting ? [{ ...refuting, claim }] : []));
+  refutations: readonly (Violation | undefined)[],
+): (Violation & { claim: number }) | undefined {
+  const { claims } = underTest.theorem;
+  const all = refutations.flatMap((violation, claim) => (violation ? [{ ...violation, claim }] : []));
   const first = all.find(({ claim }) => claims[claim].expected === 'holds') ?? all[0];
   // Shrinking an example of the theorem or a worst-case function would hide by how much the bound fails.
-  if (!first || ['tight', 'worst'].includes(first.comparedRow.entry.origin)) return first;
+  if (!first || ['tight', 'worst'].includes(first.record.entry.origin)) return first;
   // Shrinking by sampling is slow, and a known false claim is refuted in every run of the handbook.
-  if (first.as === 'sampled' && claims[first.claim].expected === 'violated') return first;
+  if (first.mode === 'sampled' && claims[first.claim].expected === 'violated') return first;
   return { ...shrink(runner, claims[first.claim], first, runner.effort.shrink), claim: first.claim };
 }

@@ -3,7 +3,7 @@
  * one iteration of one run, and its ratio is measured/bound.
  */
 
-import type { ComparedRow, Directness } from '../simulation/comparisonRecords.js';
+import type { ComparisonMode, ComparisonRecord } from '../simulation/comparisonRecords.js';
 import type { Entry } from '../simulation/testRunner.js';
 import type { Counterexample, Outcome, SampledInterval } from './verdict.js';
 
@@ -24,8 +24,8 @@ export interface ClaimResult {
   /** The methods of comparison, such as 'every run' or 'sampled mean'. */
   readonly testMethods: readonly string[];
   /** The row with the largest ratio, among those that were compared without sampling. */
-  readonly best?: ComparedRow;
-  readonly refuting?: Refuting;
+  readonly best?: ComparisonRecord;
+  readonly violation?: Violation;
   /** The number of generated test cases that kill a mutant, if they are so few that another seed may generate none. */
   readonly refuters?: number;
   readonly flags: readonly string[];
@@ -43,10 +43,10 @@ export interface ClaimResult {
 }
 
 /** A confirmed violation of a claim. */
-export interface Refuting {
+export interface Violation {
   /** What was compared: one run, an exact expectation, or (`sampled`) a mean or a frequency over many runs. */
-  readonly as: Directness | 'sampled';
-  readonly comparedRow: ComparedRow;
+  readonly mode: ComparisonMode | 'sampled';
+  readonly record: ComparisonRecord;
   readonly measured: string;
   readonly bound: string;
   readonly digits: number;

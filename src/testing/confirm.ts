@@ -15,7 +15,12 @@ import { conjuncts, isApply } from '../language/ir/traverse.js';
 import { iterationText } from '../language/print/notation.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import type { Comparison } from '../simulation/compare.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonRecords,
+  rowName,
+} from '../simulation/comparisonRecords.js';
 import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
@@ -28,7 +33,7 @@ import {
   ROUNDING_DECAY,
   STRICT_TOLERANCE,
 } from '../simulation/tolerances.js';
-import { FLOAT_DIGITS, type Refuting } from './claimResult.js';
+import { FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
 import { instanceScale } from './instanceScale.js';
 import { decideWithIntervals } from './intervalDecision.js';
@@ -55,12 +60,12 @@ const REQUIRED_AGREEMENTS = 3;
 
 export type Decision =
   | { outcome: 'holds' }
-  | { outcome: 'violated'; refuting: Refuting }
+  | { outcome: 'violated'; violation: Violation }
   | { outcome: 'unknown'; reason: string };
 
 /** A row that may violate the claim, with its comparison in each arithmetic so far. The comparison is missing if the condition was false. */
 interface Suspect {
-  readonly row: ComparedRow;
+  readonly row: ComparisonRecord;
   readonly history: { readonly arithmetic: Arithmetic; readonly comparison?: Comparison }[];
 }
 
@@ -69,31 +74,37 @@ interface Suspect {
  * sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too, since these
  * arithmetics have exponents up to 9e15.
  */
-export function decide(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[], as: Directness): Decision {
+export function decide(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
   if (claim.quantifier.kind === 'rate')
-    return decideInFloat64(runner, claim, rows, as, new UnsupportedError('slopes are fitted in float64'));
-  const [{ entry, run }] = rows;
+    return decideInFloat64(runner, claim, records, mode, new UnsupportedError('slopes are fitted in float64'));
+  const [{ entry, run }] = records;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
-  const isClosedForm = runner.subject.theorem.checked?.isClosedForm;
+  const isClosedForm = runner.underTest.theorem.checked?.isClosedForm;
   const decideConfirmed = (confirmed: readonly Suspect[]): Decision =>
     isClosedForm
-      ? decideClosedForm(runner, claim, confirmed[0], as)
-      : decideWithInexactData(runner, claim, unconditional, confirmed, as);
-  let suspects = rows.map((row): Suspect => ({ row, history: [] }));
+      ? decideClosedForm(runner, claim, confirmed[0], mode)
+      : decideWithInexactData(runner, claim, unconditional, confirmed, mode);
+  let suspects = records.map((record): Suspect => ({ row: record, history: [] }));
   let reason: string | undefined;
   for (const arithmetic of ARITHMETICS) {
-    const options = { run, as, precision: arithmetic.precision, only: suspects.map(({ row }) => row) };
+    const options = { run, mode, precision: arithmetic.precision, only: suspects.map(({ row: record }) => record) };
     const tested = { ...(arithmetic.snaps ? claim : unconditional), nonNegative: false };
-    const repeated = catchUnsupported(() => comparedRows(runner, tested, entry, options));
-    if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, as, repeated);
-    const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
-    if (arithmetic.snaps && suspects.some(({ row }) => !comparisons.has(rowName(row)))) {
+    const repeated = catchUnsupported(() => comparisonRecords(runner, tested, entry, options));
+    if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, mode, repeated);
+    const comparisons = new Map(repeated.map((record) => [rowName(record), record.comparison]));
+    if (arithmetic.snaps && suspects.some(({ row: record }) => !comparisons.has(rowName(record)))) {
       if (dependsOnRounding(runner, tested, entry, options, comparisons))
         reason ??= 'the condition of the claim is true in float64 and false with more digits';
-      suspects = suspects.filter(({ row }) => comparisons.has(rowName(row)));
+      suspects = suspects.filter(({ row: record }) => comparisons.has(rowName(record)));
     }
-    for (const { row, history } of suspects) extendHistory(history, arithmetic, comparisons.get(rowName(row)));
+    for (const { row: record, history } of suspects)
+      extendHistory(history, arithmetic, comparisons.get(rowName(record)));
     const confirmed = suspects.filter(isConfirmed);
     const decision = confirmed.length > 0 ? decideConfirmed(confirmed) : undefined;
     if (decision?.outcome === 'violated') return decision;
@@ -101,18 +112,24 @@ export function decide(runner: TestRunner, claim: Claim, rows: readonly Compared
     suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRounding(suspect));
     if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
   }
-  return decideUnconfirmed(runner, claim, suspects[0], as);
+  return decideUnconfirmed(runner, claim, suspects[0], mode);
 }
 
 /** Intervals with more digits may still show that a closed formula holds. */
-function decideUnconfirmed(runner: TestRunner, claim: Claim, suspect: Suspect, as: Directness): Decision {
-  const outcome = runner.subject.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.row, as);
+function decideUnconfirmed(runner: TestRunner, claim: Claim, suspect: Suspect, mode: ComparisonMode): Decision {
+  const outcome =
+    runner.underTest.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.row, mode);
   return outcome === 'holds' ? { outcome } : { outcome: 'unknown', reason: unconfirmedReason(suspect, claim) };
 }
 
 /** Decides the only row of a closed formula, after high precision has confirmed its excess. */
-function decideClosedForm(runner: TestRunner, claim: Claim, { row, history }: Suspect, as: Directness): Decision {
-  const outcome = decideWithIntervals(runner, claim, row, as);
+function decideClosedForm(
+  runner: TestRunner,
+  claim: Claim,
+  { row: record, history }: Suspect,
+  mode: ComparisonMode,
+): Decision {
+  const outcome = decideWithIntervals(runner, claim, record, mode);
   if (outcome === 'holds') return { outcome };
   if (!outcome)
     return {
@@ -120,14 +137,14 @@ function decideClosedForm(runner: TestRunner, claim: Claim, { row, history }: Su
       reason: 'interval arithmetic cannot confirm the excess, so it is not a counterexample',
     };
   const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
-  return violated(row, comparison!, as, { digits: arithmetic.digits, arithmetic: 'interval' });
+  return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'interval' });
 }
 
-function unconfirmedReason({ row, history }: Suspect, claim: Claim): string {
+function unconfirmedReason({ row: record, history }: Suspect, claim: Claim): string {
   const comparison = history.findLast(({ arithmetic }) => arithmetic.snaps)!.comparison!;
   return comparison.outcome === 'undefined'
-    ? undefinedReason({ ...row, comparison }, claim)
-    : `the excess ${locationOf(row, claim)} changes with the precision, so it is not a counterexample`;
+    ? undefinedReason({ ...record, comparison }, claim)
+    : `the excess ${locationOf(record, claim)} changes with the precision, so it is not a counterexample`;
 }
 
 /**
@@ -137,18 +154,18 @@ function unconfirmedReason({ row, history }: Suspect, claim: Claim): string {
 function dependsOnRounding(
   runner: TestRunner,
   claim: Claim,
-  entry: ComparedRow['entry'],
-  options: Parameters<typeof comparedRows>[3],
+  entry: ComparisonRecord['entry'],
+  options: Parameters<typeof comparisonRecords>[3],
   applicable: ReadonlyMap<string, unknown>,
 ): boolean {
   const sensitive = withConditions(claim, (condition) => isStrict(condition) || isMeasured(runner, condition));
-  return comparedRows(runner, sensitive, entry, options).some((row) => !applicable.has(rowName(row)));
+  return comparisonRecords(runner, sensitive, entry, options).some((record) => !applicable.has(rowName(record)));
 }
 
 function extendHistory(
   history: Suspect['history'],
   arithmetic: (typeof ARITHMETICS)[number],
-  comparison?: ComparedRow['comparison'],
+  comparison?: ComparisonRecord['comparison'],
 ): void {
   // Directed rounding may leave the domain of a function, as in sqrt(1 - eta*L): the next arithmetic is used instead.
   if (arithmetic.snaps || comparison?.outcome !== 'undefined') history.push({ arithmetic, comparison });
@@ -158,16 +175,16 @@ function extendHistory(
  * Whether any of the given rows of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
  * a sample, and rounding may break a tie at a nonsmooth point in either direction.
  */
-export function failsPrecisely(runner: TestRunner, claim: Claim, rows: readonly ComparedRow[]): boolean {
-  const [{ entry, run }] = rows;
-  const as = 'every-run';
+export function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
+  const [{ entry, run }] = records;
+  const mode = 'every-run';
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
-  let failing = rows;
+  let failing = records;
   for (const { precision, snaps } of ARITHMETICS.slice(0, REQUIRED_AGREEMENTS)) {
-    const options = { run, as, precision, only: failing } as const;
-    const repeated = catchUnsupported(() => comparedRows(runner, snaps ? claim : unconditional, entry, options));
+    const options = { run, mode, precision, only: failing } as const;
+    const repeated = catchUnsupported(() => comparisonRecords(runner, snaps ? claim : unconditional, entry, options));
     if (repeated instanceof UnsupportedError)
-      return decideInFloat64(runner, claim, rows, as, repeated).outcome === 'violated';
+      return decideInFloat64(runner, claim, records, mode, repeated).outcome === 'violated';
     failing = repeated.filter(({ comparison }) => comparison.outcome === 'violated');
     if (failing.length === 0) return false;
   }
@@ -209,34 +226,37 @@ function decideWithInexactData(
   claim: Claim,
   unconditional: Claim,
   confirmed: readonly Suspect[],
-  as: Directness,
+  mode: ComparisonMode,
 ): Decision {
-  const rows = confirmed.map(({ row }) => row);
-  if (!hasExactSolution(runner.subject, rows[0].entry.trial))
+  const records = confirmed.map(({ row: record }) => record);
+  if (!hasExactSolution(runner.underTest, records[0].entry.testCase))
     return decideInFloat64(
       runner,
       claim,
-      rows,
-      as,
+      records,
+      mode,
       new UnsupportedError('the minimizer is known to float64 accuracy only'),
     );
   const { precision } = confirmed[0].history.at(-REQUIRED_AGREEMENTS)!.arithmetic;
-  const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, rows, { as, precision });
-  for (const { row, history } of confirmed) {
+  const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, records, {
+    mode,
+    precision,
+  });
+  for (const { row: record, history } of confirmed) {
     const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
-    if (survives(row, comparison!))
-      return violated(row, comparison!, as, { digits: arithmetic.digits, arithmetic: 'stochastic' });
+    if (survives(record, comparison!))
+      return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'stochastic' });
   }
   return { outcome: 'holds' };
 }
 
-const locationOf = ({ entry, at }: ComparedRow, { notation }: Claim): string =>
+const locationOf = ({ entry, at }: ComparisonRecord, { notation }: Claim): string =>
   `on ${entry.scenario}${at.k === undefined ? '' : ` at ${iterationText(at.k, notation)}`}`;
 
 /** The reason for `inconclusive` if a side of the claim is NaN or infinite. */
-function undefinedReason(row: ComparedRow, claim: Claim): string {
-  const sides = [row.comparison.left, row.comparison.right].map((side) => Number(side.toPrecision(6)));
-  return `the sides of the claim are ${sides.join(' and ')} ${locationOf(row, claim)}, which is not a counterexample; exclude such cases with \`when\``;
+function undefinedReason(record: ComparisonRecord, claim: Claim): string {
+  const sides = [record.comparison.left, record.comparison.right].map((side) => Number(side.toPrecision(6)));
+  return `the sides of the claim are ${sides.join(' and ')} ${locationOf(record, claim)}, which is not a counterexample; exclude such cases with \`when\``;
 }
 
 const conditionsOf = (claim: Claim): readonly Expr[] => (claim.when ? conjuncts(claim.when) : []);
@@ -249,22 +269,27 @@ function withConditions(claim: Claim, keep: (condition: Expr) => boolean): Claim
 
 const isStrict = (condition: Expr): boolean => isApply(condition, '<', '>');
 
-const isMeasured = ({ subject }: TestRunner, condition: Expr): boolean =>
-  freeSymbols(condition).some((symbol) => measuredSymbols(subject).has(symbol));
+const isMeasured = ({ underTest }: TestRunner, condition: Expr): boolean =>
+  freeSymbols(condition).some((symbol) => measuredSymbols(underTest).has(symbol));
 
 /**
  * Returns the names of the rows that meet the condition of a claim only within rounding, such as `gradSquared > 0` after
  * convergence. In those rows, rounding also decides the comparisons inside the method.
  */
-function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: ComparedRow, as: Directness): Set<string> {
+function barelyApplicable(
+  runner: TestRunner,
+  claim: Claim,
+  { entry, run }: ComparisonRecord,
+  mode: ComparisonMode,
+): Set<string> {
   const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
   const names = strict.flatMap((one) => {
     const [left, right] = isApply(one, '>') ? one.args : one.args.toReversed();
     const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
-    const rows = comparedRows(runner, condition, entry, { run, as });
-    const sizes = rows.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
-    const magnitude = Math.max(instanceScale(runner.subject, condition, entry.trial), ...sizes);
-    return rows
+    const records = comparisonRecords(runner, condition, entry, { run, mode });
+    const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
+    const magnitude = Math.max(instanceScale(runner.underTest, condition, entry.testCase), ...sizes);
+    return records
       .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
       .map(rowName);
   });
@@ -278,16 +303,18 @@ function barelyApplicable(runner: TestRunner, claim: Claim, { entry, run }: Comp
 function decideInFloat64(
   runner: TestRunner,
   claim: Claim,
-  suspects: readonly ComparedRow[],
-  as: Directness,
+  suspects: readonly ComparisonRecord[],
+  mode: ComparisonMode,
   cause: UnsupportedError,
 ): Decision {
   const { entry, run } = suspects[0];
-  const sizes = comparedRows(runner, claim, entry, { run, as }).map(({ comparison: { left } }) => Math.abs(left));
+  const sizes = comparisonRecords(runner, claim, entry, { run, mode }).map(({ comparison: { left } }) =>
+    Math.abs(left),
+  );
   const size = Math.max(0, ...sizes.filter(Number.isFinite));
-  const magnitude = Math.max(size, instanceScale(runner.subject, claim, entry.trial));
-  const experimentError = EXPERIMENT_ERROR * Math.max(0, ...numbersIn(entry.trial.instance.own).map(Math.abs));
-  const externalError = EXTERNAL_ULPS * (runner.subject.theorem.method?.outside?.spacing() ?? 0);
+  const magnitude = Math.max(size, instanceScale(runner.underTest, claim, entry.testCase));
+  const experimentError = EXPERIMENT_ERROR * Math.max(0, ...numbersIn(entry.testCase.instance.own).map(Math.abs));
+  const externalError = EXTERNAL_ULPS * (runner.underTest.theorem.method?.outside?.spacing() ?? 0);
   const isClear = ({ ratio }: Comparison): boolean =>
     ratio > 1 + FLOAT_MARGIN || claim.is === '=' || claim.quantifier.kind === 'rate';
   // A large ratio is rounding if the excess is negligible on the scale of the problem.
@@ -297,14 +324,15 @@ function decideInFloat64(
       Math.abs(left - right) <=
         Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR) * magnitude, experimentError));
   const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
-  const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], as) : undefined;
-  const applicable = exceeding.filter((row) => !borderline!.has(rowName(row)));
-  const remaining = claim.quantifier.kind === 'rate' ? applicable : survivesUncertainty(runner, claim, applicable, as);
+  const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
+  const applicable = exceeding.filter((record) => !borderline!.has(rowName(record)));
+  const remaining =
+    claim.quantifier.kind === 'rate' ? applicable : survivesUncertainty(runner, claim, applicable, mode);
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
   const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
-  if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, as))
+  if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, mode))
     return { outcome: 'holds' };
-  if (decisive) return violated(decisive, decisive.comparison, as, { digits: FLOAT_DIGITS });
+  if (decisive) return violated(decisive, decisive.comparison, mode, { digits: FLOAT_DIGITS });
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };
   if (remaining.length === 0) return { outcome: 'holds' };
@@ -317,10 +345,10 @@ function numbersIn(data: unknown): number[] {
 }
 
 function violated(
-  comparedRow: ComparedRow,
+  record: ComparisonRecord,
   { leftText, rightText }: Comparison,
-  as: Directness,
-  confirmation: Pick<Refuting, 'digits' | 'arithmetic'>,
+  mode: ComparisonMode,
+  confirmation: Pick<Violation, 'digits' | 'arithmetic'>,
 ): Decision {
-  return { outcome: 'violated', refuting: { as, comparedRow, measured: leftText, bound: rightText, ...confirmation } };
+  return { outcome: 'violated', violation: { mode, record, measured: leftText, bound: rightText, ...confirmation } };
 }

@@ -3,7 +3,7 @@
  * the machine.
  */
 
-import { buildSetup, type Subject, type Trial } from '../simulation/experiment.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 
 /** The product of iterations and coordinates that costs as much as preparing a test case. */
 const OPERATIONS_PER_SETUP = 4000;
@@ -13,20 +13,20 @@ const COST_PER_RUN = 0.005;
 const COST_PER_EXTERNAL_STEP = 0.5;
 
 /** Returns the cost of one run, in units of the cost of preparing it. */
-export function runCost(subject: Subject, trial: Trial): number {
+export function runCost(underTest: TheoremUnderTest, testCase: TestCase): number {
   return (
-    iterationCost(subject, trial) +
-    (subject.theorem.method?.outside ? COST_PER_EXTERNAL_STEP * (trial.parameters.T ?? 1) : 0)
+    iterationCost(underTest, testCase) +
+    (underTest.theorem.method?.outside ? COST_PER_EXTERNAL_STEP * (testCase.parameters.T ?? 1) : 0)
   );
 }
 
-function iterationCost(subject: Subject, { instance, parameters }: Trial): number {
-  const problem = buildSetup(subject, instance).objective;
+function iterationCost(underTest: TheoremUnderTest, { instance, parameters }: TestCase): number {
+  const problem = buildSetup(underTest, instance).objective;
   const size = (problem?.dim ?? 10) * (problem?.components?.length ?? 1);
   return ((parameters.T ?? 1) * (10 + size)) / OPERATIONS_PER_SETUP;
 }
 
 /** Returns the cost of many random runs of one test case. */
-export function samplingCost(subject: Subject, trial: Trial, runs: number): number {
-  return runs * (COST_PER_RUN + iterationCost(subject, trial));
+export function samplingCost(underTest: TheoremUnderTest, testCase: TestCase, runs: number): number {
+  return runs * (COST_PER_RUN + iterationCost(underTest, testCase));
 }

@@ -1,9 +1,9 @@
 /** Converts a confirmed violation into the counterexample of a verdict. */
 
 import { shellWord } from '../common/shell.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { ruledOut } from '../simulation/userTestCase.js';
-import type { Refuting } from './claimResult.js';
+import type { Violation } from './claimResult.js';
 import { describeCase } from './describeTestCase.js';
 import { recompute } from './reference/recompute.js';
 import type { Counterexample } from './verdict.js';
@@ -20,14 +20,14 @@ export interface ReplaySettings {
 
 /** Recomputes a violation with the reference evaluator, and returns it with a command that reproduces it. */
 export function buildCounterexample(
-  subject: Subject,
-  refuting: Refuting & { claim: number },
+  underTest: TheoremUnderTest,
+  violation: Violation & { claim: number },
   { seed, level, runs, displayName }: ReplaySettings,
 ): Counterexample {
-  const { claim, comparedRow, measured, bound, digits, arithmetic } = refuting;
-  const { entry, run, at } = comparedRow;
-  const { instance, parameters: params } = entry.trial;
-  const outside = ruledOut(subject, entry.trial) !== undefined;
+  const { claim, record, measured, bound, digits, arithmetic } = violation;
+  const { entry, run, at } = record;
+  const { instance, parameters: params } = entry.testCase;
+  const outside = ruledOut(underTest, entry.testCase) !== undefined;
   return {
     claim,
     scenario: entry.scenario,
@@ -39,9 +39,13 @@ export function buildCounterexample(
     bound,
     digits,
     ...(arithmetic && { arithmetic }),
-    ...recompute(subject, subject.theorem.claims[claim], refuting),
-    relation: subject.theorem.claims[claim].is,
-    description: describeCase(subject, entry.trial, refuting.as === 'every-run' ? { seed, index: run } : undefined),
+    ...recompute(underTest, underTest.theorem.claims[claim], violation),
+    relation: underTest.theorem.claims[claim].is,
+    description: describeCase(
+      underTest,
+      entry.testCase,
+      violation.mode === 'every-run' ? { seed, index: run } : undefined,
+    ),
     seed,
     level,
     ...(runs === undefined ? {} : { runs }),

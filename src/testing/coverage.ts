@@ -1,6 +1,6 @@
 /** Finds assumptions that are tested only on functions with stronger properties. */
 import { closureOfNames } from '../problems/facts.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { scenarioCombinations } from '../simulation/generateTestCase.js';
 import { type Library, requirementsOf, rules, sharedProperty } from '../simulation/registry.js';
 
@@ -46,10 +46,10 @@ export function coverage(library: Library): Coverage[] {
  * Returns a warning if all tested functions are convex, or quadratic, although the theorem does not assume that. The
  * tests could then not reveal that this assumption was forgotten.
  */
-export function untestedGenerality(subject: Subject): string | undefined {
-  const { library, theorem, id } = subject;
+export function untestedGenerality(underTest: TheoremUnderTest): string | undefined {
+  const { library, theorem, id } = underTest;
   const assumed = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
-  const objectives = scenarioCombinations(subject).flatMap(({ parts }) =>
+  const objectives = scenarioCombinations(underTest).flatMap(({ parts }) =>
     parts.flatMap(([axis, , scenario]) => (axis === 'objective' ? [scenario] : [])),
   );
   const property = objectives.length > 0 ? sharedProperty(library, assumed, objectives) : undefined;

@@ -4,7 +4,7 @@ import { notationField } from '../language/print/notation.js';
 import { AXES } from '../problems/assumption.js';
 import { auxiliaryValues, symbolText } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
-import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.js';
@@ -12,13 +12,13 @@ import type { CaseDescription } from './verdict.js';
 
 /** @param run - Selects the run whose arbitrary points are described. Without it, they are left out. */
 export function describeCase(
-  subject: Subject,
-  testCase: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   run?: { seed: number; index: number },
 ): CaseDescription {
-  const { id, library, theorem, mentioned } = subject;
-  const setup = buildSetup(subject, testCase.instance);
-  const scope = scopeOf(subject, testCase, setup, floatField);
+  const { id, library, theorem, mentioned } = underTest;
+  const setup = buildSetup(underTest, testCase.instance);
+  const scope = scopeOf(underTest, testCase, setup, floatField);
   const valuesOf = (symbols: readonly string[]): Record<string, number> =>
     Object.fromEntries(
       symbols
@@ -38,10 +38,10 @@ export function describeCase(
   const formula = scenario?.formula;
   const formulaData = scenario?.formulaData?.(objective?.instance);
   const initialPoint = setup.objective && [...setup.objective.start];
-  const streams = run && new TestRunner(subject, run.seed, effortOf({})).streams(testCase, run.index);
+  const streams = run && new TestRunner(underTest, run.seed, effortOf({})).streams(testCase, run.index);
   const points = {
     ...(theorem.isLemma && initialPoint && { [theorem.notation?.iterate ?? 'x']: initialPoint }),
-    ...(streams && arbitraryPoints(subject, testCase, streams)),
+    ...(streams && arbitraryPoints(underTest, testCase, streams)),
   };
   const sequences = sequenceFormulas(theorem, scope as never);
   return {

@@ -33,7 +33,7 @@ export class DeterministicStages {
     private readonly engines: DeterministicEngines,
     before?: Verdict,
   ) {
-    const hasFalseClaim = runner.subject.theorem.claims.some(({ expected }) => expected === 'violated');
+    const hasFalseClaim = runner.underTest.theorem.claims.some(({ expected }) => expected === 'violated');
     const needsWitness =
       before?.stages.worstCase === 'violated' ||
       before?.stages.worstCase === 'inconclusive' ||
@@ -57,12 +57,12 @@ export class DeterministicStages {
 
   /** Tests the claims about `sup[...]`. In a verdict, they and their mutants come after the ordinary ones. */
   worstCaseClaims(): ReturnType<typeof testWorstCaseClaims> {
-    const { subject } = this.runner;
-    if (!this.reusable) return testWorstCaseClaims(subject, this.level, this.engines.extremes);
-    const { claims, mutants, worstCaseClaims } = subject.theorem;
+    const { underTest } = this.runner;
+    if (!this.reusable) return testWorstCaseClaims(underTest, this.level, this.engines.extremes);
+    const { claims, mutants, worstCaseClaims } = underTest.theorem;
     const count = worstCaseClaims.flatMap((extreme) => Object.keys(extreme.mutants)).length;
     return {
-      claims: this.reusable.claims.slice(claims.length, firstAsymptoticIndex(subject.theorem)),
+      claims: this.reusable.claims.slice(claims.length, firstAsymptoticIndex(underTest.theorem)),
       mutants: this.reusable.mutants.slice(mutants.length, mutants.length + count),
     };
   }
@@ -73,8 +73,8 @@ export class DeterministicStages {
       const { stages, stageReasons, proofs } = this.reusable;
       return { outcome: stages.proof, why: stageReasons.proof, records: proofs };
     }
-    const { subject, effort } = this.runner;
-    const { theorem } = subject;
+    const { underTest, effort } = this.runner;
+    const { theorem } = underTest;
     return proofStage(theorem, this.engines.prove, (claim) =>
       effort.searchesProofs && isPromising(claim)
         ? this.engines.findProof?.(theorem, theorem.claims[claim])

@@ -4,12 +4,12 @@
  */
 
 import { stream } from '../numerics/random.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
-import type { Trial } from '../simulation/experiment.js';
+import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
+import type { TestCase } from '../simulation/experiment.js';
 import { admissible } from '../simulation/generateTestCase.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
-import type { Refuting } from './claimResult.js';
+import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
 import { attempt, perturbTestCase } from './perturbTestCase.js';
 
@@ -30,52 +30,54 @@ const CLEAR = 1.001;
 export function earliestViolation(
   runner: TestRunner,
   claim: Claim,
-  refuting: Refuting,
-  as: Directness,
+  violation: Violation,
+  mode: ComparisonMode,
   budget: number,
-): Refuting {
-  const { entry, at } = refuting.comparedRow;
-  const { theorem, id } = runner.subject;
-  const { T } = entry.trial.parameters;
-  if (T === undefined || entry.origin === 'case' || claim.quantifier.kind === 'rate') return refuting;
+): Violation {
+  const { entry, at } = violation.record;
+  const { theorem, id } = runner.underTest;
+  const { T } = entry.testCase.parameters;
+  if (T === undefined || entry.origin === 'case' || claim.quantifier.kind === 'rate') return violation;
   const last = Math.max(at.k ?? T, theorem.horizon[0]);
   const fewer = STEPS.filter((steps) => steps < last && steps >= theorem.horizon[0]);
   const random = stream(runner.seed, id, 'soonest');
-  const highestOf = (trial: Trial): ComparedRow | undefined =>
-    attempt(() => (admissible(runner.subject, trial) ? highest(runner, claim, { ...entry, trial }, as) : undefined));
-  const climbAt = (steps: number): ComparedRow | undefined => {
-    let trial: Trial = { ...entry.trial, parameters: { ...entry.trial.parameters, T: steps } };
-    let best = highestOf(trial);
+  const highestOf = (testCase: TestCase): ComparisonRecord | undefined =>
+    attempt(() =>
+      admissible(runner.underTest, testCase) ? highest(runner, claim, { ...entry, testCase }, mode) : undefined,
+    );
+  const climbAt = (steps: number): ComparisonRecord | undefined => {
+    let testCase: TestCase = { ...entry.testCase, parameters: { ...entry.testCase.parameters, T: steps } };
+    let best = highestOf(testCase);
     let radius = 0.3;
     for (let n = 0; n < budget / (fewer.length + 1) || isClear(best); n++) {
       if (n >= budget || (best && best.comparison.ratio >= VISIBLE)) break;
-      const nearby = attempt(() => perturbTestCase(runner.subject, trial, random, radius));
+      const nearby = attempt(() => perturbTestCase(runner.underTest, testCase, random, radius));
       const next = nearby && { ...nearby, parameters: { ...nearby.parameters, T: steps } };
-      const row = next && highestOf(next);
-      const isHigher = row !== undefined && !(row.comparison.ratio <= (best?.comparison.ratio ?? -1));
+      const record = next && highestOf(next);
+      const isHigher = record !== undefined && !(record.comparison.ratio <= (best?.comparison.ratio ?? -1));
       radius = isHigher ? Math.min(0.5, 1.5 * radius) : Math.max(1e-3, 0.93 * radius);
-      if (isHigher) [trial, best] = [next!, row];
+      if (isHigher) [testCase, best] = [next!, record];
     }
     return best;
   };
   for (const steps of [...fewer, last]) {
     const best = climbAt(steps);
-    const decided = isClear(best) ? attempt(() => decide(runner, claim, [best!], as)) : undefined;
-    if (decided?.outcome === 'violated') return decided.refuting;
+    const decided = isClear(best) ? attempt(() => decide(runner, claim, [best!], mode)) : undefined;
+    if (decided?.outcome === 'violated') return decided.violation;
   }
-  return refuting;
+  return violation;
 }
 
-const isClear = (row: ComparedRow | undefined): boolean =>
-  row?.comparison.outcome === 'violated' && row.comparison.ratio > CLEAR;
+const isClear = (record: ComparisonRecord | undefined): boolean =>
+  record?.comparison.outcome === 'violated' && record.comparison.ratio > CLEAR;
 
 function highest(
-  { subject, seed, effort }: TestRunner,
+  { underTest, seed, effort }: TestRunner,
   claim: Claim,
   entry: Entry,
-  as: Directness,
-): ComparedRow | undefined {
-  const row = comparedRows(new TestRunner(subject, seed, effort), claim, entry, { run: 0, as });
+  mode: ComparisonMode,
+): ComparisonRecord | undefined {
+  const row = comparisonRecords(new TestRunner(underTest, seed, effort), claim, entry, { run: 0, mode });
   return row
     .filter(({ at, comparison }) => at.k !== 0 && comparison.outcome !== 'skipped')
     .sort((a, b) => b.comparison.ratio - a.comparison.ratio || 0)[0];

@@ -1,15 +1,15 @@
 /** Runs the adversarial search by itself, in independent rounds, for `check --budget`. */
 
 import { InstanceError } from '../common/errors.js';
-import type { ComparedRow } from '../simulation/comparisonRecords.js';
+import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
-import { type Trial, underTest } from '../simulation/experiment.js';
+import { type TestCase, theoremUnderTest } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { caseEntries } from '../simulation/testCasePool.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Theorem } from '../simulation/theorem.js';
-import { auditTrial } from '../simulation/validateScenario.js';
+import { auditTestCase } from '../simulation/validateScenario.js';
 import { buildCounterexample } from './counterexample.js';
 import { describeCase } from './describeTestCase.js';
 import { search, targets, whyNoSearch } from './search.js';
@@ -52,8 +52,8 @@ export interface Exploration {
  */
 export function explore(id: string, theorem: Theorem, library: Library, options: ExploreOptions = {}): Exploration {
   const { seed = 1, level = 'default', round = 0, evaluations = 500, displayName = id } = options;
-  const subject = underTest(id, theorem, library);
-  const runner = new TestRunner(subject, seed, effortOf({ level }));
+  const underTest = theoremUnderTest(id, theorem, library);
+  const runner = new TestRunner(underTest, seed, effortOf({ level }));
   const goals = targets(theorem.claims);
   if (goals.length === 0)
     throw new InstanceError({
@@ -69,18 +69,18 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
       ? {
           best,
           statement: claimStatement(theorem.claims[best.claim]),
-          description: describeCase(subject, { instance: best.instance, parameters: best.params } as Trial),
+          description: describeCase(underTest, { instance: best.instance, parameters: best.params } as TestCase),
         }
       : { best };
   for (const { index, claim } of goals) {
-    const refuting = refuted.get(index);
-    if (!refuting) continue;
-    const small = shrink(runner, claim, refuting, runner.effort.shrink);
-    auditTrial(subject, small.comparedRow.entry.trial);
-    const counterexample = buildCounterexample(subject, { ...small, claim: index }, { seed, level, displayName });
-    return { ...header, verdict: 'violated', ...described(recordOf(index, small.comparedRow)), counterexample };
+    const violation = refuted.get(index);
+    if (!violation) continue;
+    const small = shrink(runner, claim, violation, runner.effort.shrink);
+    auditTestCase(underTest, small.record.entry.testCase);
+    const counterexample = buildCounterexample(underTest, { ...small, claim: index }, { seed, level, displayName });
+    return { ...header, verdict: 'violated', ...described(recordOf(index, small.record)), counterexample };
   }
-  const found = [...highest].map(([index, comparedRow]) => recordOf(index, comparedRow));
+  const found = [...highest].map(([index, record]) => recordOf(index, record));
   const best = found.reduce<TightnessRecord | null>((a, b) => (a && a.ratio >= b.ratio ? a : b), null);
   const [reason] = open.values();
   return reason === undefined
@@ -88,7 +88,7 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
     : { ...header, verdict: 'inconclusive', reason, ...described(best) };
 }
 
-function recordOf(claim: number, { comparison, entry, at }: ComparedRow): TightnessRecord {
-  const { instance, parameters: params } = entry.trial;
+function recordOf(claim: number, { comparison, entry, at }: ComparisonRecord): TightnessRecord {
+  const { instance, parameters: params } = entry.testCase;
   return { ratio: comparison.ratio, claim, scenario: entry.scenario, instance, params, at };
 }

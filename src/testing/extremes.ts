@@ -7,7 +7,7 @@ import { UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Level } from '../simulation/effort.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { WorstCaseClaim } from '../simulation/theorem.js';
 import { mutantStatus } from './mutationTesting.js';
 import type { ClaimVerdict, MutantResult, Outcome } from './verdict.js';
@@ -25,15 +25,19 @@ export interface ExtremePoint {
 }
 
 /** Computes these points at a few horizons. It throws an UnsupportedError if the theorem has no PEP. */
-export type ExtremeEngine = (subject: Subject, extreme: WorstCaseClaim, level: Level) => readonly ExtremePoint[];
+export type ExtremeEngine = (
+  underTest: TheoremUnderTest,
+  extreme: WorstCaseClaim,
+  level: Level,
+) => readonly ExtremePoint[];
 
 /** Returns the verdicts on all such claims of a theorem, and on their mutants. */
 export function testWorstCaseClaims(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   level: Level,
   engine: ExtremeEngine | undefined,
 ): { readonly claims: readonly ClaimVerdict[]; readonly mutants: readonly MutantResult[] } {
-  const { claims, worstCaseClaims } = subject.theorem;
+  const { claims, worstCaseClaims } = underTest.theorem;
   const mutants: MutantResult[] = [];
   const verdicts = worstCaseClaims.map((extreme, i): ClaimVerdict => {
     const { text, is, mutants: declaredMutants, best } = extreme;
@@ -45,14 +49,14 @@ export function testWorstCaseClaims(
       expected: 'holds',
       flags: [],
     } as const;
-    const points = engine ? resultOrReason(() => engine(subject, extreme, level)) : 'no PEP solver was provided';
+    const points = engine ? resultOrReason(() => engine(underTest, extreme, level)) : 'no PEP solver was provided';
     if (typeof points === 'string')
       return { ...header, verdict: 'inconclusive', tightness: null, testMethod: 'exact worst cases', reason: points };
     for (const [position, { right, why }] of declaredMutants.entries()) {
       const verdict = outcomeAt(points, position + 1, is);
       const reason = verdict === 'violated' ? undefined : 'it holds at the tested horizons';
       mutants.push({
-        claim: `${text.split(/ [<>]=? /)[0]} ${is} ${formulaText(right, subject.theorem.notation)}`,
+        claim: `${text.split(/ [<>]=? /)[0]} ${is} ${formulaText(right, underTest.theorem.notation)}`,
         reason: why,
         status: mutantStatus(verdict),
         ratio: extremeRatio(points, position + 1, is),

@@ -10,7 +10,12 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Comparison } from '../simulation/compare.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonRecords,
+  rowName,
+} from '../simulation/comparisonRecords.js';
 import { variableFor } from '../simulation/describe.js';
 import {
   buildSetup,
@@ -19,17 +24,17 @@ import {
   type Precision,
   preciseField,
   roughField,
-  type Subject,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from '../simulation/experiment.js';
 import { TestRunner } from '../simulation/testRunner.js';
-import type { Claim, ObservedRow } from '../simulation/theorem.js';
+import type { Claim, Measurements } from '../simulation/theorem.js';
 import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../simulation/tolerances.js';
 import { instanceScale } from './instanceScale.js';
 
 /** Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60 digits. */
-export function hasExactSolution(subject: Subject, { instance }: Trial): boolean {
-  const { objective, proximal, minimizer, minimum, start, facts } = buildSetup(subject, instance).objective ?? {};
+export function hasExactSolution(underTest: TheoremUnderTest, { instance }: TestCase): boolean {
+  const { objective, proximal, minimizer, minimum, start, facts } = buildSetup(underTest, instance).objective ?? {};
   const A = preciseField;
   const f = objective?.over?.(A);
   if (!f || !minimizer || minimum === undefined) return true;
@@ -52,18 +57,18 @@ export function hasExactSolution(subject: Subject, { instance }: Trial): boolean
  * remains valid. Returns a test of whether the excess of a row changes by less than a factor of two.
  */
 export function survivesLooserConstants(
-  { subject, seed, effort }: TestRunner,
+  { underTest, seed, effort }: TestRunner,
   claim: Claim,
-  rows: readonly ComparedRow[],
-  options: { readonly as: Directness; readonly precision: Precision },
-): (row: ComparedRow, before: Comparison) => boolean {
-  const [{ entry, run }] = rows;
-  if (!AXES.some((axis) => entry.trial.instance[axis])) return () => true;
-  const runner = new TestRunner(subject, seed, effort, (setup) => withLooserConstants(subject, setup));
-  const repeated = comparedRows(runner, claim, entry, { ...options, run, only: rows });
-  const comparisons = new Map(repeated.map((row) => [rowName(row), row.comparison]));
-  return (row, before) => {
-    const after = comparisons.get(rowName(row));
+  records: readonly ComparisonRecord[],
+  options: { readonly mode: ComparisonMode; readonly precision: Precision },
+): (record: ComparisonRecord, before: Comparison) => boolean {
+  const [{ entry, run }] = records;
+  if (!AXES.some((axis) => entry.testCase.instance[axis])) return () => true;
+  const runner = new TestRunner(underTest, seed, effort, (setup) => withLooserConstants(underTest, setup));
+  const repeated = comparisonRecords(runner, claim, entry, { ...options, run, only: records });
+  const comparisons = new Map(repeated.map((record) => [rowName(record), record.comparison]));
+  return (record, before) => {
+    const after = comparisons.get(rowName(record));
     // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
     if (after?.outcome === 'undefined') return true;
     if (after?.outcome !== 'violated') return false;
@@ -72,7 +77,7 @@ export function survivesLooserConstants(
   };
 }
 
-function withLooserConstants({ library }: Subject, setup: ProblemSetup): ProblemSetup {
+function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup): ProblemSetup {
   const loosen = (value: number, direction?: string): number =>
     Number.isInteger(value) ? value : value * (direction === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
   const components = AXES.flatMap((axis) => {
@@ -95,28 +100,28 @@ function withLooserConstants({ library }: Subject, setup: ProblemSetup): Problem
 export function survivesUncertainty(
   runner: TestRunner,
   claim: Claim,
-  rows: readonly ComparedRow[],
-  as: Directness,
-): ComparedRow[] {
-  const only = rows.filter(({ comparison }) => comparison.outcome === 'violated');
-  if (only.length === 0) return rows.filter(({ comparison }) => comparison.outcome === 'close');
-  const { subject } = runner;
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): ComparisonRecord[] {
+  const only = records.filter(({ comparison }) => comparison.outcome === 'violated');
+  if (only.length === 0) return records.filter(({ comparison }) => comparison.outcome === 'close');
+  const { underTest } = runner;
   const [{ entry, run }] = only;
   const scales = new Map(
-    [...measuredSymbols(subject)]
-      .filter((symbol) => subject.mentioned.has(symbol))
+    [...measuredSymbols(underTest)]
+      .filter((symbol) => underTest.mentioned.has(symbol))
       .map((symbol) => [
         symbol,
-        instanceScale(subject, { ...claim, left: variableFor(subject.theorem, symbol) }, entry.trial),
+        instanceScale(underTest, { ...claim, left: variableFor(underTest.theorem, symbol) }, entry.testCase),
       ]),
   );
   const violations = [0, NEGLIGIBLE].map((fraction) => {
     const adjust = (observed: Observed): Observed => withNegligibleValues(observed, scales, fraction);
-    const repeated = comparedRows(runner, { ...claim, nonNegative: false }, entry, { run, as, only, adjust });
+    const repeated = comparisonRecords(runner, { ...claim, nonNegative: false }, entry, { run, mode, only, adjust });
     return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(rowName));
   });
-  return rows.filter(
-    (row) => row.comparison.outcome === 'close' || violations.every((names) => names.has(rowName(row))),
+  return records.filter(
+    (record) => record.comparison.outcome === 'close' || violations.every((names) => names.has(rowName(record))),
   );
 }
 
@@ -126,13 +131,13 @@ export function survivesUncertainty(
  */
 function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, number>, fraction: number): Observed {
   const largest = new Map(scales);
-  const convert = (row: ObservedRow): Record<string, Scalar> =>
+  const convert = (measurements: Measurements): Record<string, Scalar> =>
     Object.fromEntries(
-      Object.entries(row as Record<string, number>).map(([symbol, value]) => {
+      Object.entries(measurements as Record<string, number>).map(([symbol, value]) => {
         const scale = largest.get(symbol);
         if (scale === undefined || !Number.isFinite(value)) return [symbol, roughField.of(value)];
         // Rows without k are not a sequence, and may differ in scale.
-        if ('k' in row) largest.set(symbol, Math.max(scale, Math.abs(value)));
+        if ('k' in measurements) largest.set(symbol, Math.max(scale, Math.abs(value)));
         return [symbol, roughField.of(Math.abs(value) < NEGLIGIBLE * scale ? fraction * scale : value)];
       }),
     );

@@ -28,13 +28,13 @@ export function findInsensitiveConstants(
   claim: Claim,
   { entries, worst }: ClaimEvidence,
 ): string[] {
-  const as = DIRECT_COMPARISON[claim.quantifier.kind];
-  if (!as || (claim.is !== '<=' && claim.is !== '>=') || entries.length === 0) return [];
+  const mode = DIRECT_COMPARISON[claim.quantifier.kind];
+  if (!mode || (claim.is !== '<=' && claim.is !== '>=') || entries.length === 0) return [];
   const isRefutable = (right: Expr): boolean => {
     const other = { ...claim, right };
     try {
       if (claim.is === '<=' && worst.some((record) => exceeds(record, other.right))) return true;
-      return entries.some((entry) => largestViolation(runner, other, entry, as) !== undefined);
+      return entries.some((entry) => largestViolation(runner, other, entry, mode) !== undefined);
     } catch (error) {
       // A negative bound is invalid, and a sampled claim gives no information here. Neither counts as insensitive.
       if (error instanceof BoundlabError || error instanceof UnsupportedError) return true;

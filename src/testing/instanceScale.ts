@@ -3,7 +3,7 @@
 import { UnitError, unitsOf } from '../language/check/units.js';
 import { plainKernels } from '../numerics/kernels.js';
 import type { Objective } from '../problems/problem.js';
-import { buildSetup, factsOf, type Subject, type Trial } from '../simulation/experiment.js';
+import { buildSetup, factsOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import type { Claim } from '../simulation/theorem.js';
 import { symbolDimensions } from './units.js';
 
@@ -12,12 +12,12 @@ import { symbolDimensions } from './units.js';
  * lengths. Lengths include the steps along single components. Values that should be equal can differ by the rounding
  * error of this scale.
  */
-export function instanceScale(subject: Subject, { left }: Claim, { instance }: Trial): number {
-  const unit = unitOrZero(left, subject);
-  const setup = buildSetup(subject, instance);
+export function instanceScale(underTest: TheoremUnderTest, { left }: Claim, { instance }: TestCase): number {
+  const unit = unitOrZero(left, underTest);
+  const setup = buildSetup(underTest, instance);
   const { start, minimizer = [], components = [] } = setup.objective ?? { start: [] };
   if (unit === 'zero' || (unit.F === 0 && unit.X <= 0)) return 0;
-  const { smooth, lipschitz } = factsOf(subject.library, setup);
+  const { smooth, lipschitz } = factsOf(underTest.library, setup);
   const pulls = smooth ? components.map((component) => gradientNorm(component, start) / smooth[0]) : [];
   const length = Math.hypot(...start, ...minimizer) + Math.max(0, ...pulls);
   const value = smooth ? smooth[0] * length ** 2 : lipschitz ? lipschitz[0] * length : 0;
@@ -32,9 +32,9 @@ function gradientNorm(component: Objective, at: readonly number[]): number {
 }
 
 /** A side whose terms have different units has no scale. */
-function unitOrZero(side: Claim['left'], subject: Subject): ReturnType<typeof unitsOf> {
+function unitOrZero(side: Claim['left'], underTest: TheoremUnderTest): ReturnType<typeof unitsOf> {
   try {
-    return unitsOf(side, symbolDimensions(subject));
+    return unitsOf(side, symbolDimensions(underTest));
   } catch (error) {
     if (error instanceof UnitError) return 'zero';
     throw error;

@@ -6,7 +6,7 @@ import { isTrue } from '../language/ir/scalarOperations.js';
 import { IntervalTooWide } from '../numerics/intervals.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { rowScope } from '../simulation/compare.js';
-import { type ComparedRow, type Directness, pathWeight } from '../simulation/comparisonRecords.js';
+import { type ComparisonMode, type ComparisonRecord, pathWeight } from '../simulation/comparisonRecords.js';
 import type { Precision } from '../simulation/experiment.js';
 import type { RunPath, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
@@ -19,19 +19,19 @@ const HIGHEST_PRECISION: Precision = '900 digits, intervals';
 export function decideWithIntervals(
   runner: TestRunner,
   claim: Claim,
-  row: ComparedRow,
-  as: Directness,
+  record: ComparisonRecord,
+  mode: ComparisonMode,
 ): 'holds' | 'violated' | undefined {
-  const { trial } = row.entry;
-  const precisions = runner.subject.theorem.instance ? PRECISIONS : [...PRECISIONS, HIGHEST_PRECISION];
+  const { testCase } = record.entry;
+  const precisions = runner.underTest.theorem.instance ? PRECISIONS : [...PRECISIONS, HIGHEST_PRECISION];
   for (const precision of precisions)
     try {
       const result =
-        as === 'expectation'
-          ? runner.exact(trial, averagedIn(claim), precision)
-          : { paths: [{ probability: 1, observed: runner.direct(trial, row.run, precision) }] };
+        mode === 'expectation'
+          ? runner.exact(testCase, averagedIn(claim), precision)
+          : { paths: [{ probability: 1, observed: runner.direct(testCase, record.run, precision) }] };
       if (result instanceof Error) return undefined;
-      return holdsOn(claim, result.paths, row.index) ? 'holds' : 'violated';
+      return holdsOn(claim, result.paths, record.index) ? 'holds' : 'violated';
     } catch (error) {
       if (!(error instanceof IntervalTooWide)) throw error;
     }

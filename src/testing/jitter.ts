@@ -2,7 +2,12 @@
 
 import { stream } from '../numerics/random.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
-import { type ComparedRow, comparedRows, type Directness, rowName } from '../simulation/comparisonRecords.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonRecords,
+  rowName,
+} from '../simulation/comparisonRecords.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { JITTER } from '../simulation/tolerances.js';
@@ -16,21 +21,28 @@ const MIN_RATIO = 0.5;
  * Tests whether a violation persists when the initial point moves by a few rounding errors. A rounding error changes
  * completely then, however much it was amplified. This is the idea of stochastic arithmetic (Vignes, 1974).
  */
-export function survivesJitter(runner: TestRunner, claim: Claim, row: ComparedRow, as: Directness): boolean {
-  const { entry, run, comparison } = row;
+export function survivesJitter(
+  runner: TestRunner,
+  claim: Claim,
+  record: ComparisonRecord,
+  mode: ComparisonMode,
+): boolean {
+  const { entry, run, comparison } = record;
   const excess = Math.abs(comparison.left - comparison.right);
   return perturbedRunners(runner).every((runner) => {
-    const again = comparedRows(runner, claim, entry, { run, as }).find((other) => rowName(other) === rowName(row));
+    const again = comparisonRecords(runner, claim, entry, { run, mode }).find(
+      (other) => rowName(other) === rowName(record),
+    );
     const { outcome, left, right } = again?.comparison ?? comparison;
     return outcome === 'violated' && isSimilarExcess(excess, Math.abs(left - right));
   });
 }
 
 /** Returns runners whose initial points are perturbed by a few rounding errors. */
-export const perturbedRunners = ({ subject, seed, effort }: TestRunner): readonly TestRunner[] =>
+export const perturbedRunners = ({ underTest, seed, effort }: TestRunner): readonly TestRunner[] =>
   Array.from(
     { length: PERTURBATIONS },
-    (_, index) => new TestRunner(subject, seed, effort, (setup) => jittered(setup, index)),
+    (_, index) => new TestRunner(underTest, seed, effort, (setup) => jittered(setup, index)),
   );
 
 /** Tests whether two excesses agree within a factor of two. */

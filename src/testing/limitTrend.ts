@@ -1,6 +1,6 @@
 /** Describes how runs approach a claimed limit, such as `gap -> 0`. No finite run proves or refutes such a claim. */
 
-import { comparedRows } from '../simulation/comparisonRecords.js';
+import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 
@@ -10,8 +10,8 @@ const MIN_ITERATIONS = 8;
 /** Returns the reason that a limit is undecided, with the trend of the given test cases. */
 export function describeLimitTrend(runner: TestRunner, claim: Claim, entries: readonly Entry[]): string {
   const runs = entries
-    .map((entry) => comparedRows(runner, claim, entry, { run: 0, as: 'every-run' }))
-    .map((rows) => rows.map(({ comparison }) => Math.abs(comparison.left - comparison.right)))
+    .map((entry) => comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run' }))
+    .map((records) => records.map(({ comparison }) => Math.abs(comparison.left - comparison.right)))
     .filter((distances) => distances.length >= MIN_ITERATIONS && distances.some((distance) => distance !== 0));
   const trend = `; the distance to it decreased in ${runs.filter(isDecreasing).length} of ${runs.length} runs`;
   return `a finite run cannot decide a limit${runs.length > 0 ? trend : ''}. State a rate, such as O(1/k), or give the claim a condition such as "when k >= 1000" and a \`tolerance\``;

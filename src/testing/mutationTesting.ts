@@ -7,9 +7,9 @@
  */
 
 import { FormulaError, UnsupportedError } from '../common/errors.js';
-import { changedSubject, perClaimChanges } from '../simulation/applyMutant.js';
+import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
 import { mutantText } from '../simulation/describe.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Ablation, Change, Mutant, Stage } from '../simulation/theorem.js';
@@ -29,20 +29,20 @@ import type { WorstCaseStage } from './worstCaseStage.js';
  * @param exact - Computes exact worst cases, if a solver is available.
  */
 export function testMutant(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   mutant: Mutant,
   pool: readonly Entry[],
   runner: TestRunner,
   exact?: (runner: TestRunner) => WorstCaseStage,
 ): MutantResult {
-  const { verdict, ...result } = ofAnyClaim(subject, mutant, (one) => {
-    if (one.on !== undefined) return testOn(subject, one, pool, runner);
+  const { verdict, ...result } = ofAnyClaim(underTest, mutant, (one) => {
+    if (one.on !== undefined) return testOn(underTest, one, pool, runner);
     const tight = reruns(one) ? [] : pool.filter(({ origin }) => origin === 'tight');
-    const first = tight.length > 0 ? testOn(subject, one, tight, runner) : undefined;
-    const tested = first?.verdict === 'violated' ? first : testOn(subject, one, pool, runner, withSearch);
+    const first = tight.length > 0 ? testOn(underTest, one, tight, runner) : undefined;
+    const tested = first?.verdict === 'violated' ? first : testOn(underTest, one, pool, runner, withSearch);
     return tested.verdict === 'violated' || !exact
       ? tested
-      : { ...tested, ...onWorstCaseFunction(subject, one, runner, exact) };
+      : { ...tested, ...onWorstCaseFunction(underTest, one, runner, exact) };
   });
   return { ...result, status: mutantStatus(verdict) };
 }
@@ -58,14 +58,14 @@ const withSearch: typeof refutedByClimbing = (runner, claim, result) =>
 
 /** Kills a mutant with its worst-case function, if a run on that function exceeds its bound. */
 function onWorstCaseFunction(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   mutant: Mutant,
   { seed, effort }: TestRunner,
   exact: (runner: TestRunner) => WorstCaseStage,
 ): Partial<MutantTest> {
-  const refuting = exact(new TestRunner(changedSubject(subject, mutant), seed, effort)).refuted.get(0)?.refuting;
-  if (!refuting) return {};
-  const { comparison, entry } = refuting.comparedRow;
+  const violation = exact(new TestRunner(changeTheorem(underTest, mutant), seed, effort)).refuted.get(0)?.violation;
+  if (!violation) return {};
+  const { comparison, entry } = violation.record;
   const refuted = { verdict: 'violated', ratio: finite(comparison.ratio), scenario: entry.scenario } as const;
   // The worst-case function does not depend on the seed.
   return { ...refuted, killingTests: undefined, detail: undefined };
@@ -76,7 +76,7 @@ function onWorstCaseFunction(
  * result. Claims that use a constant which the test case lacks are skipped.
  */
 function ofAnyClaim<C extends Change, V extends { verdict: string }>(
-  { theorem }: Subject,
+  { theorem }: TheoremUnderTest,
   change: C,
   test: (one: C) => V,
 ): V {
@@ -104,22 +104,22 @@ const reruns = ({ method, with: formulas, parameters, observe }: Change): boolea
 
 /** Tests a mutant on its own test cases, or on the pool. `further` is another attempt to kill it. */
 function testOn(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   mutant: Mutant,
   pool: readonly Entry[],
   runner: TestRunner,
   further: typeof refutedByClimbing = (_runner, _claim, result) => result,
 ): MutantTest {
-  const other = changedSubject(subject, mutant);
+  const other = changeTheorem(underTest, mutant);
   const [claim] = other.theorem.claims;
-  const sameSymbols = [...other.mentioned].every((symbol) => subject.mentioned.has(symbol));
+  const sameSymbols = [...other.mentioned].every((symbol) => underTest.mentioned.has(symbol));
   const mutantRunner = reruns(mutant) || !sameSymbols ? new TestRunner(other, runner.seed, runner.effort) : runner;
   const entries =
     mutant.on === undefined
       ? reruns(mutant)
         ? drawPool(other, runner.seed, runner.effort)
         : pool
-      : caseEntries(subject.library, mutant.on);
+      : caseEntries(underTest.library, mutant.on);
   const description = { claim: mutantText(mutant, claim), reason: mutant.why };
   const firstResult = catchUnsupported(() => testFalseClaim(mutantRunner, claim, entries));
   if (firstResult instanceof UnsupportedError) return { ...description, ...unsupportedResult(firstResult) };
@@ -128,7 +128,7 @@ function testOn(
     ...description,
     verdict: result.verdict,
     ratio: violationRatio(result),
-    scenario: result.refuting?.comparedRow.entry.scenario,
+    scenario: result.violation?.record.entry.scenario,
     killingTests: result.refuters,
     detail: result.verdict === 'violated' ? undefined : (result.reason ?? 'no counterexample found'),
   };
@@ -138,25 +138,25 @@ function testOn(
 const unsupportedResult = ({ message }: UnsupportedError) =>
   ({ verdict: 'inconclusive', ratio: null, detail: message }) as const;
 
-function violationRatio({ refuting, best }: ClaimResult): number | null {
-  return finite(refuting?.comparedRow.comparison.ratio ?? best?.comparison.ratio);
+function violationRatio({ violation, best }: ClaimResult): number | null {
+  return finite(violation?.record.comparison.ratio ?? best?.comparison.ratio);
 }
 
 /** Tests an ablation: the claim must fail on its test cases, and these must violate only the named hypotheses. */
-export function testAblation(subject: Subject, ablation: Ablation, runner: TestRunner): AblationResult {
-  const verdict = ofAnyClaim(subject, ablation, (one) => testOneAblation(subject, one, runner));
-  const reason = verdict.verdict === 'violated' ? validateAblation(subject, ablation) : undefined;
+export function testAblation(underTest: TheoremUnderTest, ablation: Ablation, runner: TestRunner): AblationResult {
+  const verdict = ofAnyClaim(underTest, ablation, (one) => testOneAblation(underTest, one, runner));
+  const reason = verdict.verdict === 'violated' ? validateAblation(underTest, ablation) : undefined;
   return reason ? { ...verdict, verdict: 'inconclusive', detail: reason } : verdict;
 }
 
-function testOneAblation(subject: Subject, ablation: Ablation, runner: TestRunner): AblationResult {
-  const other = changedSubject(subject, ablation);
+function testOneAblation(underTest: TheoremUnderTest, ablation: Ablation, runner: TestRunner): AblationResult {
+  const other = changeTheorem(underTest, ablation);
   const description = { removedAssumption: ablation.drops, reason: ablation.why };
   const result = catchUnsupported(() =>
     testFalseClaim(
       new TestRunner(other, runner.seed, runner.effort),
       other.theorem.claims[0],
-      caseEntries(subject.library, ablation.on),
+      caseEntries(underTest.library, ablation.on),
     ),
   );
   if (result instanceof UnsupportedError) return { ...description, ...unsupportedResult(result) };

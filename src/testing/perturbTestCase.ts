@@ -16,46 +16,55 @@ import {
   constantsOf,
   floatField,
   type NamedInstance,
-  type Subject,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from '../simulation/experiment.js';
 import { admissible, NeverFits } from '../simulation/generateTestCase.js';
 import { scenarioNamed } from '../simulation/registry.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 
 /** Returns an admissible test case near another, or undefined if the perturbation violates a hypothesis. */
-export function perturbTestCase(subject: Subject, trial: Trial, random: Stream, radius: number): Trial | undefined {
-  const { library, theorem } = subject;
+export function perturbTestCase(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  random: Stream,
+  radius: number,
+): TestCase | undefined {
+  const { library, theorem } = underTest;
   const moved: Record<string, NamedInstance> = {};
   for (const axis of AXES) {
-    const located = trial.instance[axis];
+    const located = testCase.instance[axis];
     if (!located) continue;
     const generator = scenarioNamed(library, located.scenario, axis).instance;
     moved[axis] = { ...located, instance: generator.perturb(located.instance, random, radius) };
   }
-  const own = theorem.instance ? { own: theorem.instance.perturb(trial.instance.own, random, radius) } : {};
+  const own = theorem.instance ? { own: theorem.instance.perturb(testCase.instance.own, random, radius) } : {};
   // `slack` makes the declared constants looser than the true ones. Half of the moves drop it, since a bound is
   // usually tightest with the true constants.
-  const slack = trial.instance.slack && random.index(2) === 0 ? { slack: undefined } : {};
-  return withParameters(subject, { ...trial.instance, ...moved, ...own, ...slack }, trial, random, radius);
+  const slack = testCase.instance.slack && random.index(2) === 0 ? { slack: undefined } : {};
+  return withParameters(underTest, { ...testCase.instance, ...moved, ...own, ...slack }, testCase, random, radius);
 }
 
 /** Makes one component of a test case degenerate. False claims often fail there, and random numbers never get there. */
-export function degenerateTestCase(subject: Subject, trial: Trial, random: Stream): Trial | undefined {
-  const { library, theorem } = subject;
-  const { instance } = trial;
+export function degenerateTestCase(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  random: Stream,
+): TestCase | undefined {
+  const { library, theorem } = underTest;
+  const { instance } = testCase;
   const parts = AXES.filter((axis) => instance[axis]);
   const chosen = parts[random.index(parts.length + (theorem.instance ? 1 : 0))];
   // `beyond` marks a variant outside the range that its generator produces. Only a scenario can validate such data.
   if (chosen === undefined) {
     if (!theorem.instance) return undefined;
     const { value, beyond } = edgeCaseNear(theorem.instance, instance.own as never, random);
-    return beyond ? undefined : withParameters(subject, { ...instance, own: value }, trial, random, 0);
+    return beyond ? undefined : withParameters(underTest, { ...instance, own: value }, testCase, random, 0);
   }
   const { scenario, instance: data, beyond: before } = instance[chosen]!;
   const { value, beyond = before } = edgeCaseNear(scenarioNamed(library, scenario, chosen).instance, data, random);
   const located: NamedInstance = { scenario, instance: value, ...(beyond ? { beyond } : {}) };
-  return withParameters(subject, { ...instance, [chosen]: located }, trial, random, 0);
+  return withParameters(underTest, { ...instance, [chosen]: located }, testCase, random, 0);
 }
 
 /**
@@ -74,30 +83,30 @@ export function attempt<T>(make: () => T | undefined): T | undefined {
 
 /** Combines an instance with parameters near those of a test case, if they are admissible. */
 function withParameters(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
-  { parameters: old }: Trial,
+  { parameters: old }: TestCase,
   random: Stream,
   radius: number,
-): Trial | undefined {
+): TestCase | undefined {
   return attempt(() => {
     // An ablation may override the true constants of its problem. Such values need not be valid for a changed problem.
     const { overrides: _, ...free } = instance;
-    const next = { instance: free, parameters: perturbParameters(subject, free, old, random, radius) };
-    return admissible(subject, next) ? next : undefined;
+    const next = { instance: free, parameters: perturbParameters(underTest, free, old, random, radius) };
+    return admissible(underTest, next) ? next : undefined;
   });
 }
 
 function perturbParameters(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   instance: ComposedInstance,
   old: Readonly<Record<string, number>>,
   random: Stream,
   radius: number,
 ): Record<string, number> {
-  const { theorem } = subject;
+  const { theorem } = underTest;
   const parameters: Record<string, number> = { ...old };
-  const scope = constantsOf(subject, instance, buildSetup(subject, instance), floatField);
+  const scope = constantsOf(underTest, instance, buildSetup(underTest, instance), floatField);
   if (old.T !== undefined) {
     const [low, high] = theorem.horizon;
     const factor = (high / Math.max(1, low)) ** (radius * random.normal());

@@ -3,7 +3,7 @@
 import { compile, operation, symbolic } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { isTrue } from '../language/ir/scalarOperations.js';
-import { type Precision, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { type Precision, prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { withHypothesesAsRanges } from '../simulation/hypotheses.js';
 import type { ParameterRule } from '../simulation/theorem.js';
 
@@ -11,11 +11,11 @@ import type { ParameterRule } from '../simulation/theorem.js';
 const PRECISIONS: readonly Precision[] = ['90 digits, rounded up', '120 digits, rounded down'];
 
 /** Tests whether a test case satisfies the hypotheses on its numbers by more than a rounding error. */
-export function satisfiesPrecisely(subject: Subject, testCase: Trial): boolean {
-  const { parameters, where, checked } = withHypothesesAsRanges(subject).theorem;
+export function satisfiesPrecisely(underTest: TheoremUnderTest, testCase: TestCase): boolean {
+  const { parameters, where, checked } = withHypothesesAsRanges(underTest).theorem;
   const conditions = [...where, ...Object.entries(parameters).flatMap(([name, rule]) => rangeConditions(name, rule))];
   return PRECISIONS.every((precision) => {
-    const { A, scope } = prepare(subject, testCase, precision);
+    const { A, scope } = prepare(underTest, testCase, precision);
     const isDataAdmitted = checked?.admitsData(testCase.instance.own, A) ?? true;
     return isDataAdmitted && conditions.every((condition) => isTrue(A, compile(condition, A)(scope)));
   });

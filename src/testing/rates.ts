@@ -1,29 +1,33 @@
 /** Decides whether a bound decreases as the number of iterations grows. */
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Scalar } from '../numerics/spaces/space.js';
-import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import type { Claim } from '../simulation/theorem.js';
 
 /** Whether the right side of a claim is smaller after very many iterations than after a few. */
-export function decreasesWithSteps(subject: Subject, claim: Claim, trial: Trial): boolean {
-  const bound = boundOf(subject, claim, trial);
-  return bound !== undefined && bound(2 ** 20) < 0.999 * bound(Math.max(8, subject.theorem.horizon[0]));
+export function decreasesWithSteps(underTest: TheoremUnderTest, claim: Claim, testCase: TestCase): boolean {
+  const bound = boundOf(underTest, claim, testCase);
+  return bound !== undefined && bound(2 ** 20) < 0.999 * bound(Math.max(8, underTest.theorem.horizon[0]));
 }
 
 /** The right side as a function of k, unless it uses a measured value. */
-export function boundOf(subject: Subject, claim: Claim, trial: Trial): ((k: number) => number) | undefined {
-  const setup = buildSetup(subject, trial.instance);
+export function boundOf(
+  underTest: TheoremUnderTest,
+  claim: Claim,
+  testCase: TestCase,
+): ((k: number) => number) | undefined {
+  const setup = buildSetup(underTest, testCase.instance);
   const right = compile(claim.right, floatField);
   const scopeAt = (T: number): Record<string, Scalar> =>
-    scopeOf(subject, { ...trial, parameters: { ...trial.parameters, T } }, setup, floatField);
-  const fixed = scopeAt(trial.parameters.T);
+    scopeOf(underTest, { ...testCase, parameters: { ...testCase.parameters, T } }, setup, floatField);
+  const fixed = scopeAt(testCase.parameters.T);
   if (freeSymbols(claim.right).some((symbol) => symbol !== 'k' && !(symbol in fixed))) return undefined;
-  const horizon = dependsOnHorizon(subject, claim);
+  const horizon = dependsOnHorizon(underTest, claim);
   return (k) => floatField.toNumber(right({ ...(horizon ? scopeAt(k) : fixed), k: floatField.of(k) }));
 }
 
 /** Whether the right side depends on the horizon, by itself or by a parameter computed from it. */
-function dependsOnHorizon({ theorem }: Subject, claim: Claim): boolean {
+function dependsOnHorizon({ theorem }: TheoremUnderTest, claim: Claim): boolean {
   const used = new Set([...freeSymbols(claim.right), ...(claim.when ? freeSymbols(claim.when) : [])]);
   for (const [name, rule] of Object.entries(theorem.parameters).reverse())
     if (used.has(name) && rule.kind === 'formula') for (const symbol of freeSymbols(rule.formula)) used.add(symbol);

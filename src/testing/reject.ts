@@ -4,11 +4,11 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
+import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import { catchUnsupported, type Entry, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
-import { type ClaimResult, FLOAT_DIGITS, type Refuting } from './claimResult.js';
+import { type ClaimResult, FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { testClaim } from './testClaim.js';
 
 /** If a smaller fraction of the generated test cases refutes a claim, another seed may generate none that does. */
@@ -19,27 +19,27 @@ const RELIABLE_FRACTION = 1 / 8;
  * that should hold. If only a few generated test cases refute it, `refuters` is their number.
  */
 export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
-  const as = DIRECT_COMPARISON[claim.quantifier.kind];
-  const all: Refuting[] = [];
+  const mode = DIRECT_COMPARISON[claim.quantifier.kind];
+  const all: Violation[] = [];
   const refuted = (refuters?: number): ClaimResult => {
-    return { verdict: 'violated', testMethods: [], flags: [], tallies: new Map(), refuting: all[0], refuters };
+    return { verdict: 'violated', testMethods: [], flags: [], tallies: new Map(), violation: all[0], refuters };
   };
-  if (as)
+  if (mode)
     for (const entry of entries) {
-      const comparedRow = catchUnsupported(() => largestViolation(runner, claim, entry, as));
-      if (comparedRow === undefined || comparedRow instanceof UnsupportedError) continue;
-      const { leftText: measured, rightText: bound } = comparedRow.comparison;
-      all.push({ as, comparedRow, measured, bound, digits: FLOAT_DIGITS });
+      const record = catchUnsupported(() => largestViolation(runner, claim, entry, mode));
+      if (record === undefined || record instanceof UnsupportedError) continue;
+      const { leftText: measured, rightText: bound } = record.comparison;
+      all.push({ mode, record, measured, bound, digits: FLOAT_DIGITS });
       if (FIXED_ORIGINS.has(entry.origin) || all.length >= RELIABLE_FRACTION * entries.length) return refuted();
     }
   if (all.length > 0) return refuted(all.length);
   const result = testClaim(runner, claim, entries);
-  if (!as || !result.refuting || FIXED_ORIGINS.has(result.refuting.comparedRow.entry.origin)) return result;
+  if (!mode || !result.violation || FIXED_ORIGINS.has(result.violation.record.entry.origin)) return result;
   const violating = entries.filter((entry) => {
-    const rows = catchUnsupported(() =>
-      comparedRows(runner, claim, entry, { run: result.refuting!.comparedRow.run, as }),
+    const records = catchUnsupported(() =>
+      comparisonRecords(runner, claim, entry, { run: result.violation!.record.run, mode }),
     );
-    return Array.isArray(rows) && rows.some(({ comparison }) => comparison.outcome === 'violated');
+    return Array.isArray(records) && records.some(({ comparison }) => comparison.outcome === 'violated');
   });
   const isRare = violating.length > 0 && violating.length < RELIABLE_FRACTION * entries.length;
   return isRare ? { ...result, refuters: violating.length } : result;
@@ -49,7 +49,7 @@ export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readon
 const FIXED_ORIGINS: ReadonlySet<Entry['origin']> = new Set(['tight', 'case']);
 
 /** The kinds of claims that a single comparison can refute, and whether it compares one run or an exact expectation. */
-export const DIRECT_COMPARISON: Partial<Record<Claim['quantifier']['kind'], Directness>> = {
+export const DIRECT_COMPARISON: Partial<Record<Claim['quantifier']['kind'], ComparisonMode>> = {
   'every-run': 'every-run',
   limit: 'every-run',
   'in-expectation': 'expectation',
@@ -60,15 +60,15 @@ export function largestViolation(
   runner: TestRunner,
   claim: Claim,
   entry: Entry,
-  as: Directness,
-): ComparedRow | undefined {
-  const runs = as === 'every-run' && runner.isRandom(entry.trial) ? runner.effort.runs : 1;
-  let largest: ComparedRow | undefined;
+  mode: ComparisonMode,
+): ComparisonRecord | undefined {
+  const runs = mode === 'every-run' && runner.isRandom(entry.testCase) ? runner.effort.runs : 1;
+  let largest: ComparisonRecord | undefined;
   for (let run = 0; run < runs; run++)
-    for (const row of comparedRows(runner, claim, entry, { run, as })) {
-      const { outcome, ratio } = row.comparison;
+    for (const record of comparisonRecords(runner, claim, entry, { run, mode })) {
+      const { outcome, ratio } = record.comparison;
       const isClear = claim.is === '<=>' || (ratio > 1 + FLOAT_MARGIN && ratio < Number.POSITIVE_INFINITY);
-      if (outcome === 'violated' && isClear && ratio > (largest?.comparison.ratio ?? 0)) largest = row;
+      if (outcome === 'violated' && isClear && ratio > (largest?.comparison.ratio ?? 0)) largest = record;
     }
   return largest;
 }

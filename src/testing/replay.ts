@@ -6,10 +6,10 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formulaText } from '../language/print/formula.js';
 import { iterationText } from '../language/print/notation.js';
-import { type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
+import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import { claimStatement, claimText } from '../simulation/describe.js';
 import { type EffortOptions, effortOf, type Level } from '../simulation/effort.js';
-import { scenarioLabel, underTest } from '../simulation/experiment.js';
+import { scenarioLabel, theoremUnderTest } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
 import {
@@ -19,10 +19,10 @@ import {
   isQualitativeLimit,
   type Theorem,
 } from '../simulation/theorem.js';
-import { claimNumber, exactTrial, type UserTestCase } from '../simulation/userTestCase.js';
+import { claimNumber, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { decide } from './confirm.js';
 import { describeCase } from './describeTestCase.js';
-import { explicitSubject } from './scaling/asymptoticStage.js';
+import { withExplicitConstant } from './scaling/asymptoticStage.js';
 import { testClaim } from './testClaim.js';
 import type { CaseDescription, Counterexample, Outcome, SampledInterval } from './verdict.js';
 
@@ -86,15 +86,15 @@ export interface Replay {
 /** Repeats one comparison in float64 and in high precision, or one statistical test. */
 export function replay(id: string, theorem: Theorem, library: Library, options: ReplayOptions): Replay {
   const { seed = 1, run = 0, claim: index = 0, constant } = options;
-  const original = underTest(id, theorem, library);
+  const original = theoremUnderTest(id, theorem, library);
   const asymptotic = theorem.asymptoticClaims[index - firstAsymptoticIndex(theorem)];
-  const subject =
-    asymptotic && constant !== undefined ? explicitSubject(original, asymptotic.withConstant(constant)) : original;
-  const runner = new TestRunner(subject, seed, effortOf(options));
-  const claim = claimNumber(subject, subject === original ? index : 0);
-  const trial = exactTrial(subject, options);
-  const entry: Entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'case' };
-  const as = directness(runner, claim, entry);
+  const underTest =
+    asymptotic && constant !== undefined ? withExplicitConstant(original, asymptotic.withConstant(constant)) : original;
+  const runner = new TestRunner(underTest, seed, effortOf(options));
+  const claim = claimNumber(underTest, underTest === original ? index : 0);
+  const testCase = exactTestCase(underTest, options);
+  const entry: Entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'case' };
+  const mode = comparisonMode(runner, claim, entry);
   const header = {
     schema: 'boundlab/replay@1' as const,
     id,
@@ -106,20 +106,20 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
       quantifier: claim.quantifier.kind,
     },
     scenario: entry.scenario,
-    instance: trial.instance,
-    params: trial.parameters,
-    description: describeCase(subject, trial, as === 'every-run' ? { seed, index: run } : undefined),
+    instance: testCase.instance,
+    params: testCase.parameters,
+    description: describeCase(underTest, testCase, mode === 'every-run' ? { seed, index: run } : undefined),
   };
-  if (as) return { ...header, run, ...compareAgain(runner, claim, { entry, run, as, at: options.at }) };
+  if (mode) return { ...header, run, ...compareAgain(runner, claim, { entry, run, mode, at: options.at }) };
   const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
   return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
 }
 
 /** Returns how the claim can be compared without sampling, if it can. */
-function directness(runner: TestRunner, claim: Claim, entry: Entry): Directness | undefined {
+function comparisonMode(runner: TestRunner, claim: Claim, entry: Entry): ComparisonMode | undefined {
   switch (claim.quantifier.kind) {
     case 'in-expectation':
-      return runner.exact(entry.trial, averagedIn(claim)) instanceof UnsupportedError ? undefined : 'expectation';
+      return runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? undefined : 'expectation';
     case 'with-probability':
     case 'almost-surely':
       return undefined;
@@ -131,37 +131,39 @@ function directness(runner: TestRunner, claim: Claim, entry: Entry): Directness 
 function compareAgain(
   runner: TestRunner,
   claim: Claim,
-  { entry, run, as, at }: { entry: Entry; run: number; as: Directness; at?: Readonly<Record<string, number>> },
+  { entry, run, mode, at }: { entry: Entry; run: number; mode: ComparisonMode; at?: Readonly<Record<string, number>> },
 ): Pick<Replay, 'at' | 'verdict' | 'reason' | 'sides'> {
-  const found = worst(comparedRows(runner, claim, entry, { run, as }).filter((row) => sameRow(row, at)));
+  const found = worst(comparisonRecords(runner, claim, entry, { run, mode }).filter((record) => sameRow(record, at)));
   if (!found) throw noSuchRow(claim, at);
-  const decided = decide(runner, claim, [found], as);
+  const decided = decide(runner, claim, [found], mode);
   const exactly =
     claim.quantifier.kind === 'rate'
       ? new UnsupportedError('slopes are fitted in float64')
-      : catchUnsupported(() => comparedRows(runner, claim, entry, { run, as, precision: 'precise', only: [found] }));
+      : catchUnsupported(() =>
+          comparisonRecords(runner, claim, entry, { run, mode, precision: 'precise', only: [found] }),
+        );
   const sides = [sidesOf('float64', found), ...(exactly instanceof UnsupportedError ? [] : exactly.map(precisely))];
   const reason =
     decided.outcome === 'unknown' ? decided.reason : exactly instanceof UnsupportedError ? exactly.message : undefined;
   return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };
 }
 
-function worst(row: readonly ComparedRow[]): ComparedRow | undefined {
-  return row.reduce<ComparedRow | undefined>(
+function worst(row: readonly ComparisonRecord[]): ComparisonRecord | undefined {
+  return row.reduce<ComparisonRecord | undefined>(
     (best, other) => (best && !(other.comparison.ratio > best.comparison.ratio) ? best : other),
     undefined,
   );
 }
 
-function sameRow(row: ComparedRow, at: Readonly<Record<string, number>> = {}): boolean {
-  return Object.entries(at).every(([symbol, value]) => row.at[symbol] === value);
+function sameRow(record: ComparisonRecord, at: Readonly<Record<string, number>> = {}): boolean {
+  return Object.entries(at).every(([symbol, value]) => record.at[symbol] === value);
 }
 
-function precisely(row: ComparedRow): ReplayedSides {
-  return sidesOf('60 digits', row);
+function precisely(record: ComparisonRecord): ReplayedSides {
+  return sidesOf('60 digits', record);
 }
 
-function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio } }: ComparedRow): ReplayedSides {
+function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio } }: ComparisonRecord): ReplayedSides {
   return { arithmetic, measured: leftText, bound: rightText, ratio };
 }
 

@@ -8,7 +8,7 @@ import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Similarity } from '../problems/rescaling.js';
 import { transformedNoise, transformedProblem } from '../problems/transformedProblem.js';
 import { comparer, rowScope } from '../simulation/compare.js';
-import { measuredSymbols, prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { measuredSymbols, prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { catchUnsupported } from '../simulation/testRunner.js';
 import { FLOAT_SLACK, UNDERFLOW } from '../simulation/tolerances.js';
 import { checkDimensions, hasNumericConstant, symbolDimensions } from './units.js';
@@ -21,15 +21,15 @@ const RESCALING: Similarity = { value: 16, length: 4 };
  * for some scales of f and x. That is only a warning: the other stages try many scales.
  */
 export function testUnits(
-  subject: Subject,
-  trials: readonly Trial[],
+  underTest: TheoremUnderTest,
+  testCases: readonly TestCase[],
 ): { outcome: 'holds' | 'not-applicable'; why?: string; warning?: string } {
   try {
-    checkDimensions(subject);
-    return { outcome: 'holds', why: checkRescaling(subject, trials) };
+    checkDimensions(underTest);
+    return { outcome: 'holds', why: checkRescaling(underTest, testCases) };
   } catch (error) {
     if (!(error instanceof UnitError)) throw error;
-    if (hasNumericConstant(subject))
+    if (hasNumericConstant(underTest))
       return { outcome: 'not-applicable', why: 'a constant is given as a number, which fixes the units' };
     return {
       outcome: 'not-applicable',
@@ -46,16 +46,16 @@ export function testUnits(
  * @returns The reason why the test does not apply, or undefined if it passes.
  * @throws UnitError if the ratio changes.
  */
-export function checkRescaling(subject: Subject, trials: readonly Trial[]): string | undefined {
-  const { theorem, id } = subject;
+export function checkRescaling(underTest: TheoremUnderTest, testCases: readonly TestCase[]): string | undefined {
+  const { theorem, id } = underTest;
   if (theorem.observe) return 'the rescaling test needs an objective; the units of the formulas were checked';
   if (theorem.problem) return 'the theorem is about one explicit function, which has no units';
   if (theorem.method?.outside)
     return 'an external program may have its own constants; the units of the formulas were checked';
-  const symbols = symbolDimensions(subject);
-  for (const trial of trials) {
-    const { instance, parameters } = trial;
-    const scaledTrial: Trial = {
+  const symbols = symbolDimensions(underTest);
+  for (const testCase of testCases) {
+    const { instance, parameters } = testCase;
+    const scaledTestCase: TestCase = {
       instance: { ...instance, overrides: instance.overrides && scaledValues(instance.overrides, symbols) },
       parameters: scaledValues(parameters, symbols),
     };
@@ -64,12 +64,12 @@ export function checkRescaling(subject: Subject, trials: readonly Trial[]): stri
       : (['float64'] as const);
     for (const mode of modes) {
       const streams = () => seededStreams('rescale', id);
-      const plain = catchUnsupported(() => prepare(subject, trial, mode).run(streams()));
+      const plain = catchUnsupported(() => prepare(underTest, testCase, mode).run(streams()));
       const scaled = catchUnsupported(() =>
-        prepare(subject, scaledTrial, mode, (setup) => scaledSetup(subject, setup, symbols)).run(streams()),
+        prepare(underTest, scaledTestCase, mode, (setup) => scaledSetup(underTest, setup, symbols)).run(streams()),
       );
       if (plain instanceof Error || scaled instanceof Error) continue;
-      compareRatios(subject, plain, scaled);
+      compareRatios(underTest, plain, scaled);
       break;
     }
   }
@@ -92,13 +92,13 @@ function scaledValues(
 
 type Run = ReturnType<ReturnType<typeof prepare>['run']>;
 
-function compareRatios(subject: Subject, plain: Run, scaled: Run): void {
-  const { theorem, id } = subject;
+function compareRatios(underTest: TheoremUnderTest, plain: Run, scaled: Run): void {
+  const { theorem, id } = underTest;
   for (const claim of theorem.claims) {
     if (claim.is === '<=>' || claim.quantifier.kind === 'rate') continue;
-    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(subject) });
-    plain.rows.forEach((row, index) => {
-      const here = rowScope(plain.scope, row, plain.A);
+    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(underTest) });
+    plain.rows.forEach((measurements, index) => {
+      const here = rowScope(plain.scope, measurements, plain.A);
       const there = rowScope(scaled.scope, scaled.rows[index], scaled.A);
       if (!test.applies(here)) return;
       const [a, b] = [here, there].map((scope, i) => {
@@ -113,7 +113,7 @@ function compareRatios(subject: Subject, plain: Run, scaled: Run): void {
         return;
       throw new UnitError({
         where: `theorem ${id}, dimensions`,
-        problem: `measured/bound changes from ${a.ratio} to ${b.ratio} when f and x are rescaled, at ${JSON.stringify(row.k ?? index)}`,
+        problem: `measured/bound changes from ${a.ratio} to ${b.ratio} when f and x are rescaled, at ${JSON.stringify(measurements.k ?? index)}`,
         advice: 'The method or the claim depends on the scale of f or x, or a symbol does not have its declared unit.',
       });
     });
@@ -122,7 +122,7 @@ function compareRatios(subject: Subject, plain: Run, scaled: Run): void {
 
 /** Rescales a problem setup with its constants. */
 function scaledSetup(
-  { library }: Subject,
+  { library }: TheoremUnderTest,
   setup: ProblemSetup,
   symbols: Readonly<Record<string, string>>,
 ): ProblemSetup {

@@ -1,6 +1,6 @@
 /** Runs a predicate on test cases as a fast-check property. */
 import * as fc from 'fast-check';
-import type { Subject, Trial } from '../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../simulation/experiment.js';
 import { TestCaseArbitrary } from '../simulation/generateTestCase.js';
 
 /**
@@ -12,16 +12,16 @@ import { TestCaseArbitrary } from '../simulation/generateTestCase.js';
  * @throws any exception of the predicate, which fast-check would count as a counterexample.
  */
 export function runProperty(
-  subject: Subject,
-  testCases: readonly Trial[],
-  holds: (testCase: Trial) => boolean,
+  underTest: TheoremUnderTest,
+  testCases: readonly TestCase[],
+  holds: (testCase: TestCase) => boolean,
   shrinks = 0,
 ): void {
   if (testCases.length === 0) return;
   const exceptions: unknown[] = [];
   let hasFailed = false;
   let remaining = shrinks;
-  const predicate = (testCase: Trial): boolean => {
+  const predicate = (testCase: TestCase): boolean => {
     try {
       if (!hasFailed || remaining-- > 0) {
         const result = holds(testCase);
@@ -33,8 +33,8 @@ export function runProperty(
     }
     throw new fc.PreconditionFailure(true);
   };
-  fc.check(fc.property(new TestCaseArbitrary(subject, []), predicate), {
-    examples: testCases.map((testCase): [Trial] => [testCase]),
+  fc.check(fc.property(new TestCaseArbitrary(underTest, []), predicate), {
+    examples: testCases.map((testCase): [TestCase] => [testCase]),
     numRuns: testCases.length,
     seed: 0,
     endOnFailure: shrinks === 0,

@@ -14,20 +14,20 @@ import { normalCdf } from '../numerics/normal.js';
 import { hash } from '../numerics/random.js';
 import { type Comparison, comparer, rowScope, rowScopes } from '../simulation/compare.js';
 import {
-  type ComparedRow,
-  comparedRows,
+  type ComparisonRecord,
+  comparisonRecords,
   dependsOnRun,
   type leastOf,
   randomPartError,
   rowIndices,
 } from '../simulation/comparisonRecords.js';
 import type { Ensemble } from '../simulation/ensemble.js';
-import { buildSetup, floatField, measuredSymbols, type Trial } from '../simulation/experiment.js';
+import { buildSetup, floatField, measuredSymbols, type TestCase } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
-import { type ClaimResult, FLOAT_DIGITS, type Refuting, type ScenarioTally, tallyFor } from './claimResult.js';
+import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, type Violation } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
@@ -202,7 +202,7 @@ export function estimateRatios(
 }
 
 function sampleUpTo(runs: number, runner: TestRunner, cell: Cell): void {
-  runner.ensemble(cell.entry.trial).ensure(runs);
+  runner.ensemble(cell.entry.testCase).ensure(runs);
   while (cell.runCount < runs) cell.addRun(cell.runCount++);
 }
 
@@ -213,7 +213,7 @@ function confirmViolation(
   runner: TestRunner,
   claim: Claim,
   cell: Cell,
-): Pick<ClaimResult, 'verdict' | 'reason' | 'refuting'> {
+): Pick<ClaimResult, 'verdict' | 'reason' | 'violation'> {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated)
     return {
@@ -227,7 +227,7 @@ function confirmViolation(
       verdict: 'inconclusive',
       reason: 'the runs that exceed the bound in float64 satisfy it in higher precision',
     };
-  return { verdict: 'violated', refuting: refutingCell(repeated) };
+  return { verdict: 'violated', violation: violatingCell(repeated) };
 }
 
 /**
@@ -235,7 +235,7 @@ function confirmViolation(
  * one to report, since the first sample was selected and stopped for being extreme.
  */
 function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, runCount }: Cell): Cell | undefined {
-  const other = new TestRunner(runner.subject, hash(runner.seed, 'confirm'), runner.effort);
+  const other = new TestRunner(runner.underTest, hash(runner.seed, 'confirm'), runner.effort);
   const cell = cellsOf(other, claim, entry).find((one) => one.index === index);
   if (!cell) return undefined;
   for (const runs of looks(CONFIRM_FACTOR * runCount)) {
@@ -260,14 +260,14 @@ function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, 
     tolerance: isMean ? undefined : claim.tolerance,
   };
   // Rows without an iteration k are matched by their position. A claim about whole runs accepts any row.
-  const isSameRow = (row: ComparedRow): boolean =>
-    at.k === undefined ? row.index === index : JSON.stringify(row.at) === JSON.stringify(at);
+  const isSameRow = (record: ComparisonRecord): boolean =>
+    at.k === undefined ? record.index === index : JSON.stringify(record.at) === JSON.stringify(at);
   let balance = 0;
   for (const run of adverse) {
-    const rows = comparedRows(runner, single, entry, { run, as: 'every-run' }).filter(
-      (row) => row.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(row)),
+    const records = comparisonRecords(runner, single, entry, { run, mode: 'every-run' }).filter(
+      (record) => record.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(record)),
     );
-    balance += rows.length > 0 && failsPrecisely(runner, single, rows) ? 1 : -1;
+    balance += records.length > 0 && failsPrecisely(runner, single, records) ? 1 : -1;
     if (Math.abs(balance) > REPEATED / 2) break;
   }
   // If no single run counts against the claim, the evidence is against a declared variance or second moment, and
@@ -298,7 +298,7 @@ function isRoundingError(runner: TestRunner, claim: Claim, { entry, index, runCo
   return !perturbedRunners(runner).every((perturbed) => isSimilarExcess(excess, excessIn(perturbed)));
 }
 
-function refutingCell({ entry, index, at, estimate, bound }: Cell): Refuting {
+function violatingCell({ entry, index, at, estimate, bound }: Cell): Violation {
   // The assessed mean is scaled so that the bound is 1. For a signed quantity its unit is the declared standard
   // deviation.
   const { mean } = estimate.assess(0);
@@ -316,8 +316,8 @@ function refutingCell({ entry, index, at, estimate, bound }: Cell): Refuting {
   };
   const overflows = isMean && !estimate.values.every(Number.isFinite);
   return {
-    as: 'sampled',
-    comparedRow: { comparison, entry, run: 0, index, at },
+    mode: 'sampled',
+    record: { comparison, entry, run: 0, index, at },
     measured: `${isMean ? 'mean' : 'frequency'} ${overflows ? 'beyond ' : ''}${sampleMean.toPrecision(6)}`,
     bound: String(bound),
     digits: FLOAT_DIGITS,
@@ -339,13 +339,13 @@ const COMPARED = 16;
 
 /** Cells for E[left] against right, one for each compared row. */
 function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
-  const where = `theorem ${runner.subject.id}`;
+  const where = `theorem ${runner.underTest.id}`;
   const A = floatField;
-  const ensemble = runner.ensemble(entry.trial);
-  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.subject) });
+  const ensemble = runner.ensemble(entry.testCase);
+  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.underTest) });
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
-  const negligible = roundingOf(runner, entry.trial) * instanceScale(runner.subject, claim, entry.trial);
+  const negligible = roundingOf(runner, entry.testCase) * instanceScale(runner.underTest, claim, entry.testCase);
   const quantifier = claim.quantifier as MeanQuantifier;
   const margin = claim.is === '=' ? (claim.tolerance ?? MARGIN_EQUALITY) : 0;
   if (claim.is === '<=>')
@@ -354,8 +354,8 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       problem: `a claim about an expectation cannot use ${claim.is}`,
       advice: 'Use <=, >= or =.',
     });
-  return ensemble.rows(0).flatMap((row, index) => {
-    const all = rowScope(scope, row, A);
+  return ensemble.rows(0).flatMap((measurements, index) => {
+    const all = rowScope(scope, measurements, A);
     if (!test.applies(all)) return [];
     ensemble.ensure(2);
     const other = rowScope(scope, ensemble.rows(1)[index] ?? {}, A);
@@ -366,7 +366,7 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       const runs = Array.from({ length: COMPARED }, (_, run) => rowScope(scope, ensemble.rows(run)[index] ?? {}, A));
       return runs.some((one) => !Object.is(of(one), of(all)));
     };
-    if (claim.when && dependsOnRun(claim.when, row) && differs(test.applies))
+    if (claim.when && dependsOnRun(claim.when, measurements) && differs(test.applies))
       throw randomPartError(
         'a condition',
         claim.when,
@@ -374,8 +374,8 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       );
     // Two expectations of unknown range cannot be compared by sampling: the noise may be too rare to show in the first
     // runs.
-    if (averagedIn(claim).length > 1 && runner.isRandom(entry.trial)) return [];
-    if (dependsOnRun(claim.right, row) && differs(test.right))
+    if (averagedIn(claim).length > 1 && runner.isRandom(entry.testCase)) return [];
+    if (dependsOnRun(claim.right, measurements) && differs(test.right))
       throw randomPartError(
         'a right side',
         claim.right,
@@ -391,7 +391,7 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
     const scale = claim.scale ? Math.abs(value(claim.scale)) : 0;
     const floor = Math.max(
       ROUNDING.precise * Math.max(sides[0], sizeOf(sides[1])),
-      roundingOf(runner, entry.trial) * Math.max(largest, scale),
+      roundingOf(runner, entry.testCase) * Math.max(largest, scale),
       MEAN_ROUNDINGS * test.floor(ensemble.roundingErrors[index] ?? {}),
     );
     // Skip a row in which both sides are only rounding errors. Exact zeros are compared.
@@ -409,7 +409,16 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       : (run: number): number => A.toNumber(test.left(scopeOf(ensemble.rows(run)[index])));
     const add = observationAdder(estimate, { is: claim.is, bound, knowledge, floor, negligible });
     const addRun = (run: number): void => add(cell, run, valueIn(run));
-    const cell: Cell = { entry, index, at: rowIndices(row, A), bound, estimate, runCount: 0, addRun, adverse: [] };
+    const cell: Cell = {
+      entry,
+      index,
+      at: rowIndices(measurements, A),
+      bound,
+      estimate,
+      runCount: 0,
+      addRun,
+      adverse: [],
+    };
     return [cell];
   });
 }
@@ -492,17 +501,17 @@ function termAtLeastMean(
 const sizeOf = (x: number): number => (Number.isFinite(x) ? Math.abs(x) : 0);
 
 /** Returns the relative rounding error, which is larger if the minimizer is only known approximately. */
-function roundingOf({ subject }: TestRunner, { instance }: Trial): number {
-  const oracle = buildSetup(subject, instance).objective?.objective;
+function roundingOf({ underTest }: TestRunner, { instance }: TestCase): number {
+  const oracle = buildSetup(underTest, instance).objective?.objective;
   return oracle && !oracle.over ? ROUNDING.rough : ROUNDING.precise;
 }
 
 /** Tallies of the event that the claim fails: in each compared row, or in any row of a run. */
 function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
-  const where = `theorem ${runner.subject.id}`;
+  const where = `theorem ${runner.underTest.id}`;
   const A = floatField;
-  const ensemble = runner.ensemble(entry.trial);
-  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.subject) });
+  const ensemble = runner.ensemble(entry.testCase);
+  const test = comparer(claim, A, where, { measured: measuredSymbols(runner.underTest) });
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: Expr }>;
@@ -527,9 +536,9 @@ function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   if (isSimultaneous(claim)) return [cellOf(0, {}, (run) => ensemble.rows(run).map((_, i) => outcomeOf(run, i)))];
   return ensemble
     .rows(0)
-    .flatMap((row, index) =>
-      test.applies(rowScope(scope, row, A))
-        ? [cellOf(index, rowIndices(row, A), (run) => [outcomeOf(run, index)])]
+    .flatMap((measurements, index) =>
+      test.applies(rowScope(scope, measurements, A))
+        ? [cellOf(index, rowIndices(measurements, A), (run) => [outcomeOf(run, index)])]
         : [],
     );
 }

@@ -11,10 +11,10 @@ import { hash, type Stream, stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
 import { withLargestSizes } from '../problems/edgeCases.js';
 import { chooseCombinations } from '../simulation/chooseScenarios.js';
-import { buildSetup, type Trial } from '../simulation/experiment.js';
+import { buildSetup, type TestCase } from '../simulation/experiment.js';
 import {
   admissible,
-  drawTrial,
+  drawTestCase,
   type ScenarioCombination,
   scenarioCombinations,
   supplementaryCombinations,
@@ -131,7 +131,7 @@ interface Climber {
   readonly claim: number;
   readonly late: boolean;
   ratio: number;
-  trial: Trial;
+  testCase: TestCase;
   /** Whether `ratio` is a sample mean, which is too noisy to differentiate. */
   isSampled?: boolean;
   radius: number;
@@ -176,19 +176,19 @@ class Search {
     private readonly claims: readonly Target[],
     private readonly options: SearchOptions,
   ) {
-    const { subject, seed, effort } = given;
+    const { underTest, seed, effort } = given;
     const { work, round = 0 } = options;
     const isWide = work >= MIN_WIDE_WORK;
-    const theorem = isWide ? prolonged(subject.theorem) : subject.theorem;
-    this.runner = new TestRunner({ ...subject, theorem }, seed, effort);
+    const theorem = isWide ? prolonged(underTest.theorem) : underTest.theorem;
+    this.runner = new TestRunner({ ...underTest, theorem }, seed, effort);
     this.seed = hash(seed, 'search', round);
-    this.random = stream(this.seed, subject.id);
+    this.random = stream(this.seed, underTest.id);
     const [low, high] = theorem.horizon;
     const middle = theorem.method && high > low + 2 ? Math.sqrt(Math.max(1, low) * high) : Number.POSITIVE_INFINITY;
     this.objective = new SearchObjective(this.runner, claims, { work, middle, samples: isWide, random: this.random });
     if (!isWide) return;
-    const ordinary = chooseCombinations(subject, scenarioCombinations(subject), MAX_FAMILIES, seed);
-    const extreme = supplementaryCombinations(subject, seed).filter(
+    const ordinary = chooseCombinations(underTest, scenarioCombinations(underTest), MAX_FAMILIES, seed);
+    const extreme = supplementaryCombinations(underTest, seed).filter(
       ({ name }) => !ordinary.some((one) => one.name === name),
     );
     const all = [...ordinary, ...extreme];
@@ -198,11 +198,12 @@ class Search {
 
   run(): Searched {
     const { work, seen: examples = [] } = this.options;
-    for (const { scenario, trial } of examples) this.evaluate(this.nicheNamed(scenario), trial, this.given);
+    for (const { scenario, testCase } of examples) this.evaluate(this.nicheNamed(scenario), testCase, this.given);
     // At the shortest horizon, the sample paths may be few enough for an exact expectation.
     if (this.climbers.length === 0)
-      for (const { scenario, trial } of examples.slice(0, MIN_NICHES))
-        if (trial.parameters.T > this.fewest) this.evaluate(this.nicheNamed(scenario), withHorizon(trial, this.fewest));
+      for (const { scenario, testCase } of examples.slice(0, MIN_NICHES))
+        if (testCase.parameters.T > this.fewest)
+          this.evaluate(this.nicheNamed(scenario), withHorizon(testCase, this.fewest));
     this.tryExtremes();
     const explorationEnd = this.objective.spent + EXPLORATION * work;
     if (work >= MIN_WIDE_WORK) this.refine(FIRST_REFINING * work);
@@ -253,7 +254,7 @@ class Search {
       .filter(({ isSampled }) => !isSampled)
       .slice(0, REFINED);
     const starts = best.flatMap((climber) => [climber, ...this.withLongestLists(climber)]);
-    for (const [i, { claim, late, trial }] of starts.entries()) {
+    for (const [i, { claim, late, testCase }] of starts.entries()) {
       const until = this.objective.spent + (end - this.objective.spent) / Math.min(2, starts.length - i);
       const ascentObjective: AscentObjective = {
         ratioOf: (testCase) => {
@@ -266,9 +267,9 @@ class Search {
       };
       // Ascent and lengthening alternate: a start closer to an unstable point pays off only in a longer run, and vice
       // versa.
-      for (let next: Trial | undefined = trial; next; ) {
-        const improved = ascend(this.runner.subject, next, ascentObjective);
-        const longer: Trial = late ? this.lengthened(improved, ascentObjective) : improved;
+      for (let next: TestCase | undefined = testCase; next; ) {
+        const improved = ascend(this.runner.underTest, next, ascentObjective);
+        const longer: TestCase = late ? this.lengthened(improved, ascentObjective) : improved;
         next = longer === improved ? undefined : longer;
       }
     }
@@ -279,24 +280,24 @@ class Search {
    * only for long ones, where a random search is weakest.
    */
   private withLongestLists(climber: Climber): Climber[] {
-    const { subject } = this.runner;
-    const { instance, parameters } = climber.trial;
-    if (!subject.theorem.instance) return [];
-    const trial = {
-      instance: { ...instance, own: withLargestSizes(subject.theorem.instance.form, instance.own) },
+    const { underTest } = this.runner;
+    const { instance, parameters } = climber.testCase;
+    if (!underTest.theorem.instance) return [];
+    const testCase = {
+      instance: { ...instance, own: withLargestSizes(underTest.theorem.instance.form, instance.own) },
       parameters,
     };
-    return attempt(() => admissible(subject, trial)) ? [{ ...climber, trial }] : [];
+    return attempt(() => admissible(underTest, testCase)) ? [{ ...climber, testCase }] : [];
   }
 
-  private lengthened(start: Trial, { ratioOf, canAfford }: AscentObjective): Trial {
-    const { subject } = this.runner;
-    const longest = subject.theorem.horizon[1] * (subject.theorem.hasOpenHorizon ? LENGTHENING : 1);
+  private lengthened(start: TestCase, { ratioOf, canAfford }: AscentObjective): TestCase {
+    const { underTest } = this.runner;
+    const longest = underTest.theorem.horizon[1] * (underTest.theorem.hasOpenHorizon ? LENGTHENING : 1);
     let [best, ratio] = [start, ratioOf(start) ?? 0];
     while (best.parameters.T < longest) {
       const next = withHorizon(best, Math.min(longest, 4 * best.parameters.T));
       const reached = attempt(() =>
-        admissible(subject, next) && canAfford(runCost(subject, next)) ? ratioOf(next) : undefined,
+        admissible(underTest, next) && canAfford(runCost(underTest, next)) ? ratioOf(next) : undefined,
       );
       if (!(reached !== undefined && reached > RISE * ratio)) break;
       [best, ratio] = [next, reached];
@@ -304,13 +305,13 @@ class Search {
     return best;
   }
 
-  private count({ instance, parameters }: Trial): void {
-    const { subject } = this.runner;
+  private count({ instance, parameters }: TestCase): void {
+    const { underTest } = this.runner;
     const { sizes } = this;
     if (++this.trials % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.trials);
     sizes.maxIterations = Math.max(sizes.maxIterations, parameters.T ?? 0);
-    const setup = attempt(() => buildSetup(subject, instance));
-    const { counts } = subject.theorem;
+    const setup = attempt(() => buildSetup(underTest, instance));
+    const { counts } = underTest.theorem;
     for (const [name, value] of Object.entries(counts?.(instance.own) ?? {}))
       sizes.maxIntegers[name] = Math.max(value, sizes.maxIntegers[name] ?? value);
     const lists = Object.values(counts ? {} : Object(instance.own)).map((field) =>
@@ -320,7 +321,7 @@ class Search {
   }
 
   private get fewest(): number {
-    return Math.max(1, this.runner.subject.theorem.horizon[0]);
+    return Math.max(1, this.runner.underTest.theorem.horizon[0]);
   }
 
   private isOver(work: number): boolean {
@@ -340,7 +341,7 @@ class Search {
   private bestClimbers(count: number): Climber[] {
     const contests = new Map<string, Climber[]>();
     for (const climber of this.climbers.toSorted((a, b) => b.ratio - a.ratio)) {
-      const contest = [climber.claim, climber.late, isIdle(this.runner, climber.trial)].join();
+      const contest = [climber.claim, climber.late, isIdle(this.runner, climber.testCase)].join();
       contests.set(contest, [...(contests.get(contest) ?? []), climber]);
     }
     const all = [...contests.values()];
@@ -351,43 +352,43 @@ class Search {
   }
 
   private explore(niche: Niche, { steps, degenerate }: (typeof EXPLORATIONS)[number]): void {
-    const [low, high] = this.runner.subject.theorem.horizon;
+    const [low, high] = this.runner.underTest.theorem.horizon;
     const horizons = { any: undefined, fewest: [low, low], most: [high, high] } as const;
     const generated = this.draw(niche, horizons[steps]);
-    const trial = generated && degenerate ? (this.degenerate(generated) ?? generated) : generated;
-    if (trial) this.evaluate(niche, trial);
+    const testCase = generated && degenerate ? (this.degenerate(generated) ?? generated) : generated;
+    if (testCase) this.evaluate(niche, testCase);
     else this.objective.spent++;
   }
 
-  private draw({ combination }: Niche, horizon?: readonly [number, number]): Trial | undefined {
+  private draw({ combination }: Niche, horizon?: readonly [number, number]): TestCase | undefined {
     if (!combination) return undefined;
-    const { subject } = this.runner;
+    const { underTest } = this.runner;
     const longest = isSupplementary(combination) ? Math.max(this.fewest, EXTREMES.horizon) : Number.POSITIVE_INFINITY;
-    const [low, high] = (horizon ?? subject.theorem.horizon).map((steps) => Math.min(steps, longest));
+    const [low, high] = (horizon ?? underTest.theorem.horizon).map((steps) => Math.min(steps, longest));
     const [key, index] = [`${combination.name} ${low} ${high}`, this.generatedCount++];
     const failures = this.failedDraws.get(key) ?? 0;
     if (failures >= MAX_FAILED_DRAWS) return undefined;
-    const trial = attempt(() => drawTrial(subject, combination, this.seed, index, [low, high]));
-    this.failedDraws.set(key, trial ? -Infinity : failures + 1);
-    return trial;
+    const testCase = attempt(() => drawTestCase(underTest, combination, this.seed, index, [low, high]));
+    this.failedDraws.set(key, testCase ? -Infinity : failures + 1);
+    return testCase;
   }
 
-  private degenerate(trial: Trial): Trial | undefined {
-    return attempt(() => degenerateTestCase(this.runner.subject, trial, this.random));
+  private degenerate(testCase: TestCase): TestCase | undefined {
+    return attempt(() => degenerateTestCase(this.runner.underTest, testCase, this.random));
   }
 
   /** Makes one move. The radius of the perturbations grows after a success and shrinks after a failure. */
   private climb(climber: Climber): void {
-    const { niche, trial, ratio, radius } = climber;
+    const { niche, testCase, ratio, radius } = climber;
     const move = this.random.uniform();
     const isNear = move >= RESTART + DEGENERATE + DOUBLE_HORIZON;
     const next = isNear
-      ? perturbTestCase(this.runner.subject, trial, this.random, radius)
+      ? perturbTestCase(this.runner.underTest, testCase, this.random, radius)
       : move < RESTART
         ? this.draw(niche)
         : move < RESTART + DEGENERATE
-          ? this.degenerate(trial)
-          : this.prolonged(trial);
+          ? this.degenerate(testCase)
+          : this.prolonged(testCase);
     if (next) this.evaluate(niche, next);
     else this.objective.spent += REJECTED_COST;
     if (!isNear) return;
@@ -395,40 +396,40 @@ class Search {
   }
 
   /** Doubles the horizon: a method that has stalled falls further behind its bound. */
-  private prolonged(trial: Trial): Trial | undefined {
-    const [, most] = this.runner.subject.theorem.horizon;
-    const { T } = trial.parameters;
+  private prolonged(testCase: TestCase): TestCase | undefined {
+    const [, most] = this.runner.underTest.theorem.horizon;
+    const { T } = testCase.parameters;
     if (T === undefined || T >= most) return undefined;
-    const longer = withHorizon(trial, Math.min(most, 2 * T));
-    return attempt(() => (admissible(this.runner.subject, longer) ? longer : undefined));
+    const longer = withHorizon(testCase, Math.min(most, 2 * T));
+    return attempt(() => (admissible(this.runner.underTest, longer) ? longer : undefined));
   }
 
   /** Evaluates a test case, and updates the best one of its niche for each claim. */
-  private evaluate(niche: Niche, generated: Trial, cachedRunner?: TestRunner): void {
-    const trial = cachedRunner ? generated : (attempt(() => this.affordable(generated)) ?? generated);
-    if (!cachedRunner) this.count(trial);
-    for (const { claim, late, ratio, isSampled } of this.objective.measure(trial, cachedRunner)) {
+  private evaluate(niche: Niche, generated: TestCase, cachedRunner?: TestRunner): void {
+    const testCase = cachedRunner ? generated : (attempt(() => this.affordable(generated)) ?? generated);
+    if (!cachedRunner) this.count(testCase);
+    for (const { claim, late, ratio, isSampled } of this.objective.measure(testCase, cachedRunner)) {
       const climber = this.climbers.find((one) => one.niche === niche && one.claim === claim && one.late === late);
-      if (!climber) this.climbers.push({ niche, claim, late, ratio, trial, isSampled, radius: 0.3 });
+      if (!climber) this.climbers.push({ niche, claim, late, ratio, testCase, isSampled, radius: 0.3 });
       // Accept ties, so that the search can cross plateaus, such as those of linear functions.
-      else if (ratio >= climber.ratio * (1 - TIE)) Object.assign(climber, { ratio, trial, isSampled });
+      else if (ratio >= climber.ratio * (1 - TIE)) Object.assign(climber, { ratio, testCase, isSampled });
     }
   }
 
   /** Shortens the run of a test case that would take too much of the budget. */
-  private affordable(trial: Trial): Trial {
-    const { T } = trial.parameters;
-    const { subject } = this.runner;
+  private affordable(testCase: TestCase): TestCase {
+    const { T } = testCase.parameters;
+    const { underTest } = this.runner;
     const isAverage = this.claims.some(({ claim }) => claim.quantifier.kind !== 'every-run');
-    const cost = isAverage ? samplingCost(subject, trial, PILOT_SAMPLE) : runCost(subject, trial);
+    const cost = isAverage ? samplingCost(underTest, testCase, PILOT_SAMPLE) : runCost(underTest, testCase);
     const most = MAX_COST_FRACTION * this.options.work;
-    if (T === undefined || cost <= most) return trial;
-    return withHorizon(trial, Math.max(this.fewest, Math.floor((T * most) / cost)));
+    if (T === undefined || cost <= most) return testCase;
+    return withHorizon(testCase, Math.max(this.fewest, Math.floor((T * most) / cost)));
   }
 }
 
 /** Changes the horizon of a test case. */
-function withHorizon({ instance, parameters }: Trial, T: number): Trial {
+function withHorizon({ instance, parameters }: TestCase, T: number): TestCase {
   return { instance, parameters: { ...parameters, T } };
 }
 
@@ -448,7 +449,7 @@ function prolonged(theorem: Theorem): Theorem {
 }
 
 /** Tests whether the noise, network or compressor of a test case is the trivial one. */
-function isIdle({ subject: { library, id } }: TestRunner, { instance }: Trial): boolean {
+function isIdle({ underTest: { library, id } }: TestRunner, { instance }: TestCase): boolean {
   return AXES.some((axis) => {
     const located = instance[axis];
     return located !== undefined && scenarioNamed(library, located.scenario, id).idle === true;

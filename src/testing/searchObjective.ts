@@ -7,14 +7,19 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import type { Stream } from '../numerics/random.js';
-import { applicableSteps, type ComparedRow, comparedRows, type Directness } from '../simulation/comparisonRecords.js';
-import { scenarioLabel, type Trial } from '../simulation/experiment.js';
+import {
+  applicableSteps,
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonRecords,
+} from '../simulation/comparisonRecords.js';
+import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
-import { auditTrial } from '../simulation/validateScenario.js';
+import { auditTestCase } from '../simulation/validateScenario.js';
 import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';
-import type { Refuting } from './claimResult.js';
+import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
 import { runCost, samplingCost } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
@@ -60,8 +65,8 @@ const PRECISELY = { setup: 5, run: 100, remembered: 0.04 } as const;
 /** The objective of the search. It also records the results for each claim. */
 export class SearchObjective {
   /** The comparison with the largest ratio that is neither sampled nor a violation. */
-  readonly highest = new Map<number, ComparedRow>();
-  readonly refuted = new Map<number, Refuting>();
+  readonly highest = new Map<number, ComparisonRecord>();
+  readonly refuted = new Map<number, Violation>();
   /** Why a claim is inconclusive: an excess was measured but not confirmed. */
   readonly open = new Map<number, string>();
   /** The work so far. */
@@ -81,11 +86,11 @@ export class SearchObjective {
   }
 
   /** Returns the ratios of all claims that are not refuted yet. `cachedRunner` has already run the test case. */
-  measure(trial: Trial, cachedRunner?: TestRunner): RatioReached[] {
-    const { subject, seed, effort } = this.runner;
-    if (!cachedRunner) this.spent += 1 + runCost(subject, trial);
-    const runner = cachedRunner ?? new TestRunner(subject, seed, { ...effort, paths: effort.climbed });
-    const entry: Entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'drawn' };
+  measure(testCase: TestCase, cachedRunner?: TestRunner): RatioReached[] {
+    const { underTest, seed, effort } = this.runner;
+    if (!cachedRunner) this.spent += 1 + runCost(underTest, testCase);
+    const runner = cachedRunner ?? new TestRunner(underTest, seed, { ...effort, paths: effort.climbed });
+    const entry: Entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
     return this.targets
       .filter(({ index }) => !this.refuted.has(index))
       .flatMap((target) => attempt(() => this.measureOne(runner, target, entry, cachedRunner !== undefined)) ?? []);
@@ -95,35 +100,34 @@ export class SearchObjective {
   testCandidates(work: number): void {
     for (const [index, filter] of this.filters) {
       if (this.refuted.has(index)) continue;
-      const { refuting, open, spent } = filter.testCandidates(work / this.filters.size);
+      const { violation, open, spent } = filter.testCandidates(work / this.filters.size);
       this.spent += spent;
-      if (refuting) this.refuted.set(index, refuting);
+      if (violation) this.refuted.set(index, violation);
       if (open !== undefined) this.open.set(index, open);
     }
   }
 
   private measureOne(runner: TestRunner, target: Target, entry: Entry, isCached: boolean): RatioReached[] {
     const { index, claim } = target;
-    const { trial } = entry;
-    const as = routeOf(runner, claim, trial);
-    if (as === 'sampled') return this.options.samples ? this.sample(runner, target, entry) : [];
-    const exact = as === 'expectation' && !isCached ? runner.exact(trial, averagedIn(claim)) : undefined;
+    const { testCase } = entry;
+    const mode = routeOf(runner, claim, testCase);
+    if (mode === 'sampled') return this.options.samples ? this.sample(runner, target, entry) : [];
+    const exact = mode === 'expectation' && !isCached ? runner.exact(testCase, averagedIn(claim)) : undefined;
     if (exact && !(exact instanceof UnsupportedError))
-      this.spent += runCost(runner.subject, trial) * exact.paths.length;
+      this.spent += runCost(runner.underTest, testCase) * exact.paths.length;
     // All claims share one run, which may stop after the last iteration to which any of them applies.
     const claims = this.targets.map((one) => one.claim);
-    const within = as === 'every-run' && !isCached ? applicableSteps(runner, claims, trial) : undefined;
-    const rows = comparedRows(runner, claim, entry, { run: 0, as, within }).filter(
+    const within = mode === 'every-run' && !isCached ? applicableSteps(runner, claims, testCase) : undefined;
+    const records = comparisonRecords(runner, claim, entry, { run: 0, mode, within }).filter(
       ({ comparison }) => comparison.outcome !== 'skipped',
     );
-    const excesses = rows.filter(isSuspect);
-    if (excesses.length > 0) this.decide(runner, target, excesses, as);
+    const excesses = records.filter(isSuspect);
+    if (excesses.length > 0) this.decide(runner, target, excesses, mode);
     // At k = 0 many bounds are attained by definition, so that row counts only if it is the only one.
-    const later = rows.filter(({ at }) => at.k !== 0);
-    const others = (later.length > 0 ? later : rows).filter((row) => !isSuspect(row));
-    for (const comparedRow of others)
-      if (comparedRow.comparison.ratio > (this.highest.get(index)?.comparison.ratio ?? -1))
-        this.highest.set(index, comparedRow);
+    const later = records.filter(({ at }) => at.k !== 0);
+    const others = (later.length > 0 ? later : records).filter((record) => !isSuspect(record));
+    for (const record of others)
+      if (record.comparison.ratio > (this.highest.get(index)?.comparison.ratio ?? -1)) this.highest.set(index, record);
     return this.reached(
       index,
       others.map(({ comparison, at }) => ({ ratio: comparison.ratio, at })),
@@ -131,9 +135,9 @@ export class SearchObjective {
   }
 
   private sample(runner: TestRunner, { index, claim }: Target, entry: Entry): RatioReached[] {
-    this.spent += samplingCost(runner.subject, entry.trial, PILOT_SAMPLE);
+    this.spent += samplingCost(runner.underTest, entry.testCase, PILOT_SAMPLE);
     const reached = this.reached(index, estimateRatios(runner, claim, entry, PILOT_SAMPLE));
-    for (const { late, ratio } of reached) this.filters.get(index)!.keep({ trial: entry.trial, late, ratio });
+    for (const { late, ratio } of reached) this.filters.get(index)!.keep({ testCase: entry.testCase, late, ratio });
     return reached.map((one) => ({ ...one, isSampled: true }));
   }
 
@@ -154,37 +158,42 @@ export class SearchObjective {
    * Recomputes the largest excess and the first clear one in high precision. Next to an unstable point, rounding grows
    * with every iteration, so only the early part of a float64 run may be real.
    */
-  private decide(runner: TestRunner, { index, claim }: Target, excesses: readonly ComparedRow[], as: Directness): void {
+  private decide(
+    runner: TestRunner,
+    { index, claim }: Target,
+    excesses: readonly ComparisonRecord[],
+    mode: ComparisonMode,
+  ): void {
     const largest = excesses.reduce((a, b) => (b.comparison.ratio > a.comparison.ratio ? b : a));
     const roundingCount = this.roundings.get(index) ?? 0;
     // If the bound is 0, every rounding error is a large relative excess. Only a few of them are examined.
     const isPatient = roundingCount < PATIENCE.least || this.preciseWork < PATIENCE.fraction * this.options.work;
     if (!isPatient && (!isClear(largest) || this.options.random.index(roundingCount) > 0)) return;
-    const { trial } = largest.entry;
-    const remembered = as === 'expectation' ? 1 + PRECISELY.remembered * (trial.parameters.T ?? 1) : 1;
-    const cost = PRECISELY.setup + PRECISELY.run * runCost(runner.subject, trial) * remembered;
+    const { testCase } = largest.entry;
+    const remembered = mode === 'expectation' ? 1 + PRECISELY.remembered * (testCase.parameters.T ?? 1) : 1;
+    const cost = PRECISELY.setup + PRECISELY.run * runCost(runner.underTest, testCase) * remembered;
     this.preciseWork += cost;
     this.spent += cost;
     this.roundings.set(index, roundingCount + 1);
     const first = excesses.find(isClear) ?? largest;
-    const decided = decide(runner, claim, [...new Set([largest, first])], as);
+    const decided = decide(runner, claim, [...new Set([largest, first])], mode);
     if (decided.outcome === 'holds') return;
     // A degenerate instance may lack the properties that its scenario declares. The exception then skips it.
-    auditTrial(runner.subject, trial);
-    if (decided.outcome === 'violated') this.refuted.set(index, decided.refuting);
+    auditTestCase(runner.underTest, testCase);
+    if (decided.outcome === 'violated') this.refuted.set(index, decided.violation);
     else this.open.set(index, decided.reason);
   }
 }
 
-const isClear = ({ comparison }: ComparedRow): boolean => comparison.ratio > 1 + FLOAT_MARGIN;
+const isClear = ({ comparison }: ComparisonRecord): boolean => comparison.ratio > 1 + FLOAT_MARGIN;
 
-const isSuspect = ({ comparison: { outcome } }: ComparedRow): boolean =>
+const isSuspect = ({ comparison: { outcome } }: ComparisonRecord): boolean =>
   outcome === 'violated' || outcome === 'undefined';
 
 /** Returns how a claim is compared on a test case: directly, by an exact expectation, or by sampling. */
-export function routeOf(runner: TestRunner, claim: Claim, trial: Trial): Directness | 'sampled' {
+export function routeOf(runner: TestRunner, claim: Claim, testCase: TestCase): ComparisonMode | 'sampled' {
   const { kind } = claim.quantifier;
   if (kind === 'with-probability' || kind === 'almost-surely') return 'sampled';
   if (kind !== 'in-expectation') return 'every-run';
-  return runner.exact(trial, averagedIn(claim)) instanceof UnsupportedError ? 'sampled' : 'expectation';
+  return runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError ? 'sampled' : 'expectation';
 }

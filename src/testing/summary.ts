@@ -2,7 +2,7 @@
  * Summarizes the results of the claims for a verdict: the overall outcome, the tightness (the largest measured/bound)
  * and the statistics.
  */
-import type { ComparedRow } from '../simulation/comparisonRecords.js';
+import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
@@ -35,7 +35,7 @@ export function finite(x: number | undefined): number | null {
 export function tightnessOf(
   claim: Claim,
   result: ClaimResult,
-  further: ComparedRow | undefined,
+  further: ComparisonRecord | undefined,
   farRatio?: number,
 ): number | null {
   if (claim.is === '<=>') return null;
@@ -43,7 +43,7 @@ export function tightnessOf(
   // A failure frequency is bounded from above, whatever the relation inside the event.
   const isLowerBound = claim.is === '>=' && claim.quantifier.kind === 'in-expectation';
   const means = result.sampled?.intervals.map(({ mean }) => (isLowerBound ? 1 / mean : mean)) ?? [];
-  const exact = [result.best, further].flatMap((row) => row?.comparison.ratio ?? []);
+  const exact = [result.best, further].flatMap((record) => record?.comparison.ratio ?? []);
   const ratios = (exact.length > 0 ? exact : means).concat(farRatio ?? []);
   return ratios.length === 0 ? null : finite(Math.max(...ratios));
 }
@@ -56,19 +56,17 @@ export function tightnessOf(
 export function tightnessRecord(
   theorem: Theorem,
   results: readonly ClaimResult[],
-  further: readonly (ComparedRow | undefined)[],
+  further: readonly (ComparisonRecord | undefined)[],
 ): TightnessRecord | null {
   const rows = results.flatMap(({ best }, claim) =>
     ['=', '<=>'].includes(theorem.claims[claim].is)
       ? []
-      : [best, further[claim]].flatMap((comparedRow) => (comparedRow ? [{ claim, comparedRow }] : [])),
+      : [best, further[claim]].flatMap((record) => (record ? [{ claim, record }] : [])),
   );
   if (rows.length === 0) return null;
-  const { claim, comparedRow } = rows.reduce((a, b) =>
-    b.comparedRow.comparison.ratio > a.comparedRow.comparison.ratio ? b : a,
-  );
-  const { comparison, entry, at } = comparedRow;
-  const { instance, parameters: params } = entry.trial;
+  const { claim, record } = rows.reduce((a, b) => (b.record.comparison.ratio > a.record.comparison.ratio ? b : a));
+  const { comparison, entry, at } = record;
+  const { instance, parameters: params } = entry.testCase;
   return { ratio: finite(comparison.ratio)!, claim, scenario: entry.scenario, instance, params, at };
 }
 

@@ -7,12 +7,17 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { type ComparedRow, comparedRows, type Directness, leastOf } from '../simulation/comparisonRecords.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonRecords,
+  leastOf,
+} from '../simulation/comparisonRecords.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';
-import { auditTrial } from '../simulation/validateScenario.js';
-import { type ClaimResult, FLOAT_DIGITS, type Refuting, type ScenarioTally, tallyFor, UNMET } from './claimResult.js';
+import { auditTestCase } from '../simulation/validateScenario.js';
+import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, UNMET, type Violation } from './claimResult.js';
 import { decide, PRECISE_DIGITS } from './confirm.js';
 import { VISIBLE } from './earliestViolation.js';
 import { describeLimitTrend } from './limitTrend.js';
@@ -35,7 +40,7 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
       const exact: Entry[] = [];
       const others: Entry[] = [];
       for (const entry of entries)
-        (runner.exact(entry.trial, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
+        (runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
       const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
       const sampled = sampleMeans(runner, claim, samplingOrder(others));
@@ -61,7 +66,7 @@ function sampleMeans(runner: TestRunner, claim: Claim, entries: readonly Entry[]
   const atOneStep = test({ ...claim, quantifier: { kind: 'in-expectation', least: { ...least, isSampled: true } } });
   if (atOneStep?.verdict !== 'violated') return atOneStep;
   const reason = 'the least estimated mean exceeds the bound, but the mean of the minimum does not';
-  return { ...atOneStep, verdict: 'inconclusive', reason, refuting: undefined };
+  return { ...atOneStep, verdict: 'inconclusive', reason, violation: undefined };
 }
 
 /** The maximum number of retries for a claim that applied to no test case, or only to runs in which its measure was constant. */
@@ -69,10 +74,10 @@ const MAX_RETRIES = 10;
 
 /** Returns `first`, or the result on new random test cases if none of the earlier ones met the condition of the claim. */
 export function retryUntilApplicable(runner: TestRunner, claim: Claim, first: ClaimResult): ClaimResult {
-  const { subject, seed, effort } = runner;
+  const { underTest, seed, effort } = runner;
   let result = first;
   for (let round = 1; result.unmet && round <= MAX_RETRIES; round++)
-    result = testClaim(runner, claim, drawPool(subject, seed, effort, round));
+    result = testClaim(runner, claim, drawPool(underTest, seed, effort, round));
   return result;
 }
 
@@ -83,7 +88,7 @@ export function retryUntilApplicable(runner: TestRunner, claim: Claim, first: Cl
 function sortByNovelty(entries: readonly Entry[]): Entry[] {
   const remaining = entries.map((entry) => ({
     entry,
-    values: Object.entries(entry.trial.instance.own ?? {}).map((field) => JSON.stringify(field)),
+    values: Object.entries(entry.testCase.instance.own ?? {}).map((field) => JSON.stringify(field)),
   }));
   const seenValues = new Set<string>();
   return entries.map(() => {
@@ -114,7 +119,7 @@ function combineResults(direct: ClaimResult, sampled: ClaimResult): ClaimResult 
     verdict,
     testMethods: [...direct.testMethods, ...sampled.testMethods],
     best: direct.best,
-    refuting: sampled.refuting,
+    violation: sampled.violation,
     flags: [...new Set([...direct.flags, ...sampled.flags])],
     reason: sampled.reason ?? direct.reason,
     unmet: sampled.unmet,
@@ -138,15 +143,15 @@ function mergeTallies(exact: ClaimResult['tallies'], sampled: ClaimResult['talli
 }
 
 /** Compares both sides without sampling, and repeats near ties and violations in high precision. */
-function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[], as: Directness): ClaimResult {
+function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[], mode: ComparisonMode): ClaimResult {
   const tallies = new Map<string, ScenarioTally>();
   const testMethods = new Set<string>();
-  const suspected: ComparedRow[] = [];
-  const close: ComparedRow[] = [];
-  let best: ComparedRow | undefined;
-  let skipped: ComparedRow | undefined;
+  const suspected: ComparisonRecord[] = [];
+  const close: ComparisonRecord[] = [];
+  let best: ComparisonRecord | undefined;
+  let skipped: ComparisonRecord | undefined;
   let comparisons = 0;
-  const recordRow = (row: ComparedRow, tally: ScenarioTally): void => {
+  const recordRow = (row: ComparisonRecord, tally: ScenarioTally): void => {
     const { outcome, ratio } = row.comparison;
     if (outcome === 'skipped') {
       skipped = row;
@@ -166,49 +171,50 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
     if (outcome !== 'violated' && row.at.k !== 0 && !(ratio <= (best?.comparison.ratio ?? -1))) best = row;
   };
   const record = (entry: Entry): void => {
-    const runs = as === 'every-run' && runner.isRandom(entry.trial) ? runner.effort.runs : 1;
-    testMethods.add(describeTestMethod(runner, claim, entry, as));
+    const runs = mode === 'every-run' && runner.isRandom(entry.testCase) ? runner.effort.runs : 1;
+    testMethods.add(describeTestMethod(runner, claim, entry, mode));
     const tally = tallyFor(tallies, entry);
     tally.instances++;
     for (let run = 0; run < runs; run++) {
       tally.runs++;
-      for (const row of comparedRows(runner, claim, entry, { run, as })) recordRow(row, tally);
+      for (const row of comparisonRecords(runner, claim, entry, { run, mode })) recordRow(row, tally);
     }
   };
-  const entryOf = new Map(smallestFirst(entries).map((entry) => [entry.trial, entry]));
-  let falsified: Refuting | undefined;
+  const entryOf = new Map(smallestFirst(entries).map((entry) => [entry.testCase, entry]));
+  let falsified: Violation | undefined;
   let confirmations = runner.effort.precise;
   // The property fails on a clear violation. Marginal ones are decided afterwards, the largest first.
-  runProperty(runner.subject, [...entryOf.keys()], (testCase) => {
+  runProperty(runner.underTest, [...entryOf.keys()], (testCase) => {
     const earlierCount = suspected.length;
     record(entryOf.get(testCase)!);
     const first = suspected.slice(earlierCount).find(({ comparison }) => comparison.ratio >= VISIBLE);
     if (!first || confirmations-- <= 0) return true;
-    const decision = decide(runner, claim, [first], as);
-    if (decision.outcome === 'violated' && decision.refuting.digits > FLOAT_DIGITS) falsified = decision.refuting;
+    const decision = decide(runner, claim, [first], mode);
+    if (decision.outcome === 'violated' && decision.violation.digits > FLOAT_DIGITS) falsified = decision.violation;
     return falsified === undefined;
   });
   const result = { testMethods: [...testMethods], best, tallies };
-  if (falsified) return { ...result, verdict: 'violated', refuting: falsified, flags: [] };
+  if (falsified) return { ...result, verdict: 'violated', violation: falsified, flags: [] };
   const flags: string[] = [];
-  const decided = decideSuspects(runner, claim, suspected, as);
-  const { refuting, roundingErrors } = decided;
+  const decided = decideSuspects(runner, claim, suspected, mode);
+  const { violation, roundingErrors } = decided;
   let { inconclusiveReason } = decided;
-  if (refuting) return { ...result, verdict: 'violated', refuting, flags };
+  if (violation) return { ...result, verdict: 'violated', violation, flags };
   if (roundingErrors > 0)
     flags.push(`${roundingErrors} float64 excesses were rounding, decided with ${PRECISE_DIGITS} digits`);
 
   const borderline = [...close.sort(byRatio).slice(0, runner.effort.precise), ...(skipped ? [skipped] : [])];
   for (const row of borderline) {
-    const decision = decide(runner, claim, [row], as);
-    if (decision.outcome === 'violated') return { ...result, verdict: 'violated', refuting: decision.refuting, flags };
+    const decision = decide(runner, claim, [row], mode);
+    if (decision.outcome === 'violated')
+      return { ...result, verdict: 'violated', violation: decision.violation, flags };
     if (decision.outcome !== 'unknown') continue;
     flags.push(decision.reason);
     if (comparisons === 0) inconclusiveReason ??= decision.reason;
   }
   // An invalid scenario may have caused the NaN.
   const notANumber = inconclusiveReason && suspected.find(({ comparison }) => comparison.outcome === 'undefined');
-  if (notANumber && notANumber.entry.origin !== 'case') auditTrial(runner.subject, notANumber.entry.trial);
+  if (notANumber && notANumber.entry.origin !== 'case') auditTestCase(runner.underTest, notANumber.entry.testCase);
   if (inconclusiveReason)
     return { ...result, verdict: 'inconclusive', flags: unique(flags), reason: inconclusiveReason };
   if (comparisons + roundingErrors === 0 && borderline.length === 0) return { ...result, flags, ...UNMET };
@@ -217,17 +223,22 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
 
 /** What high precision says about the comparisons that failed in float64. */
 interface DecidedSuspects {
-  readonly refuting?: Refuting;
+  readonly violation?: Violation;
   readonly inconclusiveReason?: string;
   /** The number of failures that were only rounding errors. */
   readonly roundingErrors: number;
 }
 
 /** Repeats failed comparisons in high precision, the largest excess first. It sorts `suspected` in place. */
-function decideSuspects(runner: TestRunner, claim: Claim, suspected: ComparedRow[], as: Directness): DecidedSuspects {
+function decideSuspects(
+  runner: TestRunner,
+  claim: Claim,
+  suspected: ComparisonRecord[],
+  mode: ComparisonMode,
+): DecidedSuspects {
   const { suspects: limit, precise } = runner.effort;
   let inconclusiveReason: string | undefined;
-  let refuting: Refuting | undefined;
+  let violation: Violation | undefined;
   let roundingErrors = 0;
   let notFinite = 0;
   const runs = groupByRun(suspected.sort(byRatio));
@@ -239,41 +250,41 @@ function decideSuspects(runner: TestRunner, claim: Claim, suspected: ComparedRow
     // Runs without a finite excess come last. Once the result is inconclusive, only a few of them are repeated:
     // one suffices to resolve an overflow, and NaN remains NaN.
     if (inconclusiveReason && worst.comparison.outcome === 'undefined' && ++notFinite > precise) continue;
-    const decision = decide(runner, claim, suspects, as);
+    const decision = decide(runner, claim, suspects, mode);
     if (decision.outcome === 'violated') {
       // Prefer a violation that is confirmed in high precision to a larger one in float64.
-      if (decision.refuting.digits > FLOAT_DIGITS) return { refuting: decision.refuting, roundingErrors };
-      refuting ??= decision.refuting;
+      if (decision.violation.digits > FLOAT_DIGITS) return { violation: decision.violation, roundingErrors };
+      violation ??= decision.violation;
     } else if (decision.outcome === 'holds') roundingErrors += suspects.length;
     else inconclusiveReason ??= decision.reason;
   }
   if (runs.length > limit && !inconclusiveReason)
     inconclusiveReason = `${runs.length} runs exceed the bound in float64, and the ${limit} that do most by rounding only; a higher --level looks at more of them`;
-  return { refuting, inconclusiveReason, roundingErrors };
+  return { violation, inconclusiveReason, roundingErrors };
 }
 
-const byRatio = (a: ComparedRow, b: ComparedRow): number => b.comparison.ratio - a.comparison.ratio || 0;
+const byRatio = (a: ComparisonRecord, b: ComparisonRecord): number => b.comparison.ratio - a.comparison.ratio || 0;
 
 /** Puts the theorem's examples first, and then sorts by the size of the instance, so that the first failure is easy to read. */
 function smallestFirst(entries: readonly Entry[]): Entry[] {
   const sizeOf = (data: unknown): number =>
     typeof data === 'object' && data !== null ? Object.values(data).reduce((sum, item) => sum + sizeOf(item), 0) : 1;
   return entries
-    .map((entry) => ({ entry, size: entry.origin === 'tight' ? 0 : sizeOf(entry.trial.instance) }))
+    .map((entry) => ({ entry, size: entry.origin === 'tight' ? 0 : sizeOf(entry.testCase.instance) }))
     .sort((a, b) => a.size - b.size)
     .map(({ entry }) => entry);
 }
 
 /** Groups comparisons by run, in order of first occurrence. */
-function groupByRun(rows: readonly ComparedRow[]): ComparedRow[][] {
-  const groups: ComparedRow[][] = [];
-  const runsByEntry = new Map<Entry, ComparedRow[][]>();
-  for (const comparedRow of rows) {
-    const { entry, run } = comparedRow;
+function groupByRun(records: readonly ComparisonRecord[]): ComparisonRecord[][] {
+  const groups: ComparisonRecord[][] = [];
+  const runsByEntry = new Map<Entry, ComparisonRecord[][]>();
+  for (const record of records) {
+    const { entry, run } = record;
     const runs = runsByEntry.get(entry) ?? [];
     runsByEntry.set(entry, runs);
     if (!runs[run]) groups.push((runs[run] = []));
-    runs[run].push(comparedRow);
+    runs[run].push(record);
   }
   return groups;
 }
@@ -282,8 +293,8 @@ function unique(flags: readonly string[]): string[] {
   return [...new Set(flags)];
 }
 
-function describeTestMethod(runner: TestRunner, claim: Claim, { trial }: Entry, as: Directness): string {
-  if (as === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
-  const exact = runner.exact(trial, averagedIn(claim));
+function describeTestMethod(runner: TestRunner, claim: Claim, { testCase }: Entry, mode: ComparisonMode): string {
+  if (mode === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
+  const exact = runner.exact(testCase, averagedIn(claim));
   return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.technique}`;
 }

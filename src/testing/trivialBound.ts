@@ -2,12 +2,12 @@
  * Tests whether a convergence bound is informative: on the test cases that a theorem lists, it should exclude a method
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
-import { comparedRows } from '../simulation/comparisonRecords.js';
+import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import { effortOf } from '../simulation/effort.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
 import type { Entry } from '../simulation/testRunner.js';
-import type { Claim, TestCase } from '../simulation/theorem.js';
+import type { Claim, DeclaredCase } from '../simulation/theorem.js';
 import { boundOf, decreasesWithSteps } from './rates.js';
 import { fails, mutantRunners } from './vacuity.js';
 
@@ -15,25 +15,25 @@ const EFFORT = effortOf({});
 const SEED = 1;
 
 /** Returns the first true claim about a method whose upper bound decreases with the number of iterations. */
-export function convergenceClaim(subject: Subject): Claim | undefined {
-  const { method, claims } = subject.theorem;
+export function convergenceClaim(underTest: TheoremUnderTest): Claim | undefined {
+  const { method, claims } = underTest.theorem;
   if (!method || method.outside) return undefined;
-  const named = caseEntries(subject.library, subject.theorem.tight);
+  const named = caseEntries(underTest.library, underTest.theorem.tight);
   let generated: Entry[] | undefined;
   return claims.find((claim) => {
     if (claim.is !== '<=' || claim.expected !== 'holds') return false;
-    const decreases = ({ trial }: Entry): boolean => decreasesWithSteps(subject, claim, trial);
+    const decreases = ({ testCase }: Entry): boolean => decreasesWithSteps(underTest, claim, testCase);
     if (named.some(decreases)) return true;
     // Named test cases often lie at the edge of the hypotheses, where the bound is constant.
-    generated ??= drawPool(subject, SEED, { ...EFFORT, settings: 2, trials: 4, trialsEach: 2 });
+    generated ??= drawPool(underTest, SEED, { ...EFFORT, settings: 2, trials: 4, testCasesEach: 2 });
     return generated.some(decreases);
   });
 }
 
 /** Returns whether the theorem's named test cases kill both the method that does not move and the reversed method. */
-export function killsAutomaticMutants(subject: Subject, claim: Claim): boolean {
-  const named = caseEntries(subject.library, subject.theorem.tight);
-  return mutantRunners(subject, SEED, EFFORT).every((runner) => named.some((entry) => fails(runner, claim, entry)));
+export function killsAutomaticMutants(underTest: TheoremUnderTest, claim: Claim): boolean {
+  const named = caseEntries(underTest.library, underTest.theorem.tight);
+  return mutantRunners(underTest, SEED, EFFORT).every((runner) => named.some((entry) => fails(runner, claim, entry)));
 }
 
 /**
@@ -42,14 +42,18 @@ export function killsAutomaticMutants(subject: Subject, claim: Claim): boolean {
  *
  * @returns undefined if there is no such horizon up to 2^50, or if the bound depends on the run.
  */
-export function firstInformativeHorizon(subject: Subject, claim: Claim, testCase: TestCase): number | undefined {
-  const [entry] = caseEntries(subject.library, testCase);
-  const bound = boundOf(subject, claim, entry.trial);
-  const short = { ...entry, trial: { ...entry.trial, parameters: { ...entry.trial.parameters, T: 8 } } };
-  const [still] = mutantRunners(subject, SEED, EFFORT);
-  const row = comparedRows(still, claim, short, { run: 0, as: 'every-run', outside: true }).at(-1);
-  if (!bound || !row) return undefined;
-  const isInformative = (T: number): boolean => bound(T) < row.comparison.left;
+export function firstInformativeHorizon(
+  underTest: TheoremUnderTest,
+  claim: Claim,
+  declaredCase: DeclaredCase,
+): number | undefined {
+  const [entry] = caseEntries(underTest.library, declaredCase);
+  const bound = boundOf(underTest, claim, entry.testCase);
+  const short = { ...entry, testCase: { ...entry.testCase, parameters: { ...entry.testCase.parameters, T: 8 } } };
+  const [still] = mutantRunners(underTest, SEED, EFFORT);
+  const record = comparisonRecords(still, claim, short, { run: 0, mode: 'every-run', outside: true }).at(-1);
+  if (!bound || !record) return undefined;
+  const isInformative = (T: number): boolean => bound(T) < record.comparison.left;
   let high = 1;
   while (!isInformative(high)) {
     high *= 2;

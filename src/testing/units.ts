@@ -5,17 +5,17 @@ import { dimension, sameDimension, showDimension, standardDimensions } from '../
 import { numeralValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';
 
 /** Returns the unit of every symbol of a theorem. Units that the theorem declares override the standard ones. */
-export function symbolDimensions({ theorem, library, id }: Subject): Record<string, string> {
+export function symbolDimensions({ theorem, library, id }: TheoremUnderTest): Record<string, string> {
   const symbols: Record<string, string> = { ...standardDimensions };
   for (const { requirement, assumption } of requirementsOf(library, theorem, `theorem ${id}`, 'all'))
     requirement.symbols.forEach((symbol, i) => {
       // A map T takes points to points, so its Lipschitz constant has no unit.
-      symbols[symbol] = requirement.subject === 'T' ? '1' : assumption.constants![i].dimension;
+      symbols[symbol] = requirement.target === 'T' ? '1' : assumption.constants![i].dimension;
     });
   Object.assign(symbols, theorem.symbols);
   for (const [name, rule] of Object.entries(theorem.parameters)) {
@@ -42,9 +42,9 @@ function dimensionText(formula: Expr, symbols: Record<string, string>): string {
  *
  * @throws {@link UnitError} for the first mismatch.
  */
-export function checkDimensions(subject: Subject): void {
-  const { theorem, id } = subject;
-  const symbols = symbolDimensions(subject);
+export function checkDimensions(underTest: TheoremUnderTest): void {
+  const { theorem, id } = underTest;
+  const symbols = symbolDimensions(underTest);
   for (const claim of theorem.claims) checkClaim(claim, symbols, `theorem ${id}`);
   for (const condition of theorem.where) unitsOf(condition, symbols);
   for (const [name, { hypothesis, ...tested }] of Object.entries(theorem.parameters)) {
@@ -58,10 +58,10 @@ export function checkDimensions(subject: Subject): void {
 }
 
 /** Whether an assumption such as `1-smooth` gives a number for a constant that has a unit. */
-export function hasNumericConstant(subject: Subject): boolean {
-  const symbols = symbolDimensions(subject);
+export function hasNumericConstant(underTest: TheoremUnderTest): boolean {
+  const symbols = symbolDimensions(underTest);
   try {
-    for (const condition of subject.theorem.auxiliary?.conditions ?? []) unitsOf(condition, symbols);
+    for (const condition of underTest.theorem.auxiliary?.conditions ?? []) unitsOf(condition, symbols);
     return false;
   } catch (error) {
     if (error instanceof UnitError) return true;

@@ -4,7 +4,7 @@ import { DefinitionError, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';
 import type { Axis } from '../problems/assumption.js';
 import { effortOf } from '../simulation/effort.js';
-import { prepare, type Subject, type Trial } from '../simulation/experiment.js';
+import { prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
 
@@ -18,15 +18,15 @@ const ORACLES = {
 } as const;
 
 /** @throws DefinitionError if all test cases run without an oracle about which something is assumed */
-export function checkOraclesAreUsed(subject: Subject, pool: readonly Entry[]): void {
-  const { id, theorem, library } = subject;
+export function checkOraclesAreUsed(underTest: TheoremUnderTest, pool: readonly Entry[]): void {
+  const { id, theorem, library } = underTest;
   if (!theorem.method || theorem.observe) return;
   const requirements = requirementsOf(library, theorem, `theorem ${id}`);
   for (const [axis, { name, hint }] of Object.entries(ORACLES)) {
     const facts = requirements.flatMap(({ assumption, requirement }) =>
       assumption.axis === axis ? [requirement.fact] : [],
     );
-    if (facts.length === 0 || pool.some(({ trial }) => isUsed(subject, trial, axis as Axis, facts))) continue;
+    if (facts.length === 0 || pool.some(({ testCase }) => isUsed(underTest, testCase, axis as Axis, facts))) continue;
     throw new DefinitionError({
       where: `theorem ${id}, assumes`,
       problem: `the method never uses ${name}, although the theorem assumes ${facts.join(', ')}`,
@@ -37,11 +37,11 @@ export function checkOraclesAreUsed(subject: Subject, pool: readonly Entry[]): v
 }
 
 /** Runs the method with an oracle that throws on every call. */
-function isUsed(subject: Subject, trial: Trial, axis: Axis, facts: readonly string[]): boolean {
+function isUsed(underTest: TheoremUnderTest, testCase: TestCase, axis: Axis, facts: readonly string[]): boolean {
   // A method may sample a component by itself, as in ∇f_i(x).
-  if (facts.includes('uniform-sampling') && new TestRunner(subject, 1, effortOf({})).isRandom(trial)) return true;
+  if (facts.includes('uniform-sampling') && new TestRunner(underTest, 1, effortOf({})).isRandom(testCase)) return true;
   const run = catchUnsupported(() =>
-    prepare(subject, trial, 'float64', (setup) => {
+    prepare(underTest, testCase, 'float64', (setup) => {
       const { facts, constants } = setup[axis] ?? { facts: {} };
       const throwing = {
         facts,

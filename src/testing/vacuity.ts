@@ -1,8 +1,8 @@
 /** Detects convergence claims whose tests cannot fail, because they also pass for a method that makes no progress. */
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
-import { comparedRows } from '../simulation/comparisonRecords.js';
+import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
-import type { Subject } from '../simulation/experiment.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import type { Method, MethodContext, Step } from '../simulation/method.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
@@ -35,27 +35,28 @@ const LONG = { count: 6, horizon: 4096 };
  * @param longestRun - The largest horizon at which the claim itself was tested.
  */
 export function isVacuous(runner: TestRunner, claim: Claim, pool: readonly Entry[], longestRun = 0): boolean {
-  const { subject, seed, effort } = runner;
-  const { method } = subject.theorem;
+  const { underTest, seed, effort } = runner;
+  const { method } = underTest.theorem;
   if (!method || method.outside || claim.is !== '<=' || claim.expected !== 'holds') return false;
-  const horizonOf = ({ trial }: Entry): number => trial.parameters.T;
+  const horizonOf = ({ testCase }: Entry): number => testCase.parameters.T;
   // A method that makes no progress falls behind a bound late.
   const entries = pool.toSorted((a, b) => horizonOf(b) - horizonOf(a));
-  if (!entries.slice(0, LONG.count).some(({ trial }) => decreasesWithSteps(subject, claim, trial))) return false;
+  if (!entries.slice(0, LONG.count).some(({ testCase }) => decreasesWithSteps(underTest, claim, testCase)))
+    return false;
   const T = Math.min(longestRun, LONG.horizon);
   const longer = entries
     .slice(0, T > horizonOf(entries[0]) ? LONG.count : 0)
-    .map((entry) => ({ ...entry, trial: { ...entry.trial, parameters: { ...entry.trial.parameters, T } } }));
-  return mutantRunners(subject, seed, effort).every(
+    .map((entry) => ({ ...entry, testCase: { ...entry.testCase, parameters: { ...entry.testCase.parameters, T } } }));
+  return mutantRunners(underTest, seed, effort).every(
     (mutant) => ![...entries, ...longer].some((entry) => fails(mutant, claim, entry)),
   );
 }
 
 /** Returns runners for the method that does not move and for the reversed method, in this order. */
-export function mutantRunners(subject: Subject, seed: number, effort: Effort): TestRunner[] {
+export function mutantRunners(underTest: TheoremUnderTest, seed: number, effort: Effort): TestRunner[] {
   return Object.values(MUTANTS).map((mutate) => {
-    const theorem = { ...subject.theorem, method: withStep(subject.theorem.method!, mutate) };
-    return new TestRunner({ ...subject, theorem }, seed, effort);
+    const theorem = { ...underTest.theorem, method: withStep(underTest.theorem.method!, mutate) };
+    return new TestRunner({ ...underTest, theorem }, seed, effort);
   });
 }
 
@@ -76,9 +77,9 @@ function withStep({ title, latex, parameters, init }: Method, mutate: (typeof MU
  */
 export function fails(runner: TestRunner, claim: Claim, entry: Entry): boolean {
   try {
-    if (claim.quantifier.kind !== 'every-run' && runner.isRandom(entry.trial))
+    if (claim.quantifier.kind !== 'every-run' && runner.isRandom(entry.testCase))
       return estimateRatios(runner, claim, entry, SAMPLING.runs, SAMPLING.errors).some(({ ratio }) => ratio > 1);
-    return comparedRows(runner, claim, entry, { run: 0, as: 'every-run', outside: true }).some(
+    return comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', outside: true }).some(
       ({ comparison: { outcome, ratio } }) =>
         outcome === 'undefined' || (outcome === 'violated' && ratio > 1 + FLOAT_MARGIN),
     );

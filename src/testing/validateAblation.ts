@@ -3,7 +3,7 @@
  * Those test cases must violate only the hypotheses that the ablation names.
  */
 import { isSame } from '../language/ir/traverse.js';
-import { type Subject, trialOf, underTest } from '../simulation/experiment.js';
+import { resolveDeclaredCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { BrokenHypothesis } from '../simulation/generateTestCase.js';
 import { splitList } from '../simulation/parameterRules.js';
 import { type Ablation, applyChange } from '../simulation/theorem.js';
@@ -14,7 +14,7 @@ import { EXACT_GRADIENTS, violatedHypotheses } from '../simulation/userTestCase.
  * assumption, and a parameter that leaves its range. An ablation whose test cases satisfy all hypotheses must change
  * the method or the claim instead.
  */
-export function validateAblation(subject: Subject, ablation: Ablation): string | undefined {
+export function validateAblation(underTest: TheoremUnderTest, ablation: Ablation): string | undefined {
   const {
     drops,
     droppedConditions = [],
@@ -27,14 +27,14 @@ export function validateAblation(subject: Subject, ablation: Ablation): string |
     right,
     when,
   } = ablation;
-  const variant = underTest(
-    subject.id,
-    anyClaim ? subject.theorem : applyChange(subject.theorem, ablation),
-    subject.library,
+  const variant = theoremUnderTest(
+    underTest.id,
+    anyClaim ? underTest.theorem : applyChange(underTest.theorem, ablation),
+    underTest.library,
   );
   const broken = [ablation.on]
     .flat()
-    .flatMap((testCase) => [...violatedHypotheses(variant, trialOf(subject.library, testCase))]);
+    .flatMap((declaredCase) => [...violatedHypotheses(variant, resolveDeclaredCase(underTest.library, declaredCase))]);
   const hasChanges = [method, formulas, observe, parameters, left, right, when].some((edit) => edit !== undefined);
   if (broken.length === 0 && !hasChanges)
     return 'the ablation removes nothing: the test case satisfies all assumptions';

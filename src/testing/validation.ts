@@ -4,21 +4,28 @@ import { DefinitionError } from '../common/errors.js';
 import { compile } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import { effortOf } from '../simulation/effort.js';
-import { assumedName, buildSetup, claimFormulas, floatField, type Subject, scopeOf } from '../simulation/experiment.js';
+import {
+  assumedName,
+  buildSetup,
+  claimFormulas,
+  floatField,
+  scopeOf,
+  type TheoremUnderTest,
+} from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim, ObservedRow } from '../simulation/theorem.js';
+import type { Claim, Measurements } from '../simulation/theorem.js';
 import { checkOraclesAreUsed } from './unusedOracles.js';
 
 /** @throws DefinitionError if a formula uses a symbol that has no value, or a measure has the name of a constant. */
-export function checkWellFormed(subject: Subject, pool: readonly Entry[]): void {
-  const { theorem, id } = subject;
+export function checkWellFormed(underTest: TheoremUnderTest, pool: readonly Entry[]): void {
+  const { theorem, id } = underTest;
   const where = `theorem ${id}`;
-  const runner = new TestRunner(subject, 0, effortOf({}));
-  const constants = ({ trial }: Entry): ObservedRow =>
-    scopeOf(subject, trial, buildSetup(subject, trial.instance), floatField);
-  const everything = (entry: Entry): ObservedRow => {
-    const observed = runner.direct(entry.trial, 0);
+  const runner = new TestRunner(underTest, 0, effortOf({}));
+  const constants = ({ testCase }: Entry): Measurements =>
+    scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const everything = (entry: Entry): Measurements => {
+    const observed = runner.direct(entry.testCase, 0);
     return { ...constants(entry), ...observed.scope, ...observed.rows.at(-1) };
   };
   const supplied = theorem.measures.map(({ symbol }) => symbol);
@@ -32,10 +39,10 @@ export function checkWellFormed(subject: Subject, pool: readonly Entry[]): void 
     for (const formula of claimFormulas(claim)) compile(formula, floatField)(everything(entry) as never);
   }
   for (const condition of theorem.where) compile(condition, floatField)(everything(pool[0]) as never);
-  checkOraclesAreUsed(subject, pool);
+  checkOraclesAreUsed(underTest, pool);
 }
 
-function holds(assumed: readonly string[], scope: ObservedRow): boolean {
+function holds(assumed: readonly string[], scope: Measurements): boolean {
   return assumed.every((name) => name in scope);
 }
 

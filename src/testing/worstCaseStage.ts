@@ -5,11 +5,11 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
-import { comparedRows, type Directness } from '../simulation/comparisonRecords.js';
+import { type ComparisonMode, comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Level } from '../simulation/effort.js';
-import { type Subject, scenarioLabel, type Trial } from '../simulation/experiment.js';
+import { scenarioLabel, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
-import type { Refuting } from './claimResult.js';
+import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
 import type { CertifiedRecord, ExactRecord, Outcome, StageOutcome } from './verdict.js';
 
@@ -19,7 +19,7 @@ export interface WorstCaseResult {
   readonly worst: readonly ExactRecord[];
   readonly reason?: string;
   /** A worst-case function that exceeds the bound in the last iteration. Without one, the claim is not refuted. */
-  readonly witness?: Trial;
+  readonly witness?: TestCase;
   /** The certificates in exact arithmetic, if they were requested. */
   readonly certified?: CertificateResult;
   /**
@@ -49,7 +49,7 @@ export interface CertificateResult {
  * depend on the solver.
  */
 export type ExactEngine = (
-  subject: Subject,
+  underTest: TheoremUnderTest,
   level: Level,
   isThorough?: boolean,
 ) => readonly (WorstCaseResult | { readonly why: string })[];
@@ -58,7 +58,7 @@ export type ExactEngine = (
 export interface WorstCaseStage {
   readonly outcome: StageOutcome;
   readonly why?: string;
-  readonly refuted: ReadonlyMap<number, { readonly reason: string; readonly refuting: Refuting }>;
+  readonly refuted: ReadonlyMap<number, { readonly reason: string; readonly violation: Violation }>;
   /**
    * Why a claim that should hold is inconclusive: its worst case is not below the bound, but no function confirms a
    * violation.
@@ -89,10 +89,10 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
     certified: nothingCertified('no worst case was computed'),
   };
   if (!engine) return { outcome: 'not-applicable', why: 'no PEP solver was provided', ...none };
-  const { claims } = runner.subject.theorem;
+  const { claims } = runner.underTest.theorem;
   if (claims.length === 0)
     return { outcome: 'not-applicable', why: 'the theorem has no claim about runs with an explicit bound', ...none };
-  const answers = engine(runner.subject, level, runner.effort.isThorough);
+  const answers = engine(runner.underTest, level, runner.effort.isThorough);
   const found = answers.flatMap((answer, claim) =>
     'verdict' in answer ? [confirmed(runner, { ...answer, claim })] : [],
   );
@@ -119,8 +119,8 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
         : 'holds',
     why: reported.length > 0 ? reported.map(({ claim, reason }) => `claim ${claim}: ${reason}`).join('; ') : undefined,
     refuted: new Map(
-      found.flatMap(({ claim, reason, refuting }) =>
-        refuting ? [[claim, { reason: `worst case (PEP): ${reason}`, refuting }] as const] : [],
+      found.flatMap(({ claim, reason, violation }) =>
+        violation ? [[claim, { reason: `worst case (PEP): ${reason}`, violation }] as const] : [],
       ),
     ),
     open: new Map(
@@ -134,22 +134,22 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
   };
 }
 
-type Confirmed = WorstCaseResult & { readonly claim: number; readonly refuting?: Refuting };
+type Confirmed = WorstCaseResult & { readonly claim: number; readonly violation?: Violation };
 
 /** Confirms a violation by running the method on the worst-case function, in high precision if possible. */
 function confirmed(runner: TestRunner, result: WorstCaseResult & { claim: number }): Confirmed {
   const { verdict, witness, claim: index } = result;
   if (verdict !== 'violated') return result;
-  const claim = runner.subject.theorem.claims[index];
+  const claim = runner.underTest.theorem.claims[index];
   const decision = catchUnsupported(() => {
     if (!witness) return undefined;
-    const entry = { trial: witness, scenario: scenarioLabel(witness.instance), origin: 'worst' as const };
-    const as: Directness = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
-    const [comparedRow] = comparedRows(runner, claim, entry, { run: 0, as, step: witness.parameters.T });
-    return comparedRow && decide(runner, claim, [comparedRow], as);
+    const entry = { testCase: witness, scenario: scenarioLabel(witness.instance), origin: 'worst' as const };
+    const mode: ComparisonMode = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
+    const [record] = comparisonRecords(runner, claim, entry, { run: 0, mode, step: witness.parameters.T });
+    return record && decide(runner, claim, [record], mode);
   });
   if (decision && !(decision instanceof UnsupportedError) && decision.outcome === 'violated')
-    return { ...result, refuting: decision.refuting };
+    return { ...result, violation: decision.violation };
   const unconfirmed = 'a run on the worst-case function did not confirm the violation';
   return { ...result, verdict: 'inconclusive', reason: `${result.reason}; ${unconfirmed}` };
 }

@@ -3,9 +3,9 @@
 import type { Variable } from '../language/ir/nodes.js';
 import type { SymbolInfo } from '../language/ir/symbolTable.js';
 import { isApply, references } from '../language/ir/traverse.js';
+import { experiment } from '../library/experiments/experiment.js';
 import { viewName } from '../simulation/compile/updateRule.js';
 import type { BoundMethod } from '../simulation/method.js';
-import { experiment } from '../library/experiments/experiment.js';
 
 export const RATE = 'rate';
 

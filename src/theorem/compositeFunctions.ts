@@ -1,6 +1,6 @@
 /**
  * Reads the functions that a theorem's `where` builds from other functions, as in { 'f(x)': 'p(x) - q(x)' }. The
- * theorem makes assumptions about p and q, such as 'convex@p', whose "subject" is the name after the @.
+ * theorem makes assumptions about p and q, such as 'convex@p', whose "target" is the name after the @.
  */
 
 import { checkComposite } from '../language/check/condition.js';
@@ -20,7 +20,7 @@ export function compositeFunctions(
   at: (field: string) => string,
 ): Readonly<Record<string, Expr>> {
   const names = new Set(
-    assumes.map((one) => requirement(one).subject).filter((name) => !['', 'each', 'set'].includes(name)),
+    assumes.map((one) => requirement(one).target).filter((name) => !['', 'each', 'set'].includes(name)),
   );
   const found: Record<string, Expr> = {};
   if (names.size === 0) return found;
@@ -50,8 +50,8 @@ export function convexFunctions(
   const names = new Set(
     assumes
       .map(requirement)
-      .flatMap(({ property, subject }) =>
-        property === 'convex' || property === 'strongly-convex' ? subject || 'f' : [],
+      .flatMap(({ property, target }) =>
+        property === 'convex' || property === 'strongly-convex' ? target || 'f' : [],
       ),
   );
   const isPositive = (expr: Expr): boolean =>

@@ -13,6 +13,8 @@ import { DIMENSION, reference } from '../language/ir/build.js';
 import type { Expr, Variable } from '../language/ir/nodes.js';
 import type { SymbolInfo } from '../language/ir/symbolTable.js';
 import { isScalar, rewrite } from '../language/ir/traverse.js';
+import { assumptions } from '../library/assumptions/index.generated.js';
+import { between } from '../library/experiments/shapes.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { stream } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
@@ -22,14 +24,12 @@ import { generic, perField } from '../problems/functions/buildingBlock.js';
 import { choice, type InstanceGenerator, integer, list, record, tuple } from '../problems/generators.js';
 import type { Objective, Problem } from '../problems/problem.js';
 import { type Scenario, scenario } from '../problems/scenario.js';
+import type { CaseSpec } from '../simulation/caseSpec.js';
 import { DenseCompiler, Evaluation } from '../simulation/dense/evaluator.js';
 import { type DenseValue, mapEntries } from '../simulation/dense/values.js';
 import { endValue, integerRange, numberOf, ruleOf, splitList, tableOf } from '../simulation/parameterRules.js';
-import { assumptions } from '../library/assumptions/index.generated.js';
-import { between } from '../library/experiments/shapes.js';
 import { type ExplicitFunction, estimate } from './estimatedConstants.js';
 import { definitionSources, type FieldName } from './subject.js';
-import type { CaseSpec } from '../simulation/caseSpec.js';
 import type { Rules } from './theoremSpec.js';
 
 /** The default range of each coordinate of the initial point. */
@@ -303,8 +303,8 @@ export class OwnFunction {
   private estimates({ x0: _, ...parameters }: Instance, f: ExplicitFunction): Problem['facts'] {
     const key = JSON.stringify([f.dimension, parameters]);
     if (this.tested.length === 0 || this.estimated.has(key)) return this.estimated.get(key) ?? {};
-    const facts = this.tested.map(({ property, fact, subject }) => {
-      const found = subject
+    const facts = this.tested.map(({ property, fact, target }) => {
+      const found = target
         ? { problem: 'it is about another function' }
         : estimate(ownValue(assumptions, property)!, f);
       if ('constants' in found) return [fact, found.constants];

@@ -18,15 +18,16 @@ import type { Expr, Variable } from '../language/ir/nodes.js';
 import { isScalarOperation, isTrue } from '../language/ir/scalarOperations.js';
 import type { SymbolInfo } from '../language/ir/symbolTable.js';
 import { subexpressions } from '../language/ir/traverse.js';
+import { type Experiment, experiment } from '../library/experiments/experiment.js';
+import { shapeOf } from '../library/experiments/shapes.js';
 import type { Streams } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
+import type { CaseSpec } from '../simulation/caseSpec.js';
 import { type DenseCode, DenseCompiler, Evaluation } from '../simulation/dense/evaluator.js';
 import { type DenseValue, mapEntries } from '../simulation/dense/values.js';
 import { tableOf } from '../simulation/parameterRules.js';
-import type { ObservedRow } from '../simulation/theorem.js';
-import { type Experiment, experiment } from '../library/experiments/experiment.js';
-import { shapeOf } from '../library/experiments/shapes.js';
+import type { Measurements } from '../simulation/theorem.js';
 import {
   type ClaimFormulas,
   checkScalar,
@@ -37,7 +38,6 @@ import {
   scalarFormula,
   type TheoremSubject,
 } from './subject.js';
-import type { CaseSpec } from '../simulation/caseSpec.js';
 import type { Rules } from './theoremSpec.js';
 
 type Value = number | readonly Value[];
@@ -256,7 +256,7 @@ export class GivenData implements TheoremSubject {
     A: Field,
     constants: Readonly<Record<string, Scalar>>,
     streams: Streams,
-  ): ObservedRow {
+  ): Measurements {
     const counts = this.counts(instance);
     const evaluation = this.evaluation(instance, A, constants, streams, counts);
     const row = extensibleCopy<number | Scalar>(counts);

@@ -1,8 +1,8 @@
 /** A theorem that is given on a command line or in a form. Unlike a file, it may use L, mu, G and beta without declaring them. */
 
 import { ownValue } from '../common/suggestions.js';
-import type { Method } from '../simulation/method.js';
 import * as methods from '../library/methods/index.generated.js';
+import type { Method } from '../simulation/method.js';
 import { undefinedSymbols } from './complete/complete.js';
 import { namePlaceholders } from './placeholders.js';
 import type { AssumptionText, Rules, TheoremSpec } from './theoremSpec.js';

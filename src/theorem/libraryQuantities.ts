@@ -21,8 +21,8 @@ import {
   substitute,
 } from '../language/ir/traverse.js';
 import { parseExpression } from '../language/syntax/parser.js';
-import type { Measure } from '../simulation/measure.js';
 import * as library from '../library/measures/index.generated.js';
+import type { Measure } from '../simulation/measure.js';
 
 export const LIBRARY_MEASURES: ReadonlyMap<string, Measure> = new Map(
   Object.values(library).map((measure) => [measure.symbol, measure]),

@@ -2,22 +2,17 @@
  * Recognizes an assumption of the library in a condition that is written out.
  *
  * Conditions are compared by the `key` of their canonical form, which does not depend on the arrangement of the terms
- * or the names of the constants. The `subject` of a condition is the function that it is about: 'each' for every
+ * or the names of the constants. The `target` of a condition is the function that it is about: 'each' for every
  * component f_i, or a name such as T.
  */
 
 import { memoizeByText } from '../common/lazy.js';
 import { ownValue } from '../common/suggestions.js';
 import { contains } from '../language/ir/traverse.js';
-import {
-  type AssumedCondition,
-  conditionAssumption,
-  isCondition,
-  type Requirement,
-} from '../problems/assumption.js';
-import { canonicalForm } from '../problems/conditions/canonicalForm.js';
-import { withoutSubject } from '../problems/conditions/targets.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
+import { type AssumedCondition, conditionAssumption, isCondition, type Requirement } from '../problems/assumption.js';
+import { canonicalForm } from '../problems/conditions/canonicalForm.js';
+import { withoutTarget } from '../problems/conditions/targets.js';
 
 interface NamedCondition {
   readonly name: string;
@@ -35,14 +30,14 @@ let byKey: ReadonlyMap<string, NamedCondition> | undefined;
 export const namedAssumption = memoizeByText((text): string => {
   if (!isCondition(text)) return text;
   const [condition] = conditionAssumption(text).holds!;
-  const { subject, plain } = withoutSubject(condition);
+  const { target, plain } = withoutTarget(condition);
   const { key, constants } = canonicalForm(plain);
   byKey ??= namedConditions();
-  const ofComponents = subject === 'each' ? byKey.get(componentKey(key)) : undefined;
+  const ofComponents = target === 'each' ? byKey.get(componentKey(key)) : undefined;
   const found = ofComponents ?? byKey.get(key);
   if (!found) return text;
   const symbols = found.constants.map((name) => constants[found.order.indexOf(name)]);
-  return `${found.name}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${subject && !ofComponents ? `@${subject}` : ''}`;
+  return `${found.name}${symbols.length > 0 ? `(${symbols.join(', ')})` : ''}${target && !ofComponents ? `@${target}` : ''}`;
 });
 
 /**
@@ -57,11 +52,11 @@ function namedConditions(): ReadonlyMap<string, NamedCondition> {
     Object.entries(assumptions).flatMap(([name, { holds = [], constants = [] }]) => {
       const [first, ...others] = holds.filter(isAboutPoints);
       if (!first || others.length > 0) return [];
-      const { subject, plain } = withoutSubject(first);
+      const { target, plain } = withoutTarget(first);
       const { key, constants: order } = canonicalForm(plain);
       return [
         [
-          subject === 'each' ? componentKey(key) : key,
+          target === 'each' ? componentKey(key) : key,
           { name, constants: constants.map(({ symbol }) => symbol), order },
         ] as const,
       ];
@@ -72,11 +67,11 @@ function namedConditions(): ReadonlyMap<string, NamedCondition> {
 const isAboutPoints = ({ holds }: AssumedCondition): boolean => contains(holds, ({ type }) => type.kind === 'vector');
 
 /** Returns the constants of an assumption of the library, each with its unit. */
-export function constantUnitsOf({ property, symbols, subject }: Requirement): [symbol: string, unit: string][] {
+export function constantUnitsOf({ property, symbols, target }: Requirement): [symbol: string, unit: string][] {
   const { constants = [] } =
     (isCondition(property) ? conditionAssumption(property) : ownValue(assumptions, property)) ?? {};
   // A map T takes points to points, so a bound on its slope is a pure number.
   return symbols.flatMap((symbol, i) =>
-    constants[i] ? [[symbol, subject === 'T' ? '1' : constants[i].dimension] as const] : [],
+    constants[i] ? [[symbol, target === 'T' ? '1' : constants[i].dimension] as const] : [],
   ) as [string, string][];
 }

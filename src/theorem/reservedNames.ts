@@ -9,8 +9,8 @@ import type { Expr } from '../language/ir/nodes.js';
 import { hasSameShape } from '../language/ir/shape.js';
 import { isReserved } from '../language/ir/symbols.js';
 import { parseExpression } from '../language/syntax/parser.js';
-import type { Measure } from '../simulation/measure.js';
 import * as library from '../library/measures/index.generated.js';
+import type { Measure } from '../simulation/measure.js';
 
 const BUILT_IN = new Map<string, Measure>(Object.values(library).map((measure) => [measure.symbol, measure]));
 

@@ -74,12 +74,12 @@ import { requirement } from '../problems/assumption.js';
 import type { Measure } from '../simulation/measure.js';
 import type { BoundMethod } from '../simulation/method.js';
 import {
+  type ConfiguredMethod,
   expectParameters,
   type Method,
   type MethodText,
   methodOf,
   parameterFormula,
-  type Tuned,
 } from '../simulation/method.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { RATE } from './asymptotics.js';
@@ -128,7 +128,7 @@ export interface RunSpec {
 export class RunSubject implements TheoremSubject {
   readonly scope: Scope;
   readonly notation: Notation;
-  private readonly method: Method | Tuned;
+  private readonly method: Method | ConfiguredMethod;
   readonly definitions: Definitions;
   private readonly quantities: RunQuantities;
   private readonly declarations: RunDeclarations;
@@ -323,7 +323,7 @@ export class RunSubject implements TheoremSubject {
     return (this.spec.ownFunction?.checked.largestCoordinate ?? 0) > 0;
   }
 
-  private read(text: MethodText): Method | Tuned {
+  private read(text: MethodText): Method | ConfiguredMethod {
     const { notation, parameters, where, constants, functions } = this.spec;
     const keys = definitionSources(where, this.at).map(({ key }) => parseExpression(key));
     const definedFunctions = keys.flatMap((key) => (key.kind === 'call' ? key.callee.name : []));
@@ -467,8 +467,8 @@ export class RunSubject implements TheoremSubject {
     return this.methodParameters.get(name)!;
   }
 
-  private checkedParameter(name: string, tuned: Method | Tuned, extraParameters: readonly string[]): Expr {
-    const { method, with: overrides } = asTuned(tuned);
+  private checkedParameter(name: string, tuned: Method | ConfiguredMethod, extraParameters: readonly string[]): Expr {
+    const { method, with: overrides } = asConfigured(tuned);
     const scope = this.scope.with(extraParameters.map((extra) => variable(extra, 'parameter')));
     // The formula of a parameter refers to the theorem's symbols, and never to the method's.
     for (const schedule of this.declarations.schedules) if (this.isSchedule(schedule.name)) scope.hide(schedule.name);
@@ -486,8 +486,8 @@ export class RunSubject implements TheoremSubject {
   }
 
   /** Checks the formulas of a method's parameters, and includes those that `where` defines. */
-  private withFormulas(tuned: Method | Tuned, extraParameters: readonly string[] = []): BoundMethod {
-    const { method, with: overrides } = asTuned(tuned);
+  private withFormulas(tuned: Method | ConfiguredMethod, extraParameters: readonly string[] = []): BoundMethod {
+    const { method, with: overrides } = asConfigured(tuned);
     expectParameters(method, overrides);
     const formulas = Object.keys(method.parameters).flatMap((name) => {
       if (name === 'k') return [];
@@ -700,7 +700,8 @@ export class RunSubject implements TheoremSubject {
   }
 }
 
-const asTuned = (text: Method | Tuned): Tuned => ('method' in text ? text : { method: text, with: {} });
+const asConfigured = (text: Method | ConfiguredMethod): ConfiguredMethod =>
+  'method' in text ? text : { method: text, with: {} };
 
 /**
  * Returns an update rule that changes nothing. A claim about a flow concerns the derivatives at an arbitrary point, so

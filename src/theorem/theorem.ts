@@ -27,7 +27,9 @@ import { mentions, references } from '../language/ir/traverse.js';
 import { formulaText } from '../language/print/formula.js';
 import { TextPrinter } from '../language/print/text.js';
 import { tokenize } from '../language/syntax/tokenStream.js';
+import { gap, gradientNormSquared } from '../library/measures/index.generated.js';
 import { requirement } from '../problems/assumption.js';
+import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../simulation/caseSpec.js';
 import type { Measure } from '../simulation/measure.js';
 import { type BoundMethod, parameterFormula } from '../simulation/method.js';
 import { checkRule, ruleOf, splitList, typicalValues } from '../simulation/parameterRules.js';
@@ -39,14 +41,13 @@ import {
   averagedIn,
   type CheckedFormulas,
   type Claim,
+  type DeclaredCase,
   type Mutant,
   type OtherReading,
   type ParameterRule,
-  type TestCase,
   type Theorem,
   type WorstCaseClaim,
 } from '../simulation/theorem.js';
-import { gap, gradientNormSquared } from '../library/measures/index.generated.js';
 import { asymptoticClaim } from './asymptoticClaims.js';
 import { isConvergence, longRunExperiment, longRunSymbols, RATE, UNDECIDED, varianceOf } from './asymptotics.js';
 import { type ClaimParts, ClaimReader, defined, type ReadClaim } from './claims.js';
@@ -61,7 +62,6 @@ import { readProof } from './proofFields.js';
 import { reasonedLines } from './proofSketch.js';
 import { RunSubject } from './runSubject.js';
 import { checkScalar, definingLines, experimentSubject, type TheoremSubject } from './subject.js';
-import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../simulation/caseSpec.js';
 import { DEFAULT_HORIZON, isPositive, parseHorizons, testedRules, withDefaultRanges } from './testRanges.js';
 import type { CompleteSpec } from './theoremSpec.js';
 import {
@@ -408,7 +408,11 @@ class TheoremBuilder {
   }
 
   /** Collects the mutants, the named test cases and the ablations of all claims. */
-  private allEvidence(claims: readonly NamedClaim[]): { mutants: Mutant[]; tight: TestCase[]; ablations: Ablation[] } {
+  private allEvidence(claims: readonly NamedClaim[]): {
+    mutants: Mutant[];
+    tight: DeclaredCase[];
+    ablations: Ablation[];
+  } {
     const { spec } = this;
     const evidence = claims.map((claim, index) => this.evidenceOf(claim, index));
     // With several claims, the theorem's own `attainedAt` is about any one of them.
@@ -418,8 +422,8 @@ class TheoremBuilder {
     const mutants = [...evidence.flatMap((one) => one.mutants), ...shared];
     const tight = [
       ...evidence.flatMap((one) => one.tight),
-      ...shared.map(({ on }) => on as TestCase),
-      ...this.testCases(spec.examples, this.at('examples')),
+      ...shared.map(({ on }) => on as DeclaredCase),
+      ...this.declaredCases(spec.examples, this.at('examples')),
     ];
     const ablations = [
       ...claims.flatMap((claim, index) => this.ablations(claim, claim.spec, claim.where, tight, { claim: index })),
@@ -590,7 +594,7 @@ class TheoremBuilder {
         parameters: Object.keys(spec.parameters ?? {}),
         where: this.definitions,
         constants: requirements.flatMap(({ symbols }) => symbols),
-        functions: [...new Set([...requirements.map(({ subject }) => subject), ...Object.keys(this.functions)])].filter(
+        functions: [...new Set([...requirements.map(({ target }) => target), ...Object.keys(this.functions)])].filter(
           (name) => !['', 'each', 'set', 'f'].includes(name),
         ),
         symbols: this.symbols,
@@ -796,7 +800,7 @@ class TheoremBuilder {
     return defined({ ...parts, quantifier, scale, tolerance });
   }
 
-  private testCase(input: CaseInput, where: string): TestCase {
+  private testCase(input: CaseInput, where: string): DeclaredCase {
     const [least, most] = this.horizon();
     const given = this.spec.parameters?.T !== undefined && least === most ? on({ T: most }, input) : on(input);
     const named = this.ownFunction?.withInstance(given, where) ?? this.data?.withInstance(given) ?? given;
@@ -819,7 +823,7 @@ class TheoremBuilder {
    * Converts test cases. If they are given as a function of the parameters, that is called with a few values from all
    * over their ranges.
    */
-  private testCases(input: TestCases<Rules> | undefined, where: string): TestCase[] {
+  private declaredCases(input: TestCases<Rules> | undefined, where: string): DeclaredCase[] {
     if (input === undefined) return [];
     if (typeof input !== 'function' || isCaseSpec(input) || 'scenario' in input)
       return [input].flat().map((one) => this.testCase(one as CaseInput, where));
@@ -847,10 +851,10 @@ class TheoremBuilder {
       factor === ATTAINED
         ? 'the bound is attained on a test case'
         : `measured/bound is at least ${factor} on a test case`;
-    return this.testCases(input, where).map((on) => ({ ...target, factor, on, why }));
+    return this.declaredCases(input, where).map((on) => ({ ...target, factor, on, why }));
   }
 
-  private evidenceOf(claim: NamedClaim, index: number): { mutants: Mutant[]; tight: TestCase[] } {
+  private evidenceOf(claim: NamedClaim, index: number): { mutants: Mutant[]; tight: DeclaredCase[] } {
     const { where, spec } = claim;
     const nearlyTight = Object.entries(spec.tightness ?? {}).flatMap(([ratio, input]) => {
       if (!(Number(ratio) > 0 && Number(ratio) < 1))
@@ -878,7 +882,7 @@ class TheoremBuilder {
     });
     // An equality has no smaller bound to refute.
     const isBound = claim.parts.is === '<=' || claim.parts.is === '>=';
-    return { tight: tight.map(({ on }) => on as TestCase), mutants: [...(isBound ? tight : []), ...input] };
+    return { tight: tight.map(({ on }) => on as DeclaredCase), mutants: [...(isBound ? tight : []), ...input] };
   }
 
   /** @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own. */
@@ -886,7 +890,7 @@ class TheoremBuilder {
     claim: NamedClaim,
     { without = {} }: Pick<ClaimSpec<Rules>, 'without'>,
     at: string,
-    tight: readonly TestCase[],
+    tight: readonly DeclaredCase[],
     target: Partial<Ablation>,
   ): Ablation[] {
     return Object.entries(without).flatMap(([drops, specs]) =>

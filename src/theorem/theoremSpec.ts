@@ -5,29 +5,18 @@
  * valid value, and otherwise a description of what was expected.
  */
 
-import {
-  type Check,
-  code,
-  either,
-  formula,
-  listOf,
-  number,
-  record,
-  recordOf,
-  text,
-} from '../common/validateFields.js';
+import { type Check, code, either, formula, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import type { Key, Property, Standard } from '../language/check/names.generated.js';
 import type { Notation } from '../language/ir/nodes.js';
+import type { Experiment } from '../library/experiments/experiment.js';
+import type { CaseInput } from '../simulation/caseSpec.js';
 import type { Measure } from '../simulation/measure.js';
-import type { MethodText, Tuned } from '../simulation/method.js';
+import type { ConfiguredMethod, MethodText } from '../simulation/method.js';
 import type { Proof, ProofCase } from '../simulation/proof.js';
-
 import { parseStanding } from '../simulation/standing.js';
 import type { ArbitrarySequence, ReasonedLine, Theorem, UpperBound } from '../simulation/theorem.js';
-import type { Experiment } from '../library/experiments/experiment.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
-import type { CaseInput } from '../simulation/caseSpec.js';
 
 /**
  * An assumption: 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'. The intersection with
@@ -197,7 +186,9 @@ const texts: Check = either(text, listOf(text, 'a list of texts'), 'a text or a 
 const isMethod: Check = (value) =>
   !texts(value) ||
   hasField(value, 'init') ||
-  (hasField(value, 'method') && hasField((value as Tuned).method, 'init') && !formulas((value as Tuned).with))
+  (hasField(value, 'method') &&
+    hasField((value as ConfiguredMethod).method, 'init') &&
+    !formulas((value as ConfiguredMethod).with))
     ? undefined
     : "a method, such as gradientDescent or 'x+ = x - eta*∇f(x)'";
 const experiment: Check = (value) => (hasField(value, 'observe') ? undefined : 'an experiment that boundlab makes');

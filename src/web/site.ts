@@ -1,8 +1,8 @@
 /** Writes the report as a static site. */
 
+import { escaped } from '../common/escaped.js';
 import { reproductionSvg } from '../plots/reproduction.js';
 import type { ReportData } from './data/data.js';
-import { escaped } from '../common/escaped.js';
 import type { ReportContent } from './data/report.js';
 import { HEAD, type PageParts } from './html.js';
 import { linkedItem, plainList, plainTheorem, summaryOf } from './plain.js';

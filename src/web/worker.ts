@@ -1,11 +1,11 @@
 /** The entry point of the web worker that runs boundlab for the page. */
 
 import { builtinRegistry } from '../api/builtinRegistry.js';
+import { queryStatement } from './data/queryStatement.js';
 import { QuerySession } from './session/ask.js';
 import type { AskAnswer, AskRequest } from './session/askProtocol.js';
 import type { Ready, Reply, Request } from './session/protocol.js';
 import { Session } from './session/session.js';
-import { queryStatement } from './data/queryStatement.js';
 
 /** The part of a worker's global scope that is used here. This file is compiled without the DOM types. */
 interface WorkerScope {

@@ -4,11 +4,11 @@ import { createRequire } from 'node:module';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { AskAnswer, AskRequest, AskStage } from '../../src/web/session/askProtocol.js';
-import type { LiveAnswer, Request } from '../../src/web/session/protocol.js';
 import type * as Library from '../../src/index.js';
 import type * as Notebook from '../../src/notebook.js';
 import type {} from '../../src/vitest.js';
+import type { AskAnswer, AskRequest, AskStage } from '../../src/web/session/askProtocol.js';
+import type { LiveAnswer, Request } from '../../src/web/session/protocol.js';
 import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from '../cli/boundlab.js';
 import { everyNth } from '../support/nightly.js';
 

@@ -5,8 +5,8 @@ import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
 import { seedProblems } from '../../src/api/seeds.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import { on } from '../../src/simulation/caseSpec.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { check } from '../../src/testing/check.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { boundlab } from './boundlab.js';
 

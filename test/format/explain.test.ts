@@ -2,17 +2,18 @@
 
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { sideRows, sidesText } from '../../src/format/counterexample.js';
-import { explainVerdict, verdictStatus } from '../../src/format/explain.js';
-import { formatNumber, formatRatio } from '../../src/common/layout.js';
 import { replay } from '../../src/api/replay.js';
+import { verdictStatus } from '../../src/api/verdictStatus.js';
+import { formatNumber, formatRatio } from '../../src/common/layout.js';
+import { sideRows, sidesText } from '../../src/format/counterexample.js';
+import { explainVerdict } from '../../src/format/explain.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../src/library/methods/index.generated.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
-const explain = (subject: Theorem | string): string => explainVerdict(check(subject, { quick: true }));
+const explain = (target: Theorem | string): string => explainVerdict(check(target, { quick: true }));
 
 const DESCENT = {
   title: 'mine',

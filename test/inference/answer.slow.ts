@@ -7,7 +7,7 @@ import type { Answer } from '../../src/inference/answer.js';
 import { answering } from '../../src/inference/answering.js';
 import { proved, ratioAtNewPoint } from '../../src/inference/confirm.js';
 import { type Question, questionOf } from '../../src/inference/query.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 
 function answerTo(question: Question): Answer {
@@ -18,7 +18,7 @@ function answerTo(question: Question): Answer {
 }
 
 const questionAbout = (id: string, claim = 0): Question =>
-  questionOf(underTest(id, library.theorems[id], library), claim);
+  questionOf(theoremUnderTest(id, library.theorems[id], library), claim);
 const askedOf = (id: string): Answer => answerTo(questionAbout(id));
 
 const smooth = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: gradientDescent } as const;
@@ -46,7 +46,7 @@ describe('answering', () => {
   it.each(Object.entries(QUESTIONS))(
     'finds %s, which also holds at values that it was not fitted to',
     (found, stated) => {
-      const question = questionOf(underTest('mine', stated, library), 0);
+      const question = questionOf(theoremUnderTest('mine', stated, library), 0);
       const answer = answerTo(question);
       expect(answer).toMatchObject({ result: found, status: 'fits' });
       for (const i of [0, 1, 2]) {
@@ -60,14 +60,14 @@ describe('answering', () => {
 
   it('reports that no constant suffices if the worst case decays more slowly than the rate', () => {
     const stated = theorem({ ...smooth, parameters: { eta: '1/L' }, claim: 'gap <= ?*L*D^2/k^2' });
-    const answer = answerTo(questionOf(underTest('mine', stated, library), 0));
+    const answer = answerTo(questionOf(theoremUnderTest('mine', stated, library), 0));
     expect(answer).toMatchObject({ status: 'none', why: expect.stringContaining('no constant makes the bound hold') });
   });
 
   it('restricts a geometric formula to the solved horizons if the class is not strongly convex', () => {
     // After 23 steps 1/(1.85*k + 1) is the larger.
     const stated = theorem({ ...smooth, parameters: { eta: '1.85/L' }, claim: 'gradNorm <= ?' });
-    const { result, where } = answerTo(questionOf(underTest('mine', stated, library), 0));
+    const { result, where } = answerTo(questionOf(theoremUnderTest('mine', stated, library), 0));
     expect(result).toContain('(17/20)^k');
     expect(where?.k[1]).toBeLessThan(23);
   });
@@ -78,7 +78,7 @@ describe('answering', () => {
       method: 'y = x - 0.6/L*∇f(x); x+ = x - 0.25/L*∇f(y)',
       claim: 'gap <= ?',
     });
-    expect(answerTo(questionOf(underTest('mine', stated, library), 0)).where).toEqual({ k: [1, 6] });
+    expect(answerTo(questionOf(theoremUnderTest('mine', stated, library), 0)).where).toEqual({ k: [1, 6] });
   });
 
   it('finds the distance that a proximal method travels on a linear function', () => {
@@ -110,7 +110,7 @@ describe('answering', () => {
     ['the range of a step', { eta: '(0, 1]' }],
   ])('is restricted to L = 1 if %s does not scale with L', (_, parameters) => {
     const { where } = answerTo(
-      questionOf(underTest('mine', theorem({ ...smooth, parameters, claim: 'gap <= ?' }), library), 0),
+      questionOf(theoremUnderTest('mine', theorem({ ...smooth, parameters, claim: 'gap <= ?' }), library), 0),
     );
     expect(where).toEqual({ L: [1, 1] });
   });
@@ -131,7 +131,7 @@ describe('answering', () => {
   it('answers a claim about the first step for that step only', () => {
     const assumes = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] as const;
     const stated = theorem({ ...smooth, assumes, parameters: { eta: '1/L' }, claim: 'dist <= D when k = 1' });
-    const answer = answerTo(questionOf(underTest('mine', stated, library), 0));
+    const answer = answerTo(questionOf(theoremUnderTest('mine', stated, library), 0));
     expect(answer).toMatchObject({ bound: '(L - mu)*D/L', where: { k: [1, 1] } });
   });
 
@@ -149,7 +149,7 @@ describe('answering', () => {
 
 it('proves a bound on a sum, and says why it does not prove a smaller one', () => {
   const text = { ...smooth, parameters: { eta: '1/L' }, claim: 'sum_{j<=k} gap_j <= ?' };
-  const question = questionOf(underTest('sum', theorem(text), library), 0);
+  const question = questionOf(theoremUnderTest('sum', theorem(text), library), 0);
   const answerFor = (bound: string): Answer => proved(question, { status: 'fits', bound } as Answer);
   expect(answerFor('(k + 1)*L*D^2/2')).toMatchObject({ status: 'proved' });
   expect(answerFor('L*D^2/3')).toMatchObject({

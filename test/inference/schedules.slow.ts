@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { type AnswerOptions, answerQuestions } from '../../src/inference/answers.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { theorem } from '../../src/theorem/theorem.js';
-import { type Subject, underTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 
 const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>
-  underTest(
+  theoremUnderTest(
     'asked',
     theorem({ assumes: ['convex', assumed as 'smooth(L)', 'minimizer'], method, claim: 'f(x) - f* <= ?' }),
     library,
   );
 
-const answersTo = (about: Subject, options: AnswerOptions) =>
-  answerQuestions(about, options).map(({ answer }) => answer);
+const answersTo = (underTest: TheoremUnderTest, options: AnswerOptions) =>
+  answerQuestions(underTest, options).map(({ answer }) => answer);
 
 describe('an optimized schedule', () => {
   it('is linear decay to zero for Lipschitz functions, with its bound', () => {

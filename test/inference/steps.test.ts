@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parameterQuestion } from '../../src/inference/bestValues.js';
 import { StepsOfChoice } from '../../src/inference/steps.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { theorem } from '../../src/theorem/theorem.js';
-import { underTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 
 describe('the worst case as a function of the steps', () => {
@@ -14,8 +14,8 @@ describe('the worst case as a function of the steps', () => {
       claim,
     });
     const chosen = [{ name: 'eta', eachStep: true }];
-    const { about } = parameterQuestion(underTest('asked', text, library), 0, chosen);
-    const choice = new StepsOfChoice(about, 0, chosen, 2, { L: 1, D: 1, mu: 0.1 });
+    const { underTest } = parameterQuestion(theoremUnderTest('asked', text, library), 0, chosen);
+    const choice = new StepsOfChoice(underTest, 0, chosen, 2, { L: 1, D: 1, mu: 0.1 });
     const steps = [1.2, 1.3];
     for (const [k, slope] of choice.at(steps).slope.entries()) {
       const [up, down] = [1e-4, -1e-4].map((by) => choice.at(steps.with(k, steps[k] + by)).value);

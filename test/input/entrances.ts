@@ -23,7 +23,7 @@ import { gap } from '../../src/library/measures/gaps.js';
 import type { Scalar, Vector } from '../../src/numerics/spaces/space.js';
 import { certify } from '../../src/pep/certificate/certify.js';
 import { answer } from '../../src/pep/worstCase.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import type { MethodContext } from '../../src/simulation/method.js';
 
 /** A valid input, and the function that consumes it or a corrupted copy. */
@@ -115,8 +115,8 @@ const stored = await inFolder({}, (folder) => {
 });
 const certificate = once(() => {
   const found = certify(
-    underTest(ID, library.theorems[ID], library),
-    answer(underTest(ID, library.theorems[ID], library), { horizon: 1 }),
+    theoremUnderTest(ID, library.theorems[ID], library),
+    answer(theoremUnderTest(ID, library.theorems[ID], library), { horizon: 1 }),
   );
   if (found.status !== 'verified') throw new Error(found.why);
   return found.certificate;

@@ -3,12 +3,12 @@
 import { quadratic } from 'boundlab/scenarios';
 import { run } from '../../src/api/run.js';
 import { worstCase } from '../../src/api/worstCase.js';
-import { on } from '../../src/simulation/caseSpec.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { assumption } from '../../src/problems/assumption.js';
-import { buildSetup, trialOf } from '../../src/simulation/experiment.js';
+import { on } from '../../src/simulation/caseSpec.js';
+import { buildSetup, resolveDeclaredCase } from '../../src/simulation/experiment.js';
 import { findViolation } from '../../src/simulation/spotCheckCondition.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { stated, type TestText } from '../support/stated.js';
 
 type Vector = readonly number[];
@@ -198,8 +198,8 @@ function inAssumption({ text }: Construct): ReturnType<Context['evaluate']> {
     holds: [`(${text}) <= R`, 'a + b + c + L <= 9'],
   });
   const values: Readonly<Record<string, number>> = { a, b, c, L, R: -99 };
-  const about = stated({ ...ON_QUADRATIC, claim: 'gap <= Delta' });
-  const setup = buildSetup(about, trialOf(about.library, about.theorem.tight[0]).instance);
+  const underTest = stated({ ...ON_QUADRATIC, claim: 'gap <= Delta' });
+  const setup = buildSetup(underTest, resolveDeclaredCase(underTest.library, underTest.theorem.tight[0]).instance);
   const given = Object.fromEntries(constants!.map(({ symbol }) => [symbol, values[symbol]]));
   const refutation = findViolation(holds![0], given, setup, seededStreams('contexts').of('points'), '');
   const [, point = '[]', value] = /^(?: at x = (.*))?: (\S+) is not/.exec(refutation!)!;

@@ -8,7 +8,7 @@ import type { Expr, Variable } from '../../src/language/ir/nodes.js';
 import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/traverse.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { comparer, rowScope } from '../../src/simulation/compare.js';
-import { type Precision, prepare, trialOf, underTest } from '../../src/simulation/experiment.js';
+import { type Precision, prepare, resolveDeclaredCase, theoremUnderTest } from '../../src/simulation/experiment.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { referenceSides } from '../../src/testing/reference/recompute.js';
 import { library } from '../support/library.js';
@@ -105,14 +105,14 @@ it('changes the IR or rejects the text if one token changes', () => {
 
 /** Returns the evaluators of the right side of a theorem's claim, in the last iteration of its example. */
 function evaluatorsOf(theorem: Theorem) {
-  const about = underTest('generated', theorem, library);
-  const [trial, [claim]] = [trialOf(about.library, theorem.tight[0]), theorem.claims];
+  const underTest = theoremUnderTest('generated', theorem, library);
+  const [testCase, [claim]] = [resolveDeclaredCase(underTest.library, theorem.tight[0]), theorem.claims];
   return {
     compiled(precision: Precision): string {
-      const { A, scope, rows } = prepare(about, trial, precision).run(seededStreams('generated'));
+      const { A, scope, rows } = prepare(underTest, testCase, precision).run(seededStreams('generated'));
       return String(comparer(claim, A, 'claim').right(rowScope(scope, rows.at(-1)!, A)));
     },
-    reference: () => referenceSides(about, claim, trial, ITERATIONS)[1],
+    reference: () => referenceSides(underTest, claim, testCase, ITERATIONS)[1],
   };
 }
 

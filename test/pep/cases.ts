@@ -9,14 +9,14 @@ import {
 import { inexactSteepestDescent } from '../../src/library/methods/inexact.js';
 import { heavyBall, optimizedGradient } from '../../src/library/methods/momentum.js';
 import { optimizedGradientForNorm } from '../../src/library/methods/optimizedGradientForNorm.js';
-import { type Subject, underTest } from '../../src/simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { stated } from '../support/stated.js';
 
 /** A published worst case. It equals the bound of the theorem, unless `exact` is given. */
 export interface Case {
   readonly name: string;
-  readonly about: Subject;
+  readonly underTest: TheoremUnderTest;
   readonly claim?: number;
   readonly horizons: readonly number[];
   readonly symbols?: Readonly<Record<string, number>>;
@@ -24,7 +24,7 @@ export interface Case {
   readonly exact?: (N: number) => number;
 }
 
-export const handbook = (id: string): Subject => underTest(id, library.theorems[id], library);
+export const handbook = (id: string): TheoremUnderTest => theoremUnderTest(id, library.theorems[id], library);
 
 const smoothConvex = ['convex', 'smooth(L)', 'minimizer'];
 export const smoothStronglyConvex = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
@@ -49,16 +49,16 @@ const allSteps = stated({
 });
 
 export const CASES: readonly Case[] = [
-  { name: 'gradient descent, h = 1', about: handbook('gd/convex-last-iterate-exact'), horizons: [1, 2, 5, 10, 20] },
+  { name: 'gradient descent, h = 1', underTest: handbook('gd/convex-last-iterate-exact'), horizons: [1, 2, 5, 10, 20] },
   {
     name: 'gradient descent, L = 3, D = 0.5, h = 0.4',
-    about: handbook('gd/convex-last-iterate-exact'),
+    underTest: handbook('gd/convex-last-iterate-exact'),
     symbols: { L: 3, D: 0.5, h: 0.4 },
     horizons: [1, 4],
   },
   ...[0.3, 1.5, 1.8, 1.95].map((h) => ({
     name: `gradient descent, h = ${h}`,
-    about: allSteps,
+    underTest: allSteps,
     symbols: { h },
     horizons: [1, 5],
   })),
@@ -67,7 +67,7 @@ export const CASES: readonly Case[] = [
     ['squared gradient norm from the gap', 'gradSquared <= 2*L*Delta/(2*k + 1)'],
   ].map(([name, claim]) => ({
     name: `gradient descent, ${name}`,
-    about: stated({
+    underTest: stated({
       title: `gradient descent, ${name}`,
       source: 'Taylor, Hendrickx & Glineur 2017; Teboulle & Vaisbourd 2023',
       ...unitStep,
@@ -78,7 +78,7 @@ export const CASES: readonly Case[] = [
   })),
   ...[1, 1.7].map((eta) => ({
     name: `gradient descent, strongly convex, distance, eta = ${eta}`,
-    about: handbook('gd/strongly-convex-distance'),
+    underTest: handbook('gd/strongly-convex-distance'),
     symbols: { eta },
     horizons: [1, 2, 5, 10, 20],
   })),
@@ -87,7 +87,7 @@ export const CASES: readonly Case[] = [
     ['gradient norm', `gradNorm <= ${rate}^k * gradNorm0`],
   ].map(([name, claim]) => ({
     name: `gradient descent, strongly convex, ${name}`,
-    about: stated({
+    underTest: stated({
       title: `gradient descent, strongly convex, ${name}`,
       source: 'Taylor, Hendrickx & Glineur, Exact worst-case convergence rates of the proximal gradient method, 2018',
       method: gradientDescent,
@@ -100,13 +100,13 @@ export const CASES: readonly Case[] = [
   })),
   {
     name: 'gradient descent, non-convex, least gradient',
-    about: handbook('gd/nonconvex-min-gradient'),
+    underTest: handbook('gd/nonconvex-min-gradient'),
     claim: 1,
     horizons: [1, 2, 5, 10],
   },
   {
     name: 'exact line search, strongly convex',
-    about: stated({
+    underTest: stated({
       title: 'exact line search',
       source:
         'de Klerk, Glineur & Taylor, On the worst-case complexity of the gradient method with exact line search, 2017, Theorem 1.2',
@@ -118,19 +118,19 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'subgradient, best of T points',
-    about: handbook('composite/subgradient-fixed-step'),
+    underTest: handbook('composite/subgradient-fixed-step'),
     claim: 2,
     horizons: [1, 2, 5, 10],
   },
   {
     name: 'subgradient, average of T points',
-    about: handbook('composite/subgradient-fixed-step'),
+    underTest: handbook('composite/subgradient-fixed-step'),
     claim: 3,
     horizons: [1, 2, 5, 10],
   },
   {
     name: 'subgradient, last iterate, linearly decaying steps',
-    about: stated({
+    underTest: stated({
       title: 'subgradient with linearly decaying steps',
       source: 'Zamani & Glineur, Exact convergence rate of the last iterate in subgradient methods, 2025',
       method: gradientDescent({ eta: 'D*(T - k)/(G*sqrt((T + 1)^3))' }),
@@ -142,7 +142,7 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'proximal point',
-    about: stated({
+    underTest: stated({
       title: 'proximal point',
       source:
         'Taylor, Hendrickx & Glineur, Exact worst-case performance of first-order methods for composite convex optimization, 2017, Theorem 4.1',
@@ -156,7 +156,7 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'proximal gradient, convex',
-    about: stated({
+    underTest: stated({
       title: 'proximal gradient',
       source: 'Taylor, Hendrickx & Glineur 2017 (numerical); Teboulle & Vaisbourd 2023',
       method: proximalGradient,
@@ -168,7 +168,7 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'proximal gradient, strongly convex, distance',
-    about: stated({
+    underTest: stated({
       title: 'proximal gradient, strongly convex',
       source:
         'Taylor, Hendrickx & Glineur, Exact worst-case convergence rates of the proximal gradient method, 2018, Theorem 3.1',
@@ -181,21 +181,26 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'Nesterov, simplified',
-    about: handbook('momentum/nesterov-convex-simplified'),
+    underTest: handbook('momentum/nesterov-convex-simplified'),
     claim: 0,
     horizons: [1, 2, 5, 10, 20],
   },
-  { name: 'FISTA, simplified', about: handbook('composite/fista-simplified'), claim: 0, horizons: [1, 2, 5, 10, 20] },
+  {
+    name: 'FISTA, simplified',
+    underTest: handbook('composite/fista-simplified'),
+    claim: 0,
+    horizons: [1, 2, 5, 10, 20],
+  },
   {
     name: 'FISTA, simplified, L = 0.5, D = 2',
-    about: handbook('composite/fista-simplified'),
+    underTest: handbook('composite/fista-simplified'),
     claim: 0,
     symbols: { L: 0.5, D: 2 },
     horizons: [10],
   },
   {
     name: 'OGM',
-    about: stated({
+    underTest: stated({
       title: 'optimized gradient method',
       source: 'Kim & Fessler, Optimized first-order methods for smooth convex minimization, 2016, Theorem 2',
       method: optimizedGradient,
@@ -208,7 +213,7 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'OGM-G',
-    about: stated({
+    underTest: stated({
       title: 'optimized gradient method for the gradient norm',
       source:
         'Kim & Fessler, Optimizing the efficiency of first-order methods for decreasing the gradient of smooth convex functions, 2021, Theorem 6.1',
@@ -222,7 +227,7 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'heavy ball, momentum k/(k + 2)',
-    about: stated({
+    underTest: stated({
       title: 'heavy ball with increasing momentum',
       source:
         'Ghadimi, Feyzmahdavian & Johansson, Global convergence of the heavy-ball method for convex optimization, 2015, Theorem 2',
@@ -235,13 +240,13 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'gradient descent, silver steps',
-    about: handbook('gd/silver-stepsizes-convex'),
+    underTest: handbook('gd/silver-stepsizes-convex'),
     claim: 1,
     horizons: [1, 3, 7],
   },
   {
     name: 'exact line search, relative error of the gradient',
-    about: stated({
+    underTest: stated({
       title: 'exact line search along inexact gradients',
       source:
         'de Klerk, Glineur & Taylor, On the worst-case complexity of the gradient method with exact line search for smooth strongly convex functions, 2017, the theorem on noisy directions',
@@ -255,65 +260,65 @@ export const CASES: readonly Case[] = [
   },
   ...[0.3, 1, 1.2].map((eta) => ({
     name: `gradient descent, relative error of the gradient, eta = ${eta}`,
-    about: handbook('gd/inexact-relative-error'),
+    underTest: handbook('gd/inexact-relative-error'),
     symbols: { eps: 0.3, eta },
     horizons: [1, 2, 5],
   })),
   ...[1, 1.7].map((h) => ({
     name: `gradient descent, absolute error of the gradient, h = ${h}`,
-    about: handbook('gd/inexact-absolute-error'),
+    underTest: handbook('gd/inexact-absolute-error'),
     symbols: { delta: 0.2, h },
     horizons: [1, 2, 5],
   })),
   ...[2, 3].flatMap((n) =>
     [0.3, 1, 1.5].map((h) => ({
       name: `one step of SGD on ${n} functions, variance at the minimizer, h = ${h}`,
-      about: handbook('sgd/variance-at-minimizer-one-step-exact'),
+      underTest: handbook('sgd/variance-at-minimizer-one-step-exact'),
       symbols: { n, h, sigma2: 0.7 },
       horizons: [1],
     })),
   ),
   ...[1.2, 2 / 1.1, 5].map((taken) => ({
     name: `doubled Polyak step, of length ${taken}`,
-    about: handbook('gd/polyak-step-doubled'),
+    underTest: handbook('gd/polyak-step-doubled'),
     claim: 1,
     symbols: { taken },
     horizons: [1],
   })),
   {
     name: 'doubled Polyak step, of the worst length',
-    about: handbook('gd/polyak-step-doubled'),
+    underTest: handbook('gd/polyak-step-doubled'),
     claim: 0,
     symbols: { taken: 2 / 1.1 },
     horizons: [1],
   },
   ...[2, 3, 5].map((n) => ({
     name: `SAGA's potential, ${n} functions`,
-    about: handbook('variance-reduction/saga-potential'),
+    underTest: handbook('variance-reduction/saga-potential'),
     symbols: { n },
     horizons: [1],
   })),
   ...[1, 1.9].map((h) => ({
     name: `random coordinate descent, distance, h = ${h}`,
-    about: handbook('gd/coordinate-descent-random-distance'),
+    underTest: handbook('gd/coordinate-descent-random-distance'),
     symbols: { n: 2, h },
     horizons: [1, 2, 3],
   })),
   ...[2, 3].map((n) => ({
     name: `random coordinate descent, gap, ${n} coordinates`,
-    about: handbook('gd/coordinate-descent-random-nesterov'),
+    underTest: handbook('gd/coordinate-descent-random-nesterov'),
     claim: 0,
     symbols: { n },
     horizons: [1],
   })),
   {
     name: 'online gradient descent, regret with the balanced step',
-    about: handbook('online/ogd-fixed-step'),
+    underTest: handbook('online/ogd-fixed-step'),
     horizons: [1, 2, 3, 5],
   },
   ...[0.6, 2].map((taken) => ({
     name: `Polyak step, of length ${taken}`,
-    about: handbook('gd/polyak-step-smooth'),
+    underTest: handbook('gd/polyak-step-smooth'),
     claim: 1,
     symbols: { taken },
     horizons: [1],

@@ -8,7 +8,7 @@ import {
 import { inexactGradientDescent } from '../../src/library/methods/inexact.js';
 import { heavyBall, nesterov } from '../../src/library/methods/momentum.js';
 import type { Stream } from '../../src/numerics/random.js';
-import type { Subject } from '../../src/simulation/experiment.js';
+import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
 import { stated } from '../support/stated.js';
 
 const pick = <T>(from: readonly T[], random: Stream): T => from[random.index(from.length)];
@@ -43,7 +43,7 @@ const CLAIMS = [
 ] as const;
 
 /** Returns a random theorem. It may be false, but every run must still be feasible for its PEP. */
-export function combination(random: Stream): Subject {
+export function combination(random: Stream): TheoremUnderTest {
   const { method, on, ...more } = pick<(typeof METHODS)[number]>(METHODS, random);
   const noise = 'noise' in more ? pick<readonly string[]>(more.noise, random) : [];
   const { measure, right } = pick<(typeof CLAIMS)[number]>(CLAIMS, random);

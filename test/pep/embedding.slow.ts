@@ -5,7 +5,7 @@ import { familyOf } from '../../src/api/catalog/areas.js';
 import { stream } from '../../src/numerics/random.js';
 import { claimsWithPep } from '../../src/pep/evidence.js';
 import { attempts } from '../../src/pep/feasibility/attempts.js';
-import { type Subject, underTest } from '../../src/simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { everyNth } from '../support/nightly.js';
 import { combination } from './combinations.js';
@@ -16,16 +16,18 @@ const SEED = Number(process.env.SEED ?? 1);
 
 /** Describes the infeasible runs among the first ones at a horizon. */
 function infeasibleRuns(
-  about: Subject,
+  underTest: TheoremUnderTest,
   claim: number,
   horizon: number,
   count: number,
 ): { seen: number; infeasibilities: string[] } {
   const infeasibilities: string[] = [];
   let seen = 0;
-  for (const { scenario: place, infeasibility: fault } of attempts(about, claim, horizon, SEED)) {
+  for (const { scenario: place, infeasibility: fault } of attempts(underTest, claim, horizon, SEED)) {
     if (fault)
-      infeasibilities.push(`${about.id}, claim ${claim}, ${horizon} steps on ${place}: ${fault.what} (${fault.by})`);
+      infeasibilities.push(
+        `${underTest.id}, claim ${claim}, ${horizon} steps on ${place}: ${fault.what} (${fault.by})`,
+      );
     if (++seen >= count) break;
   }
   return { seen, infeasibilities };
@@ -34,18 +36,18 @@ function infeasibleRuns(
 /** The claims that have a PEP. */
 const posable = everyNth(3, Object.keys(library.theorems)).flatMap((id) => {
   const theorem = library.theorems[id];
-  const about = underTest(id, theorem, library);
-  return theorem.method ? claimsWithPep(about).flatMap((yes, claim) => (yes ? [{ about, claim }] : [])) : [];
+  const underTest = theoremUnderTest(id, theorem, library);
+  return theorem.method ? claimsWithPep(underTest).flatMap((yes, claim) => (yes ? [{ underTest, claim }] : [])) : [];
 });
 /** The number of runs that were tested, by folder. */
 const reached = new Map<string, number>();
-const families = [...new Set(posable.map(({ about }) => familyOf(about.id)))];
+const families = [...new Set(posable.map(({ underTest }) => familyOf(underTest.id)))];
 
 describe('every simulated run is feasible for the PEP', () => {
   it.each(families)('for the theorems in %s/, in any units', { timeout: 3e6 }, (family) => {
-    const claims = posable.filter(({ about }) => familyOf(about.id) === family);
-    const all = claims.flatMap(({ about, claim }) =>
-      [1, 2].map((horizon) => infeasibleRuns(about, claim, horizon, 2 * TIMES)),
+    const claims = posable.filter(({ underTest }) => familyOf(underTest.id) === family);
+    const all = claims.flatMap(({ underTest, claim }) =>
+      [1, 2].map((horizon) => infeasibleRuns(underTest, claim, horizon, 2 * TIMES)),
     );
     expect(all.flatMap(({ infeasibilities }) => infeasibilities)).toEqual([]);
     reached.set(

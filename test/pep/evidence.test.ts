@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
 import { worstCase } from '../../src/pep/worstCase.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 /**
@@ -51,7 +51,7 @@ describe('the stage of exact worst cases', () => {
       parameters: { eta: '2.5/L' },
       claim: 'gap <= L*D^2 / 10',
     });
-    const [finding] = exactEvidence(underTest('x', low, library), 'default');
+    const [finding] = exactEvidence(theoremUnderTest('x', low, library), 'default');
     expect(finding).toMatchObject({ verdict: 'violated', worst: [{ horizon: 1 }, { horizon: 2 }] });
   });
 
@@ -62,7 +62,7 @@ describe('the stage of exact worst cases', () => {
       parameters: { eta: '1' },
       claim: 'dist <= D',
     });
-    const [finding] = exactEvidence(underTest('x', free, library), 'default');
+    const [finding] = exactEvidence(theoremUnderTest('x', free, library), 'default');
     expect(finding).toMatchObject({
       verdict: 'inconclusive',
       reason: expect.stringMatching(/seems unbounded, but no counterexample/),
@@ -70,7 +70,7 @@ describe('the stage of exact worst cases', () => {
   });
 
   it('finds no worst case above the exact bound', () => {
-    const [finding] = exactEvidence(underTest('test', stated('1'), library), 'full');
+    const [finding] = exactEvidence(theoremUnderTest('test', stated('1'), library), 'full');
     expect(finding).toMatchObject({ verdict: 'holds' });
     if ('worst' in finding)
       for (const { boundOverWorst } of finding.worst) expect(Math.abs(boundOverWorst - 1)).toBeLessThan(1e-6);
@@ -79,17 +79,17 @@ describe('the stage of exact worst cases', () => {
   it.each(['sgd/convex-lipschitz-average-fixed-step', 'sgd/strongly-convex-additive-noise'])(
     'finds %s to hold from its conditions in expectation, in any units',
     (id) => {
-      const about = underTest(id, library.theorems[id], library);
+      const underTest = theoremUnderTest(id, library.theorems[id], library);
       const units: Record<string, number> = id.includes('lipschitz') ? { G: 0.5, D: 2 } : { L: 0.5, sigma2: 4, D: 2 };
       for (const symbols of [{}, units])
         for (const horizon of [1, 2, 4])
-          expect(verdictOf(worstCase(about, { horizon, symbols })), JSON.stringify(symbols)).toBe('holds');
+          expect(verdictOf(worstCase(underTest, { horizon, symbols })), JSON.stringify(symbols)).toBe('holds');
     },
   );
 
   it('says why it does not apply', () => {
     const [finding] = exactEvidence(
-      underTest('x', library.theorems['online/exponentiated-gradient'], library),
+      theoremUnderTest('x', library.theorems['online/exponentiated-gradient'], library),
       'default',
     );
     expect(finding).toEqual({ why: expect.stringMatching(/^it uses the dimension/) });
@@ -106,7 +106,7 @@ describe('a worst case that is 0 but for rounding', () => {
       parameters: { beta: '[0, 0.95]', h: '(0, 1]', eta: 'h/L', T: '1..20' },
       claim: '|x - y| <= 0.001*D',
     });
-    const { exactness } = worstCase(underTest('x', twoForms, library), { horizon: 20 }, { construct: 'rough' });
+    const { exactness } = worstCase(theoremUnderTest('x', twoForms, library), { horizon: 20 }, { construct: 'rough' });
     expect(exactness).toBe('at most');
   });
 });

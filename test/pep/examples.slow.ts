@@ -9,8 +9,8 @@ const ACCURACY = { formula: 1e-6, found: 1e-4 };
 describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
   it.each(Object.entries(family))('%s', (title, example) => {
     const { steps: horizon, at: symbols, found, decimals, tooStrong, dimension } = example;
-    const about = statedExample(title, example);
-    const solved = answer(about, { horizon, symbols }, { lowDimension: dimension !== undefined });
+    const underTest = statedExample(title, example);
+    const solved = answer(underTest, { horizon, symbols }, { lowDimension: dimension !== undefined });
     const { value, bound, relaxationReason, lowDimension } = solved.worst;
     const [expected, accuracy] = found === undefined ? [bound, ACCURACY.formula] : [found, ACCURACY.found];
     const rounding = decimals === undefined ? 0 : 0.5 * 10 ** -decimals;
@@ -23,7 +23,7 @@ describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
     }
     if (dimension !== undefined) expect(lowDimension).toMatchObject({ dimension });
     expect(relaxationReason !== undefined).toBe(example.isUpperBound === true);
-    expect(isCertified(about, solved)).toBe(!example.isUncertified);
+    expect(isCertified(underTest, solved)).toBe(!example.isUncertified);
   });
 });
 

@@ -4,13 +4,13 @@ import { backtrackingGradientDescent } from '../../src/library/methods/backtrack
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import type { LinearForm } from '../../src/numerics/sdp/sdp.js';
 import { pose } from '../../src/pep/formulate.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { method } from '../../src/simulation/method.js';
 import { expectClose } from '../support/expectClose.js';
 import { library } from '../support/library.js';
 import { stated, type TestText } from '../support/stated.js';
 
-const handbook = (id: string) => underTest(id, library.theorems[id], library);
+const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 
 /** The value of a form where the basis vectors are numbers. */
 function valueAt({ constant, gram, free }: LinearForm, basis: readonly number[], values: readonly number[]): number {
@@ -100,34 +100,36 @@ describe('a PEP is rejected for', () => {
   });
 
   it('a horizon that is not a positive integer, or needs too much memory', () => {
-    const about = handbook('gd/convex-last-iterate-exact');
+    const underTest = handbook('gd/convex-last-iterate-exact');
     for (const horizon of [0, -1, 1.5, Number.NaN])
-      expect(() => pose(about, { horizon })).toThrow(/a positive integer, not/);
-    expect(() => pose(about, { horizon: 1e6 })).toThrow(/GB/);
+      expect(() => pose(underTest, { horizon })).toThrow(/a positive integer, not/);
+    expect(() => pose(underTest, { horizon: 1e6 })).toThrow(/GB/);
   });
 
   it('symbols that the theorem does not have, and values outside its region', () => {
-    const about = handbook('gd/convex-last-iterate-exact');
-    expect(() => pose(about, { horizon: 2, symbols: { mu: 1 } })).toThrow(/can be set are L, D, h, eta/);
-    expect(() => pose(about, { horizon: 2, symbols: { h: 1.5 } })).toThrow(/h = 1.5 is outside its range \(0, 1\]/);
+    const underTest = handbook('gd/convex-last-iterate-exact');
+    expect(() => pose(underTest, { horizon: 2, symbols: { mu: 1 } })).toThrow(/can be set are L, D, h, eta/);
+    expect(() => pose(underTest, { horizon: 2, symbols: { h: 1.5 } })).toThrow(/h = 1.5 is outside its range \(0, 1\]/);
   });
 });
 
 describe('a Polyak step', () => {
-  const about = handbook('gd/polyak-step-doubled');
+  const underTest = handbook('gd/polyak-step-doubled');
 
   it('is rejected if its size is neither given nor used in the claim', () => {
-    expect(() => pose(about, { horizon: 1, claim: 0 })).toThrow(/set it as taken/);
+    expect(() => pose(underTest, { horizon: 1, claim: 0 })).toThrow(/set it as taken/);
   });
 
   it('has a size within the range of its class if the claim uses it', () => {
-    const { taken, L, mu } = pose(about, { horizon: 1, claim: 1 }).symbols;
+    const { taken, L, mu } = pose(underTest, { horizon: 1, claim: 1 }).symbols;
     expect(taken * L).toBeGreaterThan(1);
     expect(taken * mu).toBeLessThan(1);
   });
 
   it('is the only one of its run', () => {
-    expect(() => pose(about, { horizon: 2, claim: 0, symbols: { taken: 1.5 } })).toThrow(/one step can be analyzed/);
+    expect(() => pose(underTest, { horizon: 2, claim: 0, symbols: { taken: 1.5 } })).toThrow(
+      /one step can be analyzed/,
+    );
   });
 
   it('is rejected for a method that has none', () => {

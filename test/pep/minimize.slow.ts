@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import { minimize } from '../../src/pep/minimize.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { stated } from '../support/stated.js';
 
-const handbook = (id: string) => underTest(id, library.theorems[id], library);
+const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const allSteps = handbook('gd/convex-exact-all-steps');
 
 /** The step at which both branches of the worst case are equal, 1/(2 N h + 1) = (1 - h)^(2 N), by bisection on (1, 2). */

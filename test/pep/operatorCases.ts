@@ -29,23 +29,23 @@ const REGIONS = {
 export const OPERATOR_CASES: readonly Case[] = [
   {
     name: 'Krasnoselskii-Mann, weight 1/2, residual',
-    about: handbook('operators/krasnoselskii-mann'),
+    underTest: handbook('operators/krasnoselskii-mann'),
     horizons: [1, 2, 5, 10],
   },
   {
     name: 'Halpern, residual',
-    about: handbook('operators/halpern'),
+    underTest: handbook('operators/halpern'),
     horizons: [1, 2, 5, 10],
   },
   {
     name: 'proximal point of a monotone operator, residual',
-    about: handbook('operators/proximal-point-monotone'),
+    underTest: handbook('operators/proximal-point-monotone'),
     symbols: { eta: 3 },
     horizons: [2, 5, 10],
   },
   {
     name: 'proximal point of a strongly monotone operator, distance',
-    about: stated({
+    underTest: stated({
       title: 'proximal point of a strongly monotone operator',
       source:
         'Rockafellar, Monotone operators and the proximal point algorithm, 1976: the resolvent contracts by 1/(1 + eta mu)',
@@ -59,7 +59,7 @@ export const OPERATOR_CASES: readonly Case[] = [
   },
   {
     name: 'forward step of a cocoercive operator, distance',
-    about: stated({
+    underTest: stated({
       title: 'forward step of a cocoercive operator',
       source: 'Baillon & Haddad, 1977: I - eta A is nonexpansive for eta <= 2 beta; A = 0 attains it',
       method: forwardStep,
@@ -72,7 +72,7 @@ export const OPERATOR_CASES: readonly Case[] = [
   },
   {
     name: 'forward step of a Lipschitz strongly monotone operator, squared distance',
-    about: handbook('operators/gda-strongly-monotone'),
+    underTest: handbook('operators/gda-strongly-monotone'),
     symbols: { mu: 0.4, L: 1.5, h: 0.7 },
     horizons: [1, 2, 5],
   },
@@ -81,7 +81,7 @@ export const OPERATOR_CASES: readonly Case[] = [
     { h: 2, mu: 0.1, L: 1 },
   ].map((symbols) => ({
     name: `Douglas-Rachford of smooth strongly convex f and convex h, h = ${symbols.h}`,
-    about: handbook('operators/douglas-rachford'),
+    underTest: handbook('operators/douglas-rachford'),
     symbols,
     horizons: [2, 3],
   })),
@@ -97,7 +97,7 @@ export const OPERATOR_CASES: readonly Case[] = [
     ] as const
   ).map(([region, theta, mu, beta]) => ({
     name: `Douglas-Rachford of a strongly monotone A and a cocoercive B, theta = ${theta}, mu = ${mu}, beta = ${beta}`,
-    about: stated({
+    underTest: stated({
       title: 'Douglas-Rachford',
       source:
         'Ryu, Taylor, Bergeling & Giselsson, Operator splitting performance estimation: tight contraction factors and optimal parameter selection, 2020',

@@ -8,7 +8,7 @@ import { forwardStep } from '../../src/library/methods/operators.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { worstCase } from '../../src/pep/worstCase.js';
 import { at, type ScenarioInstance } from '../../src/problems/scenario.js';
-import { composeInstance, prepare, type Subject } from '../../src/simulation/experiment.js';
+import { composeInstance, prepare, type TheoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { stated } from '../support/stated.js';
 import { OPERATOR_CASES } from './operatorCases.js';
@@ -17,16 +17,16 @@ const ACCURACY = 1e-6;
 
 /** Returns the measured value at the last iteration, or with `ratio` its ratio to the previous one. */
 function simulated(
-  about: Subject,
+  underTest: TheoremUnderTest,
   objective: ScenarioInstance,
   T: number,
   parameters: Readonly<Record<string, number>>,
   ratio = false,
 ): number {
-  const trial = { instance: composeInstance(library, { objective }), parameters: { ...parameters, T } };
-  const { symbol } = about.theorem.measures[0];
-  const row = prepare(about, trial, 'float64').run(seededStreams('test')).rows.at(-1)!;
-  return Number(row[symbol]) / (ratio ? Number(row[previousKey(symbol)]) : 1);
+  const testCase = { instance: composeInstance(library, { objective }), parameters: { ...parameters, T } };
+  const { symbol } = underTest.theorem.measures[0];
+  const measurements = prepare(underTest, testCase, 'float64').run(seededStreams('test')).rows.at(-1)!;
+  return Number(measurements[symbol]) / (ratio ? Number(measurements[previousKey(symbol)]) : 1);
 }
 
 const named = (start: string) => OPERATOR_CASES.filter(({ name }) => name.startsWith(start));
@@ -36,28 +36,30 @@ describe('the exact worst case over operators', () => {
     // T turns by 2t with tan(t) = 1/sqrt(N), so that each averaged step turns by t and shortens by cos(t).
     const angle = 2 * Math.atan(1 / Math.sqrt(N));
     const instance = { angles: [angle], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] };
-    const [{ about }] = named('Krasnoselskii-Mann');
-    const { value } = worstCase(about, { horizon: N });
-    expect(Math.abs(simulated(about, at(rotation, instance), N, {}) / value - 1)).toBeLessThan(ACCURACY);
+    const [{ underTest }] = named('Krasnoselskii-Mann');
+    const { value } = worstCase(underTest, { horizon: N });
+    expect(Math.abs(simulated(underTest, at(rotation, instance), N, {}) / value - 1)).toBeLessThan(ACCURACY);
   });
 
   it.each([1, 2, 5, 10])('is attained by a reflected proximal map: Halpern, %i steps', (N) => {
-    const [{ about }] = named('Halpern');
-    const { value } = worstCase(about, { horizon: N });
+    const [{ underTest }] = named('Halpern');
+    const { value } = worstCase(underTest, { horizon: N });
     const instance = { weights: [1 / (N + 1)], start: [1] };
-    expect(Math.abs(simulated(about, at(reflectedAbsoluteValues, instance), N, {}) / value - 1)).toBeLessThan(ACCURACY);
+    expect(Math.abs(simulated(underTest, at(reflectedAbsoluteValues, instance), N, {}) / value - 1)).toBeLessThan(
+      ACCURACY,
+    );
   });
 
   it.each([2, 5, 10])('is attained by the field of a bilinear game: proximal point, %i steps', (N) => {
     const eta = 3;
-    const [{ about }] = named('proximal point of a monotone');
+    const [{ underTest }] = named('proximal point of a monotone');
     const instance = { speeds: [1 / (eta * Math.sqrt(N - 1))], start: [{ u: 1, v: 0 }] };
-    const { value } = worstCase(about, { horizon: N, symbols: { eta } });
-    expect(Math.abs(simulated(about, at(rotationField, instance), N, { eta }) / value - 1)).toBeLessThan(ACCURACY);
+    const { value } = worstCase(underTest, { horizon: N, symbols: { eta } });
+    expect(Math.abs(simulated(underTest, at(rotationField, instance), N, { eta }) / value - 1)).toBeLessThan(ACCURACY);
   });
 
   it('is attained by a scalar pair: Douglas-Rachford with A = mu I and B = I/beta', () => {
-    const { about, symbols } = named('Douglas-Rachford of a strongly').at(-1)!;
+    const { underTest, symbols } = named('Douglas-Rachford of a strongly').at(-1)!;
     const { mu, beta, theta } = symbols as Record<string, number>;
     const origin = [{ u: 0, v: 0 }];
     const instance = {
@@ -66,13 +68,13 @@ describe('the exact worst case over operators', () => {
       center: origin,
       start: [{ u: 1, v: 0 }],
     };
-    const ratio = simulated(about, at(normalPair, instance), 2, { eta: 1, theta }, true);
-    const worst = worstCase(about, { horizon: 2, symbols });
+    const ratio = simulated(underTest, at(normalPair, instance), 2, { eta: 1, theta }, true);
+    const worst = worstCase(underTest, { horizon: 2, symbols });
     expect(Math.abs(ratio / worst.value - 1)).toBeLessThan(ACCURACY);
   });
 
   it('is attained by a quadratic with an absolute value: Douglas-Rachford of functions', () => {
-    const [{ about }] = named('Douglas-Rachford of smooth');
+    const [{ underTest }] = named('Douglas-Rachford of smooth');
     const instance = {
       spectrum: [0.1],
       weight: 0.05,
@@ -81,7 +83,7 @@ describe('the exact worst case over operators', () => {
       dual: [0],
       start: [10],
     };
-    const ratio = simulated(about, at(separableLasso, instance), 3, { h: 0.2 }, true);
+    const ratio = simulated(underTest, at(separableLasso, instance), 3, { h: 0.2 }, true);
     // mu = L = 0.1 and eta = 2; the claim's value is relative to its right side, the contraction factor.
     expect(Math.abs(ratio - 1 / 1.2)).toBeLessThan(ACCURACY);
   });
@@ -89,7 +91,7 @@ describe('the exact worst case over operators', () => {
 
 describe('an operator without a class', () => {
   it('is refused with the classes of operators that have interpolation conditions', () => {
-    const about = stated({
+    const underTest = stated({
       title: 'a nonexpansive Lipschitz map',
       source: 'this test',
       method: forwardStep,
@@ -97,13 +99,13 @@ describe('an operator without a class', () => {
       assumes: ['lipschitz-operator(L)@A', 'nonexpansive@A', 'zero'],
       claim: 'dist <= D',
     });
-    const refused = () => worstCase(about, { horizon: 1 });
+    const refused = () => worstCase(underTest, { horizon: 1 });
     expect(refused).toThrow(UnsupportedError);
     expect(refused).toThrow(/together have no known .* cocoercive, .* nonexpansive/);
   });
 
   it('is rejected if the method uses an operator without assumptions', () => {
-    const about = stated({
+    const underTest = stated({
       title: 'a forward step of nothing',
       source: 'this test',
       method: forwardStep,
@@ -111,6 +113,6 @@ describe('an operator without a class', () => {
       assumes: ['nonexpansive@T', 'fixed-point'],
       claim: 'dist <= D',
     });
-    expect(() => worstCase(about, { horizon: 1 })).toThrow(/no operator A/);
+    expect(() => worstCase(underTest, { horizon: 1 })).toThrow(/no operator A/);
   });
 });

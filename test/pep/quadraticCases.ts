@@ -11,7 +11,7 @@ const classical = 'classical: the largest value on [mu, L] of the polynomial tha
 export const QUADRATIC_CASES: readonly Case[] = [
   {
     name: 'gradient descent on quadratics, distance',
-    about: stated({
+    underTest: stated({
       title: 'gradient descent on quadratics',
       source: classical,
       method: gradientDescent,
@@ -24,7 +24,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
   },
   {
     name: 'gradient descent on convex quadratics, gap',
-    about: stated({
+    underTest: stated({
       title: 'gradient descent on convex quadratics',
       source: `${classical}, lambda (1 - lambda/L)^(2N) / 2, less than the 1/(4N + 2) of convex functions`,
       method: gradientDescent,
@@ -36,7 +36,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
   },
   {
     name: 'heavy ball on quadratics, distance',
-    about: stated({
+    underTest: stated({
       title: 'heavy ball on quadratics',
       source:
         'Polyak, Some methods of speeding up the convergence of iteration methods, 1964; double root at lambda = L',
@@ -49,7 +49,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
   },
   {
     name: 'Chebyshev iteration on quadratics, distance',
-    about: stated({
+    underTest: stated({
       title: 'Chebyshev iteration on quadratics',
       source: 'Golub & Varga, 1961: 1/T_N((kappa + 1)/(kappa - 1))',
       method: chebyshevIteration,
@@ -61,7 +61,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
   },
   {
     name: 'conjugate gradient on quadratics, gap',
-    about: stated({
+    underTest: stated({
       title: 'conjugate gradient as greedy first-order method',
       source:
         'Hestenes & Stiefel 1952, Daniel 1967, attained: Greenbaum 1979; the square of the bound in the energy norm',
@@ -74,7 +74,7 @@ export const QUADRATIC_CASES: readonly Case[] = [
   },
   {
     name: 'greedy first-order method, smooth convex, gap',
-    about: stated({
+    underTest: stated({
       title: 'greedy first-order method',
       source:
         'Drori & Taylor, Efficient first-order methods for convex minimization: a constructive approach, 2020: as OGM',

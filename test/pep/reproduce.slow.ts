@@ -13,9 +13,9 @@ const ACCURACY = 1e-6;
 
 describe.each([...OPERATOR_CASES, ...QUADRATIC_CASES, ...SET_CASES])(
   '$name',
-  ({ about, claim, horizons, symbols, exact }) => {
+  ({ underTest, claim, horizons, symbols, exact }) => {
     it.each(horizons)('has the published worst case at N = %i', (horizon) => {
-      const worst = worstCase(about, { horizon, symbols, claim });
+      const worst = worstCase(underTest, { horizon, symbols, claim });
       const expected = exact?.(horizon) ?? worst.bound;
       expect(Math.abs(worst.value / expected - 1), `${worst.value} against ${expected}`).toBeLessThan(ACCURACY);
       expect(worst.upper).toBeGreaterThan(expected * (1 - ACCURACY));
@@ -26,7 +26,7 @@ describe.each([...OPERATOR_CASES, ...QUADRATIC_CASES, ...SET_CASES])(
 
 describe('bounds that are not attained', () => {
   it('are above the worst case: triple momentum', () => {
-    const about = stated({
+    const underTest = stated({
       title: 'triple momentum',
       source:
         'Van Scoy, Freeman & Lynch, The fastest known globally convergent first-order method for minimizing strongly convex functions, 2018',
@@ -36,11 +36,11 @@ describe('bounds that are not attained', () => {
       claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2',
     });
     for (const horizon of [1, 2, 5])
-      expect(worstCase(about, { horizon }).boundOverWorst).toBeGreaterThanOrEqual(1 - ACCURACY);
+      expect(worstCase(underTest, { horizon }).boundOverWorst).toBeGreaterThanOrEqual(1 - ACCURACY);
   });
 
   it('one step of SGD on two smooth strongly convex components that share their minimizer', () => {
-    const about = stated({
+    const underTest = stated({
       title: 'SGD, one step, interpolation',
       source: 'Needell, Srebro & Ward 2016; (1 - eta mu)^2 for eta <= 2/(mu + L) on each component',
       method: stochasticGradientDescent,
@@ -55,14 +55,14 @@ describe('bounds that are not attained', () => {
       ],
       claim: 'E[distSquared] <= (1 - eta*mu)^2 * D^2',
     });
-    const worst = worstCase(about, { horizon: 1, symbols: { n: 2 } }, { construct: true });
+    const worst = worstCase(underTest, { horizon: 1, symbols: { n: 2 } }, { construct: true });
     expect(Math.abs(worst.boundOverWorst - 1)).toBeLessThan(ACCURACY);
     expect(Math.abs(worst.worstFunction!.simulated / worst.value - 1)).toBeLessThan(ACCURACY);
   });
 });
 
 describe('a bound that is approached, not attained', () => {
-  const about = stated({
+  const underTest = stated({
     title: 'the potential of random coordinate descent',
     assumes: ['convex', 'coordinate-smooth(L, n)', 'minimizer'],
     method: randomCoordinateDescent,
@@ -74,12 +74,12 @@ describe('a bound that is approached, not attained', () => {
   it.each([2, 3].flatMap((n) => [1 - 2 / n, 1, 5].map((w) => ({ n, w }))))(
     'is the worst case of the potential of random coordinate descent: %j',
     (symbols) => {
-      const { value } = worstCase(about, { horizon: 1, symbols });
+      const { value } = worstCase(underTest, { horizon: 1, symbols });
       expect(Math.abs(value - 1)).toBeLessThan(ACCURACY);
     },
   );
 
   it('fails below the least weight', () => {
-    expect(worstCase(about, { horizon: 1, symbols: { n: 3, w: 0 } }).value).toBeGreaterThan(1.5);
+    expect(worstCase(underTest, { horizon: 1, symbols: { n: 3, w: 0 } }).value).toBeGreaterThan(1.5);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
-import { type Posed, pose } from '../../src/pep/formulate.js';
+import { type FormulatedPep, pose } from '../../src/pep/formulate.js';
 import type { Symbols } from '../../src/pep/query/symbols.js';
-import { type Subject, underTest } from '../../src/simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { comparedWith } from './secondWay.js';
 
@@ -19,9 +19,9 @@ function numbers(seed: number): () => number {
   };
 }
 
-function posed(about: Subject, claim: number, symbols?: Symbols): Posed | undefined {
+function posed(underTest: TheoremUnderTest, claim: number, symbols?: Symbols): FormulatedPep | undefined {
   try {
-    return pose(about, { horizon: HORIZON, claim, symbols });
+    return pose(underTest, { horizon: HORIZON, claim, symbols });
   } catch (error) {
     if (error instanceof UnsupportedError || error instanceof BoundlabError) return undefined;
     throw error;
@@ -29,22 +29,22 @@ function posed(about: Subject, claim: number, symbols?: Symbols): Posed | undefi
 }
 
 const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
-  const about = underTest(id, theorem, library);
+  const underTest = theoremUnderTest(id, theorem, library);
   return theorem.claims.flatMap((_, claim) => {
     const name = `${id}, claim ${claim}`;
     // For mu > L/2, the SDP is written in terms of f - mu/2 |x|^2.
-    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => posed(about, claim, symbols));
+    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => posed(underTest, claim, symbols));
     return [
-      ...(found ? [{ name, about, found }] : []),
-      ...(curved ? [{ name: `${name}, mu = 0.9 L`, about, found: curved }] : []),
+      ...(found ? [{ name, underTest, found }] : []),
+      ...(curved ? [{ name: `${name}, mu = 0.9 L`, underTest, found: curved }] : []),
     ];
   });
 });
 
 describe('an independent formulation of the PEP', () => {
-  it.each(programs)('is the same: $name', ({ about, found }) => {
+  it.each(programs)('is the same: $name', ({ underTest, found }) => {
     const [one, two] = [1, 2].map((seed) => {
-      const { conditions, objective } = comparedWith(about, found, numbers(seed));
+      const { conditions, objective } = comparedWith(underTest, found, numbers(seed));
       return [...conditions, ...(objective ? [objective] : [])];
     });
     // Each SDP is scaled, so a form may differ by a positive factor that does not depend on the unknowns.
@@ -58,7 +58,7 @@ describe('an independent formulation of the PEP', () => {
   });
 
   it('compares constraints or the objective for nearly every theorem, and both for most', () => {
-    const all = programs.map(({ about, found }) => comparedWith(about, found, numbers(1)));
+    const all = programs.map(({ underTest, found }) => comparedWith(underTest, found, numbers(1)));
     const both = all.filter(({ objective, conditions }) => objective || conditions.length > 0);
     expect(both.length).toBeGreaterThan(0.8 * all.length);
   });

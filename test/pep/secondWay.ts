@@ -1,10 +1,10 @@
 import type { LinearForm } from '../../src/numerics/sdp/sdp.js';
 import { floatField, scalarsOf } from '../../src/numerics/spaces/float64.js';
 import type { CoordinateOperations, Scalar, Space, Vector } from '../../src/numerics/spaces/space.js';
-import type { Posed } from '../../src/pep/formulate.js';
+import type { FormulatedPep } from '../../src/pep/formulate.js';
 import { sidesOf } from '../../src/pep/query/claimSides.js';
 import { readClaim } from '../../src/pep/query/readClaim.js';
-import type { Subject } from '../../src/simulation/experiment.js';
+import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
 import type { Method, Oracle } from '../../src/simulation/method.js';
 import { trajectory } from '../../src/simulation/trajectory.js';
 
@@ -58,29 +58,29 @@ const PAIRS: Readonly<Record<string, (a: Sample, b: Sample, mu: number, L: numbe
   normal: (a, b) => dot(b.g, less(a.x, b.x)),
 };
 
-export function comparedWith(subject: Subject, posed: Posed, random: () => number): Compared {
-  const { blocks } = posed;
+export function comparedWith(underTest: TheoremUnderTest, pep: FormulatedPep, random: () => number): Compared {
+  const { blocks } = pep;
   // Vectors of different blocks share no coordinate.
   const vectors = new Map(
-    [...posed.position.keys()].map((i) => [
+    [...pep.position.keys()].map((i) => [
       i,
       Array.from({ length: DIMENSION }, (_, d) => ((d - i) % blocks === 0 ? random() : 0)),
     ]),
   );
-  const values = Array.from({ length: posed.sdp.free }, random);
+  const values = Array.from({ length: pep.sdp.free }, random);
   const placed = (row: readonly number[]): number[] =>
     Array.from({ length: DIMENSION }, (_, d) => row.reduce((sum, c, i) => sum + c * (vectors.get(i)?.[d] ?? 0), 0));
-  const columns = [...posed.position].sort(([, i], [, j]) => i - j).map(([i]) => vectors.get(i)!);
+  const columns = [...pep.position].sort(([, i], [, j]) => i - j).map(([i]) => vectors.get(i)!);
   const evaluated = ({ constant, gram, free }: LinearForm): { value: number; size: number } => {
     const terms = [
       constant,
       ...gram.map(([i, j, v]) => v * dot(columns[i], columns[j])),
-      ...free.map(([m, v]) => (v * values[m]) / posed.heights[m]),
+      ...free.map(([m, v]) => (v * values[m]) / pep.heights[m]),
     ];
     return { value: terms.reduce((a, b) => a + b, 0), size: terms.reduce((a, b) => a + Math.abs(b), 0) };
   };
 
-  const { functions, sdp } = posed;
+  const { functions, sdp } = pep;
   const byName = new Map(sdp.constraints.map(({ name, form }) => [name, form]));
   const asked = [functions.f, functions.h, ...functions.components].filter((one) => one !== undefined);
   const seen = new Map(
@@ -114,7 +114,7 @@ export function comparedWith(subject: Subject, posed: Posed, random: () => numbe
         if (a !== b && form) conditions.push({ name, value: PAIRS[kind](a, b, mu, L), found: evaluated(form) });
       }
   }
-  return { conditions, objective: objectiveOf(subject, posed, [...vectors][0]?.[1] ?? [], seen, evaluated) };
+  return { conditions, objective: objectiveOf(underTest, pep, [...vectors][0]?.[1] ?? [], seen, evaluated) };
 }
 
 /** The mean of some functions, at the points where all are known. */
@@ -138,8 +138,8 @@ class Unknown extends Error {}
 
 /** Runs the method with the oracle answers that the SDP recorded, and returns the left side of the claim. */
 function objectiveOf(
-  subject: Subject,
-  { functions, claim, symbols, sdp, squared, least, measuredRight }: Posed,
+  underTest: TheoremUnderTest,
+  { functions, claim, symbols, sdp, squared, least, measuredRight }: FormulatedPep,
   start: readonly number[],
   seen: ReadonlyMap<unknown, readonly Sample[]>,
   evaluated: (form: LinearForm) => { value: number; size: number },
@@ -193,7 +193,7 @@ function objectiveOf(
   const interpretation = { space, oracle, A: floatField, vectorFrom, reveal: <T>(a: T): T => a };
   try {
     const { left } = sidesOf(
-      readClaim(subject, subject.theorem.claims[claim]),
+      readClaim(underTest, underTest.theorem.claims[claim]),
       symbols,
       floatField,
       (plan, scope, streams) =>

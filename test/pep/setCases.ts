@@ -6,7 +6,7 @@ import type { Case } from './cases.js';
 export const SET_CASES: readonly Case[] = [
   {
     name: 'Frank-Wolfe',
-    about: stated({
+    underTest: stated({
       title: 'Frank-Wolfe',
       source:
         'one step: derived here, f = L/2 x^2 on [0, diam] from its minimizer; ten steps: the example frank_wolfe of PEPit, Goujaud et al. 2024, whose solver MOSEK brackets [0.078289539, 0.078289543]',
@@ -26,7 +26,7 @@ export const SET_CASES: readonly Case[] = [
       ] as const
     ).map(([size, more]) => ({
       name: `projected subgradient, ${measure.title}, start bounded by ${size}`,
-      about: stated({
+      underTest: stated({
         title: 'projected subgradient',
         source: 'Drori & Teboulle 2016, Appendix A; a projection does not help in the worst case',
         method: projectedSubgradient({ eta: `${size}/(G*sqrt(T))` }),

@@ -6,7 +6,7 @@ import { certify } from '../../src/pep/certificate/certify.js';
 import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
 import { exactnessOf } from '../../src/pep/exactness.js';
 import { answer, worstCase } from '../../src/pep/worstCase.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { method } from '../../src/simulation/method.js';
 import { library } from '../support/library.js';
 import { stated, type TestText } from '../support/stated.js';
@@ -19,7 +19,7 @@ const descent = (text: TestText) =>
     claim: 'gap <= Delta',
     ...text,
   });
-const handbook = (id: string) => underTest(id, library.theorems[id], library);
+const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 
 const closer = 'distSquared <= distSquared_{k-1} when k >= 1';
 /** x_{k+1} = T x_k */
@@ -105,20 +105,20 @@ describe('a measured right side', () => {
 describe('the formulation of a PEP', () => {
   it('does not reuse the subgradient of a proximal step if the oracle may return another', () => {
     const assumes = ['convex', 'lipschitz(G)', 'minimizer', 'proximable'];
-    const about = descent({
+    const underTest = descent({
       assumes,
       method: proximalPoint,
       parameters: { eta: '10*D/G' },
       claim: 'gradNorm <= G*D/D',
     });
-    expect(Math.abs(worstCase(about, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
+    expect(Math.abs(worstCase(underTest, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
   });
 
   it('names the number of components if the theorem has no symbol for it', () => {
     const assumes = ['finite-sum', 'convex@each', 'smooth(L)@each', 'minimizer'];
-    const about = descent({ assumes });
-    expect(worstCase(about, { horizon: 1 }).symbols.n).toBe(2);
-    expect(worstCase(about, { horizon: 1, symbols: { n: 4 } }).symbols.n).toBe(4);
+    const underTest = descent({ assumes });
+    expect(worstCase(underTest, { horizon: 1 }).symbols.n).toBe(2);
+    expect(worstCase(underTest, { horizon: 1, symbols: { n: 4 } }).symbols.n).toBe(4);
   });
 
   it('rejects weight decay, however small', () => {
@@ -129,14 +129,14 @@ describe('the formulation of a PEP', () => {
   });
 
   it('constrains the values of a map, not its displacements', () => {
-    const about = descent({
+    const underTest = descent({
       assumes: ['lipschitz-operator(L)@T', 'fixed-point'],
       method: iteration,
       parameters: {},
       claim: 'dist <= L^k*D',
     });
     for (const L of [0.5, 2]) {
-      const { value } = worstCase(about, { horizon: 2, symbols: { L } });
+      const { value } = worstCase(underTest, { horizon: 2, symbols: { L } });
       expect(Math.abs(value / L ** 2 - 1)).toBeLessThan(1e-6);
     }
   });
@@ -144,13 +144,13 @@ describe('the formulation of a PEP', () => {
 
 describe('a set', () => {
   it('contains the zero of an operator, so a projection never moves away from it', () => {
-    const about = descent({
+    const underTest = descent({
       assumes: ['monotone@A', 'zero', 'constrained'],
       method: projection,
       parameters: {},
       claim: 'dist <= D',
     });
-    expect(Math.abs(worstCase(about, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
+    expect(Math.abs(worstCase(underTest, { horizon: 1 }).value - 1)).toBeLessThan(1e-6);
   });
 });
 
@@ -167,26 +167,26 @@ describe('symbols', () => {
 
 describe('units', () => {
   it('change neither a worst case nor its certificate', () => {
-    const about = handbook('gd/strongly-convex-distance');
+    const underTest = handbook('gd/strongly-convex-distance');
     for (const share of [1e-9, 0.1, 1 - 1e-5, 1 - 1e-9]) {
-      const at = (L: number) => answer(about, { horizon: 5, symbols: { L, mu: share * L, eta: 0.1 / L } });
+      const at = (L: number) => answer(underTest, { horizon: 5, symbols: { L, mu: share * L, eta: 0.1 / L } });
       const usual = at(1);
       for (const L of [1e-12, 3e-5, 7e8, 1e12]) {
         const found = at(L);
         expect(Math.abs(found.worst.value / usual.worst.value - 1), `L = ${L}, mu = ${share} L`).toBeLessThan(1e-9);
-        expect(certify(about, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
+        expect(certify(underTest, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
       }
     }
   });
 });
 
 describe('a worst case', () => {
-  const about = handbook('gd/convex-last-iterate-exact');
-  const worst = worstCase(about, { horizon: 2 }, { construct: true });
+  const underTest = handbook('gd/convex-last-iterate-exact');
+  const worst = worstCase(underTest, { horizon: 2 }, { construct: true });
 
   it('is exact if a run attains its upper bound, and otherwise one-sided', () => {
     expect(worst).toMatchObject({ exactness: 'exact', boundedBy: 'bracket' });
-    expect(worstCase(about, { horizon: 2 })).toMatchObject({ exactness: 'at most' });
+    expect(worstCase(underTest, { horizon: 2 })).toMatchObject({ exactness: 'at most' });
     expect(exactnessOf({ ...worst, upper: Number.POSITIVE_INFINITY, status: 'inconclusive' })).toEqual({
       exactness: 'at least',
     });

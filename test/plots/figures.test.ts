@@ -3,6 +3,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
+import type { Scan } from '../../src/api/scan.js';
+import { series } from '../../src/api/series.js';
+import type { Series } from '../../src/api/seriesData.js';
 import {
   type Figure,
   rateFigure,
@@ -14,9 +17,6 @@ import {
   verdictFigure,
   worstCaseFigure,
 } from '../../src/plots/index.js';
-import type { Scan } from '../../src/api/scan.js';
-import { series } from '../../src/api/series.js';
-import type { Series } from '../../src/api/seriesData.js';
 
 const number = fc.oneof(
   fc.double({ min: 1e-12, max: 1e12, noNaN: true }),

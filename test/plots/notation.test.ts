@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { notation } from '../../src/plots/index.js';
 import { toLatex } from '../../src/api/formulas.js';
+import { notation } from '../../src/plots/index.js';
 
 const f = '<i>f</i>';
 const xk = '<i>x</i><sub><i>k</i></sub>';

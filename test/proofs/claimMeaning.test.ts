@@ -1,7 +1,7 @@
 /** Claims whose meaning a proof could change: the scope of expectations, rounded numbers, and chains. */
 import { expect, it } from 'vitest';
-import { explainProof } from '../../src/format/proof.js';
 import { prove } from '../../src/api/prove.js';
+import { explainProof } from '../../src/format/proof.js';
 import { theorem } from '../../src/theorem/theorem.js';
 
 const RANDOM_WALK = {

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { coupledRuns } from '../../src/library/experiments/coupled.js';
 import { backtrackingGradientDescent } from '../../src/library/methods/backtrackingGradientDescent.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { checkClaim } from '../../src/proofs/prove.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 /** Gradient descent on a smooth convex function, with a claim that needs no inequality. */
 const BASE = {

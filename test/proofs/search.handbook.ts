@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../bench/proofCases.js';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { proveClaim } from '../../src/proofs/prove.js';
 import { searchBestRate } from '../../src/proofs/search/rate.js';
 import type { SearchOptions } from '../../src/proofs/search/search.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 

@@ -3,12 +3,12 @@
 import { library } from '../../src/api/handbook.js';
 import { run } from '../../src/api/run.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
 import { toJson } from './store.js';
 
 /** The recording stores its test cases, so that it still applies after a change to the generators. */
-interface TestCase {
+interface RecordedInput {
   readonly instance: unknown;
   readonly params: Readonly<Record<string, number>>;
 }
@@ -20,7 +20,7 @@ interface ClaimValues {
   readonly right: readonly number[];
 }
 
-export interface RecordedCase extends TestCase {
+export interface RecordedCase extends RecordedInput {
   readonly claims: readonly ClaimValues[];
 }
 
@@ -36,11 +36,11 @@ const CANDIDATES = 24;
 const LARGE_CASE = 1200;
 
 /** Evaluates a theorem on its recorded test cases, or on newly chosen ones if it has none. */
-export function recordValues(id: string, recorded: readonly TestCase[] | undefined): RecordedCase[] {
+export function recordValues(id: string, recorded: readonly RecordedInput[] | undefined): RecordedCase[] {
   return recorded ? recorded.map((testCase) => evaluate(id, testCase)) : chooseCases(id);
 }
 
-function evaluate(id: string, { instance, params }: TestCase): RecordedCase {
+function evaluate(id: string, { instance, params }: RecordedInput): RecordedCase {
   // The test cases that a theorem names itself may lie outside the ranges that tests draw from.
   const table = run(id, { instance, set: params, runs: RUNS, seed: 1, ignoreAssumptions: true });
   const claims = table.claims.map((_, claim): ClaimValues => {
@@ -56,13 +56,13 @@ function evaluate(id: string, { instance, params }: TestCase): RecordedCase {
 
 /** Picks test cases one at a time, preferring those that cover a claim or a scenario that is not covered yet. */
 function chooseCases(id: string): RecordedCase[] {
-  const pool = drawPool(underTest(id, library.theorems[id], library), 1, effortOf({}));
+  const pool = drawPool(theoremUnderTest(id, library.theorems[id], library), 1, effortOf({}));
   const stride = Math.ceil(pool.length / CANDIDATES);
   const candidates = pool
     .filter(({ origin }, i) => origin === 'tight' || i % stride === 0)
-    .map(({ trial, scenario: place }) => ({
+    .map(({ testCase, scenario: place }) => ({
       scenario: place,
-      values: evaluate(id, toJson({ instance: trial.instance, params: trial.parameters })),
+      values: evaluate(id, toJson({ instance: testCase.instance, params: testCase.parameters })),
     }));
   const chosen: typeof candidates = [];
   const score = ({ scenario, values }: (typeof candidates)[number]): number => {

@@ -1,8 +1,8 @@
 /** Repeats the stored runs on Fashion-MNIST. */
 import { it } from 'vitest';
-import { storedRates } from '../../src/web/data/storedRates.js';
 import { reproduce } from '../../src/api/reproduce.js';
 import type { ModelName } from '../../src/reproduce/dataProblem.js';
+import { storedRates } from '../../src/web/data/storedRates.js';
 import { expectStored } from '../support/storedRates.js';
 
 it.each(storedRates.flatMap(({ id, data }) => (data ? { id, ...data } : [])))(

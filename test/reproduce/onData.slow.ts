@@ -1,19 +1,19 @@
 /** Tests the models on real data: their gradients, their constants, and what is concluded from them. */
 import { describe, expect, it } from 'vitest';
 import { on, theorem } from '../../src/api/definers.js';
-import { explainReproduction } from '../../src/format/reproduction.js';
 import { loadFashionMnist } from '../../src/api/node/fashionMnist.js';
 import { reproduce } from '../../src/api/reproduce.js';
+import { explainReproduction } from '../../src/format/reproduction.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { stream } from '../../src/numerics/random.js';
 import type { Noise, Problem } from '../../src/problems/problem.js';
-import { coordinateSigns, spectralDented } from '../../src/scenarios.js';
-import { underTest } from '../../src/simulation/experiment.js';
-import { testAssumption } from '../../src/simulation/validateScenario.js';
 import { logisticRegression, tanhNetwork } from '../../src/reproduce/classifiers.js';
 import { dataProblem } from '../../src/reproduce/dataProblem.js';
 import { parseDemo } from '../../src/reproduce/definition.js';
 import { moveToData } from '../../src/reproduce/onData.js';
+import { coordinateSigns, spectralDented } from '../../src/scenarios.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
+import { testAssumption } from '../../src/simulation/validateScenario.js';
 import { library } from '../support/library.js';
 
 const data = loadFashionMnist();
@@ -37,7 +37,7 @@ it.each([
   const x = Float64Array.from(model.start, (xi) => xi + random.normal());
   const gradient = new Float64Array(weights);
   loss(x, [3, 1, 4], gradient);
-  for (let trial = 0; trial < 5; trial++) {
+  for (let testCase = 0; testCase < 5; testCase++) {
     const direction = x.map(() => random.normal());
     const at = (step: number): number =>
       loss(
@@ -80,7 +80,7 @@ describe('logistic regression', () => {
 
   it('rejects a theorem whose assumptions are not certified', () => {
     const id = 'gd/convex-last-iterate-exact';
-    const demo = parseDemo(underTest(id, library.theorems[id], library));
+    const demo = parseDemo(theoremUnderTest(id, library.theorems[id], library));
     expect(() => moveToData(demo, problem)).toThrow(/not known to satisfy convex, minimizer/);
   });
 });

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { experiment, on, theorem } from '../../src/api/definers.js';
 import { reproduce } from '../../src/api/reproduce.js';
 import { DefinitionError } from '../../src/common/errors.js';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 import { sampledNeighbouringRuns } from '../../src/math.js';
 import { stochasticGradientDescent } from '../../src/methods.js';
 import {
@@ -14,6 +13,7 @@ import {
   spectralSoftAbsolute,
 } from '../../src/scenarios.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
+import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 
 const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });
 

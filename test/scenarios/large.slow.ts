@@ -4,7 +4,7 @@ import { DENTED, DENTED_SLOPE } from '../../scenarios/large/shapes.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
 import { plantedRidgeLogistic, plantedRidgeRegression, uniformRing } from '../../src/scenarios.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { library } from '../support/library.js';
 
@@ -34,7 +34,7 @@ it.each([
 
 it('is never drawn by check', () => {
   const id = 'decentralized/d-psgd';
-  const drawn = scenarioCombinations(underTest(id, library.theorems[id], library)).flatMap(({ parts }) => parts);
+  const drawn = scenarioCombinations(theoremUnderTest(id, library.theorems[id], library)).flatMap(({ parts }) => parts);
   expect(drawn.length).toBeGreaterThan(0);
   expect(drawn.filter(([, , scenario]) => scenario.demoOnly)).toEqual([]);
 });

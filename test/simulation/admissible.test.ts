@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { admissible } from '../../src/simulation/generateTestCase.js';
 import { library } from '../support/library.js';
 import { stated } from '../support/stated.js';
@@ -26,16 +26,16 @@ it.each(['x+ = x - ∇f(x)/L', 'x+ = x - 1/(2*L)*∇f(x)', 'x+ = x - h*∇f(x)/L
       ...(method.includes('h') && { parameters: { h: '(0, 1]' } }),
       claim: 'dist <= dist_{k-1}',
     });
-    const about = underTest('test/zero', theorem, library);
+    const underTest = theoremUnderTest('test/zero', theorem, library);
     const parameters = { h: 1 };
-    expect(admissible(about, { instance: { objective: flat }, parameters })).toBe(false);
-    expect(admissible(about, { instance: { objective: bowl }, parameters })).toBe(true);
+    expect(admissible(underTest, { instance: { objective: flat }, parameters })).toBe(false);
+    expect(admissible(underTest, { instance: { objective: bowl }, parameters })).toBe(true);
   },
 );
 
 it('does not restrict numbers that the method computes during the run', () => {
-  const about = underTest('momentum/nesterov-convex', library.theorems['momentum/nesterov-convex'], library);
-  expect(admissible(about, { instance: { objective: bowl }, parameters: { T: 3 } })).toBe(true);
+  const underTest = theoremUnderTest('momentum/nesterov-convex', library.theorems['momentum/nesterov-convex'], library);
+  expect(admissible(underTest, { instance: { objective: bowl }, parameters: { T: 3 } })).toBe(true);
 });
 
 it('excludes the step sizes h_k/L for L = 0', () => {
@@ -44,7 +44,7 @@ it('excludes the step sizes h_k/L for L = 0', () => {
     method: gradientDescent({ eta: '(1 if k = 0 else 3/2)/L' }),
     claim: 'dist <= dist_{k-1}',
   });
-  const about = underTest('test/zero', theorem, library);
-  expect(admissible(about, { instance: { objective: flat }, parameters: {} })).toBe(false);
-  expect(admissible(about, { instance: { objective: bowl }, parameters: {} })).toBe(true);
+  const underTest = theoremUnderTest('test/zero', theorem, library);
+  expect(admissible(underTest, { instance: { objective: flat }, parameters: {} })).toBe(false);
+  expect(admissible(underTest, { instance: { objective: bowl }, parameters: {} })).toBe(true);
 });

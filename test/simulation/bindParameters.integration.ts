@@ -7,10 +7,10 @@ import type { Expr } from '../../src/language/ir/nodes.js';
 import { readClaim } from '../../src/pep/query/readClaim.js';
 import { completed } from '../../src/pep/query/symbols.js';
 import { bindParameters, withDefaults } from '../../src/simulation/bindParameters.js';
-import { buildSetup, floatField, scopeOf, type Trial, underTest } from '../../src/simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { hypothesesOf } from '../../src/simulation/hypotheses.js';
 import { checkRule, ruleOf } from '../../src/simulation/parameterRules.js';
-import { completedTrial } from '../../src/simulation/userTestCase.js';
+import { completeTestCase } from '../../src/simulation/userTestCase.js';
 import { library } from '../support/library.js';
 
 type Values = Readonly<Record<string, number>>;
@@ -117,15 +117,15 @@ describe('the defined parameters of proved theorems', () => {
     );
     if (definitions.length === 0) continue;
     it(`rejects a value or satisfies all definitions in ${id}`, () => {
-      const subject = underTest(id, theorem, library);
-      const valuesOf = (trial: Trial) =>
-        scopeOf(subject, trial, buildSetup(subject, trial.instance), floatField) as unknown as Values;
-      const usual = completedTrial(subject, {}, 1);
+      const underTest = theoremUnderTest(id, theorem, library);
+      const valuesOf = (testCase: TestCase) =>
+        scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField) as unknown as Values;
+      const usual = completeTestCase(underTest, {}, 1);
       const inRun = (given: Values): Values => {
         const params = withDefaults(theorem.parameters, given, usual.parameters);
-        return valuesOf(completedTrial(subject, { instance: usual.instance, params }, 1));
+        return valuesOf(completeTestCase(underTest, { instance: usual.instance, params }, 1));
       };
-      const inPep = (given: Values): Values => completed(readClaim(subject, theorem.claims[0]), steps, given);
+      const inPep = (given: Values): Values => completed(readClaim(underTest, theorem.claims[0]), steps, given);
       expectDefinitions(definitions, inRun, valuesOf(usual));
       const defaults = unlessRejected(() => inPep({}));
       if (defaults) expectDefinitions(definitions, inPep, defaults);

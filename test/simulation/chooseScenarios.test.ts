@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import type { AssumptionText } from '../../src/theorem/theoremSpec.js';
 import { chooseCombinations } from '../../src/simulation/chooseScenarios.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { factNames } from '../../src/simulation/registry.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
 import { checkWellFormed } from '../../src/testing/validation.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import type { AssumptionText } from '../../src/theorem/theoremSpec.js';
 import { library } from '../support/library.js';
 
-const about = underTest(
+const underTest = theoremUnderTest(
   'test',
   theorem({
     title: 'test',
@@ -22,13 +22,13 @@ const about = underTest(
   }),
   library,
 );
-const all = scenarioCombinations(about);
+const all = scenarioCombinations(underTest);
 const MOST = 8;
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
 
 describe('scenarioCombinations', () => {
   const names = (assumes: AssumptionText[], method: string): string[] =>
-    scenarioCombinations(underTest('test', theorem({ assumes, method, claim: 'gap <= Delta' }), library)).map(
+    scenarioCombinations(theoremUnderTest('test', theorem({ assumes, method, claim: 'gap <= Delta' }), library)).map(
       ({ name }) => name,
     );
 
@@ -44,13 +44,13 @@ describe('scenarioCombinations', () => {
 
 describe('chosen', () => {
   it('keeps all combinations if there are few', () => {
-    expect(chooseCombinations(about, all, all.length, 1)).toEqual(all);
+    expect(chooseCombinations(underTest, all, all.length, 1)).toEqual(all);
   });
 
   it('always includes non-convex functions that satisfy the assumptions', () => {
     expect(all.length).toBeGreaterThan(MOST);
     for (const seed of SEEDS) {
-      const tried = chooseCombinations(about, all, MOST, seed);
+      const tried = chooseCombinations(underTest, all, MOST, seed);
       expect(new Set(tried).size).toBe(MOST);
       const objectives = tried.map(({ parts }) => parts[0][2]);
       expect(objectives.some((objective) => !factNames(library, objective).has('convex'))).toBe(true);
@@ -60,14 +60,14 @@ describe('chosen', () => {
   it('always includes user-defined scenarios', () => {
     for (const { name, parts } of all) {
       const [[, brought]] = parts;
-      const its = { ...about, library: { ...library, userScenarios: [brought] } };
+      const its = { ...underTest, library: { ...library, userScenarios: [brought] } };
       const tried = chooseCombinations(its, all, MOST, 1).map((setting) => setting.parts[0][1]);
       expect(tried, name).toContain(brought);
     }
   });
 
   it('includes every combination for some seed', () => {
-    const met = new Set(SEEDS.flatMap((seed) => chooseCombinations(about, all, MOST, seed)));
+    const met = new Set(SEEDS.flatMap((seed) => chooseCombinations(underTest, all, MOST, seed)));
     expect(met.size).toBe(all.length);
   });
 });
@@ -86,9 +86,9 @@ describe('drawPool', () => {
     },
   ])('has a test case for a claim that assumes $ofClaim on every seed', ({ assumes, method, ofClaim }) => {
     const claims = { general: { claim: 'gap >= 0' }, special: { claim: 'gap <= Delta', assumes: ofClaim } };
-    const subject = underTest('test', theorem({ assumes, method, claims }), library);
+    const underTest = theoremUnderTest('test', theorem({ assumes, method, claims }), library);
     const effort = { ...effortOf({}), settings: 2, trials: 2 };
     for (const seed of SEEDS.slice(0, 10))
-      expect(() => checkWellFormed(subject, drawPool(subject, seed, effort))).not.toThrow();
+      expect(() => checkWellFormed(underTest, drawPool(underTest, seed, effort))).not.toThrow();
   });
 });

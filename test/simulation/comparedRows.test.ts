@@ -1,12 +1,12 @@
 /** Tests that measuring only the iterations in which a claim applies changes no comparison. */
 import { expect, it } from 'vitest';
 import { library } from '../../src/api/handbook.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import { applicableSteps, comparedRows } from '../../src/simulation/comparisonRecords.js';
+import { applicableSteps, comparisonRecords } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { underTest } from '../../src/simulation/experiment.js';
-import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
+import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 it.each([
   ['gap <= L*D^2/T when k = T', [20]],
@@ -18,16 +18,19 @@ it.each([
   ['gap <= L*D^2', undefined],
 ])('selects the iterations of %s', (claim, expected) => {
   const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
-  const subject = underTest('steps', theorem({ assumes, method: 'x+ = x - ∇f(x)/(2*L)', claim }), library);
-  const { claims } = subject.theorem;
-  const runner = new TestRunner(subject, 1, effortOf({}));
-  const trial = drawTrial(subject, scenarioCombinations(subject)[0], 1, 0, [20, 20]);
+  const underTest = theoremUnderTest('steps', theorem({ assumes, method: 'x+ = x - ∇f(x)/(2*L)', claim }), library);
+  const { claims } = underTest.theorem;
+  const runner = new TestRunner(underTest, 1, effortOf({}));
+  const testCase = drawTestCase(underTest, scenarioCombinations(underTest)[0], 1, 0, [20, 20]);
   const compare = (within?: readonly number[]) =>
-    comparedRows(runner, claims[0], { trial, scenario: '', origin: 'drawn' }, { run: 0, as: 'every-run', within }).map(
-      ({ at, comparison }) => ({ at, comparison }),
-    );
+    comparisonRecords(
+      runner,
+      claims[0],
+      { testCase, scenario: '', origin: 'drawn' },
+      { run: 0, mode: 'every-run', within },
+    ).map(({ at, comparison }) => ({ at, comparison }));
 
-  const steps = applicableSteps(runner, claims, trial);
+  const steps = applicableSteps(runner, claims, testCase);
   expect(steps).toEqual(expected);
   expect(compare(steps)).toEqual(compare());
 });

@@ -1,13 +1,13 @@
 /** Tests the fast-check arbitrary of test cases. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/theorem/theorem.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../src/simulation/generateTestCase.js';
 import { check } from '../../src/testing/check.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
-const about = underTest(
+const underTest = theoremUnderTest(
   'test/data',
   theorem({
     parameters: { n: '1..6', v: '[-3, 3]^n', a: '(0, 2]', b: '[a, 5]' },
@@ -16,12 +16,12 @@ const about = underTest(
   }),
   library,
 );
-const testCases = new TestCaseArbitrary(about, scenarioCombinations(about));
+const testCases = new TestCaseArbitrary(underTest, scenarioCombinations(underTest));
 
 describe('the arbitrary of test cases', () => {
   it('generates admissible ones, with the ends of closed ranges but not of open ones', () => {
     const drawn = fc.sample(testCases, 200);
-    expect(drawn.every((testCase) => admissible(about, testCase))).toBe(true);
+    expect(drawn.every((testCase) => admissible(underTest, testCase))).toBe(true);
     const values = drawn.map(({ parameters }) => parameters.a);
     expect([Math.min(...values), Math.max(...values)]).toEqual([0.002, 2]);
   });

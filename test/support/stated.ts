@@ -1,7 +1,7 @@
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
+import type { Library } from '../../src/simulation/registry.js';
 import { theorem } from '../../src/theorem/theorem.js';
 import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
-import { type Subject, underTest } from '../../src/simulation/experiment.js';
-import type { Library } from '../../src/simulation/registry.js';
 import { library } from './library.js';
 
 /** The definition of a theorem with plain strings as assumptions and sources, for tests that assemble them. */
@@ -11,5 +11,5 @@ export type TestText = Omit<TheoremSpec<Rules>, 'assumes' | 'source'> & {
 };
 
 /** Defines a theorem for a test, with the scenarios of a library. */
-export const stated = (text: TestText, beside: Library = library): Subject =>
-  underTest(text.title ?? 'test', theorem(text as TheoremSpec<Rules>), beside);
+export const stated = (text: TestText, beside: Library = library): TheoremUnderTest =>
+  theoremUnderTest(text.title ?? 'test', theorem(text as TheoremSpec<Rules>), beside);

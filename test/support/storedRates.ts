@@ -1,7 +1,7 @@
 /** Compares a result of `reproduce` with theorems/rates.json. */
 import { expect } from 'vitest';
-import { storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 import type { Reproduction } from '../../src/api/reproduce.js';
+import { storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 /** The stored numbers have 4 digits, so a change in the last bit of a result can change them by this much. */
 const ROUNDING = 1e-3;

@@ -1,9 +1,9 @@
 /** Claims with an unspecified constant, whose true orders are known. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
+import { replay, replayOptions, savedFields } from '../../src/api/replay.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import { explainReplay } from '../../src/format/replay.js';
-import { replay, replayOptions, savedFields } from '../../src/api/replay.js';
 import { everyNth } from '../support/nightly.js';
 import { stated, type TestText } from '../support/stated.js';
 

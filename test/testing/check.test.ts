@@ -6,19 +6,19 @@ import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { square } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { measure } from '../../src/simulation/measure.js';
 import type { Library } from '../../src/simulation/registry.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { checkRescaling } from '../../src/testing/rescale.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 import { stated, type TestText } from '../support/stated.js';
@@ -185,12 +185,12 @@ describe('checkRescaling', () => {
         run.space.scalar.sqrt((gap.start(run) as unknown as (x: never, k: number) => never)(x as never, 0)),
     });
     const wrong = stated({ ...text, measures: [halfGap], claim: 'rootGap <= L*D^2', mutants: {} });
-    const trial = {
+    const testCase = {
       instance: { objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 2], start: [1, 1] } } },
       parameters: { h: 0.5, T: 5 },
     };
-    expect(() => checkRescaling(wrong, [trial])).toThrow(/measured\/bound changes .* when f and x are rescaled/);
-    expect(checkRescaling(stated(text), [trial])).toBeUndefined();
+    expect(() => checkRescaling(wrong, [testCase])).toThrow(/measured\/bound changes .* when f and x are rescaled/);
+    expect(checkRescaling(stated(text), [testCase])).toBeUndefined();
   });
 });
 
@@ -202,7 +202,7 @@ describe('exact expectations', () => {
     parameters: { eta: '[0.1, 0.5]' },
     claim: 'E[distSquared] <= D^2',
   });
-  const trial = {
+  const testCase = {
     instance: {
       objective: { scenario: 'strongly-convex/quadratic', instance: { spectrum: [1, 0.5], start: [1, -2] } },
       noise: { scenario: 'noise/gaussian', instance: { sigma2: 2 } },
@@ -211,7 +211,7 @@ describe('exact expectations', () => {
   };
 
   it('by moments agree with the closed recursion of a quadratic', () => {
-    const exact = new TestRunner(underTest('test/sgd', sgd, library), 1, effortOf({})).exact(trial, [
+    const exact = new TestRunner(theoremUnderTest('test/sgd', sgd, library), 1, effortOf({})).exact(testCase, [
       parseFormula('distSquared'),
     ]);
     if (exact instanceof Error) throw exact;
@@ -224,9 +224,9 @@ describe('exact expectations', () => {
   });
 
   it('are not computed by moments if the claim is not affine in the measures', () => {
-    const runner = new TestRunner(underTest('test/sgd', sgd, library), 1, effortOf({}));
-    expect(runner.exact(trial, [parseFormula('distSquared^2')])).toBeInstanceOf(Error);
-    expect(String(runner.exact(trial, [parseFormula('distSquared^2')]))).toContain('not affine');
+    const runner = new TestRunner(theoremUnderTest('test/sgd', sgd, library), 1, effortOf({}));
+    expect(runner.exact(testCase, [parseFormula('distSquared^2')])).toBeInstanceOf(Error);
+    expect(String(runner.exact(testCase, [parseFormula('distSquared^2')]))).toContain('not affine');
   });
 
   it('by enumeration weigh every path', () => {

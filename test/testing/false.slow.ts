@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { exactEvidence } from '../../src/pep/evidence.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
@@ -21,10 +21,11 @@ describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
   const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
   const id = `false/${file}`;
   const byWorstCase = (): string =>
-    worstCaseStage(new TestRunner(underTest(id, theorem, library), 1, effortOf({})), 'default', exactEvidence).outcome;
+    worstCaseStage(new TestRunner(theoremUnderTest(id, theorem, library), 1, effortOf({})), 'default', exactEvidence)
+      .outcome;
 
   it('is violated or inconclusive', { timeout: 300_000 }, () => {
-    if (DOUBTS.includes(byWorstCase()) || untestedGenerality(underTest(id, theorem, library))) return;
+    if (DOUBTS.includes(byWorstCase()) || untestedGenerality(theoremUnderTest(id, theorem, library))) return;
     for (const seed of SEEDS) {
       const { claims, stages } = check(id, theorem, library, { seed, isNew: true });
       // The mutation stage says nothing about a theorem without mutants.

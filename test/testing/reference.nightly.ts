@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { UnsupportedError } from '../../src/common/errors.js';
-import { type ComposedInstance, underTest } from '../../src/simulation/experiment.js';
+import { type ComposedInstance, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { referenceSides } from '../../src/testing/reference/recompute.js';
 import { readRecording } from '../recording/store.js';
 import type { RecordedCase } from '../recording/values.js';
@@ -13,13 +13,13 @@ const [RELATIVE, ABSOLUTE] = [1e-7, 1e-11];
 
 /** Returns the error of each claim within reach, in tolerances, in the third recorded row of the first test case. */
 function errorsOf(id: string, [{ instance, params, claims }]: readonly RecordedCase[]) {
-  const about = underTest(id, library.theorems[id], library);
-  const trial = { instance: instance as ComposedInstance, parameters: params };
+  const underTest = theoremUnderTest(id, library.theorems[id], library);
+  const testCase = { instance: instance as ComposedInstance, parameters: params };
   return claims.flatMap(({ rows, left, right }, index) => {
     const at = Math.min(2, rows.length - 1);
     if (at < 0) return [];
     try {
-      const sides = referenceSides(about, about.theorem.claims[index], trial, rows[at]).map(Number);
+      const sides = referenceSides(underTest, underTest.theorem.claims[index], testCase, rows[at]).map(Number);
       const recorded = [left[at], right[at]].map(Number);
       const allowed = RELATIVE * Math.max(...recorded.map(Math.abs)) + ABSOLUTE;
       const error = Math.max(...sides.map((side, i) => Math.abs(side - recorded[i]))) / allowed;

@@ -6,7 +6,7 @@ import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
 import { on } from '../../src/simulation/caseSpec.js';
-import { trialOf } from '../../src/simulation/experiment.js';
+import { resolveDeclaredCase } from '../../src/simulation/experiment.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { referenceSides } from '../../src/testing/reference/recompute.js';
 import { stated, type TestText } from '../support/stated.js';
@@ -24,13 +24,18 @@ function counterexampleTo(text: TestText) {
 }
 
 it('computes both sides of a claim about a run', () => {
-  const about = stated({
+  const underTest = stated({
     assumes: CONVEX,
     method: ['m+ = m/2 + ∇f(x)', 'x+ = x - m+/(2*L)'],
     claim: 'gap <= L*sum_{j<k} |x_j - x*|^2',
     examples: on(quadratic({ spectrum: [2], start: [1] }), { T: 2 }),
   });
-  const sides = referenceSides(about, about.theorem.claims[0], trialOf(about.library, about.theorem.tight[0]), 1);
+  const sides = referenceSides(
+    underTest,
+    underTest.theorem.claims[0],
+    resolveDeclaredCase(underTest.library, underTest.theorem.tight[0]),
+    1,
+  );
   // On f = x^2 from 1: m_1 = 2, and x_1 = 1 - 2/4.
   expect(sides.map(Number)).toEqual([0.25, 2]);
 });
@@ -76,7 +81,7 @@ it('raises an internal error if a miscompiled quantity of data violates a true c
     const observation = theorem.observe!(setup, context);
     return {
       ...observation,
-      rows: observation.rows.map((row) => ({ ...row, [soleSymbol(theorem.claims[0].left)!]: 9 })),
+      rows: observation.rows.map((measurements) => ({ ...measurements, [soleSymbol(theorem.claims[0].left)!]: 9 })),
     };
   };
   expectInternalError({ ...theorem, observe });

@@ -1,8 +1,8 @@
 /** Tests claims that fail only on special sequences, and recomputes counterexamples from their descriptions. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { explainVerdict } from '../../src/format/explain.js';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
+import { explainVerdict } from '../../src/format/explain.js';
 
 const checkText = (text: Parameters<typeof inlineTheorem>[0], quick = false) =>
   check(inlineTheorem(text).theorem, { quick });

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../scenarios/convex/huber.js';
 import { check } from '../../src/api/check.js';
-import { explainVerdict } from '../../src/format/explain.js';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import { on } from '../../src/simulation/caseSpec.js';
+import { explainVerdict } from '../../src/format/explain.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
-import { comparedRows } from '../../src/simulation/comparisonRecords.js';
+import { on } from '../../src/simulation/caseSpec.js';
+import { comparisonRecords } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
-import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
+import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import { untestedGenerality } from '../../src/testing/coverage.js';
 import { attempt } from '../../src/testing/perturbTestCase.js';
@@ -57,27 +57,27 @@ describe('common combinations of assumptions', () => {
 
 describe('noise that grows with the gap and the gradient', () => {
   it('has moments on quadratics that agree with the enumeration of all sample paths', () => {
-    const about = stated({
+    const underTest = stated({
       assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'second-moment-growth(A, B, C)'],
       method: 'x+ = x - g(x)/(2*L) + (x - x-)/4',
       claim: 'E[gap + L*distSquared] <= Delta',
     });
-    const runner = new TestRunner(about, 1, effortOf({}));
-    const [claim] = about.theorem.claims;
-    const exact = scenarioCombinations(about).flatMap((setting) => {
-      const trial = attempt(() => drawTrial(about, setting, 1, 0, [4, 4]));
-      if (!trial) return [];
-      const found = runner.exact(trial, [claim.left]);
+    const runner = new TestRunner(underTest, 1, effortOf({}));
+    const [claim] = underTest.theorem.claims;
+    const exact = scenarioCombinations(underTest).flatMap((setting) => {
+      const testCase = attempt(() => drawTestCase(underTest, setting, 1, 0, [4, 4]));
+      if (!testCase) return [];
+      const found = runner.exact(testCase, [claim.left]);
       return 'technique' in found && found.technique === 'moments'
-        ? [{ trial, scenario: setting.name, origin: 'drawn' as const }]
+        ? [{ testCase, scenario: setting.name, origin: 'drawn' as const }]
         : [];
     });
     expect(exact.length).toBeGreaterThan(5);
     // Moments do not apply to a left side that is not affine in the measures.
-    const enumerated = { ...claim, left: about.theorem.parse('abs(gap + L*distSquared)') };
+    const enumerated = { ...claim, left: underTest.theorem.parse('abs(gap + L*distSquared)') };
     for (const entry of exact) {
       const [byMoments, byPaths] = [claim, enumerated].map(
-        (one) => comparedRows(runner, one, entry, { run: 0, as: 'expectation', step: 4 })[0].comparison.left,
+        (one) => comparisonRecords(runner, one, entry, { run: 0, mode: 'expectation', step: 4 })[0].comparison.left,
       );
       expect(Math.abs(byMoments - byPaths), entry.scenario).toBeLessThanOrEqual(1e-9 * byPaths + floatField.epsilon);
     }

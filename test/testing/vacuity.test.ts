@@ -14,9 +14,14 @@ const SUBGRADIENT: TestText = {
 };
 
 function isVacuousWith(changes: Partial<TestText>, longestRun?: number): boolean {
-  const about = stated({ ...SUBGRADIENT, ...changes });
+  const underTest = stated({ ...SUBGRADIENT, ...changes });
   const effort = effortOf({});
-  return isVacuous(new TestRunner(about, 1, effort), about.theorem.claims[0], drawPool(about, 1, effort), longestRun);
+  return isVacuous(
+    new TestRunner(underTest, 1, effort),
+    underTest.theorem.claims[0],
+    drawPool(underTest, 1, effort),
+    longestRun,
+  );
 }
 
 describe('vacuity', () => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { run } from '../../src/api/run.js';
 import { formulaText } from '../../src/language/print/formula.js';
-import { OwnFunction } from '../../src/theorem/customFunction.js';
 import { on } from '../../src/simulation/caseSpec.js';
+import { OwnFunction } from '../../src/theorem/customFunction.js';
 import { theorem } from '../../src/theorem/theorem.js';
 import { expectClose } from '../support/expectClose.js';
 

@@ -1,10 +1,10 @@
 import { all, create } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
-import { OwnFunction } from '../../src/theorem/customFunction.js';
 import { precise } from '../../src/numerics/arithmetic.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import type { Field } from '../../src/numerics/spaces/space.js';
 import type { Problem } from '../../src/problems/problem.js';
+import { OwnFunction } from '../../src/theorem/customFunction.js';
 import { expectAgreement } from '../problems/functions/expectAgreement.js';
 import { expectClose } from '../support/expectClose.js';
 

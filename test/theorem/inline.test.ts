@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import { underTest } from '../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { checkDimensions } from '../../src/testing/units.js';
 import { library } from '../support/library.js';
 
@@ -41,7 +41,7 @@ describe('a theorem in one line', () => {
   it('recognizes a step size by what it multiplies, whatever its name', () => {
     const { theorem, inferred } = inlineTheorem({ method: 'x+ = x - alpha*∇f(x)', claim: 'gap <= D^2/(2*alpha*k)' });
     expect(inferred).toEqual(['smooth(L)', 'minimizer', 'alpha > 0']);
-    expect(() => checkDimensions(underTest('my-bound', theorem, library))).not.toThrow();
+    expect(() => checkDimensions(theoremUnderTest('my-bound', theorem, library))).not.toThrow();
   });
 
   it('asks for the range of a parameter that is not a step size', () => {

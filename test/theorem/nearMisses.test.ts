@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';
 import { assumptions } from '../../src/library/assumptions/index.generated.js';
-import { namedAssumption } from '../../src/theorem/namedAssumptions.js';
 import { isCondition } from '../../src/problems/assumption.js';
+import { namedAssumption } from '../../src/theorem/namedAssumptions.js';
 
 const REPLACEMENTS: Readonly<Record<string, readonly string[]>> = {
   x: ['x0', 'x*', 'y'],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../src/theorem/theorem.js';
 import { ruleOf } from '../../src/simulation/parameterRules.js';
+import { theorem } from '../../src/theorem/theorem.js';
 
 describe('the range of a parameter', () => {
   it.each(['[2, 1]', '(1, 1]', '5..3', '(0, -1]'])('is refused where %s is empty', (text) => {

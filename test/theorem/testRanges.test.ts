@@ -1,16 +1,16 @@
 /** Tests that `parameters` are the hypotheses of a theorem, and `testRanges` only what tests draw from. */
 import { describe, expect, test } from 'vitest';
 import { library } from '../../src/api/handbook.js';
-import { parameterLatex } from '../../src/web/data/typeset.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import type { Rules } from '../../src/theorem/theoremSpec.js';
 import { checkClaim } from '../../src/proofs/prove.js';
-import { underTest } from '../../src/simulation/experiment.js';
-import { drawTrial, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
+import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { statementOf } from '../../src/simulation/statement.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
-import { completedTrial } from '../../src/simulation/userTestCase.js';
+import { completeTestCase } from '../../src/simulation/userTestCase.js';
 import { validateAblation } from '../../src/testing/validateAblation.js';
+import { theorem } from '../../src/theorem/theorem.js';
+import type { Rules } from '../../src/theorem/theoremSpec.js';
+import { parameterLatex } from '../../src/web/data/typeset.js';
 
 const descent = (parameters: Rules, testRanges?: Rules): Theorem =>
   theorem({
@@ -22,11 +22,14 @@ const descent = (parameters: Rules, testRanges?: Rules): Theorem =>
   });
 
 const run = (parsed: Theorem, params: Record<string, number>) =>
-  completedTrial(underTest('t', parsed, library), { params }, 1).parameters;
+  completeTestCase(theoremUnderTest('t', parsed, library), { params }, 1).parameters;
 
 function draws(parsed: Theorem): Readonly<Record<string, number>>[] {
-  const about = underTest('t', parsed, library);
-  return Array.from({ length: 30 }, (_, i) => drawTrial(about, scenarioCombinations(about)[0], 1, i).parameters);
+  const underTest = theoremUnderTest('t', parsed, library);
+  return Array.from(
+    { length: 30 },
+    (_, i) => drawTestCase(underTest, scenarioCombinations(underTest)[0], 1, i).parameters,
+  );
 }
 
 describe('a test range', () => {
@@ -61,8 +64,8 @@ describe('a test range', () => {
 
   test('is not what an ablation must violate', () => {
     const narrow = descent({ h: '(0, 2]' }, { h: '(0, 1]' });
-    const about = underTest('t', narrow, library);
-    const { objective } = drawTrial(about, scenarioCombinations(about)[0], 1, 0).instance;
+    const underTest = theoremUnderTest('t', narrow, library);
+    const { objective } = drawTestCase(underTest, scenarioCombinations(underTest)[0], 1, 0).instance;
     const ablationAt = (h: number) => ({
       drops: 'h',
       why: 'long steps',
@@ -71,8 +74,8 @@ describe('a test range', () => {
         parameters: { h, T: 1 },
       },
     });
-    expect(validateAblation(about, ablationAt(1.5))).toMatch('removes nothing');
-    expect(validateAblation(about, ablationAt(3))).toBeUndefined();
+    expect(validateAblation(underTest, ablationAt(1.5))).toMatch('removes nothing');
+    expect(validateAblation(underTest, ablationAt(3))).toBeUndefined();
   });
 
   test('is not enough for a proof', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { rows } from '../../src/library/experiments/vectors.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { check } from '../../src/testing/check.js';
+import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const doubled = experiment({

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { compress } from '../../src/cli/compress.js';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
 import { renderNotebook } from '../../src/web/data/notebook.js';
 import { reasonsIn } from '../../src/web/data/reasons.js';
-import { compress } from '../../src/cli/compress.js';
 import { onePage } from '../../src/web/onePage.js';
 import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
 import { library } from '../support/library.js';

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/catalog/areas.js';
-import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
-import { firstClaim } from '../../src/web/data/data.js';
-import { downsample } from '../../src/web/data/downsample.js';
-import { prose } from '../../src/web/data/prose.js';
-import { reasonsIn } from '../../src/web/data/reasons.js';
-import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { seriesOf } from '../../src/api/seriesData.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { conjuncts } from '../../src/language/ir/traverse.js';
 import { formulaText } from '../../src/language/print/formula.js';
 import { check } from '../../src/testing/check.js';
 import type { Verdict } from '../../src/testing/verdict.js';
+import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
+import { firstClaim } from '../../src/web/data/data.js';
+import { downsample } from '../../src/web/data/downsample.js';
+import { prose } from '../../src/web/data/prose.js';
+import { reasonsIn } from '../../src/web/data/reasons.js';
+import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
-import { expectWithin } from './session/opened.js';
 import { library } from '../support/library.js';
 import { everyNth } from '../support/nightly.js';
+import { expectWithin } from './session/opened.js';
 
 const judged = [
   'gd/convex-last-iterate-exact',

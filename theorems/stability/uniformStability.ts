@@ -2,14 +2,14 @@
 import { experiment } from 'boundlab';
 import { neighbouringDatasetRuns, orderWithFirstExample, outcomes, tabulate } from 'boundlab/math';
 import type { Scalar } from '../../src/numerics/spaces/space.js';
-import type { Tuned } from '../../src/simulation/method.js';
+import type { ConfiguredMethod } from '../../src/simulation/method.js';
 
 export const UNIFORM_STABILITY =
   "$\\max_z \\mathbb{E}[|\\ell(w_T, z) - \\ell(w'_T, z)|]$ largest expected change of the loss on an example when one training example is replaced [F]";
 
 /** Adds `stability` to the exact expectations of `neighboringDatasetRuns`. There are three possible examples. */
-export function exactStability(tuned: Tuned) {
-  const distances = neighbouringDatasetRuns(tuned);
+export function exactStability(configured: ConfiguredMethod) {
+  const distances = neighbouringDatasetRuns(configured);
   return experiment({
     instance: { n: '2..3', sample: '0..2^n', place: '0..2', by: '0..2' },
     precision: 'any',
@@ -22,7 +22,7 @@ export function exactStability(tuned: Tuned) {
       const lossesAfter = (drawn: number[]): Scalar[] => {
         const key = String(drawn);
         if (!cache.has(key)) {
-          const end = lastIterate(tuned.method, tuned.with, { examples, order: drawn });
+          const end = lastIterate(configured.method, configured.with, { examples, order: drawn });
           cache.set(
             key,
             examples.map((z) => oracle.componentValue(z, end)),
@@ -37,14 +37,14 @@ export function exactStability(tuned: Tuned) {
         const [one, two] = [sample, sample.with(replaced, by)].map((set) => lossesAfter(order.map((i) => set[i])));
         totals = totals.map((total, z) => A.add(total, larger(A.sub(one[z], two[z]), A.sub(two[z], one[z]))));
       }
-      const [row] = distances.observe(setup, context).rows;
-      return { ...row, stability: A.div(totals.reduce(larger), A.of(orders.length)) };
+      const [measurements] = distances.observe(setup, context).rows;
+      return { ...measurements, stability: A.div(totals.reduce(larger), A.of(orders.length)) };
     },
   });
 }
 
 /** The sampled form, for large n and T. `stability` is an unbiased estimate of the change on the new example. */
-export function sampledStability({ method, with: parameters }: Tuned) {
+export function sampledStability({ method, with: parameters }: ConfiguredMethod) {
   return experiment({
     instance: { n: '2..10000000' },
     run({ n }, { machine, lastIterate, A, formula, number, random }) {

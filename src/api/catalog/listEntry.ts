@@ -1,16 +1,16 @@
 /** Summarizes a theorem for `list`. */
 
+import { mathText } from '../../common/mathText.js';
 import { leavesOf, soleSymbol } from '../../language/ir/formula.js';
 import { type Tier, tierOf } from '../../library/loadTheorem.js';
 import { claimsWithPep } from '../../pep/evidence.js';
 import { claimExpression } from '../../simulation/claimLatex.js';
 import { claimStatement, claimText, hasFalseClaim, methodParameterTexts } from '../../simulation/describe.js';
-import { underTest } from '../../simulation/experiment.js';
+import { theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { type Standing, standingOf } from '../../simulation/standing.js';
 import { type Claim, STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
 import { targets } from '../../testing/search.js';
-import { mathText } from '../../common/mathText.js';
 import { nameOfMethod } from './findables.js';
 
 /** A theorem in the list. */
@@ -101,7 +101,7 @@ export function selfContainedStatement(claim: Claim, { symbolInfo, measures }: T
 /** Predicts which stages of `check` apply, without running them. */
 function stagesOf(id: string, theorem: Theorem, library: Library): Stage[] {
   const { claims, mutants, ablations } = theorem;
-  const exact = claimsWithPep(underTest(id, theorem, library));
+  const exact = claimsWithPep(theoremUnderTest(id, theorem, library));
   const applies: Partial<Record<Stage, boolean>> = {
     validation: true,
     units: true,

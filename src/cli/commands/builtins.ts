@@ -8,9 +8,9 @@ import {
   scenarioCoverage,
 } from '../../api/builtins.js';
 import { didYouMean } from '../../common/suggestions.js';
+import { bold, dim, wrapped } from '../../format/table.js';
 import { findInHandbook } from '../handbook.js';
 import { stdout } from '../streams.js';
-import { bold, dim, wrapped } from '../../format/table.js';
 import { UsageError } from '../usage.js';
 
 /** An example of how a theorem uses each kind of name. */

@@ -1,7 +1,6 @@
 /** The `list` command: prints theorems, their counts, or the outline of a survey. */
 
 import type { ListEntry } from '../../api/catalog/listEntry.js';
-import { COLUMNS } from '../../common/layout.js';
 import {
   countEvidence,
   type ListResult,
@@ -9,10 +8,11 @@ import {
   list as listTheorems,
   type SurveyOutline,
 } from '../../api/list.js';
+import { COLUMNS } from '../../common/layout.js';
+import { bold, dim, wrapped } from '../../format/table.js';
 import { handbook } from '../handbook.js';
 import { parseFileArgument, unknownTheoremError } from '../names.js';
 import { stderr, stdout } from '../streams.js';
-import { bold, dim, wrapped } from '../../format/table.js';
 import { EXIT, UsageError } from '../usage.js';
 
 interface Options {

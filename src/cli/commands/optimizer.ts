@@ -1,8 +1,6 @@
 /** The `optimizer` command: tests an optimizer's code, or recordings of its updates. */
 
 import { appendFileSync, readFileSync } from 'node:fs';
-import { COLUMNS } from '../../common/layout.js';
-import { explainOptimizer } from '../../format/optimizer.js';
 import {
   type OptimizerOptions,
   type OptimizerRecording,
@@ -15,11 +13,13 @@ import {
   withTheorems,
 } from '../../api/optimizer.js';
 import { formatValue } from '../../common/errors.js';
+import { COLUMNS } from '../../common/layout.js';
+import { explainOptimizer } from '../../format/optimizer.js';
+import { wrapped } from '../../format/table.js';
 import { unwritable, writeOutput } from '../files.js';
 import { handbook } from '../handbook.js';
 import { type JUnitCase, junitFile } from '../junit.js';
 import { stdout } from '../streams.js';
-import { wrapped } from '../../format/table.js';
 import { EXIT, FileError, systemReason, UsageError } from '../usage.js';
 
 interface Options extends OptimizerOptions {

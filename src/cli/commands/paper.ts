@@ -2,10 +2,10 @@
 
 import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { explainVerdict, headline } from '../../format/explain.js';
-import { joinSections, plural } from '../../common/layout.js';
 import { type PaperStatement, readPaper } from '../../api/paper.js';
 import { BoundlabError, formatError } from '../../common/errors.js';
+import { joinSections, plural } from '../../common/layout.js';
+import { explainVerdict, headline } from '../../format/explain.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { type CheckRunOptions, checkAll } from '../checkRunner.js';
 import { saveCounterexamples } from '../counterexampleFile.js';

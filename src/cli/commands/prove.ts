@@ -1,12 +1,12 @@
 /** The command `prove`: checks or searches for proofs, exports them, and computes the best linear rate. */
 import { readFileSync } from 'node:fs';
 import { bestRate } from '../../api/bestRate.js';
-import { explainBestRate, explainProof } from '../../format/proof.js';
-import { insertProof } from '../../format/theoremSource.js';
 import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/node/lean.js';
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
 import type { Shard } from '../../api/tasks.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import { explainBestRate, explainProof } from '../../format/proof.js';
+import { insertProof } from '../../format/theoremSource.js';
 import { writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace, select } from '../loadTheoremFiles.js';

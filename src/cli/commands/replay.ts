@@ -1,15 +1,15 @@
 /** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
 
-import { explainReplay } from '../../format/replay.js';
 import { inlineTheorem } from '../../api/inlineTheorem.js';
 import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
 import { BoundlabError } from '../../common/errors.js';
+import { explainReplay } from '../../format/replay.js';
+import { green, red, yellow } from '../../format/table.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { presentation } from '../checkReport.js';
 import { type CounterexampleFile, locateSource, readCounterexample } from '../counterexampleFile.js';
 import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
-import { green, red, yellow } from '../../format/table.js';
 import { EXIT, FileError } from '../usage.js';
 
 export async function replay([path]: string[], { json }: { readonly json?: boolean }): Promise<number> {

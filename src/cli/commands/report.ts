@@ -3,14 +3,14 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Level } from '../../simulation/effort.js';
+import type { Verdict } from '../../testing/verdict.js';
 import {
   report as computeReport,
   type ReportAssets,
   type ReportContent,
   selectSavedTheorems,
 } from '../../web/data/report.js';
-import type { Level } from '../../simulation/effort.js';
-import type { Verdict } from '../../testing/verdict.js';
 import type { PageParts } from '../../web/html.js';
 import { onePage } from '../../web/onePage.js';
 import { siteFiles } from '../../web/site.js';

@@ -3,8 +3,6 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
-import { reproductionPage, reproductionSvg } from '../../plots/reproduction.js';
-import { explainReproduction, formatExponent, STATUS_LABELS } from '../../format/reproduction.js';
 import {
   countDemos,
   type ReproduceOptions,
@@ -12,13 +10,15 @@ import {
   reproduce as reproduceOne,
 } from '../../api/reproduce.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
+import { explainReproduction, formatExponent, STATUS_LABELS } from '../../format/reproduction.js';
+import { columns, green, red } from '../../format/table.js';
+import { reproductionPage, reproductionSvg } from '../../plots/reproduction.js';
 import { dataOptions, dataProblem } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
 import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from '../loadTheoremFiles.js';
 import { showProgress } from '../progress.js';
 import { fingerprintOf, ResultFolder } from '../results.js';
 import { stderr, stdout } from '../streams.js';
-import { columns, green, red } from '../../format/table.js';
 import { EXIT, UsageError } from '../usage.js';
 
 interface Options extends ReproduceOptions, DataOptions {

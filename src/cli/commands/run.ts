@@ -2,12 +2,12 @@
 
 import type { DataOptions } from '../../api/data.js';
 import { type RunOptions, type RunRow, type RunTable, runWithExports } from '../../api/run.js';
+import { columns, dim, shortNumber } from '../../format/table.js';
 import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
-import { columns, dim, shortNumber } from '../../format/table.js';
 
 interface Options extends Omit<RunOptions, 'data'>, DataOptions, InlineOptions {
   readonly data?: string;

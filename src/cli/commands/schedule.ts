@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { scheduleFigure } from '../../plots/schedule.js';
 import type { PythonOptions } from '../../api/node/python.js';
 import { compareSchedules, type ScheduleOptions, scheduleWithRates } from '../../api/schedule.js';
+import { comparisonText, factorText, MODEL_LINE, scheduleText } from '../../format/schedule.js';
+import { scheduleFigure } from '../../plots/schedule.js';
 import { plotFormat, writeFigures } from '../plot.js';
 import { readSchedule } from '../scheduleInput.js';
-import { comparisonText, factorText, MODEL_LINE, scheduleText } from '../../format/schedule.js';
 import { stderr, stdout } from '../streams.js';
 import { UsageError } from '../usage.js';
 

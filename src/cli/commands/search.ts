@@ -1,12 +1,13 @@
 /** The long adversarial search of `check --budget` and `check --evaluations`, on worker threads. */
 
-import { atText, counterexampleLines, testCaseRows } from '../../format/counterexample.js';
-import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../format/explain.js';
-import { formatRatio, formatRows, joinSections, plural } from '../../common/layout.js';
 import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
 import type { Shard } from '../../api/tasks.js';
 import { listTasks, ROUND_EVALUATIONS, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
 import { formatError } from '../../common/errors.js';
+import { formatRatio, formatRows, joinSections, plural } from '../../common/layout.js';
+import { atText, counterexampleLines, testCaseRows } from '../../format/counterexample.js';
+import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../format/explain.js';
+import { shortNumber } from '../../format/table.js';
 import type { Exploration } from '../../testing/explore.js';
 import type { Counterexample } from '../../testing/verdict.js';
 import { presentation } from '../checkReport.js';
@@ -17,7 +18,6 @@ import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js
 import { fingerprintOf, ResultFolder, unfinished } from '../results.js';
 import { errorText, type SerializedError } from '../serializeError.js';
 import { stderr, stdout } from '../streams.js';
-import { shortNumber } from '../../format/table.js';
 import { runTasks } from '../taskRunner.js';
 import { EXIT, isCodeFile, UsageError } from '../usage.js';
 

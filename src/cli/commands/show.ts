@@ -1,12 +1,12 @@
 /** The `show` command: prints a theorem's statement, assumptions and sources. */
 
-import { COLUMNS, plural } from '../../common/layout.js';
 import { show as describe, type TheoremDescription } from '../../api/show.js';
 import { worstOverBound } from '../../api/tightness.js';
+import { COLUMNS, plural } from '../../common/layout.js';
+import { bold, columns, shortNumber, wrapped } from '../../format/table.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, selectOne } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
-import { bold, columns, shortNumber, wrapped } from '../../format/table.js';
 
 interface Options extends InlineOptions {
   readonly json?: boolean;

@@ -1,10 +1,10 @@
 /** The command `verify`: checks a certificate or a proof file in exact arithmetic. */
 import { readFileSync } from 'node:fs';
-import { explainVerification } from '../../format/proof.js';
 import { verify as verifyFile } from '../../api/verify.js';
+import { explainVerification } from '../../format/proof.js';
+import { bold } from '../../format/table.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
-import { bold } from '../../format/table.js';
 import { EXIT, FileError, systemReason } from '../usage.js';
 
 export async function verify([path, ...theorems]: string[], { json }: { json?: boolean }): Promise<number> {

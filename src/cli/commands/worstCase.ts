@@ -1,11 +1,12 @@
 /** The command `worst-case`: solves the PEP of one claim, and writes its certificate or its SDP. */
-import { explainWorstCase } from '../../format/worstCase.js';
+
 import {
   type CertificateSummary,
   type ComparedWorstCase,
   worstCase as solve,
   type WorstCaseOptions,
 } from '../../api/worstCase.js';
+import { explainWorstCase } from '../../format/worstCase.js';
 import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';

@@ -11,7 +11,7 @@ export const myAssumption = assumption({
 
   // An inequality for all x and y. It is tested on each scenario that declares the assumption, and it defines the
   // function class of the worst case.
-  // For a property that is not an inequality, write a test instead: audit: (setup, [M], stream, subject) => ...
+  // For a property that is not an inequality, write a test instead: audit: (setup, [M], stream, target) => ...
   holds: 'f(x) >= f(y) + <∇f(y), x - y> + |∇f(x) - ∇f(y)|^2/(2*M)',
 
   // Where it is proved that the inequality is an interpolation condition. Without this, a worst case is only an upper

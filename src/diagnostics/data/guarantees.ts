@@ -4,7 +4,7 @@ import { numeralValue } from '../../language/ir/formula.js';
 import type { Field } from '../../numerics/spaces/space.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import { comparer } from '../../simulation/compare.js';
-import { floatField, preciseField, type Subject, scopeOf } from '../../simulation/experiment.js';
+import { floatField, preciseField, scopeOf, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { brokenConditions } from '../../simulation/generateTestCase.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';
 import type { Claim, ParameterRule } from '../../simulation/theorem.js';
@@ -43,17 +43,17 @@ const REFINEMENTS = 3;
  * @returns Undefined if the target is not reached within {@link MAX_ITERATIONS}.
  */
 export function bestGuarantee(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   claim: Claim,
   setup: ProblemSetup,
   target: number,
 ): Guarantee | undefined {
-  const rules = hypothesesOf(subject.theorem);
+  const rules = hypothesesOf(underTest.theorem);
   const instance = {};
   const evaluator = (A: Field) => {
-    const test = comparer(claim, A, `theorem ${subject.id}`);
+    const test = comparer(claim, A, `theorem ${underTest.id}`);
     return (parameters: Parameters, k: number): number => {
-      const scope = scopeOf(subject, { instance, parameters: { T: k, ...parameters } }, setup, A);
+      const scope = scopeOf(underTest, { instance, parameters: { T: k, ...parameters } }, setup, A);
       scope.k = A.of(k);
       const value = test.applies(scope) ? A.toNumber(test.right(scope)) : Number.NaN;
       return value >= 0 ? value : Number.POSITIVE_INFINITY;
@@ -61,9 +61,9 @@ export function bestGuarantee(
   };
   const [bound, preciseBound] = [evaluator(floatField), evaluator(preciseField)];
   const isAdmissible = (free: Parameters, T: number): boolean =>
-    brokenConditions(subject, { instance, parameters: { ...free, T } }, setup, rules).next().done === true;
+    brokenConditions(underTest, { instance, parameters: { ...free, T } }, setup, rules).next().done === true;
   // An unbounded range is searched only as far as it is tested.
-  const ranges = Object.entries(subject.theorem.parameters).flatMap(([name, rule]) => {
+  const ranges = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
     if (rule.kind === 'formula') return [];
     return [{ name, ...(finiteEnds(rules[name]) ?? finiteEnds(rule)!) }];
   });
@@ -87,7 +87,7 @@ export function bestGuarantee(
     if (iterations > MAX_ITERATIONS) return undefined;
   }
   if (!isAdmissible(free, iterations)) return undefined;
-  const scope = scopeOf(subject, { instance, parameters: { ...free, T: iterations } }, setup, floatField);
+  const scope = scopeOf(underTest, { instance, parameters: { ...free, T: iterations } }, setup, floatField);
   const parameters = Object.fromEntries(Object.keys(rules).map((name) => [name, floatField.toNumber(scope[name])]));
   return { iterations, free, parameters, bound: (k) => bound(parameters, k) };
 }

@@ -8,10 +8,10 @@ import { distanceSquared } from '../../library/measures/distances.js';
 import { averageGap, averageIterateGap, gap } from '../../library/measures/gaps.js';
 import { seededStreams } from '../../numerics/random.js';
 import { claimText } from '../../simulation/describe.js';
-import { floatField, prepare, underTest } from '../../simulation/experiment.js';
+import { floatField, prepare, theoremUnderTest } from '../../simulation/experiment.js';
 import type { Measure } from '../../simulation/measure.js';
 import type { Library } from '../../simulation/registry.js';
-import type { Claim, ObservedRow, Theorem } from '../../simulation/theorem.js';
+import type { Claim, Measurements, Theorem } from '../../simulation/theorem.js';
 import type { CertifiedModel } from './constants.js';
 import { LIMITS } from './dataset.js';
 import { bestGuarantee, type Guarantee } from './guarantees.js';
@@ -134,7 +134,7 @@ function prescriptions(id: string, { certified, data, library, target }: Compari
   };
   const [claim] = theorem.claims;
   const { measure, factor } = boundedMeasure(theorem, claim, L);
-  const guarantee = bestGuarantee(underTest(id, theorem, library), claim, setup, target / factor);
+  const guarantee = bestGuarantee(theoremUnderTest(id, theorem, library), claim, setup, target / factor);
   return guarantee ? [{ id, claim, measure, factor, guarantee }] : [];
 }
 
@@ -177,14 +177,14 @@ function simulate(
   const limit = Math.min(MAX_STEPS[isThinned ? 'stochastic' : 'deterministic'], Math.ceil(MAX_WORK / work));
   const T = Math.min(guarantee.iterations, limit);
   const theorem = { ...library.theorems[id], measures: [measure] };
-  const trial = { instance: instanceFor(theorem, library, data), parameters: { ...guarantee.parameters, T } };
+  const testCase = { instance: instanceFor(theorem, library, data), parameters: { ...guarantee.parameters, T } };
   const k = isThinned ? geometricSteps(T, 1.05) : Array.from({ length: T }, (_, i) => i + 1);
-  const read = (row: ObservedRow): number => floatField.toNumber(row[measure.symbol] as never);
-  const isReached = (row: ObservedRow): boolean => {
+  const read = (measurements: Measurements): number => floatField.toNumber(measurements[measure.symbol] as never);
+  const isReached = (measurements: Measurements): boolean => {
     report(`running ${method}`);
-    return read(row) <= target;
+    return read(measurements) <= target;
   };
-  const run = prepare(underTest(id, theorem, library), trial, 'float64').run(
+  const run = prepare(theoremUnderTest(id, theorem, library), testCase, 'float64').run(
     seededStreams(seed, id),
     k,
     true,

@@ -1,6 +1,6 @@
 /** Turns an optimizer that runs in another process into the method of a theorem. */
 import { UnsupportedError } from '../../common/errors.js';
-import { type Method, method, type Tuned } from '../../simulation/method.js';
+import { type ConfiguredMethod, type Method, method } from '../../simulation/method.js';
 import { catchUnsupported } from '../../simulation/testRunner.js';
 import { ClosedRuns } from './closedRuns.js';
 
@@ -15,7 +15,7 @@ export function externalMethod(
   name: string,
   settings: Readonly<Record<string, string | number>>,
   connect: ConstructorParameters<typeof ClosedRuns>[1],
-): Tuned {
+): ConfiguredMethod {
   const runs = new ClosedRuns(name, connect);
   const parameters: Method['parameters'] = Object.fromEntries(
     Object.keys(settings).map((setting) => [setting, [setting === 'lr' ? 'schedule' : 'scalar', setting]]),

@@ -80,11 +80,11 @@ export const constrained = assumption({
     'Constrained problem: x* minimizes f over a closed convex set that contains x_0 and has an exact projection.',
   latex: 'x^\\star \\in \\arg\\min_{x \\in X} f(x),\\quad x_0 \\in X \\text{ closed and convex}',
   implies: [implication(['constrained'], 'composite', () => [])],
-  audit(setup, constants, stream, subject) {
+  audit(setup, constants, stream, target) {
     const problem = setup.objective;
     if (!problem?.proximal) return 'the problem has no feasible set';
     if (hValue(problem, plainKernels.copyIn(problem.start)) !== 0) return 'the start is not feasible';
-    return composite.audit(setup, constants, stream, subject);
+    return composite.audit(setup, constants, stream, target);
   },
 });
 

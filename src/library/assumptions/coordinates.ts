@@ -23,13 +23,13 @@ export const coordinateSmooth = assumption({
     { symbol: 'n', dimension: '1', is: 'exact' },
   ],
   implies: [implication(['coordinate-smooth'], 'coordinates', ([, n]) => [n])],
-  audit(setup, [L, n], stream, subject) {
+  audit(setup, [L, n], stream, target) {
     const { dim, objective } = setup.objective ?? {};
     if (dim !== n) return `there are ${dim} coordinates, not ${n}`;
     if (!objective) return undefined;
     const f = objective.float64(plainKernels);
     const moved = new Float64Array(n);
-    return auditPairs(setup, subject, stream, (a, b) => {
+    return auditPairs(setup, target, stream, (a, b) => {
       for (let i = 0; i < n; i++) {
         const x = Float64Array.from(a.x);
         x[i] = b.x[i];

@@ -31,8 +31,8 @@ export const quadraticForm = assumption({
     implication(['quadratic-form@each'], 'quadratic@each', () => []),
     implication(['quadratic-form@each'], 'convex@each', () => []),
   ],
-  audit(setup, _constants, stream, subject) {
-    for (const objective of audited(setup, subject)) {
+  audit(setup, _constants, stream, target) {
+    for (const objective of audited(setup, target)) {
       const { form } = objective;
       if (!form) return 'the problem gives no matrix and center';
       if (!(smallestEigenvalue(form.matrix) > 0)) return `${JSON.stringify(form.matrix)} is not positive definite`;

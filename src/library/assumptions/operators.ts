@@ -11,10 +11,10 @@ import { difference, scalars } from './pairs.js';
  * to the operator A or B.
  */
 function forEachOperator(premises: readonly string[], conclusion: string, constants: Rule['constants']): Rule[] {
-  return ['', '@A', '@B'].map((subject) =>
+  return ['', '@A', '@B'].map((target) =>
     implication(
-      premises.map((premise) => premise + subject),
-      conclusion + subject,
+      premises.map((premise) => premise + target),
+      conclusion + target,
       constants,
     ),
   );

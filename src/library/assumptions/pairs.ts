@@ -1,7 +1,7 @@
 /**
  * Helpers for the `audit` of an assumption, which tests at random points whether a problem really satisfies it.
  *
- * An audit returns a description of the violation, or undefined. Its `subject` is the suffix of the assumption: 'each'
+ * An audit returns a description of the violation, or undefined. Its `target` is the suffix of the assumption: 'each'
  * for every component of a sum, 'set' for the feasible set only, and '' for the objective.
  */
 
@@ -24,7 +24,7 @@ export interface SampledPoint {
 }
 
 /**
- * Samples points at several scales around the initial point and the minimizer. With the subject 'set' they are
+ * Samples points at several scales around the initial point and the minimizer. With the target 'set' they are
  * projected onto the feasible set.
  */
 export function sampledPoints(
@@ -32,11 +32,11 @@ export function sampledPoints(
   objective: Objective,
   stream: Stream,
   count = 12,
-  subject = '',
+  target = '',
 ): SampledPoint[] {
   const { value, gradient } = objective.float64(plainKernels);
   return Array.from(samplePoints(problem, problem.minimizer ?? problem.start, stream, count), (x) => {
-    if (subject === 'set') problem.proximal?.prox(FLOAT, scalars(x), FLOAT.of(1), scalars(x));
+    if (target === 'set') problem.proximal?.prox(FLOAT, scalars(x), FLOAT.of(1), scalars(x));
     const g = new Float64Array(problem.dim);
     gradient(x, g);
     return { x, f: value(x), g };
@@ -44,10 +44,10 @@ export function sampledPoints(
 }
 
 /** Returns the functions that an assumption is about: f, or every component for `@each`. */
-export function audited(setup: ProblemSetup, subject: string): Objective[] {
+export function audited(setup: ProblemSetup, target: string): Objective[] {
   const { objective: problem } = setup;
   if (!problem) return [];
-  if (subject === 'each') return [...(problem.components ?? [])];
+  if (target === 'each') return [...(problem.components ?? [])];
   return problem.objective ? [problem.objective] : [];
 }
 
@@ -58,12 +58,12 @@ export function audited(setup: ProblemSetup, subject: string): Objective[] {
  */
 export function auditPairs(
   setup: ProblemSetup,
-  subject: string,
+  target: string,
   stream: Stream,
   test: (a: SampledPoint, b: SampledPoint) => string | undefined,
 ): string | undefined {
-  for (const objective of audited(setup, subject)) {
-    const points = sampledPoints(setup.objective!, objective, stream, 12, subject);
+  for (const objective of audited(setup, target)) {
+    const points = sampledPoints(setup.objective!, objective, stream, 12, target);
     for (const a of points)
       for (const b of points) {
         const found = a === b ? undefined : test(a, b);

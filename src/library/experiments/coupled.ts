@@ -2,13 +2,14 @@
 
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { Method, Tuned } from '../../simulation/method.js';
+import type { ConfiguredMethod, Method } from '../../simulation/method.js';
 import { gradientDescent } from '../methods/gradientSteps.js';
 import { experiment } from './experiment.js';
 import { outcomes } from './outcomes.js';
 import { tabulate } from './vectors.js';
 
-const tuned = (method: Method | Tuned): Tuned => ('method' in method ? method : { method, with: {} });
+const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
+  'method' in method ? method : { method, with: {} };
 
 /**
  * Builds an experiment that runs a method twice on one function, from its initial point and from another point, and measures the
@@ -17,7 +18,7 @@ const tuned = (method: Method | Tuned): Tuned => ('method' in method ? method : 
  * @example
  * coupledRuns(gradientDescent({ eta: '1/L' }));
  */
-export function coupledRuns(of: Method | Tuned) {
+export function coupledRuns(of: Method | ConfiguredMethod) {
   const { method, with: parameters } = tuned(of);
   const runs = experiment({
     instance: { other: '[-3, 3]^m', m: '1..3' },
@@ -48,7 +49,7 @@ export function coupledRuns(of: Method | Tuned) {
  * neighbouringDatasetRuns(stochasticGradientDescent({ eta: '1/L' }));
  * @see Hardt, Recht and Singer (2016), arXiv:1509.01240.
  */
-export function neighbouringDatasetRuns(of: Method | Tuned) {
+export function neighbouringDatasetRuns(of: Method | ConfiguredMethod) {
   const { method, with: parameters } = tuned(of);
   return experiment({
     instance: { n: '2..3', sample: '0..2^n', place: '0..2', by: '0..2' },
@@ -119,7 +120,7 @@ export function orderWithFirstExample(n: number, T: number, random: Stream): { o
  * The sampled form of {@link neighbouringDatasetRuns}, for the `experiment` of a demonstration. Each run draws n examples from
  * the components and one order, so `separation` is an unbiased estimate, and large n and T are affordable.
  */
-export function sampledNeighbouringRuns(of: Method | Tuned) {
+export function sampledNeighbouringRuns(of: Method | ConfiguredMethod) {
   const { method, with: parameters } = tuned(of);
   return experiment({
     instance: { n: '2..10000000' },

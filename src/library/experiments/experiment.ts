@@ -14,11 +14,11 @@ import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.j
 import { slowestMode } from '../../numerics/spectrum.js';
 import type { InstanceGenerator } from '../../problems/generators.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
+import type { CaseSpec } from '../../simulation/caseSpec.js';
 import type { Method, Oracle } from '../../simulation/method.js';
 import { bindMethod, parameterFormula } from '../../simulation/method.js';
-import type { Observation, ObserveContext, ObservedRow } from '../../simulation/theorem.js';
+import type { Measurements, Observation, ObserveContext } from '../../simulation/theorem.js';
 import { stepMap } from '../methods/stepMap.js';
-import type { CaseSpec } from '../../simulation/caseSpec.js';
 import { apply, stationaryCovariance } from './matrices.js';
 import { type Fields, type Instance, shapeOf } from './shapes.js';
 import { addScaled, product, type Rows, sum } from './vectors.js';
@@ -85,7 +85,7 @@ interface Definition<F extends Fields, V> {
   /**
    * Returns one or several rows of named values. The numbers of the instance are available to claims under their names.
    */
-  run(instance: Instance<F>, runContext: ExperimentContext<V>): ObservedRow | readonly ObservedRow[];
+  run(instance: Instance<F>, runContext: ExperimentContext<V>): Measurements | readonly Measurements[];
 }
 
 /** A custom experiment. Calling it with an instance gives a test case, and `but` returns a variant. */
@@ -120,7 +120,7 @@ export function experiment<const F extends Fields, V extends object = Record<nev
     const rows = run(own, runContext);
     return {
       constants: numbersOf(own),
-      rows: Array.isArray(rows) ? rows : [rows as ObservedRow],
+      rows: Array.isArray(rows) ? rows : [rows as Measurements],
       roundingErrors: runContext.roundingErrors,
     };
   };
@@ -130,15 +130,15 @@ export function experiment<const F extends Fields, V extends object = Record<nev
   return Object.assign(testCaseOf, { but, shape: instance && shapeOf(instance, only), precision, observe });
 }
 
-const numbersByInstance = new WeakMap<object, ObservedRow>();
+const numbersByInstance = new WeakMap<object, Measurements>();
 
 /** Returns the numbers of an instance by name. They are cached, since many runs use the same instance. */
-function numbersOf(own: object): ObservedRow {
+function numbersOf(own: object): Measurements {
   const before = numbersByInstance.get(own);
   if (before) return before;
   const numbers = Object.fromEntries(
     Object.entries(own).filter(([, value]) => typeof value === 'number'),
-  ) as ObservedRow;
+  ) as Measurements;
   numbersByInstance.set(own, numbers);
   return numbers;
 }

@@ -4,7 +4,7 @@ import { compile } from '../../language/ir/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Objective } from '../../problems/problem.js';
-import type { Tuned } from '../../simulation/method.js';
+import type { ConfiguredMethod } from '../../simulation/method.js';
 import { bindMethod, parameterFormula } from '../../simulation/method.js';
 import { iterates } from '../methods/iterates.js';
 import { layers, type RealActivation } from './layers.js';
@@ -21,7 +21,7 @@ const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
  * runMethod(gradientDescent({ eta: 0.5 }), (x) => x, [4], 2); // [[4], [2], [1]]
  */
 export function runMethod(
-  { method, with: given }: Tuned,
+  { method, with: given }: ConfiguredMethod,
   gradient: (x: RealVector) => RealVector,
   start: RealVector,
   steps: number,

@@ -16,10 +16,10 @@ export const backtrackingGradientDescent = method({
   parameters: { s: ['scalar', 's'], b: ['scalar', 'b'], c: ['scalar', 'c'] },
 
   variables: { 'd-': 'vector', s: 'scalar' },
-  init({ space, oracle }, { s: firstTrial, b: shrink, c: decrease }) {
+  init({ space, oracle }, { s: firstTestCase, b: shrink, c: decrease }) {
     const { scalar } = space;
     const gradient = space.zeros();
-    const trial = space.zeros();
+    const testCase = space.zeros();
     let acceptedStep = scalar.of(0);
     return {
       views: { 'd-': gradient, s: () => acceptedStep },
@@ -27,19 +27,19 @@ export const backtrackingGradientDescent = method({
         oracle.gradient(x, gradient);
         const value = oracle.value(x);
         const slope = scalar.mul(decrease, space.dot(gradient, gradient));
-        for (let eta = firstTrial; ; eta = scalar.mul(eta, shrink)) {
+        for (let eta = firstTestCase; ; eta = scalar.mul(eta, shrink)) {
           acceptedStep = eta;
-          space.copy(trial, x);
-          space.subtractScaled(trial, eta, gradient);
+          space.copy(testCase, x);
+          space.subtractScaled(testCase, eta, gradient);
           const target = scalar.sub(value, scalar.mul(eta, slope));
-          const reached = oracle.value(trial);
+          const reached = oracle.value(testCase);
           if (scalar.compare(reached, target) <= 0) break;
           const excess = scalar.sub(reached, target);
           // An excess of a few units in the last place is a rounding error. Rejecting the step for it would shorten
           // steps at random.
           if (scalar.compare(scalar.add(value, scalar.div(excess, scalar.of(16))), value) <= 0) break;
         }
-        space.copy(x, trial);
+        space.copy(x, testCase);
       },
     };
   },

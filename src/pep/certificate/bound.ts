@@ -1,6 +1,6 @@
 /**
  * Compares a certified upper bound on a worst case with the bound of a claim, in exact arithmetic. The worst case is
- * the value of a semidefinite program (SDP), which `Posed` holds together with the claim's bound.
+ * the value of a semidefinite program (SDP), which `FormulatedPep` holds together with the claim's bound.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -19,9 +19,9 @@ import {
   toNumber,
 } from '../../numerics/exact/rational.js';
 import { rationals } from '../../numerics/exact/rationalLinearAlgebra.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import { claimNumber } from '../../simulation/userTestCase.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 
 /** The relative accuracy to which a certificate confirms the bound of a claim. */
 export const WITHIN = 1e-6;
@@ -38,19 +38,19 @@ export interface BoundComparison {
 }
 
 /** Decides whether `upper` proves the claim up to `WITHIN`. */
-export function comparison(subject: Subject, posed: Posed, upper: Rational): BoundComparison {
-  const exact = posed.measuredRight === 'none' ? exactBound(subject, posed) : undefined;
-  const bound = exact ?? exactly(posed.bound);
-  const precision = exact || posed.measuredRight !== 'none' ? 'exact' : 'float64';
+export function comparison(underTest: TheoremUnderTest, pep: FormulatedPep, upper: Rational): BoundComparison {
+  const exact = pep.measuredRight === 'none' ? exactBound(underTest, pep) : undefined;
+  const bound = exact ?? exactly(pep.bound);
+  const precision = exact || pep.measuredRight !== 'none' ? 'exact' : 'float64';
   const slack = times(exactly(WITHIN), absolute(bound));
   const one = { within: WITHIN, bound: precision } as const;
   const relative = (difference: Rational): number =>
     isZero(bound) ? toNumber(difference) : toNumber(over(difference, absolute(bound)));
-  if (posed.least) {
+  if (pep.least) {
     const short = minus(bound, negated(upper));
     return { ...one, proved: compared(short, slack) <= 0, excess: relative(short) };
   }
-  if (!posed.squared) {
+  if (!pep.squared) {
     const excess = minus(upper, bound);
     return { ...one, proved: compared(excess, slack) <= 0, excess: relative(excess) };
   }
@@ -60,8 +60,8 @@ export function comparison(subject: Subject, posed: Posed, upper: Rational): Bou
 }
 
 /** Evaluates the right side and the computed parameters exactly. Returns undefined if a value is not rational. */
-function exactBound(subject: Subject, { claim, symbols }: Posed): Rational | undefined {
-  const { theorem } = subject;
+function exactBound(underTest: TheoremUnderTest, { claim, symbols }: FormulatedPep): Rational | undefined {
+  const { theorem } = underTest;
   const scope: Record<string, Rational> = Object.fromEntries(
     Object.entries(symbols).map(([symbol, value]) => [symbol, exactly(value)]),
   );
@@ -74,7 +74,7 @@ function exactBound(subject: Subject, { claim, symbols }: Posed): Rational | und
       // A parameter that the caller has overridden keeps its value.
       if (Math.abs(toNumber(computed) - symbols[name]) <= 1e-12 * Math.abs(symbols[name])) scope[name] = computed;
     }
-    const { right } = claimNumber(subject, claim);
+    const { right } = claimNumber(underTest, claim);
     // Other symbols, such as acceleration weights, come from the run and are known only in float64.
     return freeSymbols(right).every((symbol) => symbol in scope) ? compile(right, rationals)(scope) : undefined;
   } catch (error) {

@@ -4,7 +4,7 @@
  */
 
 import { toNumber, written } from '../../numerics/exact/rational.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { SolvedWorstCase } from '../worstCase.js';
 import { type BoundComparison, comparison } from './bound.js';
 import { type Certificate, type CertificateStatement, certificateOf } from './certificate.js';
@@ -38,13 +38,13 @@ export const SEVERAL_TERMS =
  * float64 coefficients, and for all SDPs within the tolerance. That covers the rounding of a step size such as 1/3. The
  * tolerance is 0 if no positive one could be verified.
  */
-export function certify(subject: Subject, { posed, solution }: SolvedWorstCase): Certified {
+export function certify(underTest: TheoremUnderTest, { pep, solution }: SolvedWorstCase): Certified {
   const arithmetic = 'exact rational';
-  if (posed.terms > 1) return { status: 'not verified', why: SEVERAL_TERMS, arithmetic };
-  const found = prove(posed.sdp, solution);
+  if (pep.terms > 1) return { status: 'not verified', why: SEVERAL_TERMS, arithmetic };
+  const found = prove(pep.sdp, solution);
   if ('why' in found) return { status: 'not verified', why: found.why, arithmetic };
   const { program, proof } = found;
-  const statement = statementOf(subject, posed);
+  const statement = statementOf(underTest, pep);
   const decimal = toNumber(proof.upper);
   return {
     status: 'verified',
@@ -54,7 +54,7 @@ export function certify(subject: Subject, { posed, solution }: SolvedWorstCase):
     arithmetic,
     slack: (decimal - solution.value) / Math.abs(solution.value),
     tolerance: written(proof.tolerance),
-    claim: comparison(subject, posed, proof.upper),
+    claim: comparison(underTest, pep, proof.upper),
     certificate: certificateOf(statement, program, proof),
   };
 }

@@ -5,7 +5,7 @@
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { exactProgram } from '../../numerics/sdp/exact/exactData.js';
-import { underTest } from '../../simulation/experiment.js';
+import { theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { pose } from '../formulate.js';
 import { type BoundComparison, comparison } from './bound.js';
@@ -52,19 +52,19 @@ export function recheck(text: string, library: Library): VerificationResult {
   if (stated !== describeCertificate(certificate, proof)) return no('its statement does not match its numbers');
   if (!hasTheorem) return { status: 'verified', ...about };
 
-  const theorem = underTest(id, library.theorems[id], library);
+  const theorem = theoremUnderTest(id, library.theorems[id], library);
   try {
     const { T: _, kappa: __, ...given } = symbols;
-    const posed = pose(theorem, { horizon, claim, symbols: given });
-    if (posed.terms > 1) return no(SEVERAL_TERMS);
-    const differs = difference(program, exactProgram(posed.sdp), proof.tolerance);
+    const pep = pose(theorem, { horizon, claim, symbols: given });
+    if (pep.terms > 1) return no(SEVERAL_TERMS);
+    const differs = difference(program, exactProgram(pep.sdp), proof.tolerance);
     if (differs) return no(`its SDP differs from the SDP of ${id}: ${differs}`);
-    const statement = statementOf(theorem, posed);
+    const statement = statementOf(theorem, pep);
     const alike = (['terms', 'subgradient', 'start', 'left', 'bounds', 'classes'] as const).every(
       (field) => JSON.stringify(statement[field]) === JSON.stringify(certificate[field]),
     );
     if (!alike || describeCertificate(statement, proof) !== stated) return no(`its statement is not about ${id}`);
-    return { status: 'verified', ...about, program: 'of the theorem', claim: comparison(theorem, posed, proof.upper) };
+    return { status: 'verified', ...about, program: 'of the theorem', claim: comparison(theorem, pep, proof.upper) };
   } catch (error) {
     if (!(error instanceof UnsupportedError || error instanceof BoundlabError)) throw error;
     return no(`the SDP of ${id} cannot be formulated for comparison: ${error.message}`);

@@ -1,9 +1,9 @@
 /** Describes the worst case that a formulated PEP stands for, as its certificate states it. */
 
 import { formulaText } from '../../language/print/formula.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import { claimNumber } from '../../simulation/userTestCase.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import { readClaim } from '../query/readClaim.js';
 import { STARTS } from '../query/symbols.js';
 import type { CertificateStatement } from './certificate.js';
@@ -19,15 +19,15 @@ const CONDITIONS: Readonly<Record<string, string>> = {
 
 /** Returns the statement of the certificate for a PEP. */
 export function statementOf(
-  subject: Subject,
-  { claim, symbols, classes, least, squared, measuredRight, functions, bound }: Posed,
+  underTest: TheoremUnderTest,
+  { claim, symbols, classes, least, squared, measuredRight, functions, bound }: FormulatedPep,
 ): CertificateStatement {
-  const stated = claimNumber(subject, claim);
+  const stated = claimNumber(underTest, claim);
   const [left, right] = [stated.left, stated.right].map((side) => formulaText(side));
-  const symbolsIn = readClaim(subject, stated).usedSymbols;
+  const symbolsIn = readClaim(underTest, stated).usedSymbols;
   const sides = { none: left, ratio: `(${left}) / (${right})`, difference: `(${left}) - (${right}) + ${bound}` };
   return {
-    id: subject.id,
+    id: underTest.id,
     claim,
     horizon: symbols.T,
     symbols,

@@ -30,6 +30,6 @@ export function asClassCondition(need: Requirement): Requirement {
     ...need,
     property: text,
     symbols: constantsOf(text).map((name) => need.symbols[ownConstants.indexOf(constants[order.indexOf(name)])]),
-    fact: need.subject ? `${text}@${need.subject}` : text,
+    fact: need.target ? `${text}@${need.target}` : text,
   };
 }

@@ -115,10 +115,10 @@ export function classOf(
   });
   const [closest] = others.sort((a, b) => a.rest.length - b.rest.length);
   if (closest && declared.length > 0) return withCustomConditions(closest.one, facts, closest.rest, own);
-  const subject = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
+  const target = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
   const available = among.map(({ needs }) => needs.join(' + ')).join(', ');
   throw new UnsupportedError(
-    `${subject} no known interpolation condition`,
+    `${target} no known interpolation condition`,
     `Interpolation conditions are available for ${available}`,
   );
 }

@@ -5,8 +5,8 @@
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';
-import { type Subject, scenarioLabel } from '../../simulation/experiment.js';
-import { drawTrial, scenarioCombinations } from '../../simulation/generateTestCase.js';
+import { scenarioLabel, type TheoremUnderTest } from '../../simulation/experiment.js';
+import { drawTestCase, scenarioCombinations } from '../../simulation/generateTestCase.js';
 import { embed } from './embed.js';
 import type { Infeasibility } from './unknowns.js';
 
@@ -24,19 +24,19 @@ const LENGTHS = 10;
  * Yields random runs of a claim, each in random units, and substitutes them into its SDP. It cycles through the
  * theorem's scenario combinations, and skips the instances that have no PEP.
  */
-export function* attempts(subject: Subject, claim: number, horizon: number, seed = 1): Generator<Attempt> {
-  const combinations = possible(() => scenarioCombinations(subject)) ?? [];
+export function* attempts(underTest: TheoremUnderTest, claim: number, horizon: number, seed = 1): Generator<Attempt> {
+  const combinations = possible(() => scenarioCombinations(underTest)) ?? [];
   for (let draw = 1; combinations.length > 0; draw++) {
     let any = false;
     for (const combination of combinations) {
-      const random = stream(seed, 'units', subject.id, combination.name, draw);
+      const random = stream(seed, 'units', underTest.id, combination.name, draw);
       const power = (most: number): number => 2 ** (random.index(2 * most + 1) - most);
       const units = { value: power(VALUES), length: power(LENGTHS) };
       const found = possible(() => {
-        const trial = drawTrial(subject, combination, seed, draw, [horizon, horizon]);
+        const testCase = drawTestCase(underTest, combination, seed, draw, [horizon, horizon]);
         return {
-          scenario: scenarioLabel(trial.instance),
-          infeasibility: embed(subject, trial, claim, draw, units).infeasibility,
+          scenario: scenarioLabel(testCase.instance),
+          infeasibility: embed(underTest, testCase, claim, draw, units).infeasibility,
         };
       });
       any ||= found !== undefined;

@@ -10,14 +10,14 @@ import {
   buildSetup,
   floatField,
   preciseField,
-  type Subject,
   scopeOf,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from '../../simulation/experiment.js';
 import { trajectory } from '../../simulation/trajectory.js';
 import { claimNumber } from '../../simulation/userTestCase.js';
 import { symbolDimensions } from '../../testing/units.js';
-import { type Posed, pose } from '../formulate.js';
+import { type FormulatedPep, pose } from '../formulate.js';
 import { TAKEN } from '../functions/polyakStep.js';
 import { SIZE } from '../gram/homogeneous.js';
 import { sidesOf } from '../query/claimSides.js';
@@ -42,7 +42,7 @@ const MAX_PAIRS = 1000;
 export interface Embedding {
   /** The largest violation, if the run is not feasible. */
   readonly infeasibility?: Infeasibility;
-  readonly posed: Posed;
+  readonly pep: FormulatedPep;
   /** The SDP's objective at the run, and the value that an independent run measures. */
   readonly objective: number;
   readonly measured: number;
@@ -56,92 +56,92 @@ export interface Embedding {
  * @throws {@link UnsupportedError} if there is no PEP, or the claim does not apply to the instance.
  */
 export function embed(
-  subject: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   claim: number,
   seed = 1,
   units: InstanceUnits = { value: 1, length: 1 },
 ): Embedding {
-  const rough = embedIn(floatField, subject, trial, claim, seed, units);
-  return rough.infeasibility ? embedIn(preciseField, subject, trial, claim, seed, units) : rough;
+  const rough = embedIn(floatField, underTest, testCase, claim, seed, units);
+  return rough.infeasibility ? embedIn(preciseField, underTest, testCase, claim, seed, units) : rough;
 }
 
 function embedIn(
   A: Field,
-  subject: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   claim: number,
   seed: number,
   units: InstanceUnits,
 ): Embedding {
-  const setup = buildSetup(subject, trial.instance);
+  const setup = buildSetup(underTest, testCase.instance);
   if ((setup.objective?.components?.length ?? 0) > MAX_COMPONENTS)
     throw new UnsupportedError(`there are more than ${MAX_COMPONENTS} components`);
-  const sampled = subject.theorem.assumptions.some((fact) => fact.startsWith('uniform-sampling'));
+  const sampled = underTest.theorem.assumptions.some((fact) => fact.startsWith('uniform-sampling'));
   for (let calls = 1; ; calls++)
     try {
       const plan = { seed, sampled, calls };
       // The number of noisy oracle calls is unknown, and is raised until it suffices. One sample path is enough to test
       // that.
-      if (calls > 2) measuredIn(subject, trial, claim, new ConcreteRun(A, setup, units, plan, true));
-      return compared(subject, trial, claim, new ConcreteRun(A, setup, units, plan));
+      if (calls > 2) measuredIn(underTest, testCase, claim, new ConcreteRun(A, setup, units, plan, true));
+      return compared(underTest, testCase, claim, new ConcreteRun(A, setup, units, plan));
     } catch (error) {
       if (!(error instanceof TooShort)) throw error;
     }
 }
 
-function compared(subject: Subject, trial: Trial, claim: number, concrete: ConcreteRun): Embedding {
+function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number, concrete: ConcreteRun): Embedding {
   const { A } = concrete;
-  const horizon = trial.parameters.T;
-  const { given, left, right, stepSize } = measuredIn(subject, trial, claim, concrete);
+  const horizon = testCase.parameters.T;
+  const { given, left, right, stepSize } = measuredIn(underTest, testCase, claim, concrete);
   const symbols = stepSize === undefined ? given : { ...given, [TAKEN]: stepSize };
   const embedded = (term: number) => {
     let unknowns: RecoveredUnknowns | undefined;
-    const posed = pose(subject, { horizon, symbols, claim, most: MAX_PAIRS, term }, (space, ...rest) => {
+    const pep = pose(underTest, { horizon, symbols, claim, most: MAX_PAIRS, term }, (space, ...rest) => {
       unknowns = new RecoveredUnknowns(concrete, space.blocks);
       return listener(unknowns)(space, ...rest);
     });
-    return { posed, ...evaluated(posed, unknowns!, { none: left, ratio: left / right, difference: left - right }) };
+    return { pep, ...evaluated(pep, unknowns!, { none: left, ratio: left / right, difference: left - right }) };
   };
   // For a maximum, only the SDP of the largest term has the measured value.
   const first = embedded(0);
   const {
-    posed,
+    pep,
     infeasibility: violation,
     objective,
     measured,
-  } = Array.from({ length: first.posed.terms - 1 }, (_, i) => embedded(i + 1)).reduce(
+  } = Array.from({ length: first.pep.terms - 1 }, (_, i) => embedded(i + 1)).reduce(
     (best, one) => (one.infeasibility.by < best.infeasibility.by ? one : best),
     first,
   );
   const limit = A === floatField ? ROUNDING.float64 : ROUNDING.precise;
-  return { infeasibility: violation.by <= limit ? undefined : violation, posed, objective, measured };
+  return { infeasibility: violation.by <= limit ? undefined : violation, pep, objective, measured };
 }
 
 /** Returns the constants of an instance, and both sides of the claim on it. */
-function measuredIn(subject: Subject, trial: Trial, claim: number, concrete: ConcreteRun) {
-  const given = symbolsOf(subject, trial, claim, concrete);
-  const symbols = completed(readClaim(subject, claimNumber(subject, claim)), trial.parameters.T, given);
-  return { given, ...measuredSides(subject, claim, symbols, concrete) };
+function measuredIn(underTest: TheoremUnderTest, testCase: TestCase, claim: number, concrete: ConcreteRun) {
+  const given = symbolsOf(underTest, testCase, claim, concrete);
+  const symbols = completed(readClaim(underTest, claimNumber(underTest, claim)), testCase.parameters.T, given);
+  return { given, ...measuredSides(underTest, claim, symbols, concrete) };
 }
 
 const worse = (a: Infeasibility, b: Infeasibility): Infeasibility => (a.by >= b.by ? a : b);
 
 /** Returns the largest violation of a run, even if it is only a rounding error. */
 function evaluated(
-  posed: Posed,
+  pep: FormulatedPep,
   unknowns: RecoveredUnknowns,
-  measured: Readonly<Record<Posed['measuredRight'], number>>,
-): Required<Omit<Embedding, 'posed'>> {
-  unknowns.complete(posed);
+  measured: Readonly<Record<FormulatedPep['measuredRight'], number>>,
+): Required<Omit<Embedding, 'pep'>> {
+  unknowns.complete(pep);
   let violation = unknowns.worst();
-  untilt(posed, unknowns);
-  const evaluation = new Evaluation(posed, unknowns);
+  untilt(pep, unknowns);
+  const evaluation = new Evaluation(pep, unknowns);
   const open = evaluation.settle();
   if (open) return { infeasibility: open, objective: Number.NaN, measured: Number.NaN };
   // If the SDP is normalized by a constraint, the run is scaled to satisfy it with equality.
   let scale = 1;
-  const sized = posed.sdp.constraints.find(({ name }) => name === SIZE);
+  const sized = pep.sdp.constraints.find(({ name }) => name === SIZE);
   if (sized) {
     const { value, size } = evaluation.read({ ...sized.form, constant: 0 });
     // A run on which both sides vanish tests nothing.
@@ -156,13 +156,13 @@ function evaluated(
     scale = -sized.form.constant / value;
   }
   const { none, ratio, difference } = measured;
-  const seen = { none, ratio, difference: difference * scale + posed.bound }[posed.measuredRight];
+  const seen = { none, ratio, difference: difference * scale + pep.bound }[pep.measuredRight];
   violation = worse(violation, evaluation.worstViolation(scale));
-  const { value, size } = evaluation.read(posed.sdp.objective, scale);
-  const objective = posed.left(value);
-  const [a, b] = posed.squared ? [value, seen ** 2] : [objective, seen];
+  const { value, size } = evaluation.read(pep.sdp.objective, scale);
+  const objective = pep.left(value);
+  const [a, b] = pep.squared ? [value, seen ** 2] : [objective, seen];
   // By Jensen's inequality, the root of a mean is at least the mean of the roots.
-  const off = posed.relaxed && posed.squared ? b - a : Math.abs(a - b);
+  const off = pep.relaxed && pep.squared ? b - a : Math.abs(a - b);
   const by = off / Math.max(size, Math.abs(b), NEGLIGIBLE);
   const what = `the SDP gives ${objective} for a run whose value is ${seen}`;
   return { infeasibility: worse(violation, { what, by: Number.isNaN(by) ? 1 : by }), objective, measured: seen };
@@ -170,7 +170,7 @@ function evaluated(
 
 /** Measures both sides of the claim on the instance, and the first Polyak step size if there is one. */
 function measuredSides(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   claim: number,
   symbols: Symbols,
   { A, paths, setup, units }: ConcreteRun,
@@ -178,7 +178,7 @@ function measuredSides(
   const { minimum, ...rest } = setup.objective!;
   const problem = { ...rest, minimum: minimum === undefined ? undefined : minimum * units.value };
   const sides = paths.map((path) =>
-    sidesOf(readClaim(subject, claimNumber(subject, claim)), symbols, A, (plan, scope, streams) => {
+    sidesOf(readClaim(underTest, claimNumber(underTest, claim)), symbols, A, (plan, scope, streams) => {
       path.restart();
       return trajectory(plan, problem, scope, path, streams);
     }),
@@ -194,19 +194,24 @@ function measuredSides(
 }
 
 /** Returns the constants of the instance that the PEP uses. */
-function symbolsOf(subject: Subject, trial: Trial, index: number, { A, setup, units }: ConcreteRun): Symbols {
-  const withStart = { ...subject, mentioned: new Set([...subject.mentioned, ...STARTS]) };
-  const scope = scopeOf(withStart, trial, inAnyArithmetic(A, setup), A);
-  const { needs, usedSymbols } = readClaim(subject, claimNumber(subject, index));
+function symbolsOf(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  index: number,
+  { A, setup, units }: ConcreteRun,
+): Symbols {
+  const withStart = { ...underTest, mentioned: new Set([...underTest.mentioned, ...STARTS]) };
+  const scope = scopeOf(withStart, testCase, inAnyArithmetic(A, setup), A);
+  const { needs, usedSymbols } = readClaim(underTest, claimNumber(underTest, index));
   const missing = needs.find(({ fact }) => !(`@${fact}` in scope));
   if (missing) throw new UnsupportedError(`the claim assumes ${missing.fact}, which the instance does not satisfy`);
-  const { parameters } = subject.theorem;
+  const { parameters } = underTest.theorem;
   const names = [
     ...needs.flatMap(({ symbols }) => symbols),
     ...STARTS.filter((symbol) => usedSymbols.has(symbol)),
     ...Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula'),
   ];
-  const dimensions: Readonly<Record<string, string>> = symbolDimensions(subject);
+  const dimensions: Readonly<Record<string, string>> = symbolDimensions(underTest);
   const inUnits = (name: string): number => scaleOf(dimension(dimensions[name] ?? '1'), units.value, units.length);
   const given = names.filter((name) => scope[name] !== undefined);
   const uncounted = needs.some(({ property, symbols }) => property === 'finite-sum' && symbols.length === 0);

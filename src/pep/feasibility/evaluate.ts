@@ -7,7 +7,7 @@
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import type { Infeasibility, RecoveredUnknowns } from './unknowns.js';
 
 /** The Gram matrix and the function values of a run, in the coordinates of an SDP. */
@@ -19,12 +19,12 @@ export class Evaluation {
   private readonly roots: readonly number[];
 
   constructor(
-    private readonly posed: Posed,
+    private readonly pep: FormulatedPep,
     private readonly unknowns: RecoveredUnknowns,
   ) {
     const { basis, sizes, values, concrete } = unknowns;
-    const columns = [...posed.position.keys()];
-    this.values = new Map([...values].map(([m, value]) => [m, value / posed.heights[m]]));
+    const columns = [...pep.position.keys()];
+    this.values = new Map([...values].map(([m, value]) => [m, value / pep.heights[m]]));
     this.reach = columns.map((i) => (sizes.get(i) ?? 0) / Math.sqrt(concrete.paths.length));
     this.roots = columns.flatMap((i, column) => (basis.has(i) ? [] : [column]));
     this.gram = columns.map((i) =>
@@ -44,7 +44,7 @@ export class Evaluation {
     };
     for (const [i, j, a] of gram) add(a * this.gram[i][j], Math.abs(a) * this.reach[i] * this.reach[j]);
     for (const [m, a] of free)
-      add(a * (this.values.get(m) ?? 0), (Math.abs(a) * (this.unknowns.heights.get(m) ?? 0)) / this.posed.heights[m]);
+      add(a * (this.values.get(m) ?? 0), (Math.abs(a) * (this.unknowns.heights.get(m) ?? 0)) / this.pep.heights[m]);
     return { value, size };
   }
 
@@ -53,7 +53,7 @@ export class Evaluation {
    * scalar that stands for a minimum. Returns a violation if that matrix is not positive semidefinite.
    */
   settle(): Infeasibility | undefined {
-    const { sdp, scale, heights } = this.posed;
+    const { sdp, scale, heights } = this.pep;
     if (scale !== undefined) this.values.set(scale, 1 / heights[scale]);
     const isRoot = ([i, j]: LinearForm['gram'][number]): boolean => this.roots.includes(i) && this.roots.includes(j);
     let size = 0;
@@ -86,7 +86,7 @@ export class Evaluation {
   /** Returns the most violated constraint. */
   worstViolation(scale: number): Infeasibility {
     let worst: Infeasibility = { what: '', by: 0 };
-    for (const { form, is, name } of this.posed.sdp.constraints as readonly Constraint[]) {
+    for (const { form, is, name } of this.pep.sdp.constraints as readonly Constraint[]) {
       const { value, size } = this.read(form, scale);
       const by = (is === '=' ? Math.abs(value) : value) / (size || 1);
       if (by > worst.by) worst = { what: `"${name}" does not hold`, by };

@@ -6,7 +6,7 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import { allFunctions } from '../functions/functions.js';
 import type { Affine } from '../gram/affine.js';
 import type { ConcreteRun } from './concreteRun.js';
@@ -83,7 +83,7 @@ export class RecoveredUnknowns {
    * Evaluates the exact gradients at the query points, and solves for the basis vectors that these determine. The
    * result of a noisy oracle alone does not separate gradient and noise.
    */
-  separate({ functions }: Pick<Posed, 'functions'>): void {
+  separate({ functions }: Pick<FormulatedPep, 'functions'>): void {
     const points = allFunctions(functions).flatMap((of) => of.points.map((point) => ({ of, ...point })));
     for (let more = true; more; ) {
       more = this.equations.some(({ row, is }) => this.solve(row.slice(1), this.relative(row, is)));
@@ -102,7 +102,7 @@ export class RecoveredUnknowns {
   }
 
   /** Evaluates the remaining gradients and function values at the query points. */
-  complete({ functions }: Posed): void {
+  complete({ functions }: FormulatedPep): void {
     const { A, paths } = this.concrete;
     this.separate({ functions });
     // After convergence the gradients are rounding errors, whose scale is that of the function's largest gradient.
@@ -134,7 +134,7 @@ export class RecoveredUnknowns {
   }
 
   /** Evaluates the gradient at x* of each function whose other gradients are expressed relative to it. */
-  begin({ functions }: Pick<Posed, 'functions'>): void {
+  begin({ functions }: Pick<FormulatedPep, 'functions'>): void {
     const { reference } = this.concrete;
     for (const of of allFunctions(functions)) {
       const [first] = of.points;

@@ -6,7 +6,7 @@
  */
 
 import type { InterpolationPoint } from '../classes/functionClass.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import { plus } from './reals.js';
 import type { RecoveredUnknowns } from './unknowns.js';
 
@@ -14,7 +14,7 @@ import type { RecoveredUnknowns } from './unknowns.js';
  * Moves a linear function from one function to another wherever the SDP takes the gradient of the first at x* to be
  * zero. The points stay, and the gradients and values change.
  */
-export function untilt({ tilted }: Pick<Posed, 'tilted'>, unknowns: RecoveredUnknowns): void {
+export function untilt({ tilted }: Pick<FormulatedPep, 'tilted'>, unknowns: RecoveredUnknowns): void {
   const { basis, values, concrete } = unknowns;
   const { A } = concrete;
   for (const { part, by } of tilted) {

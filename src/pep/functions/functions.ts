@@ -1,14 +1,14 @@
 /**
  * The unknown functions, operators and noise of a performance estimation problem (PEP).
  *
- * A `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
+ * A `GramVector` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
  * matrix. An `Affine` form is an affine function of that matrix and the function values.
  */
 
 import type { OperatorName } from '../../problems/problem.js';
 import type { Chosen } from '../classes/index.js';
 import type { Affine } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramVector.js';
+import type { GramVector } from '../gram/gramVector.js';
 import type { InexactGradient } from './inexactGradient.js';
 import type { LinearMap } from './linearMap.js';
 import type { NoisyGradient } from './noisyGradient.js';
@@ -36,7 +36,7 @@ export interface Functions {
   readonly inexact?: InexactGradient;
   readonly polyak: PolyakStep;
   /** The arbitrary points that initialize a method's table, one for each component. They are created on first use. */
-  readonly stored?: GramRow[];
+  readonly stored?: GramVector[];
   /** Whether the method may take proximal steps of the objective. */
   readonly proximable: boolean;
   /** The operators by name. For a splitting method they are the subdifferentials of f and h. */
@@ -55,11 +55,11 @@ export interface Summand {
 }
 
 /** Returns the value of a term at a point, without its weight. */
-export const termValue = ({ part, map }: Summand, x: GramRow): Affine =>
+export const termValue = ({ part, map }: Summand, x: GramVector): Affine =>
   part.valueAt(map ? [1, ...map.apply(x.slice(1))] : x);
 
 /** Returns the gradient of a term at a point, which is M'*∇p(M*x) for p(M*x). */
-export function termGradient({ part, map }: Summand, x: GramRow): readonly number[] {
+export function termGradient({ part, map }: Summand, x: GramVector): readonly number[] {
   return map ? map.transpose(part.at([1, ...map.apply(x.slice(1))]).g) : part.at(x).g;
 }
 

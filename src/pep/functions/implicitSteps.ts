@@ -1,18 +1,18 @@
 /**
  * Models proximal steps, projections and resolvents in performance estimation, by the subgradient at their end point.
  *
- * A `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
+ * A `GramVector` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
  * matrix. A function's minorant is its known quadratic part, if that is treated separately (`quadraticPart.ts`).
  */
 
-import { accumulate, type GramRow, sameVector, sizeOf } from '../gram/gramVector.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
+import { accumulate, type GramVector, sameVector, sizeOf } from '../gram/gramVector.js';
 import type { Summand } from './functions.js';
 
 interface Step {
   readonly of: readonly Summand[];
-  readonly from: GramRow;
-  readonly to: GramRow;
+  readonly from: GramVector;
+  readonly to: GramVector;
 }
 
 /**
@@ -29,7 +29,7 @@ export class ImplicitSteps {
   constructor(private readonly space: GramSpace) {}
 
   /** Returns the point `to` = from - sum of weight*g, where each g is a new subgradient of its function at `to`. */
-  take(from: GramRow, of: readonly Summand[]): GramRow {
+  take(from: GramVector, of: readonly Summand[]): GramVector {
     const earlier = findStep(this.steps, from, of);
     if (earlier) return earlier;
     // If the gradient is mu*x + g, the end point is (from - weight*g)/(1 + weight*mu).
@@ -59,7 +59,7 @@ export class ImplicitSteps {
    * Returns a point at which slope + sum of weight*gradient is 0: the result of a Bregman step, or the minimizer of a
    * sum.
    */
-  balance(slope: GramRow, of: readonly Summand[]): GramRow {
+  balance(slope: GramVector, of: readonly Summand[]): GramVector {
     const earlier = findStep(this.balanced, slope, of);
     if (earlier) return earlier;
     const to = this.space.freshPoint();
@@ -76,7 +76,7 @@ export class ImplicitSteps {
   }
 }
 
-function findStep(steps: readonly Step[], from: GramRow, of: readonly Summand[]): GramRow | undefined {
+function findStep(steps: readonly Step[], from: GramVector, of: readonly Summand[]): GramVector | undefined {
   const isSame = (other: readonly Summand[]): boolean =>
     other.length === of.length && other.every(({ part, weight }, i) => part === of[i].part && weight === of[i].weight);
   return steps.find((step) => isSame(step.of) && sameVector(step.from, from))?.to;
@@ -86,7 +86,7 @@ function findStep(steps: readonly Step[], from: GramRow, of: readonly Summand[])
  * Bounds the distance of a step's end point from x*. Resolvents are nonexpansive, so it is at most the distance from
  * the start of the step that ends at x*.
  */
-function distanceAfter(from: GramRow, of: readonly Summand[]): number {
+function distanceAfter(from: GramVector, of: readonly Summand[]): number {
   const begins = from.slice(1);
   for (const { part, weight } of of) {
     const { solution, minorant } = part;

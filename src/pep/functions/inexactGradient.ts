@@ -7,8 +7,8 @@ import type { Facts } from '../../problems/facts.js';
 import type { Noise } from '../../problems/problem.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import { minus } from '../gram/gramVector.js';
 
 /** A gradient, and the direction that the oracle returned for it. */
 interface Answer {

@@ -10,16 +10,16 @@ import { UnsupportedError } from '../../common/errors.js';
 import type { MapCondition } from '../../problems/conditions/linearMaps.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, times } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import { accumulate, type GramVector, times } from '../gram/gramVector.js';
 
 /** The assumed properties of a linear map, each with its constant. */
 export type MapProperties = Readonly<Partial<Record<MapCondition['property'], number>>>;
 
 /** The image of each basis vector to which a map was applied. */
-type Images = Map<number, GramRow>;
+type Images = Map<number, GramVector>;
 
-const unit = (i: number): GramRow => Array.from({ length: i + 1 }, (_, j) => (j === i ? 1 : 0));
+const unit = (i: number): GramVector => Array.from({ length: i + 1 }, (_, j) => (j === i ? 1 : 0));
 
 /**
  * A linear map M with largest singular value at most s. Given inputs X of M and Y of M', such a map exists if and only
@@ -61,18 +61,18 @@ export class LinearMap {
   }
 
   /** Returns M*x. A point is given relative to x*, and its image relative to M*x*. */
-  apply = (x: readonly number[]): GramRow => this.extended(this.images, x);
+  apply = (x: readonly number[]): GramVector => this.extended(this.images, x);
 
   /** Returns M'*y. */
-  transpose = (y: readonly number[]): GramRow => times(this.sign, this.extended(this.transposed, y));
+  transpose = (y: readonly number[]): GramVector => times(this.sign, this.extended(this.transposed, y));
 
   /** Defines M'*y to be the vector `to`, for the basis vector number y, which must not have an image under M' yet. */
-  setTranspose(y: number, to: GramRow): void {
+  setTranspose(y: number, to: GramVector): void {
     this.transposed.set(y, times(this.sign, to));
   }
 
-  private extended(images: Images, x: readonly number[]): GramRow {
-    const total: GramRow = [];
+  private extended(images: Images, x: readonly number[]): GramVector {
+    const total: GramVector = [];
     x.forEach((coefficient, i) => {
       if (coefficient === 0) return;
       if (!images.has(i)) images.set(i, this.space.fresh(this.norm).slice(1));

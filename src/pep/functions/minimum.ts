@@ -6,8 +6,8 @@
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, times } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import { accumulate, type GramVector, times } from '../gram/gramVector.js';
 import { type Functions, type Summand, summandsOf } from './functions.js';
 import type { UnknownFunction } from './unknownFunction.js';
 
@@ -27,7 +27,7 @@ export interface Balanced {
 export function minimize(functions: Functions, space: GramSpace, interpolation: boolean): Balanced[] {
   const { h } = functions;
   const balanced: Balanced[] = [];
-  const opposite: GramRow = [];
+  const opposite: GramVector = [];
   const terms: readonly Summand[] = [...summandsOf(functions), ...(h ? [{ part: h, weight: 1 }] : [])];
   // Terms with a linear map come first, so that a plain term can cancel their gradients.
   const all = [...terms.filter(({ map }) => map), ...terms.filter(({ map }) => !map)];

@@ -6,8 +6,8 @@
 import type { Facts } from '../../problems/facts.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import { accumulate, type GramVector } from '../gram/gramVector.js';
 
 /**
  * A gradient plus zero-mean noise with bounded variance or second moment. Inner products stand for their expectations,
@@ -31,7 +31,7 @@ export class NoisyGradient {
   readonly relaxation = 'conditions that hold in every run are imposed in expectation';
 
   /** Returns a new stochastic gradient, and adds the constraints on its noise. */
-  answer(gradient: readonly number[], space: GramSpace, imposed: Condition[]): GramRow {
+  answer(gradient: readonly number[], space: GramSpace, imposed: Condition[]): GramVector {
     const past = space.size.basis;
     const error = space.fresh().slice(1);
     const sample = [...gradient];

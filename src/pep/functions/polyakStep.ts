@@ -3,7 +3,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { type GramRow, sameVector } from '../gram/gramVector.js';
+import { type GramVector, sameVector } from '../gram/gramVector.js';
 
 /** The symbol of the step size, in claims and in `--set`. */
 export const TAKEN = 'taken';
@@ -15,7 +15,7 @@ export const TAKEN = 'taken';
  * @see Barré, Taylor and d'Aspremont (2020), Complexity guarantees for Polyak steps with momentum.
  */
 export class PolyakStep {
-  private step?: { readonly from: GramRow; readonly length: number };
+  private step?: { readonly from: GramVector; readonly length: number };
 
   /**
    * @param given - The step size, if the caller fixes it.
@@ -34,7 +34,7 @@ export class PolyakStep {
   }
 
   /** Returns the step size at a point, and adds the constraint that defines it. */
-  length(from: GramRow, { g, factor, gap, curvature }: StepFrom, imposed: Condition[]): number {
+  length(from: GramVector, { g, factor, gap, curvature }: StepFrom, imposed: Condition[]): number {
     if (this.step) {
       if (sameVector(this.step.from, from)) return this.step.length;
       throw new UnsupportedError(

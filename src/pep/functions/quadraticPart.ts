@@ -1,7 +1,7 @@
 /** Subtracts the known quadratic part of a strongly convex function, which keeps the PEP well conditioned. */
 
 import { Affine } from '../gram/affine.js';
-import { type GramRow, minus, sizeOf } from '../gram/gramVector.js';
+import { type GramVector, minus, sizeOf } from '../gram/gramVector.js';
 
 /** A point with its gradient and function value. */
 interface Triple {
@@ -27,11 +27,11 @@ export class QuadraticMinorant {
   }
 
   /** The gradient at 0. */
-  get slope(): GramRow {
+  get slope(): GramVector {
     return minus(this.touched.g, this.touched.x, this.mu);
   }
 
-  gradientAt(x: readonly number[]): GramRow {
+  gradientAt(x: readonly number[]): GramVector {
     return minus(this.touched.g, minus(x, this.touched.x), -this.mu);
   }
 

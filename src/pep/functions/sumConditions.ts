@@ -5,8 +5,8 @@
 
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, same } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import { accumulate, type GramVector, same } from '../gram/gramVector.js';
 import { type Functions, type Summand, summandsOf } from './functions.js';
 
 /** Why the worst case is then only an upper bound. */
@@ -27,7 +27,7 @@ export function sumConditions(
   const isDifference = isAttained && terms.some(({ weight }) => weight < 0);
   if (!functions.sum && !isDifference) return { pairs: 0, conditions: [] };
   const points = sumsOf(terms);
-  const fresh = (size?: number): GramRow => space.fresh(size).slice(1);
+  const fresh = (size?: number): GramVector => space.fresh(size).slice(1);
   const ofClass = functions.sum ? [...conditionsOf(functions.sum.conditions, points, false, fresh)] : [];
   return {
     pairs: points.length ** 2,
@@ -39,7 +39,7 @@ function sumsOf([first, ...others]: readonly Summand[]): InterpolationPoint[] {
   return first.part.points.flatMap((point) => {
     const there = others.map(({ part }) => part.points.find(({ x }) => same(x, point.x)));
     if (!there.every((one) => one !== undefined)) return [];
-    const g: GramRow = [];
+    const g: GramVector = [];
     const f = new Affine();
     [point, ...there].forEach((part, i) => {
       const { weight } = [first, ...others][i];

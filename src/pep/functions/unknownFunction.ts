@@ -9,8 +9,8 @@
 import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
 import type { Chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
-import { accumulate, type GramRow, sameAs } from '../gram/gramVector.js';
 import { type GramSpace, point } from '../gram/gramSpace.js';
+import { accumulate, type GramVector, sameAs } from '../gram/gramVector.js';
 import { QuadraticMinorant } from './quadraticPart.js';
 
 const ZERO: readonly number[] = [];
@@ -30,7 +30,7 @@ export class UnknownFunction {
    * Returns the oracle's result at a point, which is the same for a repeated query. In a nonsmooth class, it may differ
    * from the subgradient that a proximal step or the optimality condition has put there.
    */
-  at(x: GramRow): InterpolationPoint {
+  at(x: GramVector): InterpolationPoint {
     const here = this.here(x);
     const existing = here.find((one) => !this.chosen.conditions.setValued || this.chosenByOracle.has(one));
     if (existing) return existing;
@@ -43,7 +43,7 @@ export class UnknownFunction {
   }
 
   /** Returns the value at a point. Any subgradient will do there, and for an indicator function 0 is one. */
-  valueAt(x: GramRow): Affine {
+  valueAt(x: GramVector): Affine {
     const [existing] = this.here(x);
     return (existing ?? (this.chosen.conditions.isSet ? this.answer(point(x, this.symbol), ZERO) : this.at(x))).f;
   }
@@ -53,7 +53,7 @@ export class UnknownFunction {
     this.chosenByOracle.add(this.answer(x, g));
   }
 
-  private here(x: GramRow): InterpolationPoint[] {
+  private here(x: GramVector): InterpolationPoint[] {
     const isHere = sameAs(point(x, `${this.symbol} at an iterate`));
     return this.points.filter((existing) => isHere(existing.x));
   }
@@ -70,7 +70,7 @@ export class UnknownFunction {
    * @param x - The query point, or the start of the implicit step that leads to it.
    * @param step - The size of that step.
    */
-  unknown(x: readonly number[], step?: number): GramRow {
+  unknown(x: readonly number[], step?: number): GramVector {
     const rest = this.chosen.conditions.shift?.rest ?? 0;
     const reach = this.minorant?.reach(x);
     const fresh = reach
@@ -87,7 +87,7 @@ export class UnknownFunction {
   }
 
   /** Returns a new (sub)gradient that differs from an existing one by about `size`. */
-  unknownNear(existing: InterpolationPoint, size: number): GramRow {
+  unknownNear(existing: InterpolationPoint, size: number): GramVector {
     const g = this.space.fresh(size).slice(1);
     accumulate(g, 1, existing.g);
     return g;

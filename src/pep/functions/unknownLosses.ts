@@ -6,8 +6,8 @@ import { convex } from '../classes/convex.js';
 import { convexLipschitz } from '../classes/convexLipschitz.js';
 import { type Chosen, chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramVector.js';
 import type { GramSpace } from '../gram/gramSpace.js';
+import type { GramVector } from '../gram/gramVector.js';
 import { UnknownFunction } from './unknownFunction.js';
 
 /** The supported assumptions on the losses and on the feasible set. */
@@ -17,7 +17,7 @@ const SUPPORTED = new Set(['online-losses', 'lipschitz-losses', 'bounded-set']);
  * The comparator is the fixed decision against which regret is measured. It takes the role of x*, so as a symbolic
  * vector it has the coefficient 1 for x* and no others.
  */
-export const COMPARATOR: GramRow = [1];
+export const COMPARATOR: GramVector = [1];
 
 /**
  * One unknown function for each round. The comparator is any feasible point, so the worst case over it is the

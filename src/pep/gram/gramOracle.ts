@@ -2,7 +2,7 @@
  * The oracle of the symbolic run that formulates a performance estimation problem.
  *
  * Each new gradient is a new basis vector of the Gram matrix, and each new function value a new scalar variable. A
- * `GramRow` is a symbolic vector: its coefficient of x*, followed by its coefficients in that basis. Steps such as a
+ * `GramVector` is a symbolic vector: its coefficient of x*, followed by its coefficients in that basis. Steps such as a
  * line search add constraints of their own.
  */
 
@@ -16,8 +16,8 @@ import { ImplicitSteps } from '../functions/implicitSteps.js';
 import { NoNoise } from '../functions/noNoise.js';
 import type { UnknownFunction } from '../functions/unknownFunction.js';
 import { Affine, comparable, inside, LineStep, numberOf, simple } from './affine.js';
-import { accumulate, type GramRow, minus, same, times } from './gramVector.js';
 import { direction, type GramSpace, rowOf } from './gramSpace.js';
+import { accumulate, type GramVector, minus, same, times } from './gramVector.js';
 
 export interface GramOracle extends Oracle {
   /** The constraints that the steps impose, in addition to the interpolation conditions. */
@@ -36,7 +36,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
 
 const scalarOf = (a: Affine): Scalar => simple(a) as unknown as Scalar;
 
-const asDirection = (g: readonly number[]): GramRow => [0, ...g];
+const asDirection = (g: readonly number[]): GramVector => [0, ...g];
 
 /**
  * Returns the symbolic oracle of some functions. A repeated query has the same result.
@@ -50,12 +50,12 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   const steps = new ImplicitSteps(space);
   const summands = summandsOf(functions);
   const put = (out: Vector, x: readonly number[]): void => space.copy(out, x as unknown as Vector);
-  const gradientAt = (x: GramRow, sum = summands): GramRow => {
-    const total: GramRow = [];
+  const gradientAt = (x: GramVector, sum = summands): GramVector => {
+    const total: GramVector = [];
     for (const one of sum) accumulate(total, one.weight, termGradient(one, x));
     return total;
   };
-  const valueAt = (x: GramRow, sum = summands): Affine => {
+  const valueAt = (x: GramVector, sum = summands): Affine => {
     const total = new Affine();
     for (const one of sum) total.plus(one.weight, termValue(one, x));
     return total;
@@ -101,7 +101,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     return [{ part, weight: 1 }];
   };
   /** Imposes that the gradient at a point is orthogonal to some directions. */
-  const stationary = (at: GramRow, directions: readonly (readonly number[])[], name: string): void => {
+  const stationary = (at: GramVector, directions: readonly (readonly number[])[], name: string): void => {
     const slope = gradientAt(at);
     for (const u of directions) imposed.push({ form: new Affine().plusInner(1, slope, u), is: '=', name });
   };

@@ -9,13 +9,13 @@ import { UnsupportedError } from '../../common/errors.js';
 import { scalarsOf } from '../../numerics/spaces/float64.js';
 import type { CoordinateOperations, Space, Vector } from '../../numerics/spaces/space.js';
 import { Affine, extreme, gramField, inside, LineStep, numberOf, simple } from './affine.js';
-import { type GramRow, sameVector } from './gramVector.js';
+import { type GramVector, sameVector } from './gramVector.js';
 
 /**
  * Returns the coefficients of a symbolic vector. The first is that of x*, which is 1 for a point and 0 for a direction.
  * A method that mixes the two, as weight decay does, depends on the origin and is rejected.
  */
-export const rowOf = (x: Vector): GramRow => x as unknown as GramRow;
+export const rowOf = (x: Vector): GramVector => x as unknown as GramVector;
 
 /** The relative rounding error of a computed coefficient, or of a product of two. */
 const ROUNDING = 4 * Number.EPSILON;
@@ -37,18 +37,18 @@ export interface GramUnits {
 
 export interface GramSpace extends Space {
   /** Returns a new gradient: one new basis vector in each block, times its expected size. */
-  fresh(size?: number): GramRow;
+  fresh(size?: number): GramVector;
   /** Returns a new displacement. Divided by a step size, it is the gradient that causes the displacement. */
-  freshStep(length?: number): GramRow;
+  freshStep(length?: number): GramVector;
   /**
    * Returns a new point, which is x* plus a new basis vector. That gives sparser forms than a new step from another
    * point.
    */
-  freshPoint(): GramRow;
+  freshPoint(): GramVector;
   /** The typical distance between two points. */
   readonly unit: number;
   /** Returns the part of a vector in block i. */
-  part(x: GramRow, i: number): GramRow;
+  part(x: GramVector, i: number): GramVector;
   /** The number of orthogonal blocks of coordinates. */
   readonly blocks: number;
   /** Returns a new function value. */
@@ -56,17 +56,17 @@ export interface GramSpace extends Space {
   /** The numbers of basis vectors and of function values so far. */
   readonly size: { readonly basis: number; readonly values: number };
   /** Called for a step of an exact line search, to impose the conditions on its end point. */
-  onLineStep: (from: GramRow, to: GramRow, direction: readonly number[]) => void;
+  onLineStep: (from: GramVector, to: GramVector, direction: readonly number[]) => void;
 }
 
 /** Returns the coefficients of a direction over the basis, without that of x*. */
-export function direction(x: GramRow, use: string): GramRow {
+export function direction(x: GramVector, use: string): GramVector {
   if (x[0]) throw new UnsupportedError(`${use} is not invariant under translation`);
   return x.slice(1);
 }
 
 /** Returns the coefficients of a point relative to x*. */
-export function point(x: GramRow, use: string): GramRow {
+export function point(x: GramVector, use: string): GramVector {
   if (x[0] !== 1) throw new UnsupportedError(`${use} is not invariant under translation`);
   return x.slice(1);
 }
@@ -81,20 +81,20 @@ export function point(x: GramRow, use: string): GramRow {
  */
 export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, gradient: 1 }): GramSpace {
   const size = { basis: 0, values: 0 };
-  const freshOf = (unit: number): GramRow => {
+  const freshOf = (unit: number): GramVector => {
     const row = new Array<number>(size.basis + 1).fill(0);
     for (let i = 0; i < blocks; i++) row.push(unit);
     size.basis += blocks;
     return row;
   };
   /** The error bound on the coefficient of x*, for vectors that are neither points nor directions. */
-  const errors = new WeakMap<GramRow, number>();
+  const errors = new WeakMap<GramVector, number>();
 
   /**
    * Sets x = a*x + b*y. The coefficient of x* is snapped to 0 or 1 if it is within rounding, as (1 + b) - b is under
    * momentum.
    */
-  const combine = (x: GramRow, a: number, y: GramRow, b: number): void => {
+  const combine = (x: GramVector, a: number, y: GramVector, b: number): void => {
     const [p, q] = [a * (x[0] ?? 0), b * (y[0] ?? 0)];
     const error =
       Math.abs(a) * (errors.get(x) ?? 0) + Math.abs(b) * (errors.get(y) ?? 0) + ROUNDING * (Math.abs(p) + Math.abs(q));

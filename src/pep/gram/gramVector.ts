@@ -3,7 +3,7 @@
  */
 
 /** The coefficients of a vector over the basis. Missing ones at the end are 0. */
-export type GramRow = number[];
+export type GramVector = number[];
 
 /** The relative rounding error of a coefficient. */
 const ROUNDING = 1e-13;
@@ -11,8 +11,8 @@ const ROUNDING = 1e-13;
 const SAME = 1e-12;
 
 /** Returns u - factor*v. Rounding residues are set to 0, because they would multiply vectors of arbitrary length. */
-export function minus(u: readonly number[], v: readonly number[], factor = 1): GramRow {
-  const difference: GramRow = [];
+export function minus(u: readonly number[], v: readonly number[], factor = 1): GramVector {
+  const difference: GramVector = [];
   for (let i = 0; i < u.length || i < v.length; i++) {
     const a = u[i] ?? 0;
     const b = factor * (v[i] ?? 0);
@@ -21,7 +21,7 @@ export function minus(u: readonly number[], v: readonly number[], factor = 1): G
   return difference;
 }
 
-export function times(factor: number, u: readonly number[]): GramRow {
+export function times(factor: number, u: readonly number[]): GramVector {
   return u.map((coefficient) => factor * coefficient);
 }
 
@@ -29,7 +29,7 @@ export function times(factor: number, u: readonly number[]): GramRow {
 export const sizeOf = (u: readonly number[]): number => u.reduce((most, a) => Math.max(most, Math.abs(a)), 0);
 
 /** Adds weight*u to `total` in place. */
-export function accumulate(total: GramRow, weight: number, u: readonly number[]): void {
+export function accumulate(total: GramVector, weight: number, u: readonly number[]): void {
   u.forEach((coefficient, i) => (total[i] = (total[i] ?? 0) + weight * coefficient));
 }
 

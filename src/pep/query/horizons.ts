@@ -1,7 +1,7 @@
 /** Finds the horizons to which a claim applies. */
 
 import { freeSymbols } from '../../language/ir/formula.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import { valueIn } from './symbols.js';
 
 /** The horizons that can replace a requested one. */
@@ -11,7 +11,11 @@ const CANDIDATES = [1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50];
  * Returns the requested horizons that are in the theorem's range and satisfy the claim's condition. Each other one is
  * replaced by the next that does.
  */
-export function applicableHorizons({ theorem }: Subject, claim: number, requested: readonly number[]): number[] {
+export function applicableHorizons(
+  { theorem }: TheoremUnderTest,
+  claim: number,
+  requested: readonly number[],
+): number[] {
   const [low, high] = theorem.horizon;
   const { when } = theorem.claims[claim];
   // A condition on anything but the iteration is tested when the PEP is formulated.

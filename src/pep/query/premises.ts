@@ -2,8 +2,8 @@
  * Sorts the assumptions of a claim by the function, set or noise that they are about, for performance estimation.
  *
  * An assumption (a `Requirement`, or need) such as `smooth(L)@each` has the property 'smooth', the constant L, and the
- * subject 'each', which means every component of a finite sum. The subject '' is the objective. A fact is a property
- * with its subject.
+ * target 'each', which means every component of a finite sum. The target '' is the objective. A fact is a property
+ * with its target.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -57,9 +57,9 @@ const NOISE = new Set([
 const COORDINATES: Readonly<Record<string, number>> = { coordinates: 0, 'coordinate-smooth': 1 };
 
 /**
- * Tests whether the subject after the @ is a named function, and not the components, the feasible set or an operator.
+ * Tests whether the target after the @ is a named function, and not the components, the feasible set or an operator.
  */
-const isNamedFunction = (subject: string): boolean => subject !== '' && !/^(each|set|[ABT])$/.test(subject);
+const isNamedFunction = (target: string): boolean => target !== '' && !/^(each|set|[ABT])$/.test(target);
 
 /** Returns the number of blocks of coordinates that a condition needs, which is 3 if it uses ∇_3 f(x). */
 function blocksIn(property: string): number {
@@ -81,9 +81,9 @@ export class Premises {
     readonly symbols: Symbols,
   ) {
     const all = needs.map(asClassCondition);
-    this.needs = all.filter(({ subject }) => !isNamedFunction(subject));
-    const names = [...new Set(all.map(({ subject }) => subject).filter(isNamedFunction))];
-    this.ofNamed = Object.fromEntries(names.map((symbol) => [symbol, all.filter(({ subject }) => subject === symbol)]));
+    this.needs = all.filter(({ target }) => !isNamedFunction(target));
+    const names = [...new Set(all.map(({ target }) => target).filter(isNamedFunction))];
+    this.ofNamed = Object.fromEntries(names.map((symbol) => [symbol, all.filter(({ target }) => target === symbol)]));
   }
 
   /** The properties of each linear map, with their constants. */
@@ -130,7 +130,7 @@ export class Premises {
     const usesOptimum = (this.assumption(need).holds ?? [])
       .flatMap(oraclesIn)
       .some((call) => isQuery(call, 'minimizer', 'minimum'));
-    if (usesOptimum && isNamedFunction(need.subject))
+    if (usesOptimum && isNamedFunction(need.target))
       throw new UnsupportedError(`it assumes ${need.fact}, but x* and f* refer to f alone`);
     if (usesOptimum && isCondition(need.property) && !['minimizer', 'composite'].some((fact) => this.implies(fact)))
       throw new UnsupportedError(`it assumes ${need.fact}, but not that a minimizer exists`);
@@ -164,11 +164,11 @@ export class Premises {
     return counts.find((count) => count > 1) ?? Math.max(1, ...this.needs.map(({ property }) => blocksIn(property)));
   }
 
-  /** Returns the assumptions on the class of the functions with these subjects. */
-  about(...subjects: string[]): Requirement[] {
+  /** Returns the assumptions on the class of the functions with these targets. */
+  about(...targets: string[]): Requirement[] {
     return this.needs.filter(
       (need) =>
-        subjects.includes(need.subject) &&
+        targets.includes(need.target) &&
         ![STRUCTURE, SET, NOISE].some((facts) => facts.has(need.property)) &&
         this.bound(need),
     );

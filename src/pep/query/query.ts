@@ -6,7 +6,7 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { Claim } from '../../simulation/theorem.js';
 import { claimNumber } from '../../simulation/userTestCase.js';
 import type { Declared } from '../functions/noNoise.js';
@@ -60,16 +60,16 @@ export interface ReadQuestion {
  * @throws {@link UnsupportedError} if the claim has no worst case over a class of functions.
  * @throws {@link InstanceError} if the horizon or a symbol is out of range.
  */
-export function readQuestion(subject: Subject, question: WorstCaseQuery): ReadQuestion {
+export function readQuestion(underTest: TheoremUnderTest, question: WorstCaseQuery): ReadQuestion {
   const { horizon, symbols: given = {}, draw, silent } = question;
-  const { theorem, id } = subject;
+  const { theorem, id } = underTest;
   expectHorizon(id, horizon);
   if (!theorem.method) throw new UnsupportedError('the theorem has no `method`');
   if (theorem.problem) throw new UnsupportedError('the theorem is about one function, not a class');
   const { [TAKEN]: stepSize, ...others } = given;
-  const applies = (one: Claim): boolean => appliesAt(readClaim(subject, one), horizon, others);
+  const applies = (one: Claim): boolean => appliesAt(readClaim(underTest, one), horizon, others);
   const index = question.claim ?? (theorem.claims.length > 1 ? Math.max(0, theorem.claims.findIndex(applies)) : 0);
-  const parsed = readClaim(subject, claimNumber(subject, index));
+  const parsed = readClaim(underTest, claimNumber(underTest, index));
   const { claim, usedSymbols, measures } = parsed;
   const { needs, constants } = withoutNoise(parsed, silent);
   const symbols: Record<string, number> = { ...completed(parsed, horizon, { ...constants, ...others }, draw) };

@@ -7,7 +7,7 @@ import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols, keysOfMeasure, previousKey } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { type Assumption, type Requirement, requirement } from '../../problems/assumption.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { Measure } from '../../simulation/measure.js';
 import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
@@ -48,18 +48,18 @@ export interface ReadClaim extends Pick<Theorem, 'method' | 'with' | 'parameters
   readonly previous: boolean;
 }
 
-const cache = new WeakMap<Subject, WeakMap<Claim, ReadClaim>>();
+const cache = new WeakMap<TheoremUnderTest, WeakMap<Claim, ReadClaim>>();
 
-export function readClaim(subject: Subject, claim: Claim): ReadClaim {
-  let claims = cache.get(subject);
-  if (!claims) cache.set(subject, (claims = new WeakMap()));
+export function readClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
+  let claims = cache.get(underTest);
+  if (!claims) cache.set(underTest, (claims = new WeakMap()));
   let parsed = claims.get(claim);
-  if (!parsed) claims.set(claim, (parsed = parseClaim(subject, claim)));
+  if (!parsed) claims.set(claim, (parsed = parseClaim(underTest, claim)));
   return parsed;
 }
 
-function parseClaim(subject: Subject, claim: Claim): ReadClaim {
-  const { theorem, library, id } = subject;
+function parseClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
+  const { theorem, library, id } = underTest;
   const { method, parameters, functions, tight } = theorem;
   const where = `theorem ${id}`;
   const symbolsIn = (formulas: readonly Expr[]): string[] => formulas.flatMap(freeSymbols);
@@ -79,11 +79,14 @@ function parseClaim(subject: Subject, claim: Claim): ReadClaim {
     functions,
     needs,
     assumptionOf,
-    dimensions: () => (dimensions ??= fittingDimensions(subject)),
+    dimensions: () => (dimensions ??= fittingDimensions(underTest)),
     constants: needs.flatMap((need) => constantsOf(need, assumptionOf(need))),
     conditions: theorem.where,
     near: Object.fromEntries(
-      Object.keys(parameters).map((name) => [name, tight.flatMap((testCase) => testCase.parameters?.[name] ?? [])]),
+      Object.keys(parameters).map((name) => [
+        name,
+        tight.flatMap((declaredCase) => declaredCase.parameters?.[name] ?? []),
+      ]),
     ),
     inSteps: new Set(inSteps),
     usedSymbols: new Set([...symbolsIn([claim.right]), ...inSteps]),
@@ -98,9 +101,9 @@ const constantsOf = ({ property, symbols }: Requirement, { constants = [] }: Ass
     return { symbol, is, dimension, isCount: property === 'finite-sum' };
   });
 
-function fittingDimensions(subject: Subject): ReturnType<ReadClaim['dimensions']> {
+function fittingDimensions(underTest: TheoremUnderTest): ReturnType<ReadClaim['dimensions']> {
   try {
-    return symbolDimensions(subject);
+    return symbolDimensions(underTest);
   } catch (error) {
     if (error instanceof BoundlabError) return undefined;
     throw error;

@@ -1,17 +1,17 @@
 /**
  * The initial conditions of a performance estimation problem (PEP): bounds D on the initial distance and Delta on the
- * initial gap. A `GramRow` is a symbolic point, and an `Affine` form is an affine function of the PEP's variables.
+ * initial gap. A `GramVector` is a symbolic point, and an `Affine` form is an affine function of the PEP's variables.
  */
 
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Condition } from '../classes/functionClass.js';
 import { type Functions, summandsOf, termValue } from '../functions/functions.js';
 import { Affine, type GramScalar, Root } from '../gram/affine.js';
-import type { GramRow } from '../gram/gramVector.js';
+import type { GramVector } from '../gram/gramVector.js';
 import { STARTS, type Symbols } from './symbols.js';
 
 /** Returns the optimality gap at a point, including the term h. */
-function gapAt(functions: Functions, x: GramRow): Affine {
+function gapAt(functions: Functions, x: GramVector): Affine {
   const gap = new Affine();
   for (const one of summandsOf(functions)) gap.plus(one.weight, termValue(one, x));
   return functions.h ? gap.plus(1, functions.h.valueAt(x)) : gap;
@@ -22,7 +22,7 @@ export function startConditions(
   usedSymbols: ReadonlySet<string>,
   symbols: Symbols,
   functions: Functions,
-  start: GramRow,
+  start: GramVector,
 ): Condition[] {
   const conditions: Condition[] = [];
   const [distance, gap] = STARTS;
@@ -39,7 +39,7 @@ export function startConditions(
 }
 
 /** Returns D and Delta as variables of the PEP. */
-export function startOf(functions: Functions, start: GramRow): Readonly<Record<string, Scalar>> {
+export function startOf(functions: Functions, start: GramVector): Readonly<Record<string, Scalar>> {
   return startScalars(new Affine().plusInner(1, start.slice(1), start.slice(1)), gapAt(functions, start));
 }
 

@@ -8,7 +8,7 @@ import { dot } from '../../numerics/dot.js';
 import { factorOf } from '../../numerics/sdp/lowRank.js';
 import type { Solution } from '../../numerics/sdp/sdp.js';
 import type { NumericPoint } from '../classes/functionClass.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import { allFunctions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';
 import type { UnknownFunction } from '../functions/unknownFunction.js';
@@ -29,9 +29,9 @@ export interface SolutionCoordinates {
 }
 
 /** @throws {@link UnsupportedError} if no instance attains the worst case. */
-export function coordinatesOf(posed: Posed, solution: Solution): SolutionCoordinates {
-  const { gram, free } = unscaled(posed, solution);
-  const { position, sdp } = posed;
+export function coordinatesOf(pep: FormulatedPep, solution: Solution): SolutionCoordinates {
+  const { gram, free } = unscaled(pep, solution);
+  const { position, sdp } = pep;
   const { order } = sdp;
   const basis = triangularized(factorOf(gram, order));
   const dim = basis[0]?.length ?? 0;
@@ -75,15 +75,15 @@ export interface WorstPoints {
 }
 
 /** @throws {@link UnsupportedError} if the Gram matrix does not belong to a single run, or no instance attains it. */
-export function worstPoints(posed: Posed, solution: Solution): WorstPoints {
-  const { functions, blocks } = posed;
+export function worstPoints(pep: FormulatedPep, solution: Solution): WorstPoints {
+  const { functions, blocks } = pep;
   if (blocks > 1) throw new UnsupportedError('points cannot be constructed for a coordinate-dependent problem');
   if (functions.noise instanceof NoisyGradient)
     throw new UnsupportedError('points cannot be constructed for noise that is modeled only by its moments');
-  const { vectorOf, found } = coordinatesOf(posed, solution);
+  const { vectorOf, found } = coordinatesOf(pep, solution);
   const all = allFunctions(functions).flatMap((one) => found(one).map((point) => ({ one, ...point })));
   // The auxiliary vectors of a matrix inequality are left out, so they add no dimension.
-  const [start, ...vectors] = triangularized([vectorOf(posed.start.slice(1)), ...all.flatMap(({ x, g }) => [x, g])]);
+  const [start, ...vectors] = triangularized([vectorOf(pep.start.slice(1)), ...all.flatMap(({ x, g }) => [x, g])]);
   const points = all.map(({ one: { symbol, chosen }, f }, i): OracleQuery => {
     const [x, g] = vectors.slice(2 * i);
     // For a map T, the PEP's variable is x - T(x).
@@ -94,7 +94,7 @@ export function worstPoints(posed: Posed, solution: Solution): WorstPoints {
 }
 
 /** Undoes the scaling and the homogenization of the variables. */
-function unscaled({ scale, heights }: Posed, { gram, free: found }: Solution): Pick<Solution, 'gram' | 'free'> {
+function unscaled({ scale, heights }: FormulatedPep, { gram, free: found }: Solution): Pick<Solution, 'gram' | 'free'> {
   const free = found.map((value, m) => value * heights[m]);
   if (scale === undefined) return { gram, free };
   const t = free[scale];

@@ -1,7 +1,7 @@
 /**
  * Constructs a function that attains a worst case, simplifies it, and confirms it by running the method.
  *
- * The input is a performance estimation problem (PEP, `Posed`) with its optimal Gram matrix. The function interpolates
+ * The input is a performance estimation problem (PEP, `FormulatedPep`) with its optimal Gram matrix. The function interpolates
  * the points of that solution, and is an instance of a scenario in `scenarios/worst`.
  */
 
@@ -10,15 +10,15 @@ import { sharedArena } from '../../numerics/arena.js';
 import type { Solution } from '../../numerics/sdp/sdp.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Noise, Problem } from '../../problems/problem.js';
-import { comparedRows } from '../../simulation/comparisonRecords.js';
+import { comparisonRecords } from '../../simulation/comparisonRecords.js';
 import { effortOf } from '../../simulation/effort.js';
 import {
   type ComposedInstance,
   type NamedInstance,
   type Precision,
-  type Subject,
   scenarioLabel,
-  type Trial,
+  type TestCase,
+  type TheoremUnderTest,
 } from '../../simulation/experiment.js';
 import { interpretFloat } from '../../simulation/interpret.js';
 import { scenarioNamed } from '../../simulation/registry.js';
@@ -26,7 +26,7 @@ import { TestRunner } from '../../simulation/testRunner.js';
 import { trajectory } from '../../simulation/trajectory.js';
 import { claimNumber, outsideTheorem, ruledOut } from '../../simulation/userTestCase.js';
 import { runLine } from '../../testing/counterexample.js';
-import type { Posed } from '../formulate.js';
+import type { FormulatedPep } from '../formulate.js';
 import type { Functions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';
 import { NoNoise } from '../functions/noNoise.js';
@@ -55,7 +55,7 @@ export interface WorstFunction {
   /** The scenario, such as 'worst/smooth-convex-interpolant', with the noise if components are sampled. */
   readonly scenario: string;
   /** The function as a test case. It is missing if the worst case also chooses stored points or oracle errors. */
-  readonly trial?: Trial;
+  readonly trial?: TestCase;
   /** The command that repeats the run. */
   readonly replay?: string;
 }
@@ -73,64 +73,63 @@ export interface WorstFunctionOptions {
  * @throws {@link UnsupportedError} if the class has no explicit interpolant.
  */
 export function worstFunction(
-  subject: Subject,
-  posed: Posed,
+  underTest: TheoremUnderTest,
+  pep: FormulatedPep,
   solution: Solution,
-  { displayName = subject.id, rough = false }: WorstFunctionOptions = {},
+  { displayName = underTest.id, rough = false }: WorstFunctionOptions = {},
 ): WorstFunction {
   const { value } = solution;
-  const { functions } = posed;
+  const { functions } = pep;
   const { noise, losses, operators, inexact, stored } = functions;
   if (losses) throw new UnsupportedError('worst-case online losses are not implemented');
   if (Object.keys(functions.namedSums).length > 0)
     throw new UnsupportedError('worst-case functions other than f and h are not implemented');
   const isOverSet = functions.h && Object.keys(operators).length > 0 && !Object.values(operators).includes(functions.h);
   if (isOverSet) throw new UnsupportedError('worst-case operators on a feasible set are not implemented');
-  if (posed.blocks > 1) throw new UnsupportedError('coordinate-dependent worst-case functions are not implemented');
+  if (pep.blocks > 1) throw new UnsupportedError('coordinate-dependent worst-case functions are not implemented');
   if (noise instanceof NoisyGradient)
     throw new UnsupportedError('there is no worst-case function for noise that is modeled only by its moments');
-  const { vectorOf, found } = coordinatesOf(posed, solution);
+  const { vectorOf, found } = coordinatesOf(pep, solution);
   const located = Object.keys(operators).length > 0 ? operatorInterpolantOf : interpolantOf;
-  const objective = located(functions, found, vectorOf(posed.start.slice(1)));
-  if (!subject.library.scenarios[objective.scenario])
+  const objective = located(functions, found, vectorOf(pep.start.slice(1)));
+  if (!underTest.library.scenarios[objective.scenario])
     throw new UnsupportedError(`the library has no scenario ${objective.scenario}`);
-  if (inexact || stored) return withoutTestCase(subject, posed, objective, vectorOf);
+  if (inexact || stored) return withoutTestCase(underTest, pep, objective, vectorOf);
   const sampling = noise === 'sampled' ? { scenario: 'noise/uniform-sampling', instance: {} } : noise?.located;
-  const parameters = parametersOf(subject, posed);
-  const trialOf = (instance: unknown): Trial => ({
+  const parameters = parametersOf(underTest, pep);
+  const toTestCase = (instance: unknown): TestCase => ({
     instance: { objective: { ...objective, instance }, ...(sampling && { noise: sampling }) } as ComposedInstance,
     parameters,
   });
-  const target = posed.left(value);
+  const target = pep.left(value);
   const missed = (instance: unknown): number => {
-    const seen = simulated(subject, posed, trialOf(instance));
-    return seen === undefined ? Number.POSITIVE_INFINITY : relativeMiss(posed, target, seen);
+    const seen = simulated(underTest, pep, toTestCase(instance));
+    return seen === undefined ? Number.POSITIVE_INFINITY : relativeMiss(pep, target, seen);
   };
   const { scenario, instance } = objective;
-  const small = rough ? instance : simplified(subject, scenario, instance, missed);
-  const trial = trialOf(small);
-  const inFloats = simulated(subject, posed, trial);
+  const small = rough ? instance : simplified(underTest, scenario, instance, missed);
+  const testCase = toTestCase(small);
+  const inFloats = simulated(underTest, pep, testCase);
   // If the worst case is 0, an excess may be the rounding error of the run.
-  const isBeyond =
-    inFloats && (posed.least ? -1 : 1) * (measured(posed, inFloats) - target) > 2 * LOSS * Math.abs(target);
-  const seen = (isBeyond && simulated(subject, posed, trial, 'precise')) || inFloats;
+  const isBeyond = inFloats && (pep.least ? -1 : 1) * (measured(pep, inFloats) - target) > 2 * LOSS * Math.abs(target);
+  const seen = (isBeyond && simulated(underTest, pep, testCase, 'precise')) || inFloats;
   if (seen === undefined && functions.sum)
     throw new UnsupportedError('the sum of the constructed components is not in its function class');
   // The constants are outside the scenario's ranges, so the method is run directly, without a test case.
-  if (seen === undefined) return withoutTestCase(subject, posed, objective, vectorOf);
+  if (seen === undefined) return withoutTestCase(underTest, pep, objective, vectorOf);
   if (!Number.isFinite(seen.left))
     throw new UnsupportedError('the method leaves the constructed feasible set by more than rounding error');
-  const attained = measured(posed, seen);
+  const attained = measured(pep, seen);
   if (Number.isNaN(attained)) throw new UnsupportedError('both sides of the claim are 0 on the constructed function');
   const { start } = small as { start: readonly number[] };
-  const outside = ruledOut(subject, trial) !== undefined;
+  const outside = ruledOut(underTest, testCase) !== undefined;
   return {
     dimension: start.length,
     simulated: attained,
     start,
-    scenario: scenarioLabel(trial.instance),
-    trial,
-    replay: runLine(displayName, { instance: trial.instance, params: parameters, outside }),
+    scenario: scenarioLabel(testCase.instance),
+    trial: testCase,
+    replay: runLine(displayName, { instance: testCase.instance, params: parameters, outside }),
   };
 }
 
@@ -139,24 +138,24 @@ export function worstFunction(
  * errors.
  */
 function withoutTestCase(
-  subject: Subject,
-  posed: Posed,
+  underTest: TheoremUnderTest,
+  pep: FormulatedPep,
   { scenario, instance }: NamedInstance,
   vectorOf: (row: readonly number[]) => number[],
 ): WorstFunction {
-  const { functions } = posed;
-  const built = scenarioNamed(subject.library, scenario, 'worst function').build(instance) as Problem;
-  const problem = { ...built, stored: functions.stored?.map((row) => vectorOf(row.slice(1))) };
+  const { functions } = pep;
+  const built = scenarioNamed(underTest.library, scenario, 'worst function').build(instance) as Problem;
+  const problem = { ...built, stored: functions.stored?.map((vector) => vectorOf(vector.slice(1))) };
   return {
     dimension: problem.dim,
-    simulated: measured(posed, runDirectly(posed, problem, noiseOf(functions, vectorOf))),
+    simulated: measured(pep, runDirectly(pep, problem, noiseOf(functions, vectorOf))),
     start: problem.start,
     scenario,
   };
 }
 
 /** Evaluates both sides of the claim on a problem in float64, averaged over the sample paths. */
-function runDirectly({ sides }: Posed, problem: Problem, noise: Noise | undefined): Sides {
+function runDirectly({ sides }: FormulatedPep, problem: Problem, noise: Noise | undefined): Sides {
   const arena = sharedArena();
   const { left, right } = sides(floatField, (plan, scope, streams) =>
     arena.during(() => trajectory(plan, problem, scope, interpretFloat({ objective: problem, noise }, arena), streams)),
@@ -172,7 +171,7 @@ function noiseOf({ noise, inexact }: Functions, vectorOf: (row: readonly number[
 }
 
 /** Returns the free parameters and the horizon, and the computed parameters that the caller has overridden. */
-function parametersOf({ theorem }: Subject, { symbols }: Posed): Trial['parameters'] {
+function parametersOf({ theorem }: TheoremUnderTest, { symbols }: FormulatedPep): TestCase['parameters'] {
   const own = Object.entries(theorem.parameters).filter(([name, rule]) => {
     if (rule.kind !== 'formula') return true;
     const usual = valueIn(rule.formula, symbols);
@@ -188,18 +187,18 @@ interface Sides {
 
 /** Evaluates both sides of the claim at the horizon by a run. Returns undefined if the instance is not admissible. */
 function simulated(
-  subject: Subject,
-  { claim: index, symbols }: Posed,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  { claim: index, symbols }: FormulatedPep,
+  testCase: TestCase,
   precision?: Precision,
 ): Sides | undefined {
-  const claim = claimNumber(subject, index);
-  const as = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
+  const claim = claimNumber(underTest, index);
+  const mode = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
   try {
-    if (outsideTheorem(subject, trial) !== undefined) return undefined;
-    const runner = new TestRunner(subject, 1, effortOf({}));
-    const entry = { trial, scenario: scenarioLabel(trial.instance), origin: 'worst' as const };
-    return comparedRows(runner, claim, entry, { run: 0, as, precision, step: symbols.T })[0]?.comparison;
+    if (outsideTheorem(underTest, testCase) !== undefined) return undefined;
+    const runner = new TestRunner(underTest, 1, effortOf({}));
+    const entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'worst' as const };
+    return comparisonRecords(runner, claim, entry, { run: 0, mode, precision, step: symbols.T })[0]?.comparison;
   } catch (error) {
     if (error instanceof InstanceError || error instanceof DefinitionError || error instanceof UnsupportedError)
       return undefined;
@@ -208,15 +207,15 @@ function simulated(
 }
 
 /** Returns the quantity that the PEP maximizes: the left side, the ratio of the sides, or their difference. */
-function measured({ measuredRight, bound }: Posed, { left, right }: Sides): number {
+function measured({ measuredRight, bound }: FormulatedPep, { left, right }: Sides): number {
   if (measuredRight === 'none') return left;
   return measuredRight === 'ratio' ? left / right : left - right + bound;
 }
 
 /** Returns the relative amount by which a run misses the worst case, or has a different bound. */
-function relativeMiss(posed: Posed, target: number, seen: Sides): number {
-  const { bound, measuredRight } = posed;
-  const short = Math.abs(measured(posed, seen) - target) / (Math.abs(target) || 1);
+function relativeMiss(pep: FormulatedPep, target: number, seen: Sides): number {
+  const { bound, measuredRight } = pep;
+  const short = Math.abs(measured(pep, seen) - target) / (Math.abs(target) || 1);
   if (measuredRight !== 'none') return short;
   return Math.max(short, Math.abs(seen.right - bound) / (Math.abs(bound) || 1));
 }
@@ -226,12 +225,12 @@ function relativeMiss(posed: Posed, target: number, seen: Sides): number {
  * unchanged.
  */
 function simplified(
-  subject: Subject,
+  underTest: TheoremUnderTest,
   scenario: string,
   given: unknown,
   missed: (instance: unknown) => number,
 ): unknown {
-  const shape = scenarioNamed(subject.library, scenario, 'worst function').instance;
+  const shape = scenarioNamed(underTest.library, scenario, 'worst function').instance;
   const most = Math.max(LOSS, 1.01 * missed(given));
   if (most > 2 * LOSS) return given;
   let current = given;

@@ -1,6 +1,6 @@
 /**
- * Rewrites a condition for another "subject", which is the function that it is about: f, each component f_i, another
- * function, or an operator. An assumption names its subject after an @, as in `smooth(L)@each`. An "oracle" is a call
+ * Rewrites a condition for another "target", which is the function that it is about: f, each component f_i, another
+ * function, or an operator. An assumption names its target after an @, as in `smooth(L)@each`. An "oracle" is a call
  * of a function in a formula, such as f(x) or ∇f(x).
  */
 
@@ -33,12 +33,12 @@ const mapOracles = (condition: CheckedCondition, replace: (call: Oracle) => Expr
 /**
  * Turns a condition on f into one on each component or on another function, and one on an operator into one on another.
  *
- * @param subject - What follows the @ of an assumption. The empty string and 'set' change nothing.
+ * @param target - What follows the @ of an assumption. The empty string and 'set' change nothing.
  */
-export function aboutSubject(condition: CheckedCondition, subject: string): CheckedCondition {
-  if (subject === '' || subject === 'set') return condition;
-  const of = functionNamed(subject === 'each' ? 'f' : subject);
-  const indices = subject === 'each' ? [reference(COMPONENT)] : of.role === 'loss' ? [NOW] : [];
+export function withTarget(condition: CheckedCondition, target: string): CheckedCondition {
+  if (target === '' || target === 'set') return condition;
+  const of = functionNamed(target === 'each' ? 'f' : target);
+  const indices = target === 'each' ? [reference(COMPONENT)] : of.role === 'loss' ? [NOW] : [];
   return mapOracles(condition, (call) => {
     const isReplaced =
       of.role === 'operator'
@@ -48,9 +48,9 @@ export function aboutSubject(condition: CheckedCondition, subject: string): Chec
   });
 }
 
-/** A condition rewritten for f or the operator A (`plain`), and the subject of the original condition. */
+/** A condition rewritten for f or the operator A (`plain`), and the target of the original condition. */
 export interface PlainCondition {
-  readonly subject: string;
+  readonly target: string;
   readonly plain: CheckedCondition;
 }
 
@@ -60,27 +60,27 @@ export function aboutObjective(condition: CheckedCondition): PlainCondition | un
   const isOfFirst = (call: Oracle): boolean => call.of?.symbol === first.of?.symbol && call.indexCount === 0;
   if (first?.of?.role !== 'other' || ![first, ...others].every(isOfFirst)) return undefined;
   const plain = mapOracles(condition, (call) => call.of && withFunction(call, functionNamed('f')));
-  return { subject: first.of.name, plain };
+  return { target: first.of.name, plain };
 }
 
-/** Undoes `aboutSubject`. */
-export function withoutSubject(condition: CheckedCondition): PlainCondition {
+/** Undoes `withTarget`. */
+export function withoutTarget(condition: CheckedCondition): PlainCondition {
   const calls = oraclesIn(condition);
   const [operator, other] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.symbol : [])));
   if (operator && !other && pointsIn(condition).length > 1) {
     const plain = mapOracles(condition, (call) =>
       call.of?.role === 'operator' ? withFunction(call, functionNamed('A')) : undefined,
     );
-    return { subject: operator, plain };
+    return { target: operator, plain };
   }
   const isOfEach = (call: Oracle): boolean =>
     call.of?.role === 'objective' && oracleIndices(call).some((index) => isVariable(index, COMPONENT));
-  if (!calls.some(isOfEach)) return aboutObjective(condition) ?? { subject: '', plain: condition };
+  if (!calls.some(isOfEach)) return aboutObjective(condition) ?? { target: '', plain: condition };
   // A condition that relates f_i to f is not about each component alone.
   if (calls.some((call) => call.of?.role === 'objective' && call.query !== 'minimum' && !isOfEach(call)))
-    return { subject: '', plain: condition };
+    return { target: '', plain: condition };
   return {
-    subject: 'each',
+    target: 'each',
     plain: mapOracles(condition, (call) => (isOfEach(call) ? withFunction(call, call.of!) : undefined)),
   };
 }

@@ -14,7 +14,7 @@ import { reject } from './field.js';
 /** An inequality that holds for all values of its free variables, with the theorem's names for its constants. */
 export interface Condition extends CheckedCondition {
   /** The function that f, or the operator A, stands for in it: '', 'each', or a name such as 'h' or 'B'. */
-  readonly subject: string;
+  readonly target: string;
   readonly isOnSet: boolean;
   /** Whether it holds for every subgradient, and not only for those that the oracle returns. */
   readonly anySubgradient: boolean;
@@ -97,15 +97,15 @@ type Declared = ReturnType<typeof requirement>;
 /** The constants of each property of the problem. */
 type Facts = Map<string, readonly Expr[]>;
 
-function modeledDefinition({ property, subject, fact }: Declared) {
+function modeledDefinition({ property, target, fact }: Declared) {
   const definition = isCondition(property)
     ? conditionAssumption(property)
     : Object.hasOwn(BUILT_IN, property) && BUILT_IN[property];
   if (!definition || !(definition.holds || table.MODELED_ASSUMPTIONS.includes(property)))
     return reject(`proofs do not model the assumption ${fact}`);
-  if (!['', 'each', 'set', 'h', 'A', 'B', 'T'].includes(subject) || (!definition.holds && subject))
-    reject(`proofs do not model assumptions about ${subject}, as in ${fact}`);
-  if (!subject && table.OF_OPERATORS.includes(property)) reject(`${fact} must name its operator: @A, @B or @T`);
+  if (!['', 'each', 'set', 'h', 'A', 'B', 'T'].includes(target) || (!definition.holds && target))
+    reject(`proofs do not model assumptions about ${target}, as in ${fact}`);
+  if (!target && table.OF_OPERATORS.includes(property)) reject(`${fact} must name its operator: @A, @B or @T`);
   return definition;
 }
 
@@ -155,18 +155,18 @@ function addImpliedFacts(facts: Facts, declared: readonly Declared[]): void {
 function definingConditions(facts: Facts, declared: readonly Declared[]): Map<string, Condition> {
   const conditions = new Map<string, Condition>();
   for (const [fact, values] of facts) {
-    const { property, subject } = declared.find((one) => one.fact === fact) ?? requirement(fact);
+    const { property, target } = declared.find((one) => one.fact === fact) ?? requirement(fact);
     const definition = isCondition(property) ? conditionAssumption(property) : BUILT_IN[property];
     const named = new Map((definition?.constants ?? []).map(({ symbol }, i) => [symbol, values[i]]));
     const name = isCondition(property) ? `assumption${declared.findIndex((one) => one.fact === fact) + 1}` : property;
-    const isOnSet = subject === 'set' || (facts.has('convex@h') && table.ON_FEASIBLE_SET.includes(property));
+    const isOnSet = target === 'set' || (facts.has('convex@h') && table.ON_FEASIBLE_SET.includes(property));
     const inequalities = (definition?.holds ?? [])
       .map((one) => instantiated(one, named))
       .filter(({ holds }) => contains(holds, ({ op }) => op === 'oracle') && holds.args[0]?.type.kind === 'scalar');
     for (const [i, checked] of inequalities.entries())
-      conditions.set(`${name}${i > 0 ? i + 1 : ''}${subject && `@${subject}`}`, {
+      conditions.set(`${name}${i > 0 ? i + 1 : ''}${target && `@${target}`}`, {
         ...checked,
-        subject: subject === 'set' ? '' : subject,
+        target: target === 'set' ? '' : target,
         isOnSet,
         anySubgradient: !isOnSet && table.FOR_EVERY_SUBGRADIENT.includes(property),
         needs: [fact],
@@ -177,26 +177,26 @@ function definingConditions(facts: Facts, declared: readonly Declared[]): Map<st
 
 /** Adds the interpolation conditions and the other consequences of library/interpolation.ts. */
 function addDerivedConditions(conditions: Map<string, Condition>, facts: Facts): void {
-  for (const subject of ['', 'each', 'h'])
+  for (const target of ['', 'each', 'h'])
     for (const { name, needs, holds, isOnSet = false } of table.DERIVED_CONDITIONS) {
-      const [values, key] = [match(needs, subject, facts), subject ? `${name}@${subject}` : name];
-      const used = needs.map((need) => requirement(need).fact + (subject && `@${subject}`));
+      const [values, key] = [match(needs, target, facts), target ? `${name}@${target}` : name];
+      const used = needs.map((need) => requirement(need).fact + (target && `@${target}`));
       if (!values || conditions.has(key)) continue;
       const checked = checkCondition(
         { text: holds, where: name },
         [...values.keys()].filter((one) => one !== COUNT.symbol),
       );
-      conditions.set(key, { ...instantiated(checked, values), subject, isOnSet, anySubgradient: true, needs: used });
+      conditions.set(key, { ...instantiated(checked, values), target, isOnSet, anySubgradient: true, needs: used });
     }
 }
 
 /** Removes the conditions in which x* or f* would have the wrong meaning. */
 function removeInapplicable(conditions: Map<string, Condition>, facts: Facts): void {
   // In a composite problem f* is the minimum of f + h, which the conditions on f alone do not mean.
-  for (const [key, { holds, subject }] of conditions)
+  for (const [key, { holds, target }] of conditions)
     if (
       key !== 'optimality' &&
-      (subject || facts.has('composite')) &&
+      (target || facts.has('composite')) &&
       contains(holds, (part) => isQuery(part, 'minimum'))
     )
       conditions.delete(key);
@@ -207,10 +207,10 @@ function removeInapplicable(conditions: Map<string, Condition>, facts: Facts): v
 }
 
 /** Returns the theorem's constants by the names that some assumptions use, if it has them all. */
-function match(needs: readonly string[], subject: string, facts: ReadonlyMap<string, readonly Expr[]>) {
+function match(needs: readonly string[], target: string, facts: ReadonlyMap<string, readonly Expr[]>) {
   const values = new Map<string, Expr>();
   for (const { fact, symbols } of needs.map(requirement)) {
-    const own = facts.get(subject ? `${fact}@${subject}` : fact);
+    const own = facts.get(target ? `${fact}@${target}` : fact);
     if (!own) return undefined;
     for (const [i, name] of symbols.entries()) values.set(name, own[i]);
   }
@@ -218,8 +218,8 @@ function match(needs: readonly string[], subject: string, facts: ReadonlyMap<str
 }
 
 function nondegenerate(facts: ReadonlyMap<string, readonly Expr[]>, constants: readonly string[]): Expr[] {
-  const first = (properties: readonly string[], subject: string): Expr[] =>
-    properties.flatMap((one) => facts.get(one + subject)?.[0] ?? []);
+  const first = (properties: readonly string[], target: string): Expr[] =>
+    properties.flatMap((one) => facts.get(one + target)?.[0] ?? []);
   // The constant of the PL inequality can be n times that of smoothness along coordinates, and f + h can grow faster than f.
   const isOfOther = facts.has('coordinate-smooth') || facts.has('convex@h');
   const lowerCurvatures = isOfOther ? ['strongly-convex', 'strongly-monotone'] : table.LOWER_CURVATURES;

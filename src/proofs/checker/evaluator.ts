@@ -38,7 +38,7 @@ export interface Environment {
   readonly indices?: ReadonlyMap<Variable, Index>;
   readonly vectors?: ReadonlyMap<Variable, Vector>;
   /** In the condition of an assumption: the function that it is about. */
-  readonly subject?: string;
+  readonly target?: string;
   /** Whether that condition holds for every subgradient, and not only for those that the oracle returns. */
   readonly anySubgradient?: boolean;
   /** In a condition on a random oracle: the answer that it is about. */

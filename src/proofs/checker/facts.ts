@@ -152,20 +152,20 @@ export class Facts {
 
   /** A condition on a random oracle holds for each call that the method makes. */
   private ofCalls(run: SymbolicRun, condition: Condition, args: readonly Node[]): Relation {
-    const { holds, when, subject } = condition;
+    const { holds, when, target } = condition;
     const quantified = quantifiedIn(condition);
     const [call, ...others] = IR.subexpressions(holds).filter(isDraw);
     const variable = quantified[0]?.variable;
     const isSimple =
       quantified.length === 1 && IR.isVariable(call.args[0], variable) && others.every((one) => IR.isSame(one, call));
-    if (!isSimple || when || subject || call.op !== 'oracle' || call.indexCount > 0)
+    if (!isSimple || when || target || call.op !== 'oracle' || call.indexCount > 0)
       return reject(`proofs do not model ${run.text(holds)}`);
     return this.total(condition.needs[0], run, args, ({ calls }) =>
       calls
         .filter(({ expr }) => expr.query === call.query)
         .map(({ point, answer }) => {
           this.expectFeasible(condition, [point]);
-          return run.relation(holds, { vectors: new Map([[variable, point]]), subject, answer });
+          return run.relation(holds, { vectors: new Map([[variable, point]]), target, answer });
         }),
     );
   }
@@ -193,7 +193,7 @@ export class Facts {
 
   private ofPoints(run: SymbolicRun, condition: Condition, args: readonly Node[]): Relation {
     const { k } = this.obligation;
-    const { holds, when, subject } = condition;
+    const { holds, when, target } = condition;
     const [numbers, indices] = [new Map<Variable, Fraction>([[COUNTER, k]]), new Map<Variable, Index>()];
     const [vectors, left] = [new Map<Variable, Vector>(), [...args]];
     for (const { kind, variable } of quantifiedIn(condition)) {
@@ -217,7 +217,7 @@ export class Facts {
     if (left.length > 0) reject(`${run.text(holds)} has fewer free variables`);
     this.expectFeasible(condition, [...vectors.values()]);
     if (mentionsStart(condition)) vectors.set(START, this.initialPoint(run));
-    const env = { numbers, indices, vectors, subject, anySubgradient: condition.anySubgradient };
+    const env = { numbers, indices, vectors, target, anySubgradient: condition.anySubgradient };
     for (const premise of when ? IR.conjuncts(when) : []) {
       if (!(isDeterministic(this.obligation.setting.statement, premise) && run.holds(premise, env)))
         this.expectInvariant(run, premise, env, [...vectors.values()]);

@@ -64,11 +64,11 @@ export class SymbolicRun extends Run {
     const { statement } = this;
     const { role, symbol } = expr.of!;
     const [subscript, other] = oracleIndices(expr);
-    const { subject = '' } = env;
-    const isOfOperator = ['A', 'B', 'T'].includes(subject);
-    if (other || role === 'other' || (subject && (subscript || role !== (isOfOperator ? 'operator' : 'objective'))))
+    const { target = '' } = env;
+    const isOfOperator = ['A', 'B', 'T'].includes(target);
+    if (other || role === 'other' || (target && (subscript || role !== (isOfOperator ? 'operator' : 'objective'))))
       this.unsupported(expr);
-    if (subject) return subject === 'each' ? ['each', STORED] : [statement.assumptions.nameOf(subject)];
+    if (target) return target === 'each' ? ['each', STORED] : [statement.assumptions.nameOf(target)];
     if (role === 'loss') {
       if (statement.inExpectation || !statement.assumptions.has('online-losses')) this.unsupported(expr);
       return [`l ${this.offsetOf(subscript ?? this.unsupported(expr), env)}`];

@@ -22,7 +22,7 @@ import { availableAfter, isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import type { Tuned } from '../../simulation/method.js';
+import type { ConfiguredMethod } from '../../simulation/method.js';
 import type { ArbitrarySequence, CheckedFormulas, Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { type Assumptions, readAssumptions, symbolNamed } from './assumptions.js';
 import { reject } from './field.js';
@@ -404,7 +404,10 @@ function expanded(rule: UpdateRule, expand: Expand): UpdateRule {
 }
 
 /** Two runs of a method from arbitrary points are one run of a rule with a copy of every variable. */
-function twoRuns({ method, with: overrides }: Tuned, checked: CheckedFormulas): Pick<Statement, 'rule' | 'expand'> {
+function twoRuns(
+  { method, with: overrides }: ConfiguredMethod,
+  checked: CheckedFormulas,
+): Pick<Statement, 'rule' | 'expand'> {
   const methodParameter = (name: string): Expr => {
     const text = overrides[name] ?? method.parameters[name][1];
     return withCounter(checked.check(parseExpression({ text, where: `the parameter ${name}` })));

@@ -257,7 +257,7 @@ export class Facts {
       const { own, worker } = run.drawsOf(expr, scope);
       const inner = IR.subexpressions(holds)
         .filter(isDraw)
-        .reduce((all, one) => bind(all, one, answer), bind({ subject: '' }, variable, point));
+        .reduce((all, one) => bind(all, one, answer), bind({ target: '' }, variable, point));
       const index = query === 'compress' && printer.problem.hasWorkerCompressors ? [worker!] : [];
       const premises = condition.isOnSet ? [run.feasible(point)] : [];
       const [mean, bound] = holds.args;
@@ -291,11 +291,11 @@ export class Facts {
     const { run } = this;
     const { printer, numbers, terms, evidence } = run;
     const { problem } = printer;
-    const { holds, when, subject } = condition;
-    const [property, name] = [key.split('@')[0], functionOf(subject)];
-    const component = subject === 'each' ? terms.slot(problem.size) : undefined;
+    const { holds, when, target } = condition;
+    const [property, name] = [key.split('@')[0], functionOf(target)];
+    const component = target === 'each' ? terms.slot(problem.size) : undefined;
     const [left, args, premises, points] = [[...nodes], [] as string[], [] as string[], [] as Value[]];
-    let scope: Bindings = { subject: subject || undefined, component, counts: new Map([[COUNTER, numbers.k]]) };
+    let scope: Bindings = { target: target || undefined, component, counts: new Map([[COUNTER, numbers.k]]) };
     for (const { kind, variable } of quantifiedIn(condition))
       if (kind === 'round') args.push(atom(countText(numbers.k)));
       else if (kind === 'index') {
@@ -331,7 +331,7 @@ export class Facts {
     }
     const isOnSet = condition.isOnSet || (property === 'optimality' && problem.has('feasible-set'));
     if (isOnSet) premises.unshift(...points.map((point) => run.feasible(point)));
-    if (isOnSet) scope = { ...scope, subject };
+    if (isOnSet) scope = { ...scope, target };
     const conditions = when ? IR.conjuncts(when) : [];
     premises.push(...conditions.map((premise) => this.premise(premise, scope)));
     const positive = (): string => {

@@ -316,8 +316,8 @@ export class Problem {
     const { role, symbol } = call.of ?? this.printer.unsupported(call);
     if (role === 'other') this.printer.unsupported(call);
     if (role === 'loss') return ['l', subscript];
-    if (subscript || scope.subject === 'each') return ['each', subscript ?? scope.component];
-    return [this.model.statement.assumptions.nameOf(scope.subject || symbol)];
+    if (subscript || scope.target === 'each') return ['each', subscript ?? scope.component];
+    return [this.model.statement.assumptions.nameOf(scope.target || symbol)];
   }
 
   /** Returns the draw of a call of a random oracle, and the worker that makes the call. */
@@ -376,7 +376,7 @@ export class Problem {
    */
   isZero(call: Call, scope: Scope): boolean {
     if (call.query !== 'value' || this.isSum || this.functionOf(call, scope)[0] !== 'h') return false;
-    return !this.has('feasible-set') || scope.subject !== undefined || this.printer.unsupported(call);
+    return !this.has('feasible-set') || scope.target !== undefined || this.printer.unsupported(call);
   }
 
   call(call: Call, scope: Scope): string {

@@ -35,7 +35,7 @@ export interface Scope {
   /**
    * While an assumption is printed: the function that it is about, and the index i if it is about each component f_i.
    */
-  readonly subject?: string;
+  readonly target?: string;
   readonly component?: string;
   /**
    * While an assumption on a random oracle is printed: the outcome of the oracle's draw, and the worker that calls it.

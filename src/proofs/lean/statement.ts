@@ -29,7 +29,7 @@ const DECLARED_ELSEWHERE = ['bounded-below', 'bounded-set', 'feasible-radius', '
 const ABOUT_INITIAL_POINT = ['sublevel-smooth', 'quadratic-growth', 'nearest-minimizer'];
 
 /** Returns the name of the function that an assumption is about, from the part of its name after the `@`. */
-export const functionOf = (subject: string): string => (subject === '' || subject === 'set' ? 'f' : subject);
+export const functionOf = (target: string): string => (target === '' || target === 'set' ? 'f' : target);
 
 /** Returns the Lean name of the iteration counter k. */
 export const counterOf = ({ model }: Printer): string => model.name(COUNTER, model.statement.rule.notation.counter);
@@ -60,14 +60,14 @@ export const isVarying = (printer: Printer, use: ExprOf<'variable'>): boolean =>
 /** Prints a condition for all values of its free variables. */
 function conditionText(printer: Printer, condition: Condition): string {
   const { model, problem } = printer;
-  const { holds, when, subject, isOnSet } = condition;
+  const { holds, when, target, isOnSet } = condition;
   const bound = (name: string): string => model.name(`bound ${name}`, name);
   const call = IR.subexpressions(holds).find(isDraw);
   const isMean = IR.contains(holds, ({ op }) => op === 'statistic');
   if (isMean && !model.statement.inExpectation) decline('the claim is not about expectations');
-  const hasIndex = subject === 'each' || (call && IR.isQuery(call, 'compress') && problem.hasWorkerCompressors);
+  const hasIndex = target === 'each' || (call && IR.isQuery(call, 'compress') && problem.hasWorkerCompressors);
   const [names, premises] = [[...(hasIndex ? [bound('i')] : []), ...(call && !isMean ? ['ξ'] : [])], [] as string[]];
-  let scope: Scope = { subject, component: bound('i'), worker: bound('i'), outcome: call && 'ξ' };
+  let scope: Scope = { target, component: bound('i'), worker: bound('i'), outcome: call && 'ξ' };
   for (const { kind, variable } of quantifiedIn(condition)) {
     const name = kind === 'round' ? counterOf(printer) : bound(variable.name);
     scope = kind === 'round' ? { ...scope, ...at(count(name)) } : withTerm(scope, variable, name);
@@ -83,9 +83,9 @@ function conditionText(printer: Printer, condition: Condition): string {
 function textbookForm(printer: Printer, fact: string): readonly (readonly [fact: string, text: string])[] | undefined {
   const { model, problem } = printer;
   const { assumptions, inExpectation } = model.statement;
-  const [property, subject = ''] = fact.split('@');
+  const [property, target = ''] = fact.split('@');
   const [x, z, i] = ['y', 'z', 'i'].map((one) => model.name(`bound ${one}`, one));
-  const [name, index] = [functionOf(subject), subject === 'each' ? [i] : []];
+  const [name, index] = [functionOf(target), target === 'each' ? [i] : []];
   const f = (): string => atom(applied(problem.value(name), ...index));
   const g = (): string => atom(applied(problem.gradient(name), ...index));
   const c = (): string => printer.text(assumptions.constantsOf(fact)![0]);
@@ -96,7 +96,7 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
     const names = query === 'compress' && problem.hasWorkerCompressors ? [i, x] : [x];
     return call && forAll(names, `Unbiased ${problem.chanceOf(call)} ${oracle} ${mean()}`);
   };
-  switch (subject === 'set' ? '' : property) {
+  switch (target === 'set' ? '' : property) {
     case 'convex':
       return name === 'h' ? [] : single(`Convex ${f()}`);
     case 'strongly-convex':
@@ -118,7 +118,7 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
       return single(`∀ ${i}, ${problem.gradient('each')} ${i} ${problem.center} = 0`);
     case 'falling':
     case 'isotropic': {
-      if (subject || (property === 'isotropic') !== problem.has('minimizer')) return [];
+      if (target || (property === 'isotropic') !== problem.has('minimizer')) return [];
       const [curvature, offset, base] =
         property === 'falling' ? [`-${c()}`, x, ''] : [c(), `(${x} - ${problem.center})`, `${problem.minimum} + `];
       return [
@@ -230,9 +230,9 @@ function stateAssumptions(printer: Printer): void {
       for (const [name, text] of textbookForm(printer, fact) ?? []) assume(printer, name, text);
   for (const [key, condition] of assumptions.conditions) {
     const [need] = condition.needs;
-    const [name, subject] = key.split('@');
+    const [name, target] = key.split('@');
     const isOwn = name.replace(/\d+$/, '') === need.split('@')[0] || name.startsWith('assumption');
-    const hasTextbookForm = ['convex', 'strongly-convex', 'smooth'].includes(name) && subject !== 'set';
+    const hasTextbookForm = ['convex', 'strongly-convex', 'smooth'].includes(name) && target !== 'set';
     const isStated = isOwn
       ? facts.has(need) && !hasTextbookForm && !DECLARED_ELSEWHERE.includes(name)
       : DEFINITIONS.includes(name);

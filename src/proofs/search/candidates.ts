@@ -45,9 +45,9 @@ const IMPLIED_BY: Readonly<Record<string, string>> = {
 const FOR_VALUES = ['convex', 'strongly-convex', 'weakly-convex', 'descent'];
 
 /** Returns the name of the function that a condition is about. 'each' stands for the components of a finite sum. */
-function functionOf({ holds, subject }: Condition): string {
+function functionOf({ holds, target }: Condition): string {
   const call = IR.subexpressions(holds).find((part) => IR.isQuery(part, 'gradient', 'operator', 'value'));
-  if (subject || call?.op !== 'oracle') return subject || 'h';
+  if (target || call?.op !== 'oracle') return target || 'h';
   return call.indexCount > 0 && call.of!.role === 'objective' ? 'each' : call.of!.symbol;
 }
 
@@ -212,9 +212,9 @@ export class Candidates {
   private instances(key: string, condition: Condition): string[] {
     const { problem, setting } = this.obligation;
     const { conditions, nameOf } = setting.statement.assumptions;
-    const [name, subject] = key.split('@');
+    const [name, target] = key.split('@');
     const has = (other: string): boolean =>
-      conditions.has(subject && !other.includes('@') ? `${other}@${subject}` : other);
+      conditions.has(target && !other.includes('@') ? `${other}@${target}` : other);
     if (IMPLIED_BY[name] && has(IMPLIED_BY[name])) return [];
     const of = nameOf(functionOf(condition));
     const isOptimal = (point: Point): boolean => point.vector === problem.center;

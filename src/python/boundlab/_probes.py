@@ -18,7 +18,7 @@ _HALVINGS = 30
 
 
 class Probes:
-    """Collects the `Measurements` of src/api/diagnose.ts. Of the iterates, only checkpoints are kept as vectors."""
+    """Collects the `TrainingMeasurements` of src/api/diagnose.ts. Only checkpoints are kept as vectors."""
 
     def __init__(self, evaluate: Callable[[Vector], tuple[float, Vector]], epsilon: float) -> None:
         self.evaluate = evaluate

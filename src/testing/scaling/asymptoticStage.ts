@@ -13,11 +13,11 @@ import { UnitError } from '../../language/check/units.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Scale } from '../../problems/scenario.js';
 import { withOnlyClaim } from '../../simulation/applyMutant.js';
-import type { Subject, Trial } from '../../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { claimedHorizons, withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import { TestRunner } from '../../simulation/testRunner.js';
 import type { AsymptoticClaim, Claim } from '../../simulation/theorem.js';
-import type { Refuting } from '../claimResult.js';
+import type { Violation } from '../claimResult.js';
 import { attempt } from '../perturbTestCase.js';
 import { checkDimensions } from '../units.js';
 import type { OrderProfile, OrderResult } from '../verdict.js';
@@ -38,7 +38,11 @@ export interface AsymptoticFinding {
   readonly order: OrderResult;
   readonly reason?: string;
   /** For `violated`: a counterexample to the claim with this constant, and the theorem with only that claim. */
-  readonly violation?: { readonly refuting: Refuting; readonly constant: number; readonly subject: Subject };
+  readonly violation?: {
+    readonly violation: Violation;
+    readonly constant: number;
+    readonly underTest: TheoremUnderTest;
+  };
 }
 
 /** A rising profile is continued up to this level, which is the scale 4^10. */
@@ -56,8 +60,8 @@ const BEYOND_BOX: LevelBudget = { evaluations: 24, work: 1.5e6, longestRun: LONG
 const BEYOND_NUMBERS = 64;
 
 /** Returns the theorem reduced to one explicit claim, with its hypotheses in place of its test ranges. */
-export function explicitSubject(subject: Subject, claim: Claim): Subject {
-  return withOnlyClaim(withHypothesesAsRanges(subject), claim);
+export function withExplicitConstant(underTest: TheoremUnderTest, claim: Claim): TheoremUnderTest {
+  return withOnlyClaim(withHypothesesAsRanges(underTest), claim);
 }
 
 /** Tests one asymptotic claim, and returns whether its constant levels off or grows. */
@@ -79,12 +83,12 @@ class AsymptoticTest {
     private readonly claim: AsymptoticClaim,
     private readonly options: AsymptoticOptions,
   ) {
-    const subject = explicitSubject(runner.subject, claim.claim);
+    const underTest = withExplicitConstant(runner.underTest, claim.claim);
     const named = this.hasMatchingUnits() ? undefined : new Set(freeSymbols(claim.claim.right));
-    const space = new ScalingSpace(subject, { horizons: claimedHorizons(subject.theorem), named });
+    const space = new ScalingSpace(underTest, { horizons: claimedHorizons(underTest.theorem), named });
     this.search = new ProfileSearch(
       space,
-      new RatioMeter(subject, claim, runner.seed),
+      new RatioMeter(underTest, claim, runner.seed),
       runner.seed,
       claim.terms.length,
     );
@@ -108,9 +112,9 @@ class AsymptoticTest {
    * symbol that the bound does not name.
    */
   private hasMatchingUnits(): boolean {
-    if (this.runner.subject.theorem.problem) return false;
+    if (this.runner.underTest.theorem.problem) return false;
     try {
-      checkDimensions(explicitSubject(this.runner.subject, this.claim.withConstant(1)));
+      checkDimensions(withExplicitConstant(this.runner.underTest, this.claim.withConstant(1)));
       return true;
     } catch (error) {
       if (error instanceof UnitError) return false;
@@ -118,11 +122,11 @@ class AsymptoticTest {
     }
   }
 
-  private confirm(constant: number, testCase: Trial): Omit<AsymptoticFinding, 'order'> {
-    const { subject: original, seed, effort } = this.runner;
-    const subject = explicitSubject(original, this.claim.withConstant(constant));
-    const decision = confirmExcess(new TestRunner(subject, seed, effort), subject.theorem.claims[0], testCase);
-    if (decision.outcome === 'violated') return { violation: { refuting: decision.refuting, constant, subject } };
+  private confirm(constant: number, testCase: TestCase): Omit<AsymptoticFinding, 'order'> {
+    const { underTest: original, seed, effort } = this.runner;
+    const underTest = withExplicitConstant(original, this.claim.withConstant(constant));
+    const decision = confirmExcess(new TestRunner(underTest, seed, effort), underTest.theorem.claims[0], testCase);
+    if (decision.outcome === 'violated') return { violation: { violation: decision.violation, constant, underTest } };
     return { reason: decision.outcome === 'unknown' ? decision.reason : undefined };
   }
 
@@ -157,7 +161,7 @@ class AsymptoticTest {
 
   /** Continues the rising profiles beyond the box, and records the trend of each. It stops at the first that grows. */
   private followRisingProfiles(): void {
-    const size = largestNumber(this.search.space.subject.theorem);
+    const size = largestNumber(this.search.space.underTest.theorem);
     // The last maximum times its growth over two levels predicts the maximum two levels later.
     const extrapolated = ({ maxima }: Profile): number =>
       (maxima.at(-1)?.value ?? 0) ** 2 / ((maxima.at(-3)?.value ?? 0) + 1e-300);
@@ -235,7 +239,7 @@ class AsymptoticTest {
       return `the constant has not leveled off at ${rising.direction.label()} = ${end}${this.caveat ? `; ${this.caveat}` : ''}`;
     }
     if (!(this.smallestConstant() > 0)) return 'nothing was tested: no admissible problem gave a positive left side';
-    if (!space.isScalable && !space.subject.theorem.problem)
+    if (!space.isScalable && !space.underTest.theorem.problem)
       return 'the constant levels off on small problems, but no scenario with these assumptions scales to hard ones';
     if (profiles.every(({ direction, maxima }) => direction.key !== HORIZON || maxima.length < 3))
       return 'the conditions of the claim leave too few horizons to show a trend';
@@ -265,7 +269,7 @@ class AsymptoticTest {
     return {
       status,
       constant: this.smallestConstant(),
-      dependsOn: space.subject.theorem.problem ? ['the function', ...space.hidden] : space.hidden,
+      dependsOn: space.underTest.theorem.problem ? ['the function', ...space.hidden] : space.hidden,
       ...(status === 'bounded' && { attained: this.isAttained() }),
       ...(growing && { growth: this.describeGrowth(growing, measurements) }),
       evaluations,

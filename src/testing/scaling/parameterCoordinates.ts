@@ -6,7 +6,7 @@
  */
 import { numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import type { Subject } from '../../simulation/experiment.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { ParameterChoices } from '../../simulation/generateTestCase.js';
 import { type NumericRange, valueAt } from '../../simulation/rangePositions.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
@@ -26,7 +26,7 @@ interface MappedParameter {
  *
  * @param isHidden - Whether a parameter keeps the range of the first level.
  */
-export function parameterCoordinates({ theorem }: Subject, isHidden: (name: string) => boolean) {
+export function parameterCoordinates({ theorem }: TheoremUnderTest, isHidden: (name: string) => boolean) {
   const free = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
     rule.kind === 'formula' ? [] : [{ name, ...mapParameter(name, rule, isHidden(name)) }],
   );

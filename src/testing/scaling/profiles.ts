@@ -7,7 +7,7 @@
  * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
 import { type Stream, stream } from '../../numerics/random.js';
-import type { Trial } from '../../simulation/experiment.js';
+import type { TestCase } from '../../simulation/experiment.js';
 import { attempt } from '../perturbTestCase.js';
 import type { Coordinate, Direction } from './coordinates.js';
 import type { Ratio, RatioMeter } from './ratio.js';
@@ -19,7 +19,7 @@ export const BOX_LEVELS = 5;
 /** The ratio on one test case. */
 export interface Measurement extends Ratio {
   readonly point: Point;
-  readonly testCase: Trial;
+  readonly testCase: TestCase;
   /** The work of one run. */
   readonly cost: number;
   readonly term?: number;
@@ -85,7 +85,7 @@ export class ProfileSearch {
     seed: number,
     termCount = 1,
   ) {
-    this.random = stream(seed, space.subject.id, 'profiles');
+    this.random = stream(seed, space.underTest.id, 'profiles');
     this.profiles = space.directions.flatMap((direction) => {
       const isOptional = space.families.some(({ coordinates }) =>
         coordinates.some(({ key, isOptional }) => key === direction.key && isOptional),

@@ -6,7 +6,7 @@
  */
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { type Comparer, comparer, rowScope } from '../../simulation/compare.js';
-import { buildSetup, floatField, prepare, type Subject, type Trial } from '../../simulation/experiment.js';
+import { buildSetup, floatField, prepare, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import type { Claim } from '../../simulation/theorem.js';
 
 /** The smallest constant C for which a measurement satisfies left <= C*right. */
@@ -53,11 +53,11 @@ export class RatioMeter {
   private readonly terms: readonly Comparer[];
 
   constructor(
-    private readonly subject: Subject,
+    private readonly underTest: TheoremUnderTest,
     private readonly definition: RatioDefinition,
     private readonly seed: number,
   ) {
-    const compile = (claim: Claim): Comparer => comparer(claim, floatField, `theorem ${subject.id}`);
+    const compile = (claim: Claim): Comparer => comparer(claim, floatField, `theorem ${underTest.id}`);
     this.sides = compile(definition.claim);
     this.terms = (definition.terms ?? []).map(compile);
   }
@@ -72,18 +72,18 @@ export class RatioMeter {
    * to grow.
    */
   measure(
-    testCase: Trial,
+    testCase: TestCase,
     purpose: string,
     runs: { readonly target: number; readonly most: number },
     term?: number,
   ): (Ratio & { readonly runs: number }) | undefined {
-    const prepared = prepare(this.subject, testCase, 'float64');
+    const prepared = prepare(this.underTest, testCase, 'float64');
     const { T } = testCase.parameters;
     const run = (index: number): Scope[] => {
       const streams = seededStreams(this.seed, 'scaling', purpose, index);
       const watched = this.isRandom ? streams : watchedStreams(streams, () => (this.isRandom = true));
       const { scope, rows } = prepared.run(watched, [T], true);
-      return rows.map((row) => rowScope(scope, row, floatField));
+      return rows.map((measurements) => rowScope(scope, measurements, floatField));
     };
     const first = run(0);
     const applicable = [...first.keys()].filter((row) => this.sides.applies(first[row]));
@@ -92,7 +92,7 @@ export class RatioMeter {
     const count = !this.isRandom ? 1 : tail === undefined ? runs.target : Math.ceil(TAIL_RUNS / tail);
     if (count > Math.max(runs.target, runs.most)) return undefined;
     const all = [first, ...Array.from({ length: count - 1 }, (_, i) => run(i + 1))];
-    const { minimizer = [], minimum = 0 } = buildSetup(this.subject, testCase.instance).objective ?? {};
+    const { minimizer = [], minimum = 0 } = buildSetup(this.underTest, testCase.instance).objective ?? {};
     const floor = minimum === 0 && minimizer.every((entry) => entry === 0) ? FLOOR.atOrigin : FLOOR.elsewhere;
     const ratios = applicable.map((row) =>
       this.combine(
@@ -106,7 +106,7 @@ export class RatioMeter {
   private tailProbability(scope: Scope): number | undefined {
     const { claim } = this.definition;
     if (claim.quantifier.kind !== 'with-probability') return undefined;
-    const delta = comparer({ ...claim, left: claim.quantifier.delta }, floatField, this.subject.id).left(scope);
+    const delta = comparer({ ...claim, left: claim.quantifier.delta }, floatField, this.underTest.id).left(scope);
     return Math.min(1, TAIL * floatField.toNumber(delta));
   }
 

@@ -3,7 +3,7 @@ import { seededStreams } from '../../numerics/random.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import { linear } from '../../problems/functions/linear.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { prepare, type Subject, type Trial } from '../../simulation/experiment.js';
+import { prepare, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import type { Measure } from '../../simulation/measure.js';
 
 /**
@@ -11,7 +11,7 @@ import type { Measure } from '../../simulation/measure.js';
  *
  * @param testCase - A test case in one dimension that starts at 1. Its objective is replaced.
  */
-export function measureStepSizes(subject: Subject, testCase: Trial): number[] | undefined {
+export function measureStepSizes(underTest: TheoremUnderTest, testCase: TestCase): number[] | undefined {
   const positions: number[] = [];
   const position: Measure = {
     ...{ title: 'position', symbol: 'position', dimension: 'X', latex: 'x' },
@@ -26,7 +26,7 @@ export function measureStepSizes(subject: Subject, testCase: Trial): number[] | 
     ...setup,
     objective: { ...setup.objective!, objective: linear([1]) },
   });
-  const observed = { ...subject, theorem: { ...subject.theorem, measures: [position] } };
+  const observed = { ...underTest, theorem: { ...underTest.theorem, measures: [position] } };
   prepare(observed, testCase, 'float64', onLine).run(seededStreams('step sizes'), [testCase.parameters.T], true);
   const steps = positions.slice(1).map((next, k) => positions[k] - next);
   return steps.every((step) => step > 0 && Number.isFinite(step)) ? steps : undefined;

@@ -6,7 +6,7 @@
  */
 import type { Stream } from '../../numerics/random.js';
 import type { GeneratorForm, InstanceGenerator } from '../../problems/generators.js';
-import type { Subject, Trial } from '../../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { admissible, chooseParameters } from '../../simulation/generateTestCase.js';
 import { withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import type { NumericRange } from '../../simulation/rangePositions.js';
@@ -17,7 +17,7 @@ const MAX_COUNT = 1024;
 const DIGITS = 3;
 
 export interface Proposal {
-  readonly testCase: Trial;
+  readonly testCase: TestCase;
   /** The values of each number or array whose range is unbounded. */
   readonly values: ReadonlyMap<string, readonly number[]>;
   /** The product of the integer parameters that were moved, which may multiply the work of a run. */
@@ -29,7 +29,12 @@ type Move = (value: number, range: Pick<NumericRange, 'low' | 'high' | 'isIntege
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
 
 /** Returns a neighbor whose distances are between 10^-decades and 10^decades, or undefined if it violates a hypothesis. */
-export function proposeUnbounded(subject: Subject, from: Trial, decades: number, random: Stream): Proposal | undefined {
+export function proposeUnbounded(
+  underTest: TheoremUnderTest,
+  from: TestCase,
+  decades: number,
+  random: Stream,
+): Proposal | undefined {
   const values = new Map<string, number[]>();
   let count = 1;
   const drawFactor = (): number => {
@@ -56,14 +61,14 @@ export function proposeUnbounded(subject: Subject, from: Trial, decades: number,
     };
   };
 
-  const { theorem } = subject;
+  const { theorem } = underTest;
   const { own, objective } = from.instance;
   const instance = { ...from.instance };
   if (theorem.instance) instance.own = moveFields(theorem.instance, own, moveFor);
   if (theorem.problem && objective)
     instance.objective = { ...objective, instance: moveFields(theorem.problem.instance, objective.instance, moveFor) };
 
-  const wide = withHypothesesAsRanges(subject);
+  const wide = withHypothesesAsRanges(underTest);
   const fixed: Record<string, number> = {};
   const choices: Record<string, (range: NumericRange) => number> = {};
   for (const [name, value] of Object.entries(from.parameters))

@@ -10,9 +10,9 @@ import { references } from '../../language/ir/traverse.js';
 import { allNodes, type Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { fail, type Source, wholeSpan } from '../../language/syntax/source.js';
+import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import { closureOfNames } from '../../problems/facts.js';
 import { splitList } from '../../simulation/parameterRules.js';
-import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import { checkNumbers, printed, solveFor } from './scalars.js';
 
 /** A property with a formula for each of its constants. */
@@ -20,7 +20,7 @@ export interface Property {
   readonly name: string;
   readonly constants: readonly Expr[];
   /** What follows the @, such as 'each'. */
-  readonly subject?: string;
+  readonly target?: string;
 }
 
 /** Other names of properties. */
@@ -41,7 +41,7 @@ const propertyNamed = (phrase: string): string | undefined => {
 
 /** Parses `smooth(2L)@each` or `L-smooth`. A property that the library does not have may be the user's own. */
 export function parseProperty(source: Source, rename: (source: Source) => string, counter?: string): Property {
-  const [, spelled, subject] = /^(.*?)(?:\s*@(\w+))?$/s.exec(source.text.trim())!;
+  const [, spelled, target] = /^(.*?)(?:\s*@(\w+))?$/s.exec(source.text.trim())!;
   const constant = (text: string): Expr => {
     const node = parseExpression({ ...source, text: rename({ ...source, text }) });
     for (const part of counter ? allNodes(node) : []) expectConstant(part, counter!);
@@ -52,7 +52,7 @@ export function parseProperty(source: Source, rename: (source: Source) => string
   for (let hyphen = spelled.indexOf('-'); !builtIn && hyphen > 0; hyphen = spelled.indexOf('-', hyphen + 1)) {
     const [prefix, name] = [spelled.slice(0, hyphen), propertyNamed(spelled.slice(hyphen + 1))];
     const isWord = (/^[a-z-]{2,}$/i.test(prefix) && !Object.hasOwn(GREEK, prefix)) || /\s(is|are|and)\s|,/.test(prefix);
-    if (name && !isWord) return { name, constants: [constant(prefix)], subject };
+    if (name && !isWord) return { name, constants: [constant(prefix)], target };
   }
   if (!phrase || (!builtIn && /\s/.test(phrase.trim())))
     fail(
@@ -60,7 +60,7 @@ export function parseProperty(source: Source, rename: (source: Source) => string
       'this is not an assumption that boundlab knows',
       'Give one property of the objective at a time, without other words, such as convex, L-smooth or bounded-variance(sigma^2), or a formula such as |∇f(x)| <= G. `boundlab builtins` lists the properties.',
     );
-  return { name: builtIn || phrase.trim(), constants: args?.trim() ? splitList(args).map(constant) : [], subject };
+  return { name: builtIn || phrase.trim(), constants: args?.trim() ? splitList(args).map(constant) : [], target };
 }
 
 /** Rejects the σ_t of an assumption, whose subscript would otherwise be read as part of its name. */
@@ -82,7 +82,7 @@ export const withoutRepeats = (all: readonly (Property | string)[]): (Property |
       !all.some((other) => typeof other !== 'string' && other.constants.length > 0 && factOf(other) === factOf(one)),
   );
 
-const factOf = ({ name, subject }: Property): string => (subject ? `${name}@${subject}` : name);
+const factOf = ({ name, target }: Property): string => (target ? `${name}@${target}` : name);
 
 /** Tests whether a property is about stochastic gradients. One that the library does not have may be. */
 export const mayBeNoise = ({ name }: Property): boolean => (ownValue(library, name)?.axis ?? 'noise') === 'noise';
@@ -104,8 +104,8 @@ export interface ConstantSetting {
   readonly isUsed: (name: string) => boolean;
 }
 
-const spelling = ({ name, subject }: Property, constants: readonly string[]): string =>
-  `${name}${constants.length > 0 ? `(${constants.join(', ')})` : ''}${subject ? `@${subject}` : ''}`;
+const spelling = ({ name, target }: Property, constants: readonly string[]): string =>
+  `${name}${constants.length > 0 ? `(${constants.join(', ')})` : ''}${target ? `@${target}` : ''}`;
 
 /** Returns a property with the author's formulas, such as 'bounded-variance(sigma^2)'. */
 export const describeProperty = (property: Property): string => spelling(property, property.constants.map(printed));

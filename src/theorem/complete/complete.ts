@@ -17,7 +17,7 @@ import { isReserved } from '../../language/ir/symbols.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
 import { fail, spanText, wholeSpan } from '../../language/syntax/source.js';
-import { type Method, methodOf, type Tuned } from '../../simulation/method.js';
+import { type ConfiguredMethod, type Method, methodOf } from '../../simulation/method.js';
 import { RATE } from '../asymptotics.js';
 import { canonicalName } from '../declarations.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
@@ -254,7 +254,7 @@ class Completion {
     const { claims, roles } = this.parsed;
     const isRandom = claims.some((claim) => allNodes(claim).some(isRandomQuantity));
     const mayAssumeMore = Object.values(this.spec.claims ?? {}).some(({ assumes }) => assumes !== undefined);
-    const isSum = properties.some(({ name, subject }) => name === 'finite-sum' || subject === 'each');
+    const isSum = properties.some(({ name, target }) => name === 'finite-sum' || target === 'each');
     return {
       hasNoise: this.hasNoise || properties.some(mayBeNoise) || isRandom || mayAssumeMore,
       isOnline: properties.some(({ name }) => isAboutLosses(name)) || (!isSum && hasRounds(this.lines.nodes, roles)),
@@ -328,7 +328,7 @@ class Completion {
     ]);
     const formulas: Record<string, string> = {
       ...Object.fromEntries(defaults),
-      ...(this.spec.method as Partial<Tuned> | undefined)?.with,
+      ...(this.spec.method as Partial<ConfiguredMethod> | undefined)?.with,
     };
     const used = this.rule
       ? partsOf(this.rule).flatMap((part) =>

@@ -112,7 +112,7 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
   if (drawnUpTo) expectAllComponents(drawnUpTo, all, usage);
   if (sampling && !all.some(mayBeNoise)) {
     const hasComponents =
-      sampling === 'component' || facts.has('finite-sum') || all.some(({ subject }) => subject === 'each');
+      sampling === 'component' || facts.has('finite-sum') || all.some(({ target }) => target === 'each');
     if (!hasComponents)
       fail(
         usage.span,
@@ -137,7 +137,7 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
   if (needed && !isDefined) add(solutionOf(calls));
   // No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set.
   const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
-  return all.map((one) => (isOnSet && one.name === 'lipschitz' && !one.subject ? { ...one, subject: 'set' } : one));
+  return all.map((one) => (isOnSet && one.name === 'lipschitz' && !one.target ? { ...one, target: 'set' } : one));
 }
 
 /** Returns the assumption that defines x*: it is a minimizer, a fixed point of the map T, or a zero of an operator. */
@@ -167,18 +167,18 @@ function expectAllComponents(last: Node, properties: readonly Property[], { isDe
 
 /** Reads `monotone` as `monotone@A` if A is the only operator of the method. */
 function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'oracle'>[], usage: Usage): Property[] {
-  const [subject, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.symbol : [])));
-  if (usage.rule && calls.length === 0 && given.some((one) => !one.subject && OF_OPERATORS.includes(one.name)))
+  const [target, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.symbol : [])));
+  if (usage.rule && calls.length === 0 && given.some((one) => !one.target && OF_OPERATORS.includes(one.name)))
     fail(
       usage.span,
       'an assumption is about an operator, but the method applies none',
       'Call the operator A, B or T, and write its argument in parentheses: T(x).',
     );
-  if (subject === undefined || another !== undefined) return [...given];
+  if (target === undefined || another !== undefined) return [...given];
   const hasObjective = calls.some(({ of }) => of?.role === 'objective');
   return given.map((one) => {
     const name = one.name === 'lipschitz' && !hasObjective ? 'lipschitz-operator' : one.name;
-    return !one.subject && OF_OPERATORS.includes(name) ? { ...one, name, subject } : one;
+    return !one.target && OF_OPERATORS.includes(name) ? { ...one, name, target } : one;
   });
 }
 

@@ -161,7 +161,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     ...assumptions.flatMap(constantsOf),
   ];
   const functions = assumptions
-    .flatMap((one) => (typeof one === 'string' ? requirement(one) : one).subject ?? [])
+    .flatMap((one) => (typeof one === 'string' ? requirement(one) : one).target ?? [])
     .filter((name) => !['', 'each', 'set', 'f'].includes(name));
   const bounded = boundedSymbols(relations);
 

@@ -311,7 +311,7 @@ function withSmoothness(
     const isBoundedBelow =
       consequencesOf(properties).has('convex') ||
       properties.some(
-        ({ name, subject, constants }) => name === 'weakly-convex' && !subject && constants.map(printed).join() === L,
+        ({ name, target, constants }) => name === 'weakly-convex' && !target && constants.map(printed).join() === L,
       );
     return isBoundedBelow ? { ...one, name: 'smooth' } : `f(y) <= f(x) + <∇f(x), y - x> + (${L})/2*|y - x|^2`;
   });

@@ -1,9 +1,9 @@
 /** Runs boundlab in web workers, and provides hooks that send it requests. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { Latest } from '../latest.js';
 import type { AskAnswer, AskRequest, AskStage } from '../session/askProtocol.js';
 import type { Failure, LiveAnswer, Ready, Reply, Request } from '../session/protocol.js';
-import { Latest } from '../latest.js';
 import { engineScript } from './assets.js';
 
 type WorkerRequest = Request | AskRequest;

@@ -1,10 +1,10 @@
 /** Assembles the data of the report from theorems and their verdicts. */
 
-import { learningRates, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
+import { areasOf, familyOf } from '../../api/catalog/areas.js';
 import type { Findable } from '../../api/catalog/findable.js';
 import { findables } from '../../api/catalog/findables.js';
+import { learningRates, SHAPES, type ShapeOptions } from '../../diagnostics/schedules/shapes.js';
 import { Session } from '../session/session.js';
-import { areasOf, familyOf } from '../../api/catalog/areas.js';
 import { comparisons } from './compared.js';
 import { REPORT_SCHEMA, type ReportData, type ScheduleShape, type TheoremEntry } from './data.js';
 import { frontOf } from './front.js';

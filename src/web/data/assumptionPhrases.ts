@@ -1,11 +1,11 @@
 /** The English phrase for each assumption, from which the sentence before a formula is built. */
 
 /** The grammatical subject: the objective, the stochastic gradient, a direction, an operator, and so on. */
-export type PhraseSubject = 'f' | 'g' | 'd' | 'A' | 'C' | 'W' | 'X' | 'losses';
+export type PhraseTarget = 'f' | 'g' | 'd' | 'A' | 'C' | 'W' | 'X' | 'losses';
 
 /** A phrase such as "be L-smooth". #1 and #2 stand for the constants. A phrase with `of` needs no verb. */
 export type AssumptionPhrase = readonly [
-  about: PhraseSubject,
+  about: PhraseTarget,
   verb: 'be' | 'have' | 'satisfy' | 'of' | 'let',
   text: string,
 ];

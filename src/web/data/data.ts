@@ -4,13 +4,13 @@
  * experiment that measures a theorem's rate.
  */
 
+import type { Area } from '../../api/catalog/areas.js';
+import type { ReproductionPlot } from '../../plots/reproduction.js';
 import type { Stage } from '../../simulation/theorem.js';
 import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
-import type { ReproductionPlot } from '../../plots/reproduction.js';
 import type { IterationsToTarget } from '../session/iterationsToTarget.js';
 import type { Curve } from '../session/picture.js';
 import type { LiveAnswer } from '../session/protocol.js';
-import type { Area } from '../../api/catalog/areas.js';
 
 export const REPORT_SCHEMA = 'boundlab/report@2';
 

@@ -1,13 +1,13 @@
 /** Precomputes the figure of the front page: gradient descent on its worst-case function. */
 
+import { type Series, seriesOf } from '../../api/seriesData.js';
 import { DefinitionError } from '../../common/errors.js';
+import { mathml } from '../../common/mathml.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
-import { underTest } from '../../simulation/experiment.js';
+import { theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { pictureOf } from '../session/picture.js';
-import { type Series, seriesOf } from '../../api/seriesData.js';
 import type { Frame, Front } from './data.js';
-import { mathml } from '../../common/mathml.js';
 import { rounded, roundedPicture } from './rounded.js';
 
 const THEOREM = 'gd/convex-last-iterate-exact';
@@ -35,18 +35,18 @@ export function frontOf(library: Library): Front | undefined {
  * quadratic. Both are simulated, and the one with the larger ratio measured/bound is shown.
  */
 function frameOf(h: number, library: Library): Frame {
-  const about = underTest(THEOREM, library.theorems[THEOREM], library);
-  const trials = [1 / (2 * STEPS * h + 1), 2].map((kink) => ({
+  const underTest = theoremUnderTest(THEOREM, library.theorems[THEOREM], library);
+  const testCases = [1 / (2 * STEPS * h + 1), 2].map((kink) => ({
     instance: { objective: { scenario: 'convex/huber', instance: { L: 1, kink, start: 1 } } },
     parameters: { h, T: STEPS },
   }));
-  const seriesAt = (id: string, { instance, parameters }: (typeof trials)[number]): Series =>
+  const seriesAt = (id: string, { instance, parameters }: (typeof testCases)[number]): Series =>
     seriesOf(id, library.theorems[id], library, { instance, params: parameters, outside: true });
-  const largestRatio = (trial: (typeof trials)[number]): number => Math.max(...seriesAt(THEOREM, trial).ratio);
-  const trial = trials.reduce((a, b) => (largestRatio(b) > largestRatio(a) * (1 + 1e-9) ? b : a));
-  const { outside, bound, measured } = seriesAt(THEOREM, trial);
-  const worst = seriesAt(EXACT, trial).bound;
-  const picture = pictureOf(about, trial, 1, false);
+  const largestRatio = (testCase: (typeof testCases)[number]): number => Math.max(...seriesAt(THEOREM, testCase).ratio);
+  const testCase = testCases.reduce((a, b) => (largestRatio(b) > largestRatio(a) * (1 + 1e-9) ? b : a));
+  const { outside, bound, measured } = seriesAt(THEOREM, testCase);
+  const worst = seriesAt(EXACT, testCase).bound;
+  const picture = pictureOf(underTest, testCase, 1, false);
   if (picture?.kind !== 'curve')
     throw new DefinitionError({
       where: THEOREM,

@@ -1,19 +1,20 @@
 /** Summarizes a theorem for the lists of the page. */
+
+import { familyOf } from '../../api/catalog/areas.js';
+import { selfContainedStatement } from '../../api/catalog/listEntry.js';
+import { verdictStatus } from '../../api/verdictStatus.js';
+import { mathml } from '../../common/mathml.js';
+import { mathText } from '../../common/mathText.js';
 import { tierOf } from '../../library/loadTheorem.js';
 import { requirement } from '../../problems/assumption.js';
 import { citation, workText } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
-import { selfContainedStatement } from '../../api/catalog/listEntry.js';
-import { verdictStatus } from '../../format/explain.js';
-import { mathText } from '../../common/mathText.js';
 import { ablationLabel } from './ablationLabels.js';
-import { familyOf } from '../../api/catalog/areas.js';
 import { type FunctionSetting, firstClaim, type State, type TheoremSummary } from './data.js';
 import { displayedClaim } from './displayedClaim.js';
 import type { ReportInput } from './input.js';
-import { mathml } from '../../common/mathml.js';
 import { prose } from './prose.js';
 import { publishedOf } from './published.js';
 import { rounded } from './rounded.js';

@@ -1,7 +1,7 @@
 /** Renders a Jupyter notebook with its saved outputs as HTML. */
 
-import type { RenderedNotebook } from './data.js';
 import { escaped } from '../../common/escaped.js';
+import type { RenderedNotebook } from './data.js';
 import { markdown } from './markdown.js';
 
 /** The part of Jupyter's file format that is used here. */

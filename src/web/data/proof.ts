@@ -1,10 +1,10 @@
 /** Typesets a stored proof for the page. */
 
+import { mathml } from '../../common/mathml.js';
 import { proofLatex } from '../../proofs/latex.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { ProofEntry } from './data.js';
-import { mathml } from '../../common/mathml.js';
 import { typesetText } from './typesetText.js';
 
 /** Typesets the proof of a claim, with the region for which it was verified. */

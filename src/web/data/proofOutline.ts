@@ -1,5 +1,6 @@
 /** Builds the short outline of a proof that a theorem's page shows. */
 
+import { mathml } from '../../common/mathml.js';
 import { ownValue } from '../../common/suggestions.js';
 import { isPointName } from '../../language/check/measure.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
@@ -11,7 +12,6 @@ import { Typesetter } from '../../simulation/claimLatex.js';
 import { variableFor } from '../../simulation/describe.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { WhyEntry } from './data.js';
-import { mathml } from '../../common/mathml.js';
 import { type Outline, outlineOf } from './outline.js';
 import { typesetText } from './typesetText.js';
 

@@ -1,10 +1,10 @@
 /** Typesets a user's query in the same way as a theorem of the handbook. */
 
-import type { Subject } from '../../simulation/experiment.js';
+import { mathml } from '../../common/mathml.js';
+import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { QueryStatement } from '../session/askProtocol.js';
 import { citedLatex, symbolGlossary } from './cited.js';
 import { displayedClaim } from './displayedClaim.js';
-import { mathml } from '../../common/mathml.js';
 import { sentenceOf } from './sentence.js';
 import { descriptionOf, unexplained } from './symbols.js';
 import { typesetText } from './typesetText.js';
@@ -14,7 +14,7 @@ export function queryStatement({
   theorem,
   library,
   id,
-}: Subject): Pick<QueryStatement, 'sentence' | 'terms' | 'here' | 'latex'> {
+}: TheoremUnderTest): Pick<QueryStatement, 'sentence' | 'terms' | 'here' | 'latex'> {
   const [claim] = theorem.claims;
   const displayed = displayedClaim(theorem, claim);
   const sentence = sentenceOf(theorem, claim, library);

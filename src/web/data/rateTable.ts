@@ -8,11 +8,12 @@
  * there is one.
  */
 
+import { areasOf, DISTRIBUTED, familyOf } from '../../api/catalog/areas.js';
+import { mathml } from '../../common/mathml.js';
 import { freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import { requirement } from '../../problems/assumption.js';
-import { areasOf, DISTRIBUTED, familyOf } from '../../api/catalog/areas.js';
 import {
   type BoundOfClass,
   formulasIn,
@@ -26,7 +27,6 @@ import {
 import type { Known, KnownBest, KnownBound, KnownCell, KnownClass, KnownLimit } from './data.js';
 import type { ReportInput } from './input.js';
 import { type LowerBound, lowerBounds } from './limits.js';
-import { mathml } from '../../common/mathml.js';
 import { prose } from './prose.js';
 import { tunedBound } from './tuned.js';
 import { isOfRounding } from './typeset.js';

@@ -8,10 +8,12 @@ const MAX_RELATED = 8;
 
 /** Returns the ids of related theorems, such as the classical and the tight version of a bound. */
 export function relatedTo(id: string, ids: readonly string[], { theorems }: Library): string[] {
-  return ids.filter((other) => other !== id && sameSubject(theorems[id], theorems[other])).slice(0, MAX_RELATED);
+  return ids
+    .filter((other) => other !== id && sameMethodAndSetting(theorems[id], theorems[other]))
+    .slice(0, MAX_RELATED);
 }
 
-function sameSubject(one: Theorem, other: Theorem): boolean {
+function sameMethodAndSetting(one: Theorem, other: Theorem): boolean {
   if (!one.method || one.method.title !== other.method?.title) return false;
   const lefts = new Set(other.claims.map(({ left }) => formulaText(left)));
   return one.claims.some(({ left }) => lefts.has(formulaText(left)));

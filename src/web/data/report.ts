@@ -1,18 +1,18 @@
 /** The use case `report`: the data of the handbook page. */
 
-import { InstanceError } from '../../common/errors.js';
-import type { Library } from '../../simulation/registry.js';
-import type { Verdict } from '../../testing/verdict.js';
 import type { Findable } from '../../api/catalog/findable.js';
 import { type Control, reporter } from '../../api/control.js';
 import { readingOrders } from '../../api/handbook.js';
+import type { WorkPlan } from '../../api/tasks.js';
+import { InstanceError } from '../../common/errors.js';
+import type { Library } from '../../simulation/registry.js';
+import type { Verdict } from '../../testing/verdict.js';
 import { reportData, searchTexts, theoremEntries } from './assemble.js';
 import type { LeanFiles, RenderedNotebook, ReportData, TheoremEntry } from './data.js';
 import type { ReportInput } from './input.js';
 import { leanFiles } from './leanFiles.js';
 import { type Notebook, renderNotebook } from './notebook.js';
 import { reasonsIn } from './reasons.js';
-import type { WorkPlan } from '../../api/tasks.js';
 
 /** The theorems of a report, and the results of checking them. */
 export interface CheckedTheorems {

@@ -4,6 +4,7 @@
  * hypothesis it states, so that the page can link the piece to its ablation.
  */
 
+import { toLatex } from '../../api/formulas.js';
 import { unfold } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts, isApply, isLiteral } from '../../language/ir/traverse.js';
@@ -16,8 +17,7 @@ import { statedAssumption } from '../../problems/statedAssumption.js';
 import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
 import { type Library, lookUpAssumption, rules } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
-import { toLatex } from '../../api/formulas.js';
-import { type AssumptionPhrase, PHRASES, type PhraseSubject } from './assumptionPhrases.js';
+import { type AssumptionPhrase, PHRASES, type PhraseTarget } from './assumptionPhrases.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';
 
@@ -97,7 +97,7 @@ interface Clause extends SentencePart {
   readonly verb: AssumptionPhrase[1];
 }
 
-const SUBJECTS: Readonly<Record<PhraseSubject, string>> = {
+const SUBJECTS: Readonly<Record<PhraseTarget, string>> = {
   f: '$f$',
   g: '$g$',
   d: '$d_k$',
@@ -110,7 +110,7 @@ const SUBJECTS: Readonly<Record<PhraseSubject, string>> = {
 
 function clauseFor(text: string, library: Library, typesetter: Typesetter): Clause {
   const needed = requirement(text);
-  const { property, subject } = needed;
+  const { property, target } = needed;
   const assumption = lookUpAssumption(library, needed, text);
   if (!Object.hasOwn(PHRASES, property)) {
     const { latex, definition } = statedAssumption(assumption, needed);
@@ -126,9 +126,9 @@ function clauseFor(text: string, library: Library, typesetter: Typesetter): Clau
   const symbols = (assumption.constants ?? []).map(({ symbol }, i) => needed.symbols[i] ?? symbol);
   const withSymbols = description.replaceAll(/#(\d)/g, (_, number) => typesetter.symbol(symbols[Number(number) - 1]));
   return {
-    about: subject === 'each' ? 'each $f_i$' : about === 'A' && subject ? `the operator $${subject}$` : SUBJECTS[about],
+    about: target === 'each' ? 'each $f_i$' : about === 'A' && target ? `the operator $${target}$` : SUBJECTS[about],
     verb,
-    text: `${withSymbols}${subject === 'set' ? ' on $X$' : ''}`,
+    text: `${withSymbols}${target === 'set' ? ' on $X$' : ''}`,
     drops: property,
   };
 }

@@ -4,9 +4,9 @@
  */
 
 import stored from '../../../theorems/rates.json' with { type: 'json' };
-import { idOf } from '../../library/loadTheorem.js';
-import { problemParts } from '../../format/reproduction.js';
 import type { Reproduction } from '../../api/reproduce.js';
+import { problemParts } from '../../format/reproduction.js';
+import { idOf } from '../../library/loadTheorem.js';
 import type { RateEntry } from './data.js';
 import type { ReportInput } from './input.js';
 import { withDigits } from './rounded.js';

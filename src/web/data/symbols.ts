@@ -3,6 +3,7 @@
  * symbol for a quantity observed in a run, such as `gap`.
  */
 
+import { mathml } from '../../common/mathml.js';
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { requirement } from '../../problems/assumption.js';
@@ -10,7 +11,6 @@ import { Typesetter } from '../../simulation/claimLatex.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { SymbolEntry } from './data.js';
 import type { DisplayedClaim } from './displayedClaim.js';
-import { mathml } from '../../common/mathml.js';
 import { prose } from './prose.js';
 import type { SentencePart } from './sentence.js';
 import { parameterLatex } from './typeset.js';

@@ -4,6 +4,8 @@
  * a counterexample to the theorem without the hypothesis `drops`. An extreme is a claim about the exact worst case.
  */
 
+import { mathml } from '../../common/mathml.js';
+import { insensitiveConstantsText } from '../../format/evidence.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
@@ -18,7 +20,6 @@ import { standingOf } from '../../simulation/standing.js';
 import { informativeFromOf } from '../../simulation/statement.js';
 import { applyChange, type Claim, type Mutant, type Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
-import { insensitiveConstantsText } from '../../format/evidence.js';
 import type { Session } from '../session/session.js';
 import { ablationLabel } from './ablationLabels.js';
 import { citedLatex } from './cited.js';
@@ -37,7 +38,6 @@ import { displayedClaim } from './displayedClaim.js';
 import { initialFigure } from './initialFigure.js';
 import type { ReportInput } from './input.js';
 import { listed } from './listed.js';
-import { mathml } from '../../common/mathml.js';
 import { proofEntry } from './proof.js';
 import { whyEntry } from './proofOutline.js';
 import { prose } from './prose.js';

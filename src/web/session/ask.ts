@@ -1,5 +1,6 @@
 /** Answers the queries that a user types into the page: the parsed statement, the inferred bound, and a proof. */
 
+import { inlineTheorem } from '../../api/inlineTheorem.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Answer } from '../../inference/answer.js';
 import { answerQuestions } from '../../inference/answers.js';
@@ -7,9 +8,8 @@ import { proved } from '../../inference/confirm.js';
 import { type Question, withRight } from '../../inference/query.js';
 import { rangeText } from '../../inference/validity.js';
 import { type Observation, worstValue } from '../../inference/values.js';
-import { type Subject, underTest } from '../../simulation/experiment.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
-import { inlineTheorem } from '../../api/inlineTheorem.js';
 import type { AskAnswer, AskFound, AskRequest, QueryStatement } from './askProtocol.js';
 import { attainingCurve } from './attaining.js';
 import { parseQuery } from './parseQuery.js';
@@ -27,26 +27,26 @@ export class QuerySession {
   /** @param typeset - Typesets a theorem for the page. */
   constructor(
     private readonly library: Library,
-    private readonly typeset: (about: Subject) => Omit<QueryStatement, 'file' | 'inferred'>,
+    private readonly typeset: (underTest: TheoremUnderTest) => Omit<QueryStatement, 'file' | 'inferred'>,
   ) {}
 
   answer({ text, stage, number }: AskRequest): AskAnswer {
     const base = { kind: 'ask', number, stage } as const;
     try {
       if (stage === 'proof') return { ...base, ...this.proof(text) };
-      const { about, ...parsed } = this.read(text);
-      const statement = this.stated(about, parsed);
+      const { underTest, ...parsed } = this.read(text);
+      const statement = this.stated(underTest, parsed);
       if (stage === 'read') return { ...base, statement };
       // The proof is a separate request, so that the page can show the formula first.
-      const { question, answer } = answerQuestions(about, { proof: false }).at(-1)!;
+      const { question, answer } = answerQuestions(underTest, { proof: false }).at(-1)!;
       this.last = { text, question, answer };
       const isOpen = question.published === undefined;
       const { result, bound, claim } = answer;
       // If the step size was inferred too, the last query has its value substituted.
       const sharp =
         bound === undefined
-          ? question.about
-          : withRight(question.about, claim, about.theorem.parse(bound, Object.keys(answer.symbols ?? {})));
+          ? question.underTest
+          : withRight(question.underTest, claim, underTest.theorem.parse(bound, Object.keys(answer.symbols ?? {})));
       const solved = result === undefined ? undefined : this.stated(sharp, parsed);
       const attaining = bound === undefined ? undefined : attainingCurve(sharp, FIGURE_STEPS);
       const math = solved?.terms.join('').replaceAll(' display="block"', '');
@@ -62,13 +62,13 @@ export class QuerySession {
     }
   }
 
-  private read(text: string): { about: Subject } & Pick<QueryStatement, 'file' | 'inferred'> {
+  private read(text: string): { underTest: TheoremUnderTest } & Pick<QueryStatement, 'file' | 'inferred'> {
     const { theorem, source, inferred } = inlineTheorem({ title: 'Your question', ...parseQuery(text) });
-    return { about: underTest(ID, theorem, this.library), file: source, inferred };
+    return { underTest: theoremUnderTest(ID, theorem, this.library), file: source, inferred };
   }
 
-  private stated(about: Subject, parsed: Pick<QueryStatement, 'file' | 'inferred'>): QueryStatement {
-    return { ...parsed, ...this.typeset(about) };
+  private stated(underTest: TheoremUnderTest, parsed: Pick<QueryStatement, 'file' | 'inferred'>): QueryStatement {
+    return { ...parsed, ...this.typeset(underTest) };
   }
 
   private proof(text: string): Pick<AskAnswer, 'region' | 'unproved'> {

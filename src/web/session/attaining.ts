@@ -1,8 +1,8 @@
 /** Finds a Huber function that attains a tight bound, for the figure next to an answer. */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import type { Subject, Trial } from '../../simulation/experiment.js';
 import { seriesOf } from '../../api/seriesData.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { type Curve, pictureOf } from './picture.js';
 
 /** A function of one variable that attains the worst case after k iterations, with the run on it. */
@@ -17,14 +17,14 @@ const TOLERANCE = 1e-4;
 const ROUNDS = 30;
 
 /** Returns the Huber function or quadratic that attains a bound after k iterations, if there is one. */
-export function attainingCurve(about: Subject, k: number): AttainingCurve | undefined {
-  const { id, theorem, library } = about;
-  const trialAt = (kink: number): Trial => ({
+export function attainingCurve(underTest: TheoremUnderTest, k: number): AttainingCurve | undefined {
+  const { id, theorem, library } = underTest;
+  const testCaseAt = (kink: number): TestCase => ({
     instance: { objective: { scenario: 'convex/huber', instance: { L: 1, kink, start: 1 } } },
     parameters: { T: k },
   });
   const ratioAt = (kink: number): number => {
-    const { instance, parameters: params } = trialAt(kink);
+    const { instance, parameters: params } = testCaseAt(kink);
     const { at, ratio } = seriesOf(id, theorem, library, { instance, params });
     return ratio[at.indexOf(k)];
   };
@@ -37,7 +37,7 @@ export function attainingCurve(about: Subject, k: number): AttainingCurve | unde
     }
     // With its threshold beyond the initial point, the Huber function is a quadratic.
     const kink = [low, 2].find((one) => Math.abs(ratioAt(one) - 1) < TOLERANCE);
-    const picture = kink === undefined ? undefined : pictureOf(about, trialAt(kink), 1, false);
+    const picture = kink === undefined ? undefined : pictureOf(underTest, testCaseAt(kink), 1, false);
     return picture?.kind === 'curve' ? { k, picture } : undefined;
   } catch (error) {
     if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;

@@ -1,6 +1,6 @@
 /**
  * Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. A test
- * case, of type `Trial`, is a problem instance together with values for the theorem's parameters. A `Subject` is the
+ * case, of type `TestCase`, is a problem instance together with values for the theorem's parameters. A `TheoremUnderTest` is the
  * theorem under test.
  */
 
@@ -9,7 +9,7 @@ import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { AXES } from '../../problems/assumption.js';
-import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../../simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { scenarioNamed } from '../../simulation/registry.js';
 import type { ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { shortDescription } from './axisName.js';
@@ -21,12 +21,12 @@ import { symbolText, formulaText as withGreekLetters } from './symbols.js';
 const MAX_CONTROLS = 8;
 
 /** Returns controls for the parameters and the horizon, and then for the most important numbers of the instance. */
-export function controlsOf(about: Subject, trial: Trial): Control[] {
-  const run = [...parameterControls(about, trial), ...horizonControl(about, trial)];
-  const instance = partsOf(about, trial).flatMap(({ controls }) => controls);
+export function controlsOf(underTest: TheoremUnderTest, testCase: TestCase): Control[] {
+  const run = [...parameterControls(underTest, testCase), ...horizonControl(underTest, testCase)];
+  const instance = partsOf(underTest, testCase).flatMap(({ controls }) => controls);
   instance.sort((a, b) => a.rank - b.rank);
   const chosen = instance.slice(0, Math.max(0, MAX_CONTROLS - run.length)).map(({ control }) => control);
-  return [...run, ...partsInOrder(chosen)].map((control) => explained(about.theorem, control));
+  return [...run, ...partsInOrder(chosen)].map((control) => explained(underTest.theorem, control));
 }
 
 /** Adds the description of its symbol to a control. Keys look like 'parameters.h', 'own width' and 'objective.L'. */
@@ -66,14 +66,18 @@ function singleCharacter(latex: string): string | undefined {
 }
 
 /** Returns the test case with the user's values. Keys without a control are ignored. */
-export function withControlValues(about: Subject, trial: Trial, controlValues: ControlValues): Trial {
-  const parameters: Record<string, number> = { ...trial.parameters };
-  for (const name of [...Object.keys(about.theorem.parameters), 'T']) {
+export function withControlValues(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  controlValues: ControlValues,
+): TestCase {
+  const parameters: Record<string, number> = { ...testCase.parameters };
+  for (const name of [...Object.keys(underTest.theorem.parameters), 'T']) {
     const value = controlValues[`parameters.${name}`];
     if (typeof value === 'number') parameters[name] = value;
   }
-  return AXES_AND_OWN.reduce((done, part) => withPartValues(about, done, part, controlValues), {
-    ...trial,
+  return AXES_AND_OWN.reduce((done, part) => withPartValues(underTest, done, part, controlValues), {
+    ...testCase,
     parameters,
   });
 }
@@ -86,40 +90,49 @@ function partsInOrder(controls: readonly Control[]): Control[] {
 }
 
 /** Returns the controls of each component of an instance. */
-function partsOf(about: Subject, trial: Trial): { part: Part; controls: InstanceControl[] }[] {
-  return AXES_AND_OWN.map((part) => ({ part, controls: controlsOfPart(about, trial, part) }));
+function partsOf(underTest: TheoremUnderTest, testCase: TestCase): { part: Part; controls: InstanceControl[] }[] {
+  return AXES_AND_OWN.map((part) => ({ part, controls: controlsOfPart(underTest, testCase, part) }));
 }
 
-function controlsOfPart(about: Subject, { instance }: Trial, part: Part): InstanceControl[] {
+function controlsOfPart(underTest: TheoremUnderTest, { instance }: TestCase, part: Part): InstanceControl[] {
   if (part === 'own')
-    return about.theorem.instance ? instanceControls(about.theorem.instance, instance.own, { group: part }) : [];
+    return underTest.theorem.instance
+      ? instanceControls(underTest.theorem.instance, instance.own, { group: part })
+      : [];
   const located = instance[part];
   if (!located) return [];
-  const { instance: shape } = scenarioNamed(about.library, located.scenario, `theorem ${about.id}`);
+  const { instance: shape } = scenarioNamed(underTest.library, located.scenario, `theorem ${underTest.id}`);
   return instanceControls(shape, located.instance, { group: part });
 }
 
 /** Applies the values one after another. Lengths come first, since the other controls act on the resized lists. */
-function withPartValues(about: Subject, trial: Trial, part: Part, controlValues: ControlValues): Trial {
-  let done = trial;
-  for (const { control } of controlsOfPart(about, trial, part)) {
+function withPartValues(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  part: Part,
+  controlValues: ControlValues,
+): TestCase {
+  let done = testCase;
+  for (const { control } of controlsOfPart(underTest, testCase, part)) {
     const value = controlValues[control.key];
     const found =
-      value === undefined ? undefined : controlsOfPart(about, done, part).find((k) => k.control.key === control.key);
+      value === undefined
+        ? undefined
+        : controlsOfPart(underTest, done, part).find((k) => k.control.key === control.key);
     if (found) done = { ...done, instance: withPart(done.instance, part, found.set(value)) };
   }
   return done;
 }
 
-function withPart(instance: Trial['instance'], part: Part, data: unknown): Trial['instance'] {
+function withPart(instance: TestCase['instance'], part: Part, data: unknown): TestCase['instance'] {
   if (part === 'own') return { ...instance, own: data };
   return { ...instance, [part]: { ...instance[part], instance: data } };
 }
 
-function parameterControls(about: Subject, trial: Trial): Control[] {
-  const scope = constantsIn(about, trial);
-  return Object.entries(about.theorem.parameters).flatMap(([name, rule]): Control[] => {
-    const value = trial.parameters[name];
+function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Control[] {
+  const scope = constantsIn(underTest, testCase);
+  return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]): Control[] => {
+    const value = testCase.parameters[name];
     if (rule.kind === 'formula' || value === undefined) return [];
     const base = { key: `parameters.${name}`, group: 'parameters', label: symbolText(name) } as const;
     if (rule.kind === 'choice') {
@@ -146,8 +159,8 @@ function parameterControls(about: Subject, trial: Trial): Control[] {
 }
 
 /** Evaluates the constants and parameters of a test case. */
-function constantsIn(about: Subject, trial: Trial): Record<string, Scalar> {
-  return scopeOf(about, trial, buildSetup(about, trial.instance), floatField);
+function constantsIn(underTest: TheoremUnderTest, testCase: TestCase): Record<string, Scalar> {
+  return scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
 }
 
 type Range = Extract<ParameterRule, { kind: 'range' }>;
@@ -177,21 +190,21 @@ export interface Computed {
   readonly value: number;
 }
 
-export function computedOf(about: Subject, trial: Trial): Computed[] {
-  const scope = constantsIn(about, trial);
-  return Object.entries(about.theorem.parameters).flatMap(([name, rule]) => {
-    if (rule.kind !== 'formula' || name in trial.parameters) return [];
+export function computedOf(underTest: TheoremUnderTest, testCase: TestCase): Computed[] {
+  const scope = constantsIn(underTest, testCase);
+  return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
+    if (rule.kind !== 'formula' || name in testCase.parameters) return [];
     return [
       {
         symbol: symbolText(name),
-        formula: withGreekLetters(formulaText(rule.formula, about.theorem.notation)),
+        formula: withGreekLetters(formulaText(rule.formula, underTest.theorem.notation)),
         value: floatField.toNumber(scope[name]),
       },
     ];
   });
 }
 
-function horizonControl({ theorem, mentioned }: Subject, { parameters }: Trial): Control[] {
+function horizonControl({ theorem, mentioned }: TheoremUnderTest, { parameters }: TestCase): Control[] {
   const { T } = parameters;
   if (T === undefined || !(theorem.method || mentioned.has('T'))) return [];
   const [, most] = theorem.horizon;

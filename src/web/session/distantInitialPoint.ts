@@ -1,10 +1,10 @@
 /** Moves the initial point of a test case away from the minimizer, so that a figure shows convergence. */
 
+import { seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';
-import type { Subject, Trial } from '../../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { scenarioNamed } from '../../simulation/registry.js';
-import { seriesOf } from '../../api/seriesData.js';
 
 /** The ratio of the initial distance to the final one. */
 const DISTANCE_FACTOR = 10;
@@ -13,13 +13,18 @@ const DISTANCE_FACTOR = 10;
  * Returns the test case with a distant initial point, if it starts at the minimizer and the bound depends on the
  * initial point. Such a test case attains the noise floor of a bound, but does not show its rate.
  */
-export function withDistantStart(about: Subject, trial: Trial, claim: number, seed: number): Trial {
-  const { id, theorem, library } = about;
-  const data = trial.instance.objective?.instance as { readonly start?: unknown } | undefined;
+export function withDistantStart(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  claim: number,
+  seed: number,
+): TestCase {
+  const { id, theorem, library } = underTest;
+  const data = testCase.instance.objective?.instance as { readonly start?: unknown } | undefined;
   const start = Array.isArray(data?.start) ? (data.start as readonly number[]) : [];
   const dependsOnStart = freeSymbols(theorem.claims[claim].right).some((name) => name === 'D' || name === 'Delta');
-  if (!dependsOnStart || start.length === 0 || start.some((xi) => xi !== 0)) return trial;
-  const simulate = (one: Trial) =>
+  if (!dependsOnStart || start.length === 0 || start.some((xi) => xi !== 0)) return testCase;
+  const simulate = (one: TestCase) =>
     seriesOf(id, theorem, library, {
       instance: one.instance,
       params: one.parameters,
@@ -28,20 +33,20 @@ export function withDistantStart(about: Subject, trial: Trial, claim: number, se
       outside: true,
       runs: 20,
     });
-  const { measured } = simulate(trial);
+  const { measured } = simulate(testCase);
   const end = Math.max(...measured.values);
-  if (measured.values[0] !== 0 || !(end > 0)) return trial;
+  if (measured.values[0] !== 0 || !(end > 0)) return testCase;
   const objective = {
-    ...trial.instance.objective!,
+    ...testCase.instance.objective!,
     instance: { ...data, start: start.map((_, i) => (i === 0 ? DISTANCE_FACTOR * Math.sqrt(end) : 0)) },
   };
-  const moved = { ...trial, instance: { ...trial.instance, objective } };
+  const moved = { ...testCase, instance: { ...testCase.instance, objective } };
   try {
     scenarioNamed(library, objective.scenario, `theorem ${id}`).instance.check(objective.instance, 'start', {});
-    return simulate(moved).violated.includes(true) ? trial : moved;
+    return simulate(moved).violated.includes(true) ? testCase : moved;
   } catch (error) {
     // Some scenarios do not allow such a distant initial point.
-    if (error instanceof BoundlabError || error instanceof UnsupportedError) return trial;
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return testCase;
     throw error;
   }
 }

@@ -3,7 +3,7 @@
 import { compile } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../../simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { type ControlValues, mainSlider, valueAt } from './control.js';
 import { controlsOf } from './controls.js';
 
@@ -22,14 +22,14 @@ const MAX_ITERATIONS = 1e6;
 
 /** Computes the iterations to each target, with the best value of the theorem's first free parameter. */
 export function iterationsToTargets(
-  about: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   claim: number,
   targets: readonly number[],
 ): IterationsToTarget[] {
-  const { right, when } = about.theorem.claims[claim];
-  const constants = scopeOf(about, trial, buildSetup(about, trial.instance), floatField);
-  const slider = mainSlider(controlsOf(about, trial));
+  const { right, when } = underTest.theorem.claims[claim];
+  const constants = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const slider = mainSlider(controlsOf(underTest, testCase));
   const free = slider?.group === 'parameters' ? slider : undefined;
   const within = free?.admissible && { ...free, min: free.admissible.low, max: free.admissible.high };
   const candidates: readonly ControlValues[] =
@@ -43,10 +43,10 @@ export function iterationsToTargets(
     floatField.toNumber(compile(formula, floatField)(scope));
   const boundAfter = (k: number, controlValues: ControlValues): number => {
     const scope: Record<string, Scalar> = { ...constants, k: floatField.of(k), T: floatField.of(k) };
-    for (const [name, rule] of Object.entries(about.theorem.parameters)) {
+    for (const [name, rule] of Object.entries(underTest.theorem.parameters)) {
       const value = controlValues[`parameters.${name}`];
       if (typeof value === 'number') scope[name] = floatField.of(value);
-      else if (rule.kind === 'formula' && trial.parameters[name] === undefined)
+      else if (rule.kind === 'formula' && testCase.parameters[name] === undefined)
         scope[name] = floatField.of(numberIn(rule.formula, scope));
     }
     return when !== undefined && numberIn(when, scope) === 0 ? Number.NaN : numberIn(right, scope);

@@ -10,7 +10,7 @@ import { seededStreams } from '../../numerics/random.js';
 import { floatsOf } from '../../numerics/spaces/float64.js';
 import type { Network, Problem } from '../../problems/problem.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { buildSetup, floatField, type Subject, scopeOf, type Trial } from '../../simulation/experiment.js';
+import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { interpretFloat } from '../../simulation/interpret.js';
 import { methodParameters } from '../../simulation/trajectory.js';
 
@@ -74,18 +74,25 @@ const WIDE = 3;
 /**
  * Returns the picture of a test case. A function of three or more variables has one only if it is a diagonal quadratic.
  */
-export function pictureOf(about: Subject, trial: Trial, seed: number, isRandom: boolean): Picture | undefined {
-  const setup = buildSetup(about, trial.instance);
+export function pictureOf(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  seed: number,
+  isRandom: boolean,
+): Picture | undefined {
+  const setup = buildSetup(underTest, testCase.instance);
   const { objective: problem, network } = setup;
   if (network) return graphOf(network);
   if (!problem?.objective) return undefined;
   if (problem.dim === 1) {
-    const paths = Array.from({ length: isRandom ? RUNS : 1 }, (_, run) => pathOf(about, trial, setup, { seed, run }));
+    const paths = Array.from({ length: isRandom ? RUNS : 1 }, (_, run) =>
+      pathOf(underTest, testCase, setup, { seed, run }),
+    );
     const curve = curveOf(problem, paths);
     // A theorem about a recursion alone has the zero function as its objective.
     return curve.values.every((value) => value === 0) ? undefined : curve;
   }
-  const path = (): number[][] => pathOf(about, trial, setup, { seed, run: 0 });
+  const path = (): number[][] => pathOf(underTest, testCase, setup, { seed, run: 0 });
   if (problem.dim === 2) return planeOf(problem, path());
   const { diagonal } = problem.objective;
   if (!diagonal || problem.dim > CURVATURES) return undefined;
@@ -100,22 +107,27 @@ export function pictureOf(about: Subject, trial: Trial, seed: number, isRandom: 
 
 /** Returns the iterates of one run, or only the initial point if the theorem has a custom experiment. */
 function pathOf(
-  about: Subject,
-  trial: Trial,
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
   setup: ProblemSetup,
   { seed, run }: { readonly seed: number; readonly run: number },
 ): number[][] {
-  const { theorem, id } = about;
+  const { theorem, id } = underTest;
   const { start } = setup.objective!;
-  const steps = Math.min(STEPS, trial.parameters.T ?? 0);
+  const steps = Math.min(STEPS, testCase.parameters.T ?? 0);
   if (!theorem.method || theorem.observe || steps === 0) return [[...start]];
   const { method } = theorem;
-  const parameters = methodParameters(method, theorem.with, scopeOf(about, trial, setup, floatField), floatField);
+  const parameters = methodParameters(
+    method,
+    theorem.with,
+    scopeOf(underTest, testCase, setup, floatField),
+    floatField,
+  );
   const arena = sharedArena();
   return arena.during(() => {
     const { space, oracle, vectorFrom } = interpretFloat(setup, arena);
     const x = vectorFrom(start);
-    const streams = seededStreams(seed, id, JSON.stringify(trial), run);
+    const streams = seededStreams(seed, id, JSON.stringify(testCase), run);
     const started = method.init({ space, oracle, start: vectorFrom(start), streams }, parameters as never);
     const step = typeof started === 'function' ? started : started.step;
     const points = [Array.from(floatsOf(x))];

@@ -4,11 +4,11 @@
  * repeats the test case along the range of one control.
  */
 
+import { type Series, seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { buildSetup, type Subject, underTest } from '../../simulation/experiment.js';
+import { buildSetup, type TheoremUnderTest, theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { violatedHypotheses } from '../../simulation/userTestCase.js';
-import { type Series, seriesOf } from '../../api/seriesData.js';
 import { axisName } from './axisName.js';
 import type { Slider } from './control.js';
 import { computedOf, controlsOf, withControlValues } from './controls.js';
@@ -71,8 +71,8 @@ export class Session {
   /** Computes the iterations until a bound is below each target. Throws if the bound depends on the trajectory. */
   reach(id: string, claim: number, seed: number, targets: readonly number[]): IterationsToTarget[] {
     const testCases = this.testCasesOf(id);
-    const { about, trial } = this.openedFirst(id, testCases, { claim, seed });
-    return iterationsToTargets(about, trial, claim, targets);
+    const { underTest, testCase } = this.openedFirst(id, testCases, { claim, seed });
+    return iterationsToTargets(underTest, testCase, claim, targets);
   }
 
   private compute({
@@ -91,10 +91,10 @@ export class Session {
       testCase === undefined || testCase === DISTANT_START_KEY
         ? this.openedFirst(theorem, testCases, { claim, seed })
         : testCases.open(testCase, seed, claim);
-    const { about } = opened;
-    const trial = withControlValues(about, opened.trial, controlValues);
-    const { instance, parameters: params } = trial;
-    const claimIndex = about.theorem.claims[claim] ? claim : 0;
+    const { underTest } = opened;
+    const adjusted = withControlValues(underTest, opened.testCase, controlValues);
+    const { instance, parameters: params } = adjusted;
+    const claimIndex = underTest.theorem.claims[claim] ? claim : 0;
     const given = {
       instance,
       params,
@@ -104,9 +104,9 @@ export class Session {
       seed,
       shownRuns: Math.min(runs, BAND_RUNS),
     };
-    const controls = controlsOf(about, trial);
+    const controls = controlsOf(underTest, adjusted);
     const along = controls.find((control) => control.kind === 'slider' && control.key === sweep) as Slider | undefined;
-    const all = seriesOf(theorem, about.theorem, this.library, given);
+    const all = seriesOf(theorem, underTest.theorem, this.library, given);
     const isRandom = all.runs.length > 0;
     // A single comparison has no band, so its runs are shown individually.
     const runsShown = isRandom && all.at.length > 1 ? quantileBand(all.runs) : all.runs.slice(0, SINGLE_RUNS);
@@ -115,23 +115,23 @@ export class Session {
       kind: 'answer',
       number,
       theorem,
-      testCase: opened.testCase.key,
-      testCases: [...(opened.testCase.key === DISTANT_START_KEY ? [opened.testCase] : []), ...testCases.list(isBrief)],
+      testCase: opened.option.key,
+      testCases: [...(opened.option.key === DISTANT_START_KEY ? [opened.option] : []), ...testCases.list(isBrief)],
       claim: claimIndex,
       controls,
-      computed: computedOf(about, trial),
+      computed: computedOf(underTest, adjusted),
       series,
-      axis: axisName(series.index, about.theorem),
-      picture: pictureIfAny(about, trial, seed, isRandom),
+      axis: axisName(series.index, underTest.theorem),
+      picture: pictureIfAny(underTest, adjusted, seed, isRandom),
       ...(along && {
-        sweep: sweepOf(about, trial, along, { claim: claimIndex, seed, runs: Math.min(runs, SWEPT_RUNS) }),
+        sweep: sweepOf(underTest, adjusted, along, { claim: claimIndex, seed, runs: Math.min(runs, SWEPT_RUNS) }),
       }),
       dropped: [
         ...(opened.drops ? [opened.drops] : []),
-        ...Array.from(violatedHypotheses(about, trial), ({ text }) => text),
+        ...Array.from(violatedHypotheses(underTest, adjusted), ({ text }) => text),
       ].map(sentenceText),
       reading: readingOf(series),
-      isSampled: opened.testCase.key !== DISTANT_START_KEY && ['fits', 'lacks'].includes(groupOf(opened.testCase)),
+      isSampled: opened.option.key !== DISTANT_START_KEY && ['fits', 'lacks'].includes(groupOf(opened.option)),
       random: isRandom,
     };
   }
@@ -146,13 +146,13 @@ export class Session {
     const cached = this.first.get(name);
     if (cached) return cached;
     const opened = testCases.open(this.clearest(id, testCases, { claim, seed }), seed, claim);
-    const trial = withDistantStart(opened.about, opened.trial, claim, seed);
+    const distant = withDistantStart(opened.underTest, opened.testCase, claim, seed);
     // With another initial point, the test case no longer attains the bound.
-    const testCase =
-      trial === opened.trial
-        ? opened.testCase
-        : { key: DISTANT_START_KEY, description: `${opened.testCase.description}, from afar` };
-    const found = { ...opened, trial, testCase };
+    const option =
+      distant === opened.testCase
+        ? opened.option
+        : { key: DISTANT_START_KEY, description: `${opened.option.description}, from afar` };
+    const found = { ...opened, testCase: distant, option };
     this.first.set(name, found);
     return found;
   }
@@ -191,14 +191,14 @@ export class Session {
     { claim, seed }: { claim: number; seed: number },
   ): Candidate | undefined {
     try {
-      const { about, trial } = testCases.open(key, seed, claim);
-      const { instance, parameters: params } = trial;
-      const { ratio, violated, at, measured } = seriesOf(id, about.theorem, this.library, {
+      const { underTest, testCase } = testCases.open(key, seed, claim);
+      const { instance, parameters: params } = testCase;
+      const { ratio, violated, at, measured } = seriesOf(id, underTest.theorem, this.library, {
         ...{ instance, params, outside: true, claim, seed, runs: FEW_RUNS },
       });
-      const isRefuted = about.theorem.claims[claim]?.expected === 'violated';
+      const isRefuted = underTest.theorem.claims[claim]?.expected === 'violated';
       if (at.length === 0 || violated.includes(true) !== isRefuted) return undefined;
-      const variables = buildSetup(about, instance).objective?.dim ?? Number.POSITIVE_INFINITY;
+      const variables = buildSetup(underTest, instance).objective?.dim ?? Number.POSITIVE_INFINITY;
       const [least, most] = [Math.min(...measured.values), Math.max(...measured.values)];
       return {
         key,
@@ -215,16 +215,16 @@ export class Session {
   private testCasesOf(id: string): TestCaseChoices {
     let cached = this.testCases.get(id);
     if (!cached) {
-      cached = new TestCaseChoices(this.subjectOf(id));
+      cached = new TestCaseChoices(this.resolveUnderTest(id));
       this.testCases.set(id, cached);
     }
     return cached;
   }
 
-  private subjectOf(id: string): Subject {
+  private resolveUnderTest(id: string): TheoremUnderTest {
     const theorem = this.library.theorems[id];
     if (!theorem) throw new BoundlabError({ where: 'live page', problem: `unknown theorem "${id}"` });
-    return underTest(id, theorem, this.library);
+    return theoremUnderTest(id, theorem, this.library);
   }
 }
 

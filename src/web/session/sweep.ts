@@ -1,8 +1,8 @@
 /** Evaluates a claim along the range of one slider. */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import type { Subject, Trial } from '../../simulation/experiment.js';
 import { seriesOf } from '../../api/seriesData.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { type Slider, valueAt } from './control.js';
 import { withControlValues } from './controls.js';
 
@@ -26,10 +26,10 @@ interface Options {
 const POINTS = 21;
 
 /** Computes a sweep. Values at which the test case cannot be run are omitted. */
-export function sweepOf(about: Subject, trial: Trial, control: Slider, options: Options): Sweep {
+export function sweepOf(underTest: TheoremUnderTest, testCase: TestCase, control: Slider, options: Options): Sweep {
   const positions = Array.from({ length: POINTS }, (_, i) => valueAt(control, i / (POINTS - 1)));
   const rows = [...new Set(positions)].flatMap((value) => {
-    const point = rowAt(about, withControlValues(about, trial, { [control.key]: value }), options);
+    const point = rowAt(underTest, withControlValues(underTest, testCase, { [control.key]: value }), options);
     return point ? [{ value, ...point }] : [];
   });
   return {
@@ -49,7 +49,11 @@ interface Row {
   readonly isOutside: boolean;
 }
 
-function rowAt({ id, theorem, library }: Subject, { instance, parameters }: Trial, options: Options): Row | undefined {
+function rowAt(
+  { id, theorem, library }: TheoremUnderTest,
+  { instance, parameters }: TestCase,
+  options: Options,
+): Row | undefined {
   try {
     const given = { instance, params: parameters, outside: true, shownRuns: 0, ...options };
     const { ratio, measured, bound, violated, outside } = seriesOf(id, theorem, library, given);

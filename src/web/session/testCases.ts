@@ -4,13 +4,19 @@
  * removed. testCaseGroup.ts explains the kinds 'fits', 'attains', 'drops' and 'lacks'.
  */
 
+import { type Series, seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import { AXES } from '../../problems/assumption.js';
 import { closureOfNames } from '../../problems/facts.js';
-import { changedSubject, perClaimChanges } from '../../simulation/applyMutant.js';
-import { type Subject, scenarioLabel, type Trial, trialOf } from '../../simulation/experiment.js';
+import { changeTheorem, perClaimChanges } from '../../simulation/applyMutant.js';
 import {
-  drawTrial,
+  resolveDeclaredCase,
+  scenarioLabel,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../simulation/experiment.js';
+import {
+  drawTestCase,
   NeverFits,
   type ScenarioCombination,
   scenarioCombinations,
@@ -18,7 +24,6 @@ import {
 import { candidates, type Library, requirementsOf, rules } from '../../simulation/registry.js';
 import type { Ablation } from '../../simulation/theorem.js';
 import { outsideTheorem } from '../../simulation/userTestCase.js';
-import { type Series, seriesOf } from '../../api/seriesData.js';
 import type { TestCaseGroup } from './testCaseGroup.js';
 
 /** A test case in the page's menu. */
@@ -31,8 +36,8 @@ export interface TestCaseOption {
 
 /** A test case with its theorem, which an ablation may have changed. */
 export interface OpenedTestCase {
-  readonly about: Subject;
-  readonly trial: Trial;
+  readonly underTest: TheoremUnderTest;
+  readonly testCase: TestCase;
   /** The assumption that an ablation removes. */
   readonly drops?: string;
 }
@@ -59,7 +64,7 @@ export class TestCaseChoices {
   /** The test cases that lack an assumption. They are computed on demand, since each takes a run. */
   private far: readonly Openable[] | undefined;
 
-  constructor(private readonly about: Subject) {
+  constructor(private readonly underTest: TheoremUnderTest) {
     this.near = [...this.attaining(), ...this.fitting(), ...this.counterexamples()];
   }
 
@@ -74,12 +79,13 @@ export class TestCaseChoices {
   }
 
   /** Opens a test case by its key. A missing or unknown key opens the first. */
-  open(key: string | undefined, seed: number, claim = 0): OpenedTestCase & { readonly testCase: TestCaseOption } {
+  open(key: string | undefined, seed: number, claim = 0): OpenedTestCase & { readonly option: TestCaseOption } {
     const hasKey = (other: Openable): boolean => other.key === key;
-    const testCase =
+    const option =
       this.near.find(hasKey) ?? (key?.startsWith('lacks ') ? this.all().find(hasKey) : undefined) ?? this.near[0];
-    if (!testCase) throw new InstanceError({ where: this.about.id, problem: 'no scenario satisfies the assumptions' });
-    return { ...testCase.open(seed, claim), testCase };
+    if (!option)
+      throw new InstanceError({ where: this.underTest.id, problem: 'no scenario satisfies the assumptions' });
+    return { ...option.open(seed, claim), option };
   }
 
   /**
@@ -87,47 +93,50 @@ export class TestCaseChoices {
    * the theorem's hypotheses are omitted.
    */
   private attaining(): Openable[] {
-    const { about } = this;
-    const cases = new Map<string, Trial[]>();
-    for (const testCase of about.theorem.tight) {
-      const trial = trialOf(about.library, testCase);
-      if (outsideTheorem(about, trial) !== undefined) continue;
-      const name = scenarioLabel(trial.instance);
+    const { underTest } = this;
+    const cases = new Map<string, TestCase[]>();
+    for (const declaredCase of underTest.theorem.tight) {
+      const testCase = resolveDeclaredCase(underTest.library, declaredCase);
+      if (outsideTheorem(underTest, testCase) !== undefined) continue;
+      const name = scenarioLabel(testCase.instance);
       // Custom instances have no scenario name, so each is listed separately.
-      const label = trial.instance.own !== undefined && cases.has(name) ? `${name} ${cases.size + 1}` : name;
-      cases.set(label, [trial, ...(cases.get(label) ?? [])]);
+      const label = testCase.instance.own !== undefined && cases.has(name) ? `${name} ${cases.size + 1}` : name;
+      cases.set(label, [testCase, ...(cases.get(label) ?? [])]);
     }
-    const horizon = ({ parameters }: Trial): number => parameters.T ?? 0;
-    return [...cases].map(([label, trials]) => {
-      const longestFirst = trials.sort((a, b) => horizon(b) - horizon(a));
+    const horizon = ({ parameters }: TestCase): number => parameters.T ?? 0;
+    return [...cases].map(([label, testCases]) => {
+      const longestFirst = testCases.sort((a, b) => horizon(b) - horizon(a));
       return {
         key: `attains ${label}`,
-        description: describeInstance(about.library, trials[0].instance),
-        open: (_, claim) => ({ about, trial: firstApplicable(about, longestFirst, claim) }),
+        description: describeInstance(underTest.library, testCases[0].instance),
+        open: (_, claim) => ({ underTest, testCase: firstApplicable(underTest, longestFirst, claim) }),
       };
     });
   }
 
   private fitting(): Openable[] {
-    return scenarioCombinations(this.about).map((setting) => ({
+    return scenarioCombinations(this.underTest).map((setting) => ({
       key: `fits ${setting.name}`,
       description: titles(
-        this.about.library,
+        this.underTest.library,
         setting.parts.map(([, name]) => name),
       ),
-      open: (seed) => ({ about: this.about, trial: longTrial(this.about, setting, seed) }),
+      open: (seed) => ({ underTest: this.underTest, testCase: longTestCase(this.underTest, setting, seed) }),
     }));
   }
 
   private counterexamples(): Openable[] {
-    const { about } = this;
-    return about.theorem.ablations.flatMap((example, index) => {
-      const trials = [example.on].flat().map((testCase) => trialOf(about.library, testCase));
-      if (trials.length === 0) return [];
+    const { underTest } = this;
+    return underTest.theorem.ablations.flatMap((example, index) => {
+      const testCases = [example.on].flat().map((declaredCase) => resolveDeclaredCase(underTest.library, declaredCase));
+      if (testCases.length === 0) return [];
       const description = `without ${example.drops}`;
       const opened = new Map<number, OpenedTestCase>();
       const open = (_: number, claim: number): OpenedTestCase => {
-        const cached = opened.get(claim) ?? { ...whereItFails(about, example, trials, claim), drops: example.drops };
+        const cached = opened.get(claim) ?? {
+          ...whereItFails(underTest, example, testCases, claim),
+          drops: example.drops,
+        };
         opened.set(claim, cached);
         return cached;
       };
@@ -140,31 +149,31 @@ export class TestCaseChoices {
    * theorem with a custom experiment has none, because its code may rely on the assumptions.
    */
   private lacking(): Openable[] {
-    const { about } = this;
-    if (about.theorem.observe) return [];
-    const [base] = scenarioCombinations(about);
-    const [first] = candidates(about.library, about.theorem, `theorem ${about.id}`);
+    const { underTest } = this;
+    if (underTest.theorem.observe) return [];
+    const [base] = scenarioCombinations(underTest);
+    const [first] = candidates(underTest.library, underTest.theorem, `theorem ${underTest.id}`);
     if (!base || !first) return [];
     const fitting = new Set(first.scenarios.map(([name]) => name));
-    const needed = requirementsOf(about.library, about.theorem, `theorem ${about.id}`)
+    const needed = requirementsOf(underTest.library, underTest.theorem, `theorem ${underTest.id}`)
       .filter(({ assumption }) => assumption.axis === first.axis)
       .map(({ requirement }) => requirement);
-    return Object.entries(about.library.scenarios).flatMap(([name, scenario]): Openable[] => {
+    return Object.entries(underTest.library.scenarios).flatMap(([name, scenario]): Openable[] => {
       if (scenario.axis !== first.axis || scenario.demoOnly || fitting.has(name) || scenario.needs.length > 0)
         return [];
-      const facts = factNames(about.library, scenario.satisfies);
+      const facts = factNames(underTest.library, scenario.satisfies);
       const lacks = needed.filter(({ fact }) => !facts.has(fact));
       if (lacks.some(({ symbols }) => symbols.length > 0)) return [];
       const setting: ScenarioCombination = {
         name,
         parts: base.parts.map((part) => (part[0] === first.axis ? [first.axis, name, scenario] : part)),
       };
-      if (!canRun(about, setting)) return [];
+      if (!canRun(underTest, setting)) return [];
       return [
         {
           key: `lacks ${name}`,
           description: `without ${lacks.map(({ fact }) => fact).join(', ')}: ${scenario.title}`,
-          open: (seed) => ({ about, trial: longTrial(about, setting, seed) }),
+          open: (seed) => ({ underTest, testCase: longTestCase(underTest, setting, seed) }),
         },
       ];
     });
@@ -172,34 +181,39 @@ export class TestCaseChoices {
 }
 
 /** Returns the first test case to which a claim applies. For a false claim, it is the first that violates it. */
-function firstApplicable(about: Subject, trials: readonly Trial[], claim: number): Trial {
-  const [first, ...others] = trials;
+function firstApplicable(underTest: TheoremUnderTest, testCases: readonly TestCase[], claim: number): TestCase {
+  const [first, ...others] = testCases;
   if (others.length === 0) return first;
-  const isFalse = about.theorem.claims[claim]?.expected === 'violated';
-  const applicable = trials.flatMap((trial) => {
-    const series = shortSeries(about, trial, claim, 1);
-    return series && series.at.length > 0 ? [{ trial, isViolated: series.violated.includes(true) }] : [];
+  const isFalse = underTest.theorem.claims[claim]?.expected === 'violated';
+  const applicable = testCases.flatMap((testCase) => {
+    const series = shortSeries(underTest, testCase, claim, 1);
+    return series && series.at.length > 0 ? [{ testCase, isViolated: series.violated.includes(true) }] : [];
   });
-  return (applicable.find(({ isViolated }) => isViolated === isFalse) ?? applicable[0])?.trial ?? first;
+  return (applicable.find(({ isViolated }) => isViolated === isFalse) ?? applicable[0])?.testCase ?? first;
 }
 
 /** Finds a claim and a test case that an ablation violates, preferring the displayed claim. */
-function whereItFails(about: Subject, example: Ablation, trials: readonly Trial[], claim: number): OpenedTestCase {
+function whereItFails(
+  underTest: TheoremUnderTest,
+  example: Ablation,
+  testCases: readonly TestCase[],
+  claim: number,
+): OpenedTestCase {
   const isOther = (one: Ablation): number => Number(one.claim !== claim);
-  const each = perClaimChanges(about.theorem, example).toSorted((a, b) => isOther(a) - isOther(b));
+  const each = perClaimChanges(underTest.theorem, example).toSorted((a, b) => isOther(a) - isOther(b));
   const candidates = each.flatMap((one) => {
-    const other = changedSubject(about, one);
-    return trials.map((trial) => ({ about: other, trial }));
+    const other = changeTheorem(underTest, one);
+    return testCases.map((testCase) => ({ underTest: other, testCase }));
   });
   const isViolated = (opened: OpenedTestCase): boolean =>
-    shortSeries(opened.about, opened.trial, 0, FEW_RUNS)?.violated.includes(true) ?? false;
+    shortSeries(opened.underTest, opened.testCase, 0, FEW_RUNS)?.violated.includes(true) ?? false;
   return candidates.length === 1 ? candidates[0] : (candidates.find(isViolated) ?? candidates[0]);
 }
 
 /** Simulates a claim, or returns undefined if it cannot be evaluated. */
-function shortSeries(about: Subject, trial: Trial, claim: number, runs: number): Series | undefined {
-  const { id, theorem, library } = about;
-  const { instance, parameters: params } = trial;
+function shortSeries(underTest: TheoremUnderTest, testCase: TestCase, claim: number, runs: number): Series | undefined {
+  const { id, theorem, library } = underTest;
+  const { instance, parameters: params } = testCase;
   try {
     return seriesOf(id, theorem, library, { instance, params, outside: true, claim, runs, shownRuns: 0 });
   } catch (error) {
@@ -214,7 +228,7 @@ function titles({ scenarios }: Library, names: readonly string[]): string {
   return all.filter((title, i) => i === 0 || !/^no\b/i.test(title)).join(', ') || 'The experiment of the theorem';
 }
 
-function describeInstance(library: Library, instance: Trial['instance']): string {
+function describeInstance(library: Library, instance: TestCase['instance']): string {
   return titles(
     library,
     AXES.flatMap((axis) => instance[axis]?.scenario ?? []),
@@ -228,10 +242,10 @@ function factNames(library: Library, satisfies: readonly string[]): ReadonlySet<
 /**
  * Tests whether a theorem can be run on scenarios that lack its assumptions. A constant or an oracle may be missing.
  */
-function canRun(about: Subject, setting: ScenarioCombination): boolean {
+function canRun(underTest: TheoremUnderTest, setting: ScenarioCombination): boolean {
   try {
-    const { instance, parameters } = drawTrial(about, setting, 1, 0, undefined, {}, FEW_DRAWS);
-    const { id, theorem, library } = about;
+    const { instance, parameters } = drawTestCase(underTest, setting, 1, 0, undefined, {}, FEW_DRAWS);
+    const { id, theorem, library } = underTest;
     seriesOf(id, theorem, library, { instance, params: parameters, outside: true, runs: 1 });
     return true;
   } catch {
@@ -241,14 +255,14 @@ function canRun(about: Subject, setting: ScenarioCombination): boolean {
 }
 
 /** Samples a test case with the longest horizon that the theorem's conditions allow. */
-function longTrial(about: Subject, setting: ScenarioCombination, seed: number): Trial {
-  const [shortest, longest] = about.theorem.horizon;
+function longTestCase(underTest: TheoremUnderTest, setting: ScenarioCombination, seed: number): TestCase {
+  const [shortest, longest] = underTest.theorem.horizon;
   // A loosened constant would shift the thresholds that a reader explores with the sliders.
   const exact = { instance: { slack: undefined } };
   try {
-    return drawTrial(about, setting, seed, 0, [longest, longest], exact);
+    return drawTestCase(underTest, setting, seed, 0, [longest, longest], exact);
   } catch (error) {
     if (!(error instanceof NeverFits)) throw error;
-    return drawTrial(about, setting, seed, 0, [shortest, longest], exact);
+    return drawTestCase(underTest, setting, seed, 0, [shortest, longest], exact);
   }
 }

@@ -1,8 +1,8 @@
 /** Tests the identification of optimizers on matrices, with recordings and with implementations that use ml-matrix. */
 import { EigenvalueDecomposition, Matrix, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { type OptimizerFactory, optimizer, optimizerStatus, testRecording } from '../../../src/api/optimizer.js';
+import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { recordings } from './recordings.js';
 
 const recorded = (name: string) => recordings.find((one) => one.optimizer === name)!;

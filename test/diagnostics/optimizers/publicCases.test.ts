@@ -1,8 +1,8 @@
 /** Inputs that were written after public bug reports. real.ts runs those that need PyTorch. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { optimizer, optimizerStatus } from '../../../src/api/optimizer.js';
+import { explainOptimizer } from '../../../src/format/optimizer.js';
 
 async function testAsAdam(file: string) {
   const program = `"${process.execPath}" "${fileURLToPath(new URL(`cases/${file}`, import.meta.url))}"`;

@@ -1,9 +1,9 @@
 /** Tests the checks of parameter groups and missing gradients on a model of a PyTorch optimizer. */
 import { describe, expect, it } from 'vitest';
-import { explainOptimizer } from '../../../src/format/optimizer.js';
 import { UnsupportedRequest } from '../../../src/diagnostics/optimizers/error.js';
 import { examine, examineRecording } from '../../../src/diagnostics/optimizers/examine.js';
 import { type AdapterRequest, adapterImplementation } from '../../../src/diagnostics/optimizers/program.js';
+import { explainOptimizer } from '../../../src/format/optimizer.js';
 
 type Bug = 'first lr' | 'first eps' | 'shared count' | 'zero gradient';
 const DEBUGS = { lr: 0.001, eps: 1e-8 };

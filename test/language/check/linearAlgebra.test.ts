@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
 import { run } from '../../../src/api/run.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { on } from '../../../src/simulation/caseSpec.js';
-import { theorem } from '../../../src/theorem/theorem.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 import { check as judge } from '../../../src/testing/check.js';
+import { theorem } from '../../../src/theorem/theorem.js';
+import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
 import { library } from '../../support/library.js';
 
 const parameters = {

@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { ask } from '../../../src/api/ask.js';
 import { check } from '../../../src/api/check.js';
-import { counterexampleLines } from '../../../src/format/counterexample.js';
-import { explainWorstCase } from '../../../src/format/worstCase.js';
 import { run } from '../../../src/api/run.js';
 import { worstCase } from '../../../src/api/worstCase.js';
+import { counterexampleLines } from '../../../src/format/counterexample.js';
+import { explainWorstCase } from '../../../src/format/worstCase.js';
 import { theorem } from '../../../src/theorem/theorem.js';
 
 const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { namedAssumption } from '../../../src/theorem/namedAssumptions.js';
 import { stream } from '../../../src/numerics/random.js';
 import { directionOf } from '../../../src/problems/conditions/constants.js';
 import { sample } from '../../../src/problems/generators.js';
@@ -7,6 +6,7 @@ import type { Problem } from '../../../src/problems/problem.js';
 import type { ProblemSetup } from '../../../src/problems/problemSetup.js';
 import { allFacts } from '../../../src/simulation/registry.js';
 import { testAssumption } from '../../../src/simulation/validateScenario.js';
+import { namedAssumption } from '../../../src/theorem/namedAssumptions.js';
 import { library } from '../../support/library.js';
 
 const written = Object.entries(library.assumptions).flatMap(([name, { holds, constants = [] }]) =>
@@ -31,7 +31,7 @@ describe('conditions of the handbook', () => {
       const problem = build(sample(instance, 1)) as Problem;
       const setup: ProblemSetup = { objective: problem };
       for (const [fact, constants] of Object.entries(allFacts(library, problem.facts))) {
-        const [property, subject = ''] = fact.split('@');
+        const [property, target = ''] = fact.split('@');
         const assumption = library.assumptions[property];
         if (!assumption.holds) continue;
         const wrongConstants = assumption.constants!.flatMap(({ is }, i) =>
@@ -42,7 +42,7 @@ describe('conditions of the handbook', () => {
             : [],
         );
         for (const wrong of wrongConstants)
-          if (testAssumption(assumption, setup, wrong, stream('wrong', scenario), subject) !== undefined) found++;
+          if (testAssumption(assumption, setup, wrong, stream('wrong', scenario), target) !== undefined) found++;
       }
     }
     expect(found).toBeGreaterThanOrEqual(FOUND);

@@ -22,8 +22,8 @@ const found = (
   assumption: Assumption,
   setup: ProblemSetup,
   constants: number[] = [],
-  subject = '',
-): string | undefined => testAssumption(assumption, setup, constants, stream('audit'), subject);
+  target = '',
+): string | undefined => testAssumption(assumption, setup, constants, stream('audit'), target);
 
 describe('audits of networks', () => {
   const network = ring.build({ nodes: 8, self: 1 / 3 });

@@ -29,7 +29,7 @@ describe('regret and gradientHistory', () => {
           roundingErrors: false,
         };
         const machine = interpretFloat({ objective: problem }, sharedArena());
-        const [row] = trajectory(plan, problem, {}, machine, seededStreams('test')).rows;
+        const [measurements] = trajectory(plan, problem, {}, machine, seededStreams('test')).rows;
 
         let [x, paid, sum, squares] = [start, 0, 0, 0];
         for (let t = 0; t < rounds; t++) {
@@ -39,8 +39,8 @@ describe('regret and gradientHistory', () => {
           squares += slope ** 2;
           if (slope !== 0) x = Math.min(1, Math.max(-1, x - (0.3 * slope) / Math.sqrt(squares)));
         }
-        expectClose(floatField.toNumber(row.regret as never), paid + Math.abs(sum), { scale: 50 });
-        expectClose(floatField.toNumber(row.Q as never), Math.sqrt(squares), { scale: 50 });
+        expectClose(floatField.toNumber(measurements.regret as never), paid + Math.abs(sum), { scale: 50 });
+        expectClose(floatField.toNumber(measurements.Q as never), Math.sqrt(squares), { scale: 50 });
       }),
       { seed: 1 },
     );

@@ -40,7 +40,7 @@ function values(
     trajectory(plan, problem, scope, interpretFloat({ objective: problem }, sharedArena()), seededStreams('test'));
   return sharedArena()
     .during(run)
-    .rows.map((row) => Number(row[measure.symbol]));
+    .rows.map((measurements) => Number(measurements[measure.symbol]));
 }
 
 const origin = { u: 0, v: 0 };

@@ -8,18 +8,18 @@ import { difference } from '../../../src/pep/certificate/sameProgram.js';
 import { verify } from '../../../src/pep/certificate/verify.js';
 import type { WorstCaseQuery } from '../../../src/pep/query/query.js';
 import { answer } from '../../../src/pep/worstCase.js';
-import { underTest } from '../../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../../src/simulation/experiment.js';
 import { library } from '../../support/library.js';
 import { stated } from '../../support/stated.js';
 
-const handbook = (id: string) => underTest(id, library.theorems[id], library);
+const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const GD = handbook('gd/convex-last-iterate-exact');
 
 function verified(
-  about: Parameters<typeof answer>[0],
+  underTest: Parameters<typeof answer>[0],
   question: WorstCaseQuery,
 ): Extract<Certified, { status: 'verified' }> {
-  const result = certify(about, answer(about, question));
+  const result = certify(underTest, answer(underTest, question));
   if (result.status !== 'verified') throw new Error(result.why);
   return result;
 }
@@ -34,7 +34,7 @@ describe('certify', () => {
   });
 
   it('bounds the negated left side for a lower bound', () => {
-    const about = stated({
+    const underTest = stated({
       title: 'descent of a step',
       source: 'Nesterov 2018, (1.2.20)',
       method: gradientDescent,
@@ -42,7 +42,7 @@ describe('certify', () => {
       assumes: ['convex', 'smooth(L)', 'minimizer'],
       claim: 'D^2 - gap >= D^2 - L*D^2/6',
     });
-    const { bounds, decimal, claim, certificate } = verified(about, { horizon: 1 });
+    const { bounds, decimal, claim, certificate } = verified(underTest, { horizon: 1 });
     expect(bounds).toBe('minus left');
     expect(decimal).toBeCloseTo(-5 / 6, 6);
     expect(claim.proved).toBe(true);
@@ -188,7 +188,7 @@ describe('readCertificate', () => {
 
 describe('difference', () => {
   it('distinguishes the SDPs of different horizons, step sizes and constants', () => {
-    const program = (question: WorstCaseQuery) => exactProgram(answer(GD, question).posed.sdp);
+    const program = (question: WorstCaseQuery) => exactProgram(answer(GD, question).pep.sdp);
     const tolerance = ratio(1n, 1n << 44n);
     const one = program({ horizon: 2 });
     expect(difference(one, program({ horizon: 2 }), tolerance)).toBeUndefined();

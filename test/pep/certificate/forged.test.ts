@@ -4,12 +4,12 @@ import { MalformedCertificate } from '../../../src/pep/certificate/certificate.j
 import { certify } from '../../../src/pep/certificate/certify.js';
 import { recheck } from '../../../src/pep/certificate/recheck.js';
 import { answer } from '../../../src/pep/worstCase.js';
-import { underTest } from '../../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../../src/simulation/experiment.js';
 import { library } from '../../support/library.js';
 
 const GD = 'gd/convex-last-iterate-exact';
-const about = underTest(GD, library.theorems[GD], library);
-const proved = certify(about, answer(about, { horizon: 1 }));
+const underTest = theoremUnderTest(GD, library.theorems[GD], library);
+const proved = certify(underTest, answer(underTest, { horizon: 1 }));
 if (proved.status !== 'verified') throw new Error(proved.why);
 const { certificate } = proved;
 const original = JSON.stringify(certificate);

@@ -13,9 +13,9 @@ const CLOSE = 1e-6;
 const GAP = 1e-8;
 const ACCURACY = 1e-7;
 
-describe.each(CASES)('$name', ({ about, claim, horizons, symbols, exact }) => {
+describe.each(CASES)('$name', ({ underTest, claim, horizons, symbols, exact }) => {
   it.each(everyNth(2, horizons))('has a closed bracket around the published worst case at N = %i', (horizon) => {
-    const { worst, posed, solution } = answer(about, { horizon, symbols, claim });
+    const { worst, pep, solution } = answer(underTest, { horizon, symbols, claim });
     const expected = exact?.(horizon) ?? worst.bound;
     expect(solution.status, solution.reason).toBe('solved');
     expect(solution.upper - solution.lower).toBeLessThanOrEqual(GAP * Math.abs(solution.value));
@@ -23,8 +23,8 @@ describe.each(CASES)('$name', ({ about, claim, horizons, symbols, exact }) => {
     expect(worst.upper).toBeGreaterThan(expected * (1 - CLOSE));
     if (!worst.relaxationReason) expect(worst.lower).toBeLessThan(expected * (1 + CLOSE));
     // The interior point is dual feasible up to residuals, with a bound near the value.
-    const { constraints, objective } = posed.sdp;
-    const bound = centralMultipliers(posed.sdp)!.reduce(
+    const { constraints, objective } = pep.sdp;
+    const bound = centralMultipliers(pep.sdp)!.reduce(
       (sum, y, k) => sum - y * constraints[k].form.constant,
       objective.constant,
     );
@@ -33,8 +33,8 @@ describe.each(CASES)('$name', ({ about, claim, horizons, symbols, exact }) => {
 
   // The SDPs were solved by the previous test, and are cached.
   it.each(everyNth(2, horizons))('has a certificate of it at N = %i', (horizon) => {
-    const found = answer(about, { horizon, symbols, claim });
-    const result = certify(about, found);
+    const found = answer(underTest, { horizon, symbols, claim });
+    const result = certify(underTest, found);
     expect(result).toMatchObject({ status: 'verified', tolerance: expect.stringMatching(/^1\/2\^4|^0$/) });
     if (result.status !== 'verified') return;
     const value = exact

@@ -3,7 +3,7 @@
 import { certify } from '../../../src/pep/certificate/certify.js';
 import { recheck } from '../../../src/pep/certificate/recheck.js';
 import type { SolvedWorstCase } from '../../../src/pep/worstCase.js';
-import type { Subject } from '../../../src/simulation/experiment.js';
+import type { TheoremUnderTest } from '../../../src/simulation/experiment.js';
 import { stated, type TestText } from '../../support/stated.js';
 
 /** An example of PEPit as a theorem. If its bound is tight, the worst case equals the bound. */
@@ -32,7 +32,7 @@ export interface Example extends TestText {
 }
 
 /** Returns the theorem of an example. */
-export function statedExample(title: string, example: Example): Subject {
+export function statedExample(title: string, example: Example): TheoremUnderTest {
   const {
     steps,
     published,
@@ -50,10 +50,10 @@ export function statedExample(title: string, example: Example): Subject {
 }
 
 /** Tests whether a worst case has a certificate that the verifier accepts for this theorem. */
-export function isCertified(about: Subject, solved: SolvedWorstCase): boolean {
-  const proof = certify(about, solved);
+export function isCertified(underTest: TheoremUnderTest, solved: SolvedWorstCase): boolean {
+  const proof = certify(underTest, solved);
   if (proof.status !== 'verified') return false;
-  const library = { ...about.library, theorems: { [about.id]: about.theorem } };
+  const library = { ...underTest.library, theorems: { [underTest.id]: underTest.theorem } };
   return recheck(JSON.stringify(proof.certificate), library).program === 'of the theorem';
 }
 

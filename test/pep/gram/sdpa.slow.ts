@@ -17,10 +17,10 @@ describe.each(OUTSIDE)('$command on exported programs', (solver) => {
 
   it.skipIf(!here).each(everyNth(4, SMALLER))(
     'finds the same worst case: $name',
-    ({ about, claim, symbols, horizon }) => {
-      const { posed, solution } = answer(about, { horizon, claim, symbols });
+    ({ underTest, claim, symbols, horizon }) => {
+      const { pep, solution } = answer(underTest, { horizon, claim, symbols });
       const file = join(folder, 'program.dat-s');
-      writeFileSync(file, toSdpa(posed.sdp, about.id));
+      writeFileSync(file, toSdpa(pep.sdp, underTest.id));
       const { optimum } = solveOutside(solver, file);
       expect(Math.abs(optimum - solution.value)).toBeLessThan(solver.accuracy * Math.max(1, Math.abs(solution.value)));
     },

@@ -21,9 +21,9 @@ describe('toSdpa', () => {
     expect(solveSdp(fromSdpa(toSdpa(program))).value).toBeCloseTo(5, 7);
   });
 
-  it.each(SMALLER)('and a reader that keep the worst case: $name', ({ about, claim, symbols, horizon }) => {
-    const { posed, solution } = answer(about, { horizon, claim, symbols });
-    const again = solveSdp(fromSdpa(toSdpa(posed.sdp, about.id)));
+  it.each(SMALLER)('and a reader that keep the worst case: $name', ({ underTest, claim, symbols, horizon }) => {
+    const { pep, solution } = answer(underTest, { horizon, claim, symbols });
+    const again = solveSdp(fromSdpa(toSdpa(pep.sdp, underTest.id)));
     expect(Math.abs(again.value / solution.value - 1)).toBeLessThan(1e-6);
   });
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
 import { pose } from '../../../src/pep/formulate.js';
 import { worstCase } from '../../../src/pep/worstCase.js';
-import { underTest } from '../../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../../src/simulation/experiment.js';
+import { theorem } from '../../../src/theorem/theorem.js';
 import { library } from '../../support/library.js';
 import { CASES } from '../cases.js';
 
 const composite = (claim: string) =>
-  underTest(
+  theoremUnderTest(
     'test',
     theorem({
       title: 'proximal gradient',
@@ -24,21 +24,23 @@ const composite = (claim: string) =>
 describe('tiltable', () => {
   it('omits the gradient at x* if the method and the gap are invariant under a linear tilt', () => {
     // x_0 - x*, and a gradient of f and a subgradient of h for each of two steps, and that of f at the end.
-    const about = composite('gap <= L*D^2/(4*k)');
-    expect(pose(about, { horizon: 2 }).sdp.order).toBe(6);
-    expect(Math.abs(worstCase(about, { horizon: 2 }).value / (1 / 8) - 1)).toBeLessThan(1e-6);
+    const underTest = composite('gap <= L*D^2/(4*k)');
+    expect(pose(underTest, { horizon: 2 }).sdp.order).toBe(6);
+    expect(Math.abs(worstCase(underTest, { horizon: 2 }).value / (1 / 8) - 1)).toBeLessThan(1e-6);
   });
 
   it('keeps it where the gradient of f alone is measured', () => {
-    const about = composite('gradSquared <= L^2*D^2');
-    const { functions, position } = pose(about, { horizon: 1 });
+    const underTest = composite('gradSquared <= L^2*D^2');
+    const { functions, position } = pose(underTest, { horizon: 1 });
     const [{ g }] = functions.f!.points;
     expect(position.has(g.findIndex((coefficient) => coefficient !== 0))).toBe(true);
   });
 
   it('keeps it for sampled components, whose steps are not invariant', () => {
-    const { about, symbols } = CASES.find(({ name }) => name.startsWith('one step of SGD on 2 functions, variance'))!;
-    const { functions, position } = pose(about, { horizon: 1, symbols });
+    const { underTest, symbols } = CASES.find(({ name }) =>
+      name.startsWith('one step of SGD on 2 functions, variance'),
+    )!;
+    const { functions, position } = pose(underTest, { horizon: 1, symbols });
     const [{ g }] = functions.components[0].points;
     expect(position.has(g.findIndex((coefficient) => coefficient !== 0))).toBe(true);
   });

@@ -3,7 +3,7 @@ import { dimension, scaleOf } from '../../../src/language/ir/dimension.js';
 import { certify } from '../../../src/pep/certificate/certify.js';
 import type { Symbols } from '../../../src/pep/query/symbols.js';
 import { answer, type WorstCase } from '../../../src/pep/worstCase.js';
-import type { Subject } from '../../../src/simulation/experiment.js';
+import type { TheoremUnderTest } from '../../../src/simulation/experiment.js';
 import { symbolDimensions } from '../../../src/testing/units.js';
 import { handbook } from '../cases.js';
 
@@ -30,8 +30,13 @@ const SIZES = [1e-12, 1e-6, 1e6, 1e12];
 const UNITS = SIZES.flatMap((L, i) => [2, 3].map((turn) => [L, SIZES[(i * turn + 1) % 4]] as const));
 
 /** Rescales the symbols of a worst case by factors for L and for lengths. */
-function inUnits(about: Subject, { T: _, kappa: __, ...symbols }: Symbols, L: number, length: number): Symbols {
-  const dimensions = symbolDimensions(about);
+function inUnits(
+  underTest: TheoremUnderTest,
+  { T: _, kappa: __, ...symbols }: Symbols,
+  L: number,
+  length: number,
+): Symbols {
+  const dimensions = symbolDimensions(underTest);
   return Object.fromEntries(
     Object.entries(symbols).map(([name, value]) => [
       name,
@@ -43,30 +48,30 @@ function inUnits(about: Subject, { T: _, kappa: __, ...symbols }: Symbols, L: nu
 const ratio = ({ value, bound }: WorstCase): number => value / bound;
 
 describe.each(KINDS)('the worst case of a theorem that is $kind', ({ id, claim = 0, horizon = 2 }) => {
-  const about = handbook(id);
+  const underTest = handbook(id);
 
   it('is the same in all units, and has a certificate', () => {
-    const usual = answer(about, { horizon, claim });
+    const usual = answer(underTest, { horizon, claim });
     for (const [L, length] of UNITS) {
-      const found = answer(about, { horizon, claim, symbols: inUnits(about, usual.worst.symbols, L, length) });
+      const found = answer(underTest, { horizon, claim, symbols: inUnits(underTest, usual.worst.symbols, L, length) });
       const where = `L = ${L}, D = ${length}`;
       expect(Math.abs(ratio(found.worst) / ratio(usual.worst) - 1), where).toBeLessThan(1e-9);
-      expect(certify(about, found), where).toMatchObject({ status: 'verified', claim: { proved: true } });
+      expect(certify(underTest, found), where).toMatchObject({ status: 'verified', claim: { proved: true } });
     }
   });
 });
 
 describe('a worst case', () => {
-  const about = handbook('gd/strongly-convex-distance');
+  const underTest = handbook('gd/strongly-convex-distance');
 
   it.each([1e-9, 1e-6, 0.1, 0.9, 1 - 1e-6, 1 - 1e-9])('is known to nine digits where mu/L = %f', (mu) => {
     for (const [claim, eta] of [0, 2].flatMap((one) => [0.1, 1].map((step) => [one, step] as const))) {
-      const found = answer(about, { horizon: 3, claim, symbols: { L: 1, mu, eta } });
+      const found = answer(underTest, { horizon: 3, claim, symbols: { L: 1, mu, eta } });
       // The bounds are attained. Steps of 1/L leave 1 - mu/L of the distance, which has the digits that the constants have.
       const digits = eta === 1 ? (6 * Number.EPSILON) / (1 - mu) : 0;
       expect(found.worst.status).toBe('solved');
       expect(Math.abs(ratio(found.worst) - 1)).toBeLessThan(1e-9 + digits);
-      expect(certify(about, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
+      expect(certify(underTest, found)).toMatchObject({ status: 'verified', claim: { proved: true } });
     }
   });
 

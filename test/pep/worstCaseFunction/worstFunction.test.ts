@@ -19,16 +19,16 @@ const SHORT = [...CASES, ...QUADRATIC_CASES].flatMap((given) =>
 );
 
 describe('the worst-case function', () => {
-  it.each(SHORT)('attains the worst case: $name, N = $horizon', ({ about, claim, symbols, horizon }) => {
-    const { value, worstFunction } = worstCase(about, { horizon, symbols, claim }, { construct: true });
+  it.each(SHORT)('attains the worst case: $name, N = $horizon', ({ underTest, claim, symbols, horizon }) => {
+    const { value, worstFunction } = worstCase(underTest, { horizon, symbols, claim }, { construct: true });
     expect(Math.abs(worstFunction!.simulated / value - 1)).toBeLessThan(ATTAINED);
   });
 
   it.each(OPERATOR_CASES.filter(({ name }) => /^(Krasnoselskii|Halpern|forward step of a cocoercive)/.test(name)))(
     'attains the worst case: $name',
-    ({ about, symbols, horizons }) => {
+    ({ underTest, symbols, horizons }) => {
       for (const horizon of horizons.filter((N) => N <= 5)) {
-        const { value, worstFunction } = worstCase(about, { horizon, symbols }, { construct: true });
+        const { value, worstFunction } = worstCase(underTest, { horizon, symbols }, { construct: true });
         expect(Math.abs(worstFunction!.simulated / value - 1), `${horizon} steps`).toBeLessThan(ATTAINED);
       }
     },
@@ -38,19 +38,19 @@ describe('the worst-case function', () => {
     ['Lipschitz strongly monotone operator', /no interpolating operator/],
     ['strongly monotone A and a cocoercive B', /two operators/],
   ])('says why there is none: %s', (name, why) => {
-    const { about, symbols } = OPERATOR_CASES.find((given) => given.name.includes(name))!;
-    const { whyNoFunction } = worstCase(about, { horizon: 2, symbols }, { construct: true });
+    const { underTest, symbols } = OPERATOR_CASES.find((given) => given.name.includes(name))!;
+    const { whyNoFunction } = worstCase(underTest, { horizon: 2, symbols }, { construct: true });
     expect(whyNoFunction).toMatch(why);
   });
 
   it('of gradient descent is a function of one variable', () => {
-    const { about } = CASES[0];
-    expect(worstCase(about, { horizon: 5 }, { construct: true }).worstFunction).toMatchObject({ dimension: 1 });
+    const { underTest } = CASES[0];
+    expect(worstCase(underTest, { horizon: 5 }, { construct: true }).worstFunction).toMatchObject({ dimension: 1 });
   });
 
   it('is small: no more numbers, and no more digits, than it takes to attain the value', () => {
-    const { about } = CASES[0];
-    const { worstFunction } = worstCase(about, { horizon: 5 }, { construct: true });
+    const { underTest } = CASES[0];
+    const { worstFunction } = worstCase(underTest, { horizon: 5 }, { construct: true });
     // The Huber function of Drori & Teboulle 2014, whose slope is 1/11 beyond a kink there: 1 - 1/11 = 0.9091.
     expect(worstFunction!.trial!.instance.objective).toEqual({
       scenario: 'worst/smooth-convex-interpolant',
@@ -65,7 +65,7 @@ describe('the worst-case function', () => {
     ['smooth(L)', '1/L', 'L*D^2/(4*k)', [1]],
     ['lipschitz(G)', 'D/G', 'G*D', [1, 2, 3]],
   ])('on a set is a function on a polytope, onto which it is projected: %s', (assumed, eta, bound, horizons) => {
-    const about = stated({
+    const underTest = stated({
       title: 'projected gradient',
       source: 'test',
       method: proximalGradient,
@@ -74,7 +74,7 @@ describe('the worst-case function', () => {
       claim: `gap <= ${bound} when k >= 1`,
     });
     for (const horizon of horizons) {
-      const { value, worstFunction, whyNoFunction } = worstCase(about, { horizon }, { construct: true });
+      const { value, worstFunction, whyNoFunction } = worstCase(underTest, { horizon }, { construct: true });
       expect(whyNoFunction).toBeUndefined();
       expect(Math.abs(worstFunction!.simulated / value - 1), `${horizon} steps`).toBeLessThan(ATTAINED);
     }

@@ -1,7 +1,7 @@
 /** Tests the pass for the floor of a bound, and the ratio that the search on large problems reports. */
 import { describe, expect, it } from 'vitest';
 import { effortOf } from '../../../src/simulation/effort.js';
-import { underTest } from '../../../src/simulation/experiment.js';
+import { theoremUnderTest } from '../../../src/simulation/experiment.js';
 import { TestRunner } from '../../../src/simulation/testRunner.js';
 import { farSearch } from '../../../src/testing/scaling/farSearch.js';
 import { library } from '../../support/library.js';
@@ -10,7 +10,7 @@ import { stated, type TestText } from '../../support/stated.js';
 
 function searchFar(text: TestText, seed = 1) {
   const { theorem } = stated(text);
-  const runner = new TestRunner(underTest('test/far', theorem, library), seed, effortOf({ isNew: true }));
+  const runner = new TestRunner(theoremUnderTest('test/far', theorem, library), seed, effortOf({ isNew: true }));
   return farSearch(runner, theorem.claims[0]);
 }
 
@@ -33,7 +33,7 @@ describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('the pass for the flo
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2) when k >= 1',
     };
-    expect(searchFar(text, seed)?.refuting).toBeDefined();
+    expect(searchFar(text, seed)?.violation).toBeDefined();
   });
 
   it('refutes a deterministic bound whose missing floor a large constant hides', () => {
@@ -42,7 +42,7 @@ describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('the pass for the flo
       method: 'x+ = prox(h/(2*L), x - ∇f(x)/L)',
       claim: 'distSquared <= 1e30*D^2',
     };
-    expect(searchFar(text, seed)?.refuting).toBeDefined();
+    expect(searchFar(text, seed)?.violation).toBeDefined();
   });
 });
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { evidenceRows } from '../../../src/format/evidence.js';
 import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
+import { evidenceRows } from '../../../src/format/evidence.js';
 import type { InlineSpec } from '../../../src/theorem/inline.js';
 
 const checkInline = (spec: InlineSpec, quick = false) => check(inlineTheorem(spec).theorem, { quick });

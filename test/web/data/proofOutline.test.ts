@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../../../src/common/mathml.js';
-import { outlineFor, whyEntry } from '../../../src/web/data/proofOutline.js';
 import { theorem } from '../../../src/theorem/theorem.js';
+import { outlineFor, whyEntry } from '../../../src/web/data/proofOutline.js';
 import { library } from '../../support/library.js';
 
 const first = (id: string) => [library.theorems[id], library.theorems[id].claims[0]] as const;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { queryStatement } from '../../../src/web/data/queryStatement.js';
 import { QuerySession } from '../../../src/web/session/ask.js';
 import type { AskAnswer } from '../../../src/web/session/askProtocol.js';
 import { isQuery, parseQuery } from '../../../src/web/session/parseQuery.js';
-import { queryStatement } from '../../../src/web/data/queryStatement.js';
 import { library } from '../../support/library.js';
 
 const asked = new QuerySession(library, queryStatement);

@@ -1,10 +1,10 @@
 /** Tests the page's figure for the ablations of the handbook. The tests of the report cover the opening figures. */
 import { expect, it } from 'vitest';
 import { library } from '../../../src/api/handbook.js';
+import { theoremUnderTest } from '../../../src/simulation/experiment.js';
 import type { LiveAnswer } from '../../../src/web/session/protocol.js';
 import { groupOf } from '../../../src/web/session/testCaseGroup.js';
 import { TestCaseChoices } from '../../../src/web/session/testCases.js';
-import { underTest } from '../../../src/simulation/experiment.js';
 import { everyNth } from '../../support/nightly.js';
 import { answer } from './opened.js';
 
@@ -16,7 +16,7 @@ const BRIEF = { isBrief: true };
 
 const withSome = Object.keys(library.theorems).filter((id) => library.theorems[id].ablations.length > 0);
 it.each(everyNth(3, withSome))('names what each counterexample of %s drops, and shows its bound broken', (id) => {
-  const testCases = new TestCaseChoices(underTest(id, library.theorems[id], library)).list(true);
+  const testCases = new TestCaseChoices(theoremUnderTest(id, library.theorems[id], library)).list(true);
   for (const { key, description } of testCases.filter((testCase) => groupOf(testCase) === 'drops')) {
     // A few runs suffice for most counterexamples. The page uses a hundred.
     const at = (runs: number): LiveAnswer => answer(id, { ...BRIEF, testCase: key, runs });

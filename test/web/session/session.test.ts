@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { run } from '../../../src/api/run.js';
 import type { ControlValues } from '../../../src/web/session/control.js';
 import { groupOf } from '../../../src/web/session/testCaseGroup.js';
-import { run } from '../../../src/api/run.js';
 import { answer, session } from './opened.js';
 
 const exact = 'gd/convex-last-iterate-exact';

@@ -1,7 +1,7 @@
 /** The MCP tool `prove`: checks the proof of a claim, or searches for one. */
 import type { Control } from '../../../api/control.js';
-import { explainProof } from '../../../format/proof.js';
 import { prove as proveClaim } from '../../../api/prove.js';
+import { explainProof } from '../../../format/proof.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { loadTheorem } from './shared.js';
 

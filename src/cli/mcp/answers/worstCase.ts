@@ -1,7 +1,7 @@
 /** The MCP tool `worst_case`: solves the performance estimation problem (PEP) of a claim. */
 import type { Control } from '../../../api/control.js';
-import { explainWorstCase } from '../../../format/worstCase.js';
 import { worstCase as solve } from '../../../api/worstCase.js';
+import { explainWorstCase } from '../../../format/worstCase.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { loadTheorem, withoutPep } from './shared.js';
 
@@ -15,7 +15,7 @@ export async function worstCase(request: ToolArguments['worst_case'], { onProgre
     return {
       explanation: explainWorstCase(result),
       ...fields,
-      worstFunction: worstFunction && { ...worstFunction, trial: undefined, start: undefined },
+      worstFunction: worstFunction && { ...worstFunction, testCase: undefined, start: undefined },
     };
   } catch (error) {
     // A theorem without a PEP gets an inconclusive answer with the reason. Other errors are rethrown.

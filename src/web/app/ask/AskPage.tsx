@@ -1,8 +1,8 @@
 /** The page on which a user types a query or searches the handbook. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { isQuery } from '../../session/parseQuery.js';
 import type { ReportData, TheoremSummary } from '../../data/data.js';
+import { isQuery } from '../../session/parseQuery.js';
 import { useQuery } from '../engine.js';
 import { Find } from '../front/Find.js';
 import { filterOf, found, type SearchFilter } from '../front/search.js';

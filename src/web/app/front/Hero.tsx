@@ -6,8 +6,8 @@
  */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Curve } from '../../session/picture.js';
 import type { Frame, Front } from '../../data/data.js';
+import type { Curve } from '../../session/picture.js';
 import { Figure } from '../figure/Figure.js';
 import { numberText } from '../figure/scale.js';
 import type { PlottedSides } from '../figure/sides.js';

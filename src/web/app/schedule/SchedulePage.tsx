@@ -6,8 +6,8 @@
  */
 
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { ReportData } from '../../data/data.js';
 import { learningRates, learningRatesFromLog, SHAPES, scheduleCurve } from '../../../api/scheduleCurve.js';
+import type { ReportData } from '../../data/data.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';
 import { numberText } from '../figure/scale.js';

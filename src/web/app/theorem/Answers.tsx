@@ -8,7 +8,6 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { ControlValues } from '../../session/control.js';
 import {
   type ClaimEntry,
   firstClaim,
@@ -16,6 +15,7 @@ import {
   type RefutationEntry,
   type TheoremEntry,
 } from '../../data/data.js';
+import type { ControlValues } from '../../session/control.js';
 import { numberText } from '../figure/scale.js';
 import { closenessText, countText, isEquality, stepsText, tightText, upper } from '../phrases.js';
 import { hashOf } from '../route.js';

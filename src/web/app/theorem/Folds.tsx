@@ -1,7 +1,7 @@
 /** The collapsed sections at the end of a theorem's page. */
 
-import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../data/data.js';
 import { STAGES, type Stage } from '../../../api/stages.js';
+import type { ClaimEntry, MutantEntry, TheoremEntry } from '../../data/data.js';
 import { CopyButton } from '../CopyButton.js';
 import { Fold } from '../Fold.js';
 import { numberText } from '../figure/scale.js';

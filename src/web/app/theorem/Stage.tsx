@@ -7,6 +7,8 @@
  */
 
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
+import { firstClaim, type TheoremEntry } from '../../data/data.js';
+import { prose } from '../../data/prose.js';
 import {
   type Control,
   type ControlValue,
@@ -18,8 +20,6 @@ import {
 } from '../../session/control.js';
 import type { LiveAnswer } from '../../session/protocol.js';
 import type { Sweep } from '../../session/sweep.js';
-import { firstClaim, type TheoremEntry } from '../../data/data.js';
-import { prose } from '../../data/prose.js';
 import { useEngine } from '../engine.js';
 import { Figure } from '../figure/Figure.js';
 import { numberText } from '../figure/scale.js';

@@ -1,7 +1,6 @@
 /** The page of one theorem. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { ControlValue } from '../../session/control.js';
 import {
   type ClaimEntry,
   firstClaim,
@@ -9,6 +8,7 @@ import {
   type TheoremEntry,
   type TheoremSummary,
 } from '../../data/data.js';
+import type { ControlValue } from '../../session/control.js';
 import { cachedEntry, theoremEntry } from '../assets.js';
 import { bookOrder } from '../book/bookOrder.js';
 import { Formula } from '../Math.js';

@@ -48,7 +48,7 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
           ? ''
           : `at ${index} = ${numberText(row)}`;
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
-  const subject = SUBJECTS[measured.statistic];
+  const target = SUBJECTS[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
   if (quantifier === 'rate')
     return isViolated
@@ -66,12 +66,12 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
       : describe(holding('Both sides agree'), agreementText(Boolean(measured.lower), worst.ratio));
   if (isViolated && unmeetable)
     return describe('Violated', `The bound is negative${ending(violated)}, so it cannot hold.`);
-  if (isViolated) return describe('Violated', `${subject} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isViolated) return describe('Violated', `${target} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
-    return describe(holding('Attained'), `${subject} reaches exactly the bound${ending(worst.at)}.`);
+    return describe(holding('Attained'), `${target} reaches exactly the bound${ending(worst.at)}.`);
   return describe(
     holding('Holds on this run'),
-    `${subject} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
+    `${target} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
   );
 }
 
