@@ -123,7 +123,6 @@ export default defineConfig({
         benchmarks: 'Benchmarks',
         sharper: 'Bounds that can be improved',
         derivations: 'Derivations',
-        reasons: 'Proof ideas',
         'real-optimizers': 'Library optimizers',
       }),
     ],

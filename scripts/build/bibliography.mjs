@@ -1,33 +1,24 @@
-/** Parses the BibTeX files of the works that theorems cite. */
+/** Parses the BibTeX file of the works that theorems cite. */
+import { readFileSync } from 'node:fs';
 
 /**
- * Reads the files KEY.bib of a folder, each of which has one entry.
+ * Returns the entries of a BibTeX file by key. Each entry starts with `@` at the beginning of a line.
  *
- * @throws Error if the key of an entry differs from its file name, or the author, title or year is missing
+ * @throws Error if a key is missing or repeated, or an entry lacks its author, title or year
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-
-export function readBibliography(folder) {
-  return Object.fromEntries(
-    readdirSync(folder)
-      .filter((file) => file.endsWith('.bib'))
-      .sort()
-      .map((file) => {
-        const bibtex = readFileSync(join(folder, file), 'utf8').trim();
-        const key = file.replace('.bib', '');
-        const [, kind, entryKey] = /^@(\w+)\{([^,\s]+),/.exec(bibtex) ?? [];
-        const fields = parseFields(bibtex);
-        const missing = ['author', 'title', 'year'].filter((field) => !fields[field]);
-        if (entryKey !== key || missing.length > 0)
-          throw new Error(
-            `theorems/bibliography/${file}: expected an entry ${key} with author, title and year, got ${
-              entryKey === key ? `none for ${missing.join(', ')}` : (entryKey ?? 'none')
-            }.`,
-          );
-        return [key, { ...toReference(kind, fields), bibtex }];
-      }),
-  );
+export function readBibliography(path) {
+  const works = {};
+  const entries = readFileSync(path, 'utf8').split(/^(?=@)/m);
+  for (const bibtex of entries.map((entry) => entry.trim())) {
+    const [, kind, key] = /^@(\w+)\{([^,\s]+),/.exec(bibtex) ?? [];
+    if (!key) throw new Error(`${path}: expected "@TYPE{KEY,", got "${bibtex.split('\n')[0]}".`);
+    if (Object.hasOwn(works, key)) throw new Error(`${path}: two entries have the key ${key}.`);
+    const fields = parseFields(bibtex);
+    const missing = ['author', 'title', 'year'].filter((field) => !fields[field]);
+    if (missing.length > 0) throw new Error(`${path}: the entry ${key} has no ${missing.join(' and no ')}.`);
+    works[key] = { ...toReference(kind, fields), bibtex };
+  }
+  return works;
 }
 
 /** Parses the fields of an entry. A value is a number, a quoted string, or text in braces, which may be nested. */

@@ -5,7 +5,7 @@
  * - scenarios/SETTING/: each exported scenario `someName` becomes SETTING/some-name. The table of products is added.
  * - src/library/assumptions/: each exported assumption `someName` becomes some-name.
  * - Oracles, methods, measures and objective functions are re-exported under their own names.
- * - theorems/bibliography/KEY.bib: the work that theorems cite as KEY.
+ * - theorems/references.bib: the works that theorems cite, by key.
  *
  * It also writes the names of assumptions and the citation keys as types, and embeds the Lean prelude.
  */
@@ -141,7 +141,7 @@ writeIfChanged(
 for (const folder of ['src/library/methods', 'src/library/measures', 'src/problems/functions']) writeExports(folder);
 rejectDuplicateSymbols();
 
-const works = readBibliography(join(root, 'theorems', 'bibliography'));
+const works = readBibliography(join(root, 'theorems', 'references.bib'));
 writeIfChanged(
   join(root, 'theorems', 'bibliography.generated.ts'),
   `import type { Work } from '../src/simulation/reference.js';\n\n/** The works that theorems cite, by key. As JSON they are read faster than as code. */\nexport const works: Readonly<Record<string, Work>> = JSON.parse(${JSON.stringify(JSON.stringify(works))});\n`,

@@ -32,7 +32,7 @@ recordPackages('page', metafile);
 /** The image for link previews on social media. */
 copyFileSync(join(root, 'src', 'web', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
 /** The informal explanation of each theorem. */
-copyFileSync(join(root, 'docs', 'reasons.md'), join(root, 'dist', 'report', 'reasons.md'));
+copyFileSync(join(root, 'theorems', '_data', 'reasons.md'), join(root, 'dist', 'report', 'reasons.md'));
 /** The executed notebooks, which the page displays. */
 cpSync(join(root, 'notebooks'), join(root, 'dist', 'report', 'notebooks'), {
   recursive: true,

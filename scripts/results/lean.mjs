@@ -2,7 +2,7 @@
  * Checks proofs of the handbook with Lean, one after the other, and fails if Lean rejects one.
  *
  * `npm run lean` checks three random proofs. After `--`, give id prefixes, `--all`, or `--changed` for the proofs whose
- * record in theorems/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
+ * record in theorems/_data/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
@@ -13,7 +13,7 @@ import { theorems } from '../../theorems/index.generated.ts';
 const SAMPLE_SIZE = 3;
 const FLAGS = ['--all', '--changed', '--write'];
 const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unfinished' };
-const PATH = new URL('../../theorems/lean.json', import.meta.url);
+const PATH = new URL('../../theorems/_data/lean.json', import.meta.url);
 
 function fail(problem) {
   console.error(`npm run lean: ${problem}`);

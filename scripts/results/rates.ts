@@ -1,5 +1,5 @@
 /**
- * `npm run rates [-- PATTERN...] [--data]`: runs the demonstrations of the handbook, stores their results in theorems/rates.json,
+ * `npm run rates [-- PATTERN...] [--data]`: runs the demonstrations of the handbook, stores their results in theorems/_data/rates.json,
  * and draws the README's picture from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
  */
 import { writeFileSync } from 'node:fs';
@@ -43,7 +43,7 @@ const key = ({ id, demoIndex, data }: StoredRate): string => `${id} ${data?.mode
 const rates = [...storedRates.filter((rate) => all.includes(rate.id) && !isReplaced(rate)), ...fresh];
 rates.sort((a, b) => (key(a) < key(b) ? -1 : 1));
 writeFileSync(
-  new URL('../../theorems/rates.json', import.meta.url),
+  new URL('../../theorems/_data/rates.json', import.meta.url),
   `[\n${rates.map((rate) => JSON.stringify(rate)).join(',\n')}\n]\n`,
 );
 

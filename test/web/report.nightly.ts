@@ -11,7 +11,7 @@ import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/pack
 import { library } from '../support/library.js';
 
 const ids = Object.keys(library.theorems);
-const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
+const reasons = reasonsIn(readFileSync(new URL('../../theorems/_data/reasons.md', import.meta.url), 'utf8'));
 const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), reasons, ids };
 const entries = theoremEntries(input);
 

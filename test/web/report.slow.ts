@@ -26,7 +26,7 @@ const judged = [
 ];
 const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, library.theorems[id], library)]));
 const ids = Object.keys(library.theorems);
-const reasons = reasonsIn(readFileSync(new URL('../../docs/reasons.md', import.meta.url), 'utf8'));
+const reasons = reasonsIn(readFileSync(new URL('../../theorems/_data/reasons.md', import.meta.url), 'utf8'));
 const input = { version: '0', seed: 1, level: 'default', library, verdicts, reasons };
 const whole = reportData({ ...input, ids });
 // Simulating the figures takes most of the time, so only the text of the claims is always built for every theorem.
@@ -86,7 +86,7 @@ describe('theoremEntries', () => {
   it('gives every theorem a statement and an argument of at most four lines', () => {
     for (const { id, claims } of texts) {
       const { sentence, why, idea } = claims[firstClaim(claims)];
-      const hint = `${id}: write it in docs/reasons.md`;
+      const hint = `${id}: write it in theorems/_data/reasons.md`;
       expect(sentence[0]?.html ?? 'Given', hint).not.toMatch(/^Given/);
       expect([1, 2, 3, 4], hint).toContain((why?.lines ?? idea)?.length);
     }

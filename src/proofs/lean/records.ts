@@ -8,7 +8,7 @@ import { hash } from '../../numerics/random.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { leanFile, theoremText } from './file.js';
 
-/** An entry of `theorems/lean.json`. */
+/** An entry of `theorems/_data/lean.json`. */
 export interface LeanRecord {
   readonly id: string;
   /** The index of the claim, from 0. */

@@ -1,6 +1,6 @@
 /** Collects the Lean files that the handbook page offers. */
 
-import records from '../../../theorems/lean.json' with { type: 'json' };
+import records from '../../../theorems/_data/lean.json' with { type: 'json' };
 import { LEAN_VERSION, preludeText } from '../../proofs/lean/file.js';
 import { exportClaim, type LeanRecord } from '../../proofs/lean/records.js';
 import type { LeanFiles } from './data.js';

@@ -1,6 +1,6 @@
-/** Parses docs/reasons.md, which explains theorems in words. */
+/** Parses theorems/_data/reasons.md, which explains theorems in words. */
 
-/** The section of docs/reasons.md on one theorem, as LaTeX text. No machine checks it. */
+/** The section of theorems/_data/reasons.md on one theorem, as LaTeX text. No machine checks it. */
 export interface TheoremProse {
   /** Opens the statement of a theorem that has neither assumptions nor a method. */
   readonly setting?: string;
@@ -8,7 +8,7 @@ export interface TheoremProse {
   readonly why?: readonly string[];
 }
 
-/** The sections of docs/reasons.md, by the ids of their theorems. */
+/** The sections of theorems/_data/reasons.md, by the ids of their theorems. */
 export function reasonsIn(text: string): Map<string, TheoremProse> {
   const sections = text.split(/^## /m).slice(1);
   return new Map(

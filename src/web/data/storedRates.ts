@@ -3,7 +3,7 @@
  * an experiment that measures a theorem's rate of convergence; `reproduce` runs it and returns a `Reproduction`.
  */
 
-import stored from '../../../theorems/rates.json' with { type: 'json' };
+import stored from '../../../theorems/_data/rates.json' with { type: 'json' };
 import type { Reproduction } from '../../api/reproduce.js';
 import { problemParts } from '../../format/reproduction.js';
 import { idOf } from '../../library/loadTheorem.js';

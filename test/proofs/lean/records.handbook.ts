@@ -1,4 +1,4 @@
-/** Tests that theorems/lean.json is about the files that the export writes now. It does not run Lean. */
+/** Tests that theorems/_data/lean.json is about the files that the export writes now. It does not run Lean. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../src/proofs/lean/records.js';
@@ -7,7 +7,7 @@ import { everyNth } from '../../support/nightly.js';
 
 const ADVICE = 'Update the records: npm run lean -- --changed --write';
 
-const records: LeanRecord[] = JSON.parse(readFileSync('theorems/lean.json', 'utf8'));
+const records: LeanRecord[] = JSON.parse(readFileSync('theorems/_data/lean.json', 'utf8'));
 
 it('has a current record for each claim with a proof', () => {
   expect(
