@@ -1,6 +1,10 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { OPTIMIZE_LATE } from './src/api/node/jitFlags.js';
+
+/** A worker needs about 0.7 GB. The variable VITEST_MAX_WORKERS overrides this limit. */
+const MAX_WORKERS = 4;
 
 /** Test files that need their own process, because they change or measure its state. */
 const ISOLATED_UNIT = ['test/notebook.test.ts', 'test/numerics/arena.test.ts'];
@@ -53,7 +57,7 @@ export default defineConfig({
       new URL('./scripts/build/fromSource.mjs', import.meta.url).href,
     ],
     // The default leaves one core idle.
-    maxWorkers: '100%',
+    maxWorkers: Math.min(availableParallelism(), MAX_WORKERS),
     sequence: { sequencer: ProjectSequencer },
     // The timeouts allow for a busy machine.
     testTimeout: 120_000,

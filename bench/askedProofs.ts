@@ -1,4 +1,4 @@
-/** Counts how many of the formulas that `ask` finds it also proves: `npm run bench:asked-proofs [NAME...]`. */
+/** Counts how many of the formulas that `ask` finds it also proves: `npm run bench -- asked-proofs [NAME...]`. */
 
 import { ask } from '../src/api/ask.js';
 import { theorem } from '../src/theorem/theorem.js';

@@ -1,4 +1,5 @@
-/** `npm run bench [-- start | python | methods | simulation | statistics | worst-case | proofs | questions | found-proofs | asked | sharper | handbook | check | user-theorems | rates | page | analyze]`: prints the tables that README and notes quote. */
+/** `npm run bench [-- NAME [ROW...]]`: runs a benchmark, or without a name all that print a table. */
+import { spawnSync } from 'node:child_process';
 import { cpus } from 'node:os';
 import { analyzeBench } from './analyze.js';
 import { handbookBench } from './handbook.js';
@@ -11,6 +12,7 @@ import { ratesBench } from './rates.js';
 import { simulationBench } from './simulation.js';
 import { startBench } from './start.js';
 import { statisticsBench } from './statistics.js';
+import { writeSummaryPage } from './summaryPage.js';
 import { table } from './table.js';
 import { timed } from './timed.js';
 import { userCheckBench } from './userCheck.js';
@@ -39,12 +41,35 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
   rates: ratesBench,
   page: pageBench,
   analyze: analyzeBench,
+  summary: writeSummaryPage,
 };
-const wanted = process.argv.slice(2).filter((word) => word in sections);
-/** The other arguments select rows of a section. */
-const rowFilters = process.argv.slice(2).filter((word) => !(word in sections));
+
+/** These run only on request, in a process of their own: the loader of tsx would slow down the code that they time. */
+const programs: Readonly<Record<string, string>> = {
+  'asked-proofs': 'bench/askedProofs.ts',
+  'missing-proofs': 'bench/proofReasons.ts',
+  'proof-search': 'bench/proofSearch.ts',
+};
+
+/** These write a page of the documentation, so they also run only on request. */
+const PAGE_WRITERS = ['sharper', 'summary'];
+
+const words = process.argv.slice(2);
+const names = [...Object.keys(sections), ...Object.keys(programs)];
+const defaults = Object.keys(sections).filter((name) => !PAGE_WRITERS.includes(name));
+const selected = words.length === 0 ? defaults : names.filter((name) => words.includes(name));
+const rowFilters = words.filter((word) => !names.includes(word));
+if (selected.length === 0) {
+  console.error(`usage: npm run bench -- NAME [ROW...]\n\n${names.join('\n')}`);
+  process.exit(2);
+}
+
 console.log(`Node ${process.version}, ${cpus().length} x ${cpus()[0]?.model ?? 'unknown processor'}`);
-// The section `sharper` writes a page of the documentation, so it runs only on request.
-for (const [name, run] of Object.entries(sections))
-  if ((process.argv.length === 2 && name !== 'sharper') || wanted.includes(name))
-    console.log(`\n# ${name}\n\n${await run(rowFilters)}`);
+for (const name of selected) {
+  console.log(`\n# ${name}\n`);
+  if (name in sections) console.log(await sections[name](rowFilters));
+  else {
+    const args = ['--import', './scripts/build/fromSource.mjs', programs[name], ...rowFilters];
+    if (spawnSync(process.execPath, args, { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
+  }
+}

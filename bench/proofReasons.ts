@@ -1,4 +1,4 @@
-/** Lists why the first claim of each handbook theorem has no proof, without searching: `npm run proofs:missing`. */
+/** Lists why the first claim of each handbook theorem has no proof, without searching: `npm run bench -- missing-proofs`. */
 
 import { library } from '../src/api/handbook.js';
 import { proveClaim } from '../src/proofs/prove.js';

@@ -1,4 +1,4 @@
-/** Times the proof search on new theorems, and runs it on their false variants: `npm run bench:proofs [NAME...]`. */
+/** Times the proof search on new theorems, and runs it on their false variants: `npm run bench -- proof-search [NAME...]`. */
 
 import { proveClaim } from '../src/proofs/prove.js';
 import { theorem } from '../src/theorem/theorem.js';

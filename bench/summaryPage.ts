@@ -1,4 +1,4 @@
-/** Writes docs/benchmarks.md: `npm run bench:page [EXAMPLE...]`. The arguments select examples of PEPit by name. */
+/** Writes docs/benchmarks.md: `npm run bench -- summary [EXAMPLE...]`. The arguments select examples of PEPit by name. */
 import { execSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -33,22 +33,23 @@ function timeToResult(command: string, { step, assume, left }: (typeof THEOREMS)
   return `${seconds.toFixed(1)} s (${verdict ?? status})`;
 }
 
-const commandTimes = table(
-  ['theorem', 'verdict', 'counterexample', 'formula', 'proof'],
-  THEOREMS.map((theorem) => [
-    theorem.name,
-    timeToResult('check', theorem, theorem.bound),
-    timeToResult('check', theorem, `(${theorem.bound})/10`),
-    timeToResult('ask', theorem, '?'),
-    timeToResult('prove', theorem, theorem.bound),
-  ]),
-);
+const commandTimes = (): string =>
+  table(
+    ['theorem', 'verdict', 'counterexample', 'formula', 'proof'],
+    THEOREMS.map((theorem) => [
+      theorem.name,
+      timeToResult('check', theorem, theorem.bound),
+      timeToResult('check', theorem, `(${theorem.bound})/10`),
+      timeToResult('ask', theorem, '?'),
+      timeToResult('prove', theorem, theorem.bound),
+    ]),
+  );
 
-const words = process.argv.slice(2);
-const selection = words.length > 0 ? ` This run selected the examples with ${words.join(' or ')} in their name.` : '';
-const page = `# Benchmarks
+export async function writeSummaryPage(words: readonly string[]): Promise<string> {
+  const selection = words.length > 0 ? ` This run selected the examples with ${words.join(' or ')} in their name.` : '';
+  const page = `# Benchmarks
 
-\`npm run bench:page\` writes this page. It ran with Node.js ${process.version} on ${cpus().length} cores (${cpus()[0]?.model}).
+\`npm run bench -- summary\` writes this page. It ran with Node.js ${process.version} on ${cpus().length} cores (${cpus()[0]?.model}).
 Single runs can differ by a third. The programs of a comparison ran one after the other on the same machine, so ratios are more reliable than times.
 
 ## Performance estimation against PEPit
@@ -69,7 +70,9 @@ ${await simulationBench()}
 These are the processor times of entire commands on all threads, with their results. The verdict is that of \`check\` for a true bound, and the counterexample is to a tenth of that bound.
 \`ask\` infers the formula and tries to prove it, and \`prove\` searches for a proof of the true bound.
 
-${commandTimes}
+${commandTimes()}
 `;
-writeFileSync(new URL('../docs/benchmarks.md', import.meta.url), page);
-execSync('npx biome format --write docs/benchmarks.md', { cwd: new URL('..', import.meta.url) });
+  writeFileSync(new URL('../docs/benchmarks.md', import.meta.url), page);
+  execSync('npx biome format --write docs/benchmarks.md', { cwd: new URL('..', import.meta.url) });
+  return 'Wrote docs/benchmarks.md.';
+}

@@ -28,7 +28,7 @@ const entries = {
   vitest: 'src/vitest.ts',
   'fast-check': 'src/fastCheck.ts',
   notebook: 'src/notebook.ts',
-  'outside/thread': 'src/diagnostics/optimizers/thread.ts',
+  'optimizers/thread': 'src/diagnostics/optimizers/thread.ts',
   'cli/main': 'src/cli/main.ts',
   'cli/compiler': 'src/api/node/jitFlags.ts',
   'cli/serve': 'src/cli/serve/main.ts',
@@ -150,7 +150,7 @@ writeFileSync(
     ...serverFiles,
     'package.json',
     'dist/handbook.json',
-    'dist/outside/adapter.py',
+    'dist/optimizers/adapter.py',
     'dist/data/fashion-mnist.bin.gz',
     'dist/reference/math.cjs',
     'dist/reference/math.js.LICENSE.txt',
@@ -178,7 +178,7 @@ for (const name of readdirSync(chunks)) if (!(`dist/chunks/${name}` in metafile.
 
 mkdirSync(join(root, 'dist', 'cli', 'templates'), { recursive: true });
 cpSync(join(root, 'src', 'cli', 'templates'), join(root, 'dist', 'cli', 'templates'), { recursive: true });
-mkdirSync(join(root, 'dist', 'outside'), { recursive: true });
-cpSync(join(root, 'src', 'diagnostics', 'optimizers', 'adapter.py'), join(root, 'dist', 'outside', 'adapter.py'));
+mkdirSync(join(root, 'dist', 'optimizers'), { recursive: true });
+cpSync(join(root, 'src', 'diagnostics', 'optimizers', 'adapter.py'), join(root, 'dist', 'optimizers', 'adapter.py'));
 mkdirSync(join(root, 'dist', 'data'), { recursive: true });
 cpSync(join(root, 'scenarios', 'data', 'fashion-mnist.bin.gz'), join(root, 'dist', 'data', 'fashion-mnist.bin.gz'));

@@ -4,7 +4,10 @@ import { once } from 'node:events';
 
 const STAGES = [
   ['npm run -s generate'],
-  ['npm run -s build', 'npm run -s build:types'],
+  [
+    'npm run -s build',
+    'node node_modules/typescript-native/bin/tsc -p scripts/build/tsconfig.types.json --singleThreaded && node scripts/build/schemas.mjs',
+  ],
   ['node scripts/build/pythonTypes.mjs'],
 ];
 

@@ -1,7 +1,7 @@
 /**
  * Checks proofs of the handbook with Lean, one after the other, and fails if Lean rejects one.
  *
- * `npm run lean` checks three random proofs. After `--`, give id prefixes, `--all`, or `--changed` for the proofs whose
+ * `npm run test:external -- lean` checks three random proofs. Or give id prefixes, `--all`, or `--changed` for the proofs whose
  * record in theorems/_data/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unf
 const PATH = new URL('../../theorems/_data/lean.json', import.meta.url);
 
 function fail(problem) {
-  console.error(`npm run lean: ${problem}`);
+  console.error(`npm run test:external -- lean: ${problem}`);
   process.exit(2);
 }
 

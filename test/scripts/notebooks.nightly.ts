@@ -32,11 +32,11 @@ const code = (source: string): Cell =>
 function execute(...cells: Cell[]): { status: number | null; stdout: string } {
   const metadata = { kernelspec: { display_name: 'TypeScript', language: 'typescript', name: 'tslab' } };
   writeFileSync(join(folder, 'small.ipynb'), JSON.stringify({ cells, metadata, nbformat: 4, nbformat_minor: 5 }));
-  const args = ['scripts/build/notebooks.mjs', '--folder', folder, '--pages', folder];
+  const args = ['scripts/test/notebooks.mjs', '--folder', folder, '--pages', folder];
   return spawnSync('node', args, { encoding: 'utf8' });
 }
 
-describe.runIf(jupyter)('npm run notebooks', () => {
+describe.runIf(jupyter)('npm run test:external -- notebooks', () => {
   it('fails on a type error, which tslab reports only on stderr', { timeout: 120_000 }, () => {
     const { status, stdout } = execute(code("const k: number = 'three';"));
     expect(stdout).toMatch(/FAILED .*\n {2}cell 1: .*'string' is not assignable to type 'number'/);
@@ -45,7 +45,7 @@ describe.runIf(jupyter)('npm run notebooks', () => {
 
   it('installs a kernel that Jupyter finds', () => {
     const env = { ...process.env, JUPYTER_DATA_DIR: folder };
-    expect(spawnSync('node', ['scripts/build/notebooks.mjs', '--install-kernel'], { env }).status).toBe(0);
+    expect(spawnSync('node', ['scripts/test/notebooks.mjs', '--install-kernel'], { env }).status).toBe(0);
     const { kernelspecs } = JSON.parse(
       spawnSync('jupyter', ['kernelspec', 'list', '--json'], { env }).stdout.toString(),
     );

@@ -22,7 +22,7 @@ function nodeModule<Name extends keyof NodeModules>(name: Name): NodeModules[Nam
   throw new BoundlabError({ where: 'data', problem: 'loading a data set needs Node.js 20.16 or later' });
 }
 
-/** Reads the 10,000 test images, averaged to 14 x 14 pixels. scripts/build/fashionMnist.mjs describes the file. */
+/** Reads the 10,000 test images, averaged to 14 x 14 pixels. scripts/results/fashionMnist.mjs describes the file. */
 export function loadFashionMnist(): LabeledData {
   // Resolving the package's own name finds the same folder from the bundle and from the source.
   const entry = nodeModule('module')

@@ -77,11 +77,11 @@ export const adapterImplementation = (adapter: Adapter): Implementation => ({
 type StartOptions = Pick<ProcessOptions, 'seconds'>;
 
 /**
- * Returns the path of a file in `dist/outside`.
+ * Returns the path of a file in `dist/optimizers`.
  * The path is resolved through the package, because the bundler may put the caller in `dist` or in `dist/chunks`.
  */
 export function builtFile(name: 'thread.js' | 'adapter.py'): string {
-  return join(dirname(createRequire(import.meta.url).resolve('boundlab/plots')), 'outside', name);
+  return join(dirname(createRequire(import.meta.url).resolve('boundlab/plots')), 'optimizers', name);
 }
 
 const defaultPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';

@@ -1,4 +1,4 @@
-/** Tests `cluster submit --kubernetes` against a real control plane. Run it with `npm run kubernetes`. */
+/** Tests `cluster submit --kubernetes` against a real control plane. Run it with `npm run test:external -- kubernetes`. */
 
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

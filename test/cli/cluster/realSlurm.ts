@@ -1,4 +1,4 @@
-/** Tests `cluster submit` against a real Slurm. Run it with `npm run slurm`. */
+/** Tests `cluster submit` against a real Slurm. Run it with `npm run test:external -- slurm`. */
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -11,7 +11,7 @@ import type { kubernetesJobs } from '../../../src/cli/cluster/kubernetes.js';
 import { formatRanges } from '../../../src/cli/cluster/slurm.js';
 import { type Ended, emptyFolder, MAIN } from '../boundlab.js';
 
-/** A fake sbatch that runs the script, or each task of its array, immediately. `npm run slurm` uses a real Slurm. */
+/** A fake sbatch that runs the script, or each task of its array, immediately. `npm run test:external -- slurm` uses a real Slurm. */
 const SBATCH = `
 script=$(cat)
 option() { sed -n "s/^#SBATCH --$1=//p" <<< "$script"; }

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
 /**
- * `npm run optimizers:real` runs the tests that need PyTorch, Optax, timm and pytest. BOUNDLAB_PYTHON names the Python.
+ * `npm run test:external -- optimizers` runs the tests that need PyTorch, Optax, timm and pytest. BOUNDLAB_PYTHON names the Python.
  */
 export default defineConfig({
   test: {

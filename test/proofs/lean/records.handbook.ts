@@ -5,7 +5,7 @@ import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../
 import { library } from '../../support/library.js';
 import { everyNth } from '../../support/nightly.js';
 
-const ADVICE = 'Update the records: npm run lean -- --changed --write';
+const ADVICE = 'Update the records: npm run test:external -- lean --changed --write';
 
 const records: LeanRecord[] = JSON.parse(readFileSync('theorems/_data/lean.json', 'utf8'));
 

@@ -1,7 +1,7 @@
 /**
  * Executes the notebooks, and fails if any cell reports an error.
  *
- * Usage: `npm run notebooks [-- NAME...] [--write] [--test] [--folder DIR] [--pages DIR] [--python PYTHON]`
+ * Usage: `npm run test:external -- notebooks [NAME...] [--write] [--test] [--folder DIR] [--pages DIR] [--python PYTHON]`
  *
  * The executed notebooks are exported as HTML to `report/notebooks`.
  * - --write stores the new outputs in the notebooks.

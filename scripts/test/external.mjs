@@ -1,0 +1,25 @@
+/** `npm run test:external -- NAME [ARGUMENT...]`: runs a check that needs another program. */
+import { spawnSync } from 'node:child_process';
+
+/** For each check, the npm script that builds its inputs, and its command. */
+const CHECKS = {
+  package: { build: 'prepare', command: 'node scripts/test/package.mjs' },
+  python: { build: 'prepare', command: 'bash .ci/python' },
+  notebooks: { build: 'prepare', command: 'node scripts/test/notebooks.mjs' },
+  lean: { build: 'generate', command: 'node --import ./scripts/build/fromSource.mjs scripts/results/lean.mjs' },
+  slurm: { build: 'build', command: 'vitest run --config test/cli/cluster/real.config.ts realSlurm' },
+  kubernetes: { build: 'build', command: 'vitest run --config test/cli/cluster/real.config.ts realKubernetes' },
+  optimizers: { build: 'build', command: 'vitest run --config test/diagnostics/optimizers/real.config.ts' },
+};
+
+const [name, ...args] = process.argv.slice(2);
+if (!Object.hasOwn(CHECKS, name)) {
+  console.error(`usage: npm run test:external -- ${Object.keys(CHECKS).join('|')}`);
+  process.exit(2);
+}
+
+const { build, command } = CHECKS[name];
+const script = `npm run -s ${build} && ${command} "$@"`;
+const { status, error } = spawnSync('sh', ['-c', script, name, ...args], { stdio: 'inherit' });
+if (error) throw error;
+process.exitCode = status ?? 1;
