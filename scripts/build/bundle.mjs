@@ -2,9 +2,7 @@
  * Bundles the library and the command line into `dist` with esbuild.
  *
  * All entry points share their chunks, so a user's theorem file and the command line see the same scenario objects.
- * Most dependencies are bundled, because loading hundreds of small modules takes a third of a second. The exceptions
- * are packages that need their own files at run time (esbuild, piscina) and optional packages (playwright-core,
- * vitest).
+ * The dependencies and peer dependencies of package.json are imported at run time. CONTRIBUTING.md says what is bundled.
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -13,7 +11,9 @@ import { build } from 'esbuild';
 import { recordPackages } from './bundledPackages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const { version, dependencies, optionalDependencies, peerDependencies } = JSON.parse(
+  readFileSync(join(root, 'package.json'), 'utf8'),
+);
 
 const entries = {
   index: 'src/index.ts',
@@ -34,7 +34,7 @@ const entries = {
   'cli/serve': 'src/cli/serve/main.ts',
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
-  'cli/buildIndex': 'src/api/catalog/buildIndex.ts',
+  'cli/writeIndex': 'src/cli/writeIndex.ts',
   'cli/worker': 'src/cli/worker.ts',
   'mcp/sandbox': 'src/cli/mcp/sandbox.ts',
 };
@@ -52,6 +52,9 @@ async function bundle(name, options) {
   recordPackages(name, result.metafile);
   for (const { path, contents } of result.outputFiles) {
     if (existsSync(path) && readFileSync(path).equals(contents)) continue;
+    // This entry point imports the engine and the theorems by the hash of their contents, so it changes with them.
+    if (path === join(root, 'dist', 'cli', 'writeIndex.js'))
+      rmSync(join(root, 'dist', 'handbook.json'), { force: true });
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, contents);
   }
@@ -96,7 +99,7 @@ const keepEngineTogether = {
 const deferTheoremFiles = {
   name: 'defer-theorem-files',
   setup(plugin) {
-    plugin.onLoad({ filter: /theorems.index\.generated\.ts$/ }, ({ path }) => ({
+    plugin.onLoad({ filter: /theorems.files\.generated\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8').replace(
         /^import (\w+) from (.*);/gm,
         'const $1 = () => require($2).default();',
@@ -106,8 +109,21 @@ const deferTheoremFiles = {
   },
 };
 
+/**
+ * Lets `boundlab/fast-check` import the user's copy of fast-check. The engine keeps its bundled copy, so that a seed
+ * gives the same test cases in every installation.
+ */
+const useInstalledFastCheck = {
+  name: 'installed-fast-check',
+  setup(plugin) {
+    plugin.onResolve({ filter: /^fast-check$/ }, ({ path, importer }) =>
+      importer === join(root, 'src', 'integrations', 'fastCheck.ts') ? { path, external: true } : undefined,
+    );
+  },
+};
+
 const program = {
-  plugins: [keepEngineTogether, deferTheoremFiles],
+  plugins: [keepEngineTogether, deferTheoremFiles, useInstalledFastCheck],
   entryPoints: entries,
   outdir: 'dist',
   splitting: true,
@@ -129,18 +145,16 @@ const program = {
     'path',
     'process',
     'url',
-    'commander',
-    'esbuild',
-    'piscina',
-    'playwright-core',
-    'vitest',
+    ...Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }).filter(
+      (name) => name !== 'fast-check',
+    ),
   ],
   define: { BOUNDLAB_VERSION: JSON.stringify(version) },
   legalComments: 'linked',
 };
 const { metafile } = await bundle('program', program);
 
-/** The Python wheel contains the server, the chunks that it imports, and its data. It locates `dist` by plots.js. */
+/** The Python wheel contains the server, the chunks and packages that it imports, and its data. It locates `dist` by plots.js. */
 const serverFiles = new Set(['dist/cli/serve.js', 'dist/plots.js']);
 for (const file of serverFiles)
   for (const { path, external } of metafile.outputs[file].imports) if (!external) serverFiles.add(path);
@@ -152,8 +166,9 @@ writeFileSync(
     'dist/handbook.json',
     'dist/optimizers/adapter.py',
     'dist/data/fashion-mnist.bin.gz',
-    'dist/reference/math.cjs',
-    'dist/reference/math.js.LICENSE.txt',
+    'node_modules/mathjs/package.json',
+    ...['package.json', 'math.js', 'math.js.LICENSE.txt'].map((name) => `node_modules/mathjs/lib/browser/${name}`),
+    ...['package.json', 'matrix.js', 'matrix.mjs'].map((name) => `node_modules/ml-matrix/${name}`),
   ]),
 );
 

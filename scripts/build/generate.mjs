@@ -77,14 +77,26 @@ const theoremFiles = files('theorems').filter(
   (file) => dirname(file) !== '.' && /^export default /m.test(readFileSync(join(root, 'theorems', file), 'utf8')),
 );
 writeIfChanged(
+  join(root, 'theorems', 'files.generated.ts'),
+  `${theoremFiles.map((file, i) => `import theorem${i} from '${js(file)}';`).join('\n')}
+
+export const files: Record<string, unknown> = {
+${theoremFiles.map((file, i) => `  '${file.slice(0, -'.ts'.length)}': theorem${i},`).join('\n')}
+};
+`,
+);
+// A TypeScript project with ".stub" in `moduleSuffixes` reads this file instead, and so skips all theorems.
+writeIfChanged(
+  join(root, 'theorems', 'files.generated.stub.ts'),
+  'export declare const files: Record<string, unknown>;\n',
+);
+writeIfChanged(
   join(root, 'theorems', 'index.generated.ts'),
   `import { type DeferredTheorem, loadTheorems } from '../src/library/loadTheorem.js';
-${theoremFiles.map((file, i) => `import theorem${i} from '${js(file)}';`).join('\n')}
+import { files } from './files.generated.js';
 
 /** The theorems of the handbook by id. Each is parsed when it is first used. */
-export const theorems = loadTheorems({
-${theoremFiles.map((file, i) => `  '${file.slice(0, -'.ts'.length)}': theorem${i},`).join('\n')}
-} as unknown as Record<string, DeferredTheorem>);
+export const theorems = loadTheorems(files as Record<string, DeferredTheorem>);
 `,
 );
 const scenarios = files('scenarios').flatMap((file) =>

@@ -15,10 +15,10 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (...path) => readFileSync(join(root, ...path), 'utf8');
 const readManifest = (folder) => JSON.parse(read(folder, 'package.json'));
 
-/** Returns the packages that are in no metafile: two prebuilt bundles, and the runtime of the SDP solver. */
+/** Returns the packages that are in no metafile: the prebuilt bundles in the wheel, and the runtime of the SDP solver. */
 function prebuiltPackages() {
   const insideMathjs = Object.keys(readManifest('node_modules/mathjs').dependencies);
-  return ['mathjs', ...insideMathjs, 'plotly.js-dist', 'assemblyscript'].map((name) => `node_modules/${name}`);
+  return ['mathjs', ...insideMathjs, 'ml-matrix', 'assemblyscript'].map((name) => `node_modules/${name}`);
 }
 
 /** Returns the license and notice files of a package. Without any, it uses the author and license of its manifest. */
@@ -30,14 +30,6 @@ function readLicense(folder) {
   if (license !== 'MIT' || !author) throw new Error(`${folder} has no license file`);
   const [mitTerms] = /Permission is hereby granted.*/s.exec(read('LICENSE'));
   return `There is no license file. The manifest declares the MIT License.\nAuthor: ${author.name ?? author}\n\n${mitTerms}`;
-}
-
-/** Returns the comment in which Plotly's bundle credits its dependencies. Minification removes it. */
-function readPlotlyCredits() {
-  const [, credits] = /^\/\*! Bundled license information:(.*?)^\*\//ms.exec(
-    read('node_modules/plotly.js-dist/plotly.js'),
-  );
-  return credits;
 }
 
 function formatSection(names, text) {
@@ -55,7 +47,6 @@ for (const folder of [...recordedPackages(), ...prebuiltPackages()].sort()) {
 
 const [handwritten] = read(NOTICES).split(MARKER);
 const sections = [...namesByLicense].map(([license, names]) => formatSection(names, license));
-sections.push(formatSection(['Notices inside Plotly'], readPlotlyCredits()));
 const notices = `${handwritten}${MARKER}\n\n${sections.join('\n\n')}\n`;
 if (process.argv.includes('--print')) process.stdout.write(notices);
 else writeFileSync(join(root, NOTICES), notices);

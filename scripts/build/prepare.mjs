@@ -5,7 +5,7 @@ import { once } from 'node:events';
 const STAGES = [
   ['npm run -s generate'],
   [
-    'npm run -s build',
+    'npm run -s build && node dist/cli/writeIndex.js',
     'node node_modules/typescript-native/bin/tsc -p scripts/build/tsconfig.types.json --singleThreaded && node scripts/build/schemas.mjs',
   ],
   ['node scripts/build/pythonTypes.mjs'],

@@ -1,5 +1,5 @@
 /** Writes a JSON Schema into `dist/schemas` for each type of src/cli/outputs.ts. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -18,7 +18,7 @@ const folder = join(root, 'dist', 'schemas');
 const config = {
   ...DEFAULT_CONFIG,
   path,
-  tsconfig: join(root, 'test', 'tsconfig.json'),
+  tsconfig: join(root, 'scripts', 'build', 'tsconfig.types.json'),
   skipTypeCheck: true,
   // Later versions may add fields, so the schemas must allow unknown ones.
   additionalProperties: true,
@@ -39,10 +39,13 @@ const withoutLinks = (text) => text.replace(/ *\{@link +(\S+?) *\}(?: +(?=[ ,.:;
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-for (const [, name] of readFileSync(path, 'utf8').matchAll(/^export type (\w+)Json =/gm)) {
+// Given a name instead of a node, the generator would search all source files for each type.
+for (const node of program.getSourceFile(path).statements) {
+  const [, name] = /^(\w+)Json$/.exec(node.name?.text ?? '') ?? [];
+  if (!name) continue;
   const file = `${name.replace(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase()}.json`;
   writeFileSync(
     join(folder, file),
-    `${withoutLinks(JSON.stringify(generator.createSchema(`${name}Json`), null, 1))}\n`,
+    `${withoutLinks(JSON.stringify(generator.createSchemaFromNodes([node]), null, 1))}\n`,
   );
 }

@@ -13,7 +13,8 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { publint } from 'publint';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const MAX_MEGABYTES = 45;
+/** The limit on the unpacked archive, without its dependencies. */
+const MAX_MEGABYTES = 24;
 const isNightly = process.env.BOUNDLAB_NIGHTLY === '1';
 
 /** Node would also find the packages of a parent folder, which could hide a missing dependency. */
@@ -58,13 +59,8 @@ step('packed', () => {
 if (isNightly) {
   const tarball = new Uint8Array(readFileSync(join(folder, 'boundlab.tgz'))).buffer;
   const { messages } = await publint({ pack: { tarball }, level: 'warning' });
-  // publint guesses the module format with a regular expression, and mistakes the UMD bundle of mathjs for an ES module.
-  const isFalseAlarm = ({ code, path }) => code === 'FILE_INVALID_EXPLICIT_FORMAT' && path.includes('#mathjs');
   step('accepted by publint and are-the-types-wrong', () => {
-    assert.deepEqual(
-      messages.filter((message) => !isFalseAlarm(message)),
-      [],
-    );
+    assert.deepEqual(messages, []);
     shell(`'${join(root, 'node_modules', '.bin', 'attw')}' boundlab.tgz --profile esm-only --no-definitely-typed`);
   });
 }
@@ -74,9 +70,10 @@ step('installed', () => {
   shell('npm install --no-audit --no-fund ./boundlab.tgz');
   for (const name of ['LICENSE', 'THIRD_PARTY_NOTICES.md'])
     assert.ok(existsSync(join(folder, 'node_modules', 'boundlab', name)), `the package lacks ${name}`);
-  const megabytes = Number(shell('du -sk node_modules').stdout.split('\t')[0]) / 1024;
-  assert.ok(megabytes < MAX_MEGABYTES, `an installation takes ${megabytes.toFixed(1)} MB, more than ${MAX_MEGABYTES}`);
-  return `${megabytes.toFixed(1)} MB, ${shell('ls node_modules').stdout.trim().split('\n').join(', ')}`;
+  const megabytes = Number(shell('du -sk node_modules/boundlab').stdout.split('\t')[0]) / 1024;
+  assert.ok(megabytes < MAX_MEGABYTES, `the package takes ${megabytes.toFixed(1)} MB, more than ${MAX_MEGABYTES}`);
+  const [total] = shell('du -sm node_modules').stdout.split('\t');
+  return `${megabytes.toFixed(1)} MB, or ${total} MB with ${shell('ls node_modules').stdout.trim().split('\n').join(', ')}`;
 });
 
 const page = (path) => readFileSync(join(root, 'docs', path), 'utf8');
@@ -105,6 +102,22 @@ export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, seri
   for (const modules of ['--module nodenext --moduleResolution nodenext', '--module esnext --moduleResolution bundler'])
     shell(`'${process.execPath}' '${tsc}' ${common} ${modules} uses.ts`);
   return 'strict, with the modules of Node and of bundlers';
+});
+
+step("used with the project's copy of fast-check", () => {
+  write(
+    'property.js',
+    `import assert from 'node:assert';
+import { problems, property } from 'boundlab/fast-check';
+import fc from 'fast-check';
+
+const convex = problems(['convex']);
+assert(convex instanceof fc.Arbitrary);
+assert(fc.check(fc.property(convex, () => false), { seed: 1 }).counterexample);
+fc.assert(property('gd/pl-linear'), { seed: 1, numRuns: 10 });
+`,
+  );
+  shell('node property.js');
 });
 
 /** The two commands of the guide's CI job. */

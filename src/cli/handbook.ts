@@ -1,25 +1,33 @@
 /** Loads and searches the index of the handbook, which is much faster than loading the theorems themselves. */
 
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Finder } from '../api/catalog/finder.js';
 import type { HandbookIndex } from '../api/list.js';
 import { FileError, systemReason } from './usage.js';
 
-const PATH = fileURLToPath(new URL('../handbook.json', import.meta.url));
+export const INDEX_PATH = fileURLToPath(new URL('../handbook.json', import.meta.url));
+export const INDEX_WRITER = fileURLToPath(new URL('../cli/writeIndex.js', import.meta.url));
+
+/** Writes the index if it is missing, which happens only in a clone after a rebuild. This parses all theorems. */
+export function ensureIndex(): void {
+  if (!existsSync(INDEX_PATH)) spawnSync(process.execPath, [INDEX_WRITER], { stdio: ['ignore', 'ignore', 'inherit'] });
+}
 
 let index: HandbookIndex | undefined;
 
-/** Returns the index that the build wrote. */
+/** Returns the index of the handbook. */
 export function handbook(): HandbookIndex {
   if (index) return index;
   try {
-    index = JSON.parse(readFileSync(PATH, 'utf8')) as HandbookIndex;
+    ensureIndex();
+    index = JSON.parse(readFileSync(INDEX_PATH, 'utf8')) as HandbookIndex;
   } catch (error) {
     throw new FileError({
-      where: PATH,
+      where: INDEX_PATH,
       problem: `cannot read the index of the handbook: ${systemReason(error)}`,
-      advice: 'Run `npm run build`.',
+      advice: 'Run `npm run prepare`.',
     });
   }
   return index;

@@ -25,7 +25,7 @@ def build_sdist(sdist_directory, config_settings=None):
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
     manifest = ROOT / "dist/cli/serve.files.json"
-    if not (manifest.exists() and (HERE / "boundlab/_generated.py").exists()):
+    if not all(path.exists() for path in [manifest, ROOT / "dist/handbook.json", HERE / "boundlab/_generated.py"]):
         raise SystemExit(f"boundlab: the engine is not built. Run `npm ci` in {ROOT} first.")
     version = json.loads((ROOT / "package.json").read_text("utf-8"))["version"]
     info = f"boundlab-{version}.dist-info"

@@ -14,7 +14,7 @@ it('matches the packages of the current build', () => {
 
 const DIRECT = ['ml-matrix', 'fast-check', 'minisearch', 'katex', 'zod', 'preact', '@babel/parser'];
 const INDIRECT = ['pure-rand', 'vfile', 'typed-function'];
-const PREBUILT = ['mathjs', 'plotly.js-dist'];
+const PREBUILT = ['mathjs'];
 
 it.each([...DIRECT, ...INDIRECT, ...PREBUILT])('has the license text of %s', (name) => {
   const section = notices.split('\n### ').find((text) => text.split('\n')[0].includes(`\`${name}\``));

@@ -1,4 +1,4 @@
-/** Builds the index of the handbook at build time. */
+/** Builds the index of the handbook. */
 
 import { surveys } from '../../../theorems/surveys.js';
 import { citation } from '../../simulation/reference.js';

@@ -1,9 +1,11 @@
 /** Runs each MCP tool call in a sandboxed child process with limits on time and memory. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { parse } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { ensureIndex } from '../handbook.js';
 import type { SandboxMessage, ToolCall } from './protocol.js';
 
 /** The resource limits of one tool call. */
@@ -29,6 +31,14 @@ const PERMISSION = ['--permission', '--experimental-permission'].find((flag) =>
   process.allowedNodeEnvironmentFlags.has(flag),
 )!;
 
+/** Returns the folder of a dependency, and the symbolic link to it if a package manager such as pnpm has made one. */
+function packageFolders(name: string): Set<string> {
+  const { resolve } = createRequire(import.meta.url);
+  const folder = dirname(resolve(name));
+  const candidates = (resolve.paths(name) ?? []).map((parent) => join(parent, name));
+  return new Set([folder, candidates.find(existsSync) ?? folder]);
+}
+
 /**
  * Returns the Node flags of the sandbox. The permission model blocks files, child processes, threads, addons and the
  * inspector. It blocks the network only from Node 25 on, so `confine` also removes all access to Node's modules. The
@@ -38,13 +48,15 @@ const sandboxFlags = ({ megabytes }: Limits): string[] => [
   '--no-warnings',
   `--max-old-space-size=${megabytes}`,
   PERMISSION,
-  `--allow-fs-read=${DIST}`,
+  ...[DIST, ...packageFolders('ml-matrix')].map((folder) => `--allow-fs-read=${folder}`),
   '--disallow-code-generation-from-strings',
   '--frozen-intrinsics',
 ];
 
 /** Runs a tool in a new process, which can read the program's own files and no others. */
 export async function callInSandbox(call: ToolCall, options: CallOptions): Promise<CallResult> {
+  // The sandbox cannot write the index itself.
+  ensureIndex();
   const child = spawn(process.execPath, [...sandboxFlags(options), SANDBOX], {
     // Stack frames inside DIST count as the program's own, so the client's theorem must resolve to a path outside it.
     cwd: parse(DIST).root,

@@ -1,4 +1,4 @@
-/** The server as the Python package starts it: `node serve.js CLIENT_PID`. Unlike the command line, it needs no npm package. */
+/** The server as the Python package starts it: `node serve.js CLIENT_PID`. The wheel contains the npm packages that it needs. */
 import { optimizeLate } from '../../api/node/jitFlags.js';
 import { serveStandardStreams } from './stdio.js';
 

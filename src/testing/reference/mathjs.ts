@@ -9,6 +9,9 @@ export type Value = BigNumber | Value[];
 /** The last digits of a result are rounding errors. Comparisons, floor and ceil ignore this many of them. */
 const GUARD_DIGITS = 10;
 
+/** This single file loads much faster than the hundreds of modules behind the main entry point. */
+const MATHJS_BUNDLE = 'mathjs/lib/browser/math.js';
+
 const instances = new Map<number, MathJsInstance>();
 
 /**
@@ -39,7 +42,7 @@ function bundle(): Bundle {
   // The engine also runs in a browser, so it cannot import from Node.
   const { process } = globalThis as unknown as { process: NodeProcess };
   try {
-    return process.getBuiltinModule('node:module').createRequire((import.meta as { url: string }).url)('#mathjs');
+    return process.getBuiltinModule('node:module').createRequire((import.meta as { url: string }).url)(MATHJS_BUNDLE);
   } catch {
     throw new UnsupportedError('mathjs cannot be loaded here');
   }

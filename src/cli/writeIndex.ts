@@ -1,0 +1,28 @@
+/** The program that writes dist/handbook.json if it is missing. The build deletes an index that is out of date. */
+
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { buildIndex } from '../api/catalog/buildIndex.js';
+import { optimizeLate } from '../api/node/jitFlags.js';
+import { BoundlabError } from '../common/errors.js';
+import { INDEX_PATH, INDEX_WRITER } from './handbook.js';
+import { FileError } from './usage.js';
+
+function writeIndex(): void {
+  const program = readFileSync(INDEX_WRITER);
+  const index = JSON.stringify(buildIndex());
+  if (!program.equals(readFileSync(INDEX_WRITER)))
+    throw new FileError({ where: INDEX_PATH, problem: 'the program was rebuilt meanwhile', advice: 'Try again.' });
+  // Another process may be reading or writing the index.
+  const temporary = `${INDEX_PATH}.${process.pid}`;
+  writeFileSync(temporary, index);
+  renameSync(temporary, INDEX_PATH);
+}
+
+optimizeLate();
+try {
+  if (!existsSync(INDEX_PATH)) writeIndex();
+} catch (error) {
+  if (!(error instanceof BoundlabError)) throw error;
+  console.error(error.message);
+  process.exitCode = 2;
+}
