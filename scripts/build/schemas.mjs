@@ -1,4 +1,4 @@
-/** Writes a JSON Schema into `dist/schemas` for each type of src/cli/outputs.ts. */
+/** Writes a JSON Schema into `dist/schemas` for each type of src/cli/outputs.ts. Its declarations parse faster than its source. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +12,7 @@ import {
 } from 'ts-json-schema-generator';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const path = join(root, 'src', 'cli', 'outputs.ts');
+const path = join(root, 'dist', 'types', 'src', 'cli', 'outputs.d.ts');
 const folder = join(root, 'dist', 'schemas');
 
 const config = {

@@ -9,6 +9,7 @@ import { EXIT } from '../usage.js';
 const readTemplate = (kind: string): string =>
   readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');
 
+/** The result of `new --json`. */
 export interface NewOutput {
   /** The file that was written. */
   readonly path: string;
