@@ -191,11 +191,6 @@ function columnOf(simulation: Simulation, claim: Claim): Column {
   const { runs } = simulation;
   const { kind } = claim.quantifier;
   if (kind === 'with-probability' || kind === 'almost-surely') return frequencies(simulation, claim);
-  if (kind === 'rate')
-    return {
-      testMethod: 'fitted slope',
-      sides: simulation.slope(claim).map((compared) => compared && sidesOf(compared)),
-    };
   if (kind === 'in-expectation') {
     const exact = simulation.expectation(claim);
     if (exact)

@@ -65,7 +65,7 @@ export interface Series {
   /** The name of the row index: usually 'k', or 'row' if the rows have no index. */
   readonly index: string;
   readonly at: readonly number[];
-  /** The right side. For a rate, the claimed power law through the first row. */
+  /** The right side. */
   readonly bound: readonly number[];
   /** The left side, summarized over the runs. */
   readonly measured: {
@@ -81,8 +81,7 @@ export interface Series {
   /** measured/bound for '<=', bound/measured for '>=', and 1 plus the relative error for an equality. */
   readonly ratio: readonly number[];
   /**
-   * Rows in which the claim fails: as compared in float64, or with the band of a sampled mean beyond the bound. A rate that
-   * fails does so in the last row.
+   * Rows in which the claim fails: as compared in float64, or with the band of a sampled mean beyond the bound.
    */
   readonly violated: readonly boolean[];
   /** For a high-probability claim: the fraction of runs that violate the bound in each row, and the allowed fraction. */
@@ -142,7 +141,7 @@ function seriesFrom(
     seed: simulation.seed,
     index,
     at: index === 'row' ? positions : summaries.map(({ at }) => at[index]),
-    bound: claim.quantifier.kind === 'rate' ? powerLaw(summaries) : summaries.map(({ right }) => right),
+    bound: summaries.map(({ right }) => right),
     measured: {
       statistic,
       estimator,
@@ -274,16 +273,7 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
   }
   const { testMethod: estimator, rows } = simulation.worst(claim);
   const statistic = runs > 1 ? 'worst-run' : 'single-run';
-  if (kind !== 'rate')
-    return { statistic, estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };
-  // A rate is fitted to all rows, so a violation is reported in the last row.
-  const fails = simulation.slope(claim).some((fitted) => fitted?.comparison.outcome === 'violated');
-  const last = rows.findLastIndex((compared) => compared !== undefined);
-  return {
-    statistic,
-    estimator,
-    rows: rows.map((compared, index) => compared && { ...toRowSummary(compared), violated: fails && index === last }),
-  };
+  return { statistic, estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };
 }
 
 function toRowSummary({ at, comparison }: ComparisonRecord): RowSummary {
@@ -307,12 +297,6 @@ function quantileOf(compared: readonly ComparisonRecord[], allowed: number, runs
     ...toRowSummary(compared[compared.length - 1 - allowedFailures]),
     failures: { fraction: violations / runs, allowed },
   };
-}
-
-/** k^exponent, scaled to meet the first row; the right side of a rate is the exponent. */
-function powerLaw(summaries: readonly RowSummary[]): number[] {
-  const [first] = summaries;
-  return summaries.map(({ at, right }) => first.left * (at.k / first.at.k) ** right);
 }
 
 /** Chooses the index that distinguishes the most rows, and returns one row position for each of its values, in order. */

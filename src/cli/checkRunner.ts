@@ -68,7 +68,7 @@ export async function checkAll(
   return { reports: inOrder(), signal, failure };
 }
 
-const DETERMINISTIC_QUANTIFIERS = new Set(['every-run', 'limit', 'rate']);
+const DETERMINISTIC_QUANTIFIERS = new Set(['every-run', 'limit']);
 
 /** Moves the theorems that need sampling to the front. They take longest, so no thread is left with one at the end. */
 function slowestFirst(ids: readonly string[], { theorems }: Library): string[] {

@@ -181,12 +181,9 @@ function measuredTrace({ at, measured, bound }: Series, { view, color, name }: T
 
 const BOUND: Readonly<Record<string, string>> = { '<=': 'bound', '>=': 'lower bound' };
 
-function boundTrace(
-  { at, bound, is, quantifier, latex }: Series,
-  { theme, view, color, name }: TraceStyle,
-): ScatterTrace {
+function boundTrace({ at, bound, is, latex }: Series, { theme, view, color, name }: TraceStyle): ScatterTrace {
   const single = at.length < MIN_LINE_POINTS;
-  const title = quantifier === 'rate' ? 'claimed rate' : (BOUND[is] ?? 'claimed value');
+  const title = BOUND[is] ?? 'claimed value';
   const ink = name ? color : theme.ink;
   return {
     ...group(name),

@@ -3,7 +3,7 @@
 import { FormulaError } from '../common/errors.js';
 import { ownValue } from '../common/suggestions.js';
 import { parseFormula } from '../language/check/formula.js';
-import { apply, COUNTER, literal, NOW, SCALAR } from '../language/ir/build.js';
+import { apply, COUNTER, literal, SCALAR } from '../language/ir/build.js';
 import { operation, symbolic, unfold } from '../language/ir/formula.js';
 import type { Expr, Reference, Variable } from '../language/ir/nodes.js';
 import { withoutRegularizer } from '../language/ir/rewrites.js';
@@ -50,11 +50,6 @@ export function claimExpression(claim: Claim): Expr {
       return isLikely(compare(left, right), quantifier.delta);
     case 'limit':
       return operation('tendsTo', left, right);
-    case 'rate': {
-      const order = operation('power', NOW, right);
-      const callee = { name: 'O', indices: [], parameters: [], body: order };
-      return operation('=', left, { ...order, op: 'call', callee, args: [order] });
-    }
   }
 }
 

@@ -14,10 +14,8 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { claimText } from './describe.js';
 import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
-import { fitSlope } from './fitRate.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type Measurements } from './theorem.js';
-import { SLOPE_MARGIN } from './tolerances.js';
 
 /** One comparison, with everything that is needed to repeat it. */
 export interface ComparisonRecord {
@@ -78,8 +76,7 @@ export function comparisonRecords(
     compared.push({ comparison, entry, run, index, at });
   };
   const steps = step === undefined ? (only?.map(({ at }) => at.k) ?? within) : [step];
-  const canSelectSteps =
-    !adjust && !leastOf(claim) && steps?.every((k) => k !== undefined) && claim.quantifier.kind !== 'rate';
+  const canSelectSteps = !adjust && !leastOf(claim) && steps?.every((k) => k !== undefined);
   const selectedSteps = canSelectSteps ? [...new Set(steps)].sort((a, b) => a - b) : undefined;
   if (mode === 'expectation') {
     const exact = runner.exact(entry.testCase, averagedIn(claim), precision, selectedSteps);
@@ -89,8 +86,7 @@ export function comparisonRecords(
   } else {
     const direct = runner.direct(entry.testCase, run, precision, selectedSteps);
     const observed = adjust?.(direct) ?? direct;
-    if (claim.quantifier.kind === 'rate') compareSlope(claim, observed, where, collect);
-    else compareRows(comparerIn(observed.A), observed, step, collect);
+    compareRows(comparerIn(observed.A), observed, step, collect);
   }
   const names = only && new Set(only.map(rowName));
   return names ? compared.filter((other) => names.has(rowName(other))) : compared;
@@ -226,26 +222,6 @@ export const randomPartError = (what: string, formula: Expr, advice: string): De
 /** Converts a probability 1/m to the arithmetic without the rounding error of float64. */
 export function pathWeight(A: Field, probability: number): Scalar {
   return A.div(A.of(1), A.of(Math.round(1 / probability)));
-}
-
-/** Compares the least-squares slope of log left against log k with the claimed exponent. */
-function compareSlope(claim: Claim, { A, scope, rows }: Observed, where: string, collect: Collect): void {
-  const test: Comparer = comparer(claim, A, where);
-  const points: { x: number; y: number; all: Record<string, Scalar>; at: Record<string, number> }[] = [];
-  for (const measurements of rows) {
-    const all = rowScope(scope, measurements, A);
-    const y = Math.log(Math.max(A.toNumber(test.left(all)), Number.MIN_VALUE));
-    if (test.applies(all)) points.push({ x: Math.log(A.toNumber(all.k)), y, all, at: rowIndices(measurements, A) });
-  }
-  if (points.length < 3) return;
-  const slope = fitSlope(points);
-  const last = points.at(-1)!;
-  const claimed = A.toNumber(test.right(last.all));
-  const allowed = claimed + (claim.tolerance ?? SLOPE_MARGIN);
-  const outcome = Number.isNaN(slope - allowed) ? 'undefined' : slope <= allowed ? 'holds' : 'violated';
-  const text = { left: slope, right: claimed, leftText: String(slope), rightText: String(claimed) };
-  const ratio = outcome === 'undefined' ? 0 : Math.min(outcome === 'holds' ? 1 : Infinity, Math.exp(slope - claimed));
-  collect({ ...text, ratio, outcome, excess: A.of(slope - allowed) }, rows.length - 1, last.at);
 }
 
 /** Tests whether a formula uses a measured value, and so may differ between runs. */

@@ -5,7 +5,7 @@
  * auxiliary parameter is one that was generated for a hypothesis such as `|x_0 - x*| <= R`.
  */
 
-import { COUNTER, NOW } from '../language/ir/build.js';
+import { COUNTER } from '../language/ir/build.js';
 import { evaluate, freeSymbols, leavesOf, operation, symbolic, valueKey } from '../language/ir/formula.js';
 import type { Expr, Notation, Reference } from '../language/ir/nodes.js';
 import { symbolFor } from '../language/ir/symbols.js';
@@ -16,15 +16,8 @@ import { printRule } from './parameterRules.js';
 import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
 /** Returns a claim without its condition, such as 'gap <= L*D^2/(4*k*h + 2)'. */
-export function claimText(
-  claim: Pick<Claim, 'left' | 'is' | 'right' | 'notation'> & Partial<Pick<Claim, 'quantifier'>>,
-): string {
-  const { left, is, right, quantifier, notation } = claim;
-  const text = (formula: Expr): string => formulaText(formula, notation);
-  // The right side of a rate is its exponent.
-  return quantifier?.kind === 'rate'
-    ? `${text(left)} = O(${text(operation('power', NOW, right))})`
-    : `${text(left)} ${is} ${text(right)}`;
+export function claimText({ left, is, right, notation }: Pick<Claim, 'left' | 'is' | 'right' | 'notation'>): string {
+  return `${formulaText(left, notation)} ${is} ${formulaText(right, notation)}`;
 }
 
 /** Returns a claim without its condition, but with its expectation or probability: 'E[gap] <= L*D^2/k'. */
@@ -127,8 +120,6 @@ export function quantifierText(quantifier: Quantifier, notation?: Notation): str
       return `almost surely (tested: ${quantifier.surrogate}, with probability ${probability(quantifier.delta)})`;
     case 'limit':
       return 'in the limit';
-    case 'rate':
-      return 'as a rate: the slope of log left over log k';
   }
 }
 

@@ -10,7 +10,7 @@ import { type EffortOptions, effortOf } from './effort.js';
 import { floatField, type Observed, scenarioLabel, type TestCase, type TheoremUnderTest } from './experiment.js';
 import { expectMemory } from './memory.js';
 import { type Entry, TestRunner } from './testRunner.js';
-import { averagedIn, type Claim, everyRun } from './theorem.js';
+import { averagedIn, type Claim } from './theorem.js';
 import { outsideTheorem } from './userTestCase.js';
 
 export interface SimulationOptions extends Pick<EffortOptions, 'level'> {
@@ -76,18 +76,9 @@ export class Simulation {
 
   /** Compares a claim in every row of one run, ignoring its quantifier. */
   inRun(claim: Claim, run: number): ByRow<ComparisonRecord> {
-    const rowByRow = claim.quantifier.kind === 'rate' ? { ...claim, quantifier: everyRun, nonNegative: false } : claim;
     return byRow(
-      comparisonRecords(this.runner, rowByRow, this.entry, { run, mode: 'every-run', outside: !!this.outside }),
+      comparisonRecords(this.runner, claim, this.entry, { run, mode: 'every-run', outside: !!this.outside }),
     );
-  }
-
-  /** For a claim about a rate: compares the fitted log-log slope of each run with the claimed one, and keeps the worst. */
-  slope(claim: Claim): ByRow<ComparisonRecord> {
-    const runs = Array.from({ length: this.runs }, (_, run) =>
-      comparisonRecords(this.runner, claim, this.entry, { run, mode: 'every-run' }),
-    );
-    return byRow(runs.flat().sort(byRatio));
   }
 
   /** Returns the exact expectation and how it was computed, or undefined if it is not available. */

@@ -32,7 +32,6 @@ import type { DeclaredStanding } from './standing.js';
  * - almost-surely: for the infinite run. The formulas describe a finite event of probability at most `delta`, which
  * `surrogate` explains in words.
  * - limit: left converges to right. They are compared late in the run, where `when` holds, to the claim's tolerance.
- * - rate: the slope of log left against log k, over the rows where `when` holds, is at most the right side.
  */
 export type Quantifier<F = Expr> =
   | { readonly kind: 'every-run' }
@@ -63,8 +62,7 @@ export type Quantifier<F = Expr> =
       readonly over?: string;
     }
   | { readonly kind: 'almost-surely'; readonly delta: F; readonly surrogate: string }
-  | { readonly kind: 'limit' }
-  | { readonly kind: 'rate' };
+  | { readonly kind: 'limit' };
 
 /** Converts the formulas of a quantifier. */
 export function mapQuantifier<F, G>(quantifier: Quantifier<F>, convert: (formula: F) => G): Quantifier<G> {

@@ -19,9 +19,6 @@ export const MEASURE_ROUNDING = 64 * Number.EPSILON;
 /** A value below this many estimated rounding errors may be 0, because the estimate ignores how errors accumulate. */
 export const ROUNDING_MULTIPLE = 1e3;
 
-/** A fitted slope may exceed the claimed exponent by this much, unless the claim has its own tolerance. */
-export const SLOPE_MARGIN = 0.05;
-
 /** A given value of a parameter satisfies its definition, such as eta = 1/L, up to this fraction. */
 export const DEFINITION_SLACK = 1e-12;
 

@@ -80,8 +80,6 @@ export function decide(
   records: readonly ComparisonRecord[],
   mode: ComparisonMode,
 ): Decision {
-  if (claim.quantifier.kind === 'rate')
-    return decideInFloat64(runner, claim, records, mode, new UnsupportedError('slopes are fitted in float64'));
   const [{ entry, run }] = records;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
@@ -315,8 +313,7 @@ function decideInFloat64(
   const magnitude = Math.max(size, instanceScale(runner.underTest, claim, entry.testCase));
   const experimentError = EXPERIMENT_ERROR * Math.max(0, ...numbersIn(entry.testCase.instance.own).map(Math.abs));
   const externalError = EXTERNAL_ULPS * (runner.underTest.theorem.method?.outside?.spacing() ?? 0);
-  const isClear = ({ ratio }: Comparison): boolean =>
-    ratio > 1 + FLOAT_MARGIN || claim.is === '=' || claim.quantifier.kind === 'rate';
+  const isClear = ({ ratio }: Comparison): boolean => ratio > 1 + FLOAT_MARGIN || claim.is === '=';
   // A large ratio is rounding if the excess is negligible on the scale of the problem.
   const isNegligible = ({ left, right, ratio }: Comparison): boolean =>
     Math.abs(left - right) < externalError * magnitude ||
@@ -326,12 +323,10 @@ function decideInFloat64(
   const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
   const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
   const applicable = exceeding.filter((record) => !borderline!.has(rowName(record)));
-  const remaining =
-    claim.quantifier.kind === 'rate' ? applicable : survivesUncertainty(runner, claim, applicable, mode);
+  const remaining = survivesUncertainty(runner, claim, applicable, mode);
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
   const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
-  if (excess && claim.quantifier.kind !== 'rate' && !survivesJitter(runner, claim, excess, mode))
-    return { outcome: 'holds' };
+  if (excess && !survivesJitter(runner, claim, excess, mode)) return { outcome: 'holds' };
   if (decisive) return violated(decisive, decisive.comparison, mode, { digits: FLOAT_DIGITS });
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };

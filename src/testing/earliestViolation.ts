@@ -37,7 +37,7 @@ export function earliestViolation(
   const { entry, at } = violation.record;
   const { theorem, id } = runner.underTest;
   const { T } = entry.testCase.parameters;
-  if (T === undefined || entry.origin === 'case' || claim.quantifier.kind === 'rate') return violation;
+  if (T === undefined || entry.origin === 'case') return violation;
   const last = Math.max(at.k ?? T, theorem.horizon[0]);
   const fewer = STEPS.filter((steps) => steps < last && steps >= theorem.horizon[0]);
   const random = stream(runner.seed, id, 'soonest');

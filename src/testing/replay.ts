@@ -136,12 +136,9 @@ function compareAgain(
   const found = worst(comparisonRecords(runner, claim, entry, { run, mode }).filter((record) => sameRow(record, at)));
   if (!found) throw noSuchRow(claim, at);
   const decided = decide(runner, claim, [found], mode);
-  const exactly =
-    claim.quantifier.kind === 'rate'
-      ? new UnsupportedError('slopes are fitted in float64')
-      : catchUnsupported(() =>
-          comparisonRecords(runner, claim, entry, { run, mode, precision: 'precise', only: [found] }),
-        );
+  const exactly = catchUnsupported(() =>
+    comparisonRecords(runner, claim, entry, { run, mode, precision: 'precise', only: [found] }),
+  );
   const sides = [sidesOf('float64', found), ...(exactly instanceof UnsupportedError ? [] : exactly.map(precisely))];
   const reason =
     decided.outcome === 'unknown' ? decided.reason : exactly instanceof UnsupportedError ? exactly.message : undefined;

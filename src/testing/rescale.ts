@@ -95,7 +95,7 @@ type Run = ReturnType<ReturnType<typeof prepare>['run']>;
 function compareRatios(underTest: TheoremUnderTest, plain: Run, scaled: Run): void {
   const { theorem, id } = underTest;
   for (const claim of theorem.claims) {
-    if (claim.is === '<=>' || claim.quantifier.kind === 'rate') continue;
+    if (claim.is === '<=>') continue;
     const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(underTest) });
     plain.rows.forEach((measurements, index) => {
       const here = rowScope(plain.scope, measurements, plain.A);

@@ -34,7 +34,6 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
   switch (claim.quantifier.kind) {
     case 'every-run':
     case 'limit':
-    case 'rate':
       return testDirectly(runner, claim, entries, 'every-run');
     case 'in-expectation': {
       const exact: Entry[] = [];
@@ -294,7 +293,7 @@ function unique(flags: readonly string[]): string[] {
 }
 
 function describeTestMethod(runner: TestRunner, claim: Claim, { testCase }: Entry, mode: ComparisonMode): string {
-  if (mode === 'every-run') return claim.quantifier.kind === 'rate' ? 'fitted slope' : 'every run';
+  if (mode === 'every-run') return 'every run';
   const exact = runner.exact(testCase, averagedIn(claim));
   return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.technique}`;
 }

@@ -70,9 +70,8 @@ export function hasNumericConstant(underTest: TheoremUnderTest): boolean {
 }
 
 function checkClaim(claim: Claim, symbols: Record<string, string>, where: string): void {
-  const { left, right, when, scale, quantifier } = claim;
+  const { left, right, when, scale } = claim;
   if (when) unitsOf(when, symbols);
-  if (quantifier.kind === 'rate') return;
   const a = unitsOf(left, symbols);
   const b = unitsOf(right, symbols);
   const unit = scale ? unitsOf(scale, symbols) : a;

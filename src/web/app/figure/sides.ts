@@ -46,7 +46,7 @@ export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | '
     ...(measured.lower && measured.upper && { band: [measured.lower, measured.upper] as const }),
     index: axis,
     isIndexLog: at.length > 1 && at[0] > 0 && at[at.length - 1] > LOG_AXIS_RATIO * at[0],
-    never: isDirected && quantifier !== 'rate' && dropped.length === 0 ? EXCLUDED_LABELS[quantifier] : undefined,
+    never: isDirected && dropped.length === 0 ? EXCLUDED_LABELS[quantifier] : undefined,
   };
 }
 

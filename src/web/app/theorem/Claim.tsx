@@ -169,7 +169,7 @@ export function Attribution({ claim: { published } }: { readonly claim: ClaimEnt
 }
 
 /** The quantifiers that the formula itself shows. */
-const IN_FORMULA = new Set(['every-run', 'in-expectation', 'with-probability', 'limit', 'rate']);
+const IN_FORMULA = new Set(['every-run', 'in-expectation', 'with-probability', 'limit']);
 
 /** Shows the quantifier and the conditions that are not part of the formula. */
 function Qualified({ claim: { quantifier, when } }: { readonly claim: ClaimEntry }) {

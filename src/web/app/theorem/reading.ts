@@ -26,7 +26,7 @@ const SAME = 1e-5;
  */
 export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnswer): FigureReading {
   const { worst, violated, unmeetable } = reading;
-  const { is, index, quantifier, measured, at } = series;
+  const { is, index, measured, at } = series;
   const isOutside = dropped.length > 0;
   const isViolated = violated !== undefined;
   // If the reader has removed an assumption (a test case 'drops ...'), the page already shows which. The ids of
@@ -50,10 +50,6 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
   const target = SUBJECTS[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
-  if (quantifier === 'rate')
-    return isViolated
-      ? describe('Violated', 'It falls more slowly than claimed.')
-      : describe('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
     const at = truthText(measured.values[measured.values.length - 1] !== 0);
     return isViolated
