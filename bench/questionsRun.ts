@@ -8,7 +8,7 @@ import { BoundlabError, UnsupportedError } from '../src/common/errors.js';
 import type { Answer } from '../src/inference/answer.js';
 import { answering } from '../src/inference/answering.js';
 import { cached } from '../src/inference/cache.js';
-import { certified, proved, ratioAtNewPoint } from '../src/inference/confirm.js';
+import { certified, proved } from '../src/inference/confirm.js';
 import { openQuestions } from '../src/inference/open.js';
 import { comparePublished } from '../src/inference/published.js';
 import { type Question, questionOf } from '../src/inference/query.js';
@@ -16,6 +16,7 @@ import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/exper
 import { statedExample } from '../test/pep/examples/example.js';
 import { FAMILIES } from '../test/pep/examples/index.js';
 import { library } from '../test/support/library.js';
+import { ratioAtNewPoint } from '../test/support/ratioAtNewPoint.js';
 import { OWN_QUESTIONS, randomQuestion, SCHEDULE, TO_PROVE } from './questionSets.js';
 import { clock, linesOf, TimedWork } from './questionsCache.js';
 

@@ -10,10 +10,10 @@ import { citation } from '../src/simulation/reference.js';
 import { TestRunner } from '../src/simulation/testRunner.js';
 import type { Claim, Theorem } from '../src/simulation/theorem.js';
 import { testClaim } from '../src/testing/testClaim.js';
-import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from '../src/testing/trivialBound.js';
 import renamed from '../theorems/renamed.json' with { type: 'json' };
 import { surveys } from '../theorems/surveys.js';
 import { library } from './support/library.js';
+import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from './support/trivialBound.js';
 
 const { theorems, works } = library;
 const ids = Object.keys(theorems);

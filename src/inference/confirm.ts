@@ -1,12 +1,11 @@
 /**
  * Strengthens the evidence for a formula that `ask` has fitted to worst cases: by an exact certificate at one sample
- * point, by tests at new points, and by a proof for all k.
+ * point, and by a proof for all k.
  *
  * Each worst case is the value of a performance estimation problem (PEP). The formula was fitted with up to two
  * constants, such as L and D, normalized to 1. These are called its units.
  */
 
-import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { conjunction, literal, NOW } from '../language/ir/build.js';
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr, Reference } from '../language/ir/nodes.js';
@@ -20,9 +19,7 @@ import type { Claim, ParameterRule } from '../simulation/theorem.js';
 import type { Answer, AnswerCheck } from './answer.js';
 import { featureSets, sumOf } from './features.js';
 import type { Question } from './query.js';
-import { agree } from './regression/samples.js';
 import { SampleSpace } from './samplePoints.js';
-import { sizeLimit } from './values.js';
 
 /** The horizons at which a formula is certified. Short ones are fast, but k = 1 shows too little. */
 const [MIN_HORIZON, MAX_HORIZON] = [2, 5];
@@ -58,40 +55,8 @@ export function certified(question: Question, found: Answer, displayName?: strin
   return { ...found, status: bounded && attained ? 'certified' : found.status, checked };
 }
 
-/**
- * Returns bound/worst case at a point that was not sampled, which is 1 if the formula is right. Every symbol that the
- * answer does not fix gets a new value, including the units and the integers.
- *
- * @param i - Selects one of the new points, from 0.
- * @returns Undefined if the PEP cannot be solved, or if the formula does not apply to this k.
- */
-export function ratioAtNewPoint(question: Question, found: Answer, k: number, i = 0): number | undefined {
-  const { k: [first, last] = [k, k], ...ranges } = found.where ?? {};
-  if (k < first || k > last) return undefined;
-  const { claim } = question;
-  const space = spaceOf(question, found);
-  const free = space.units.names.filter((name) => !(name in ranges));
-  const sizes = Object.fromEntries(free.map((name, j) => [name, UNIT_SIZES[(i + 2 * j) % UNIT_SIZES.length]]));
-  const usual = space.at(FIRST_NEW_POINT + i);
-  const at = usual && space.scaled(usual, sizes);
-  if (!at || found.bound === undefined) return undefined;
-  try {
-    const underTest = stated(question, withNumbers(question, found, at, k));
-    const { worst, solution } = answer(
-      underTest,
-      { horizon: k, claim, symbols: at },
-      { watch: sizeLimit(MAX_CONSTRAINTS) },
-    );
-    // A worst case near 0 has no significant digits.
-    return worst.status === 'solved' && agree(solution.lower, solution.upper) ? worst.boundOverWorst : undefined;
-  } catch (error) {
-    if (error instanceof UnsupportedError || error instanceof BoundlabError) return undefined;
-    throw error;
-  }
-}
-
 /** Returns the region to which an answer applies. */
-function spaceOf({ underTest, claim }: Question, { where = {} }: Answer): SampleSpace {
+export function spaceOf({ underTest, claim }: Question, { where = {} }: Answer): SampleSpace {
   const all = new SampleSpace(underTest, underTest.theorem.claims[claim]);
   const restricted = Object.entries(where).filter(
     ([name, [low]]) => name !== 'k' && !(low === 1 && all.units.names.includes(name)),
@@ -100,13 +65,6 @@ function spaceOf({ underTest, claim }: Question, { where = {} }: Answer): Sample
   const narrow = Object.fromEntries(restricted.filter(([, [low, high]]) => low !== high));
   return all.with({ given, narrow, isWide: true });
 }
-
-/** The index of the first new point in the sequence of sample points. The fit uses only earlier points. */
-const FIRST_NEW_POINT = 100;
-/** The largest number of constraints of the PEP at a new point. */
-const MAX_CONSTRAINTS = 1500;
-/** Values for the units. At 1, a wrong power of a unit would go unnoticed. */
-const UNIT_SIZES = [0.37, 2.9, 0.61, 1.7, 4.3];
 
 /** The time limit of the proof search. */
 const PROOF_SECONDS = 15;
@@ -132,7 +90,7 @@ const withoutProof = (found: Answer, unsupported: string): Answer => ({
 });
 
 /** Returns the theorem with the bound that was found, restricted to the ranges in which it was found. */
-function stated({ underTest, claim }: Question, right: Expr, where: Answer['where'] = {}): TheoremUnderTest {
+export function stated({ underTest, claim }: Question, right: Expr, where: Answer['where'] = {}): TheoremUnderTest {
   const { id, theorem, library } = underTest;
   const [first = 0] = where.k ?? [];
   const claims = theorem.claims.map((one, i): Claim => {
@@ -157,7 +115,7 @@ function stated({ underTest, claim }: Question, right: Expr, where: Answer['wher
 /**
  * Returns the bound of an answer for one sample point. Symbols that the answer introduces are replaced by their values.
  */
-function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Expr {
+export function withNumbers(question: Question, found: Answer, at: Symbols, k: number): Expr {
   const { symbols = {}, sums = {} } = found;
   const { parse } = question.underTest.theorem;
   const bound = parse(found.bound!, Object.keys(symbols));

@@ -2,7 +2,7 @@
  * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
  * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
  */
-import { fitSlope } from '../simulation/fitRate.js';
+import { fitSlope } from '../simulation/fitSlope.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 
 /** One run at one point of a sweep. */

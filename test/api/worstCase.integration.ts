@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import type * as Entry from '../../src/index.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../../src/pep/gram/sdpa.js';
+import { fromSdpa } from '../support/fromSdpa.js';
 
 const { ask, bestRate, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry =
   await import(createRequire(import.meta.url).resolve('boundlab'));

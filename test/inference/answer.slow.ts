@@ -5,10 +5,11 @@ import { gradientDescent, heavyBall } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/inference/answer.js';
 import { answering } from '../../src/inference/answering.js';
-import { proved, ratioAtNewPoint } from '../../src/inference/confirm.js';
+import { proved } from '../../src/inference/confirm.js';
 import { type Question, questionOf } from '../../src/inference/query.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
+import { ratioAtNewPoint } from '../support/ratioAtNewPoint.js';
 
 function answerTo(question: Question): Answer {
   const work = answering(question);

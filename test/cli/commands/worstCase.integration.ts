@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../../../src/pep/gram/sdpa.js';
+import { fromSdpa } from '../../support/fromSdpa.js';
 import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText, writeTheorem } from '../boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { fromSdpa, toSdpa } from '../../../src/pep/gram/sdpa.js';
+import { toSdpa } from '../../../src/pep/gram/sdpa.js';
 import { answer } from '../../../src/pep/worstCase.js';
+import { fromSdpa } from '../../support/fromSdpa.js';
 import { SMALLER } from '../cases.js';
 
 describe('toSdpa', () => {

@@ -2,14 +2,14 @@
  * Tests whether a convergence bound is informative: on the test cases that a theorem lists, it should exclude a method
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
-import { comparisonRecords } from '../simulation/comparisonRecords.js';
-import { effortOf } from '../simulation/effort.js';
-import type { TheoremUnderTest } from '../simulation/experiment.js';
-import { caseEntries, drawPool } from '../simulation/testCasePool.js';
-import type { Entry } from '../simulation/testRunner.js';
-import type { Claim, DeclaredCase } from '../simulation/theorem.js';
-import { boundOf, decreasesWithSteps } from './rates.js';
-import { fails, mutantRunners } from './vacuity.js';
+import { comparisonRecords } from '../../src/simulation/comparisonRecords.js';
+import { effortOf } from '../../src/simulation/effort.js';
+import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
+import { caseEntries, drawPool } from '../../src/simulation/testCasePool.js';
+import type { Entry } from '../../src/simulation/testRunner.js';
+import type { Claim, DeclaredCase } from '../../src/simulation/theorem.js';
+import { boundOf, decreasesWithSteps } from '../../src/testing/rates.js';
+import { fails, mutantRunners } from '../../src/testing/vacuity.js';
 
 const EFFORT = effortOf({});
 const SEED = 1;
