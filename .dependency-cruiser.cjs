@@ -131,7 +131,7 @@ module.exports = {
         path: '^src/cli/(commands/list|names|handbook)[.]ts$|^src/api/list[.]ts$|^src/api/catalog/(?!findables|claims|rarityScore|listEntry|buildIndex)',
       },
       {
-        path: `${folders(ENGINES)}|^src/api/(handbook|catalog/(findables|listEntry))[.]ts$|^src/cli/loadTheoremFiles[.]ts$|^(theorems|scenarios)/(?!renamed[.]json)`,
+        path: `${folders(ENGINES)}|^src/api/(handbook|catalog/(findables|listEntry))[.]ts$|^src/cli/loadTheoremFiles[.]ts$|^(theorems|scenarios)/`,
         dependencyTypesNot: ['type-only', 'dynamic-import'],
       },
     ),

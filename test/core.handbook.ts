@@ -10,7 +10,6 @@ import { citation } from '../src/simulation/reference.js';
 import { TestRunner } from '../src/simulation/testRunner.js';
 import type { Claim, Theorem } from '../src/simulation/theorem.js';
 import { testClaim } from '../src/testing/testClaim.js';
-import renamed from '../theorems/renamed.json' with { type: 'json' };
 import { surveys } from '../theorems/surveys.js';
 import { library } from './support/library.js';
 import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from './support/trivialBound.js';
@@ -33,10 +32,6 @@ const standings = ids.flatMap((id) => trueClaims(theorems[id]).map((claim) => ({
 it('has every theorem of the surveys in the core', () => {
   const results = Object.values(surveys).flatMap(({ chapters }) => Object.values(chapters).flatMap(Object.values));
   expect(results.flatMap(theoremsOf).filter((id) => !core.includes(id))).toEqual([]);
-});
-
-it('maps each old id to a current one, and does not reuse it', () => {
-  expect(Object.entries(renamed).filter(([oldId, id]) => ids.includes(oldId) || !ids.includes(id))).toEqual([]);
 });
 
 it('can typeset the formulas of every summary', () => {

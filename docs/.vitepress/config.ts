@@ -90,7 +90,6 @@ export default defineConfig({
         'reference/serve': 'JSON and JSON-RPC',
         'reference/schemas': 'JSON Schemas',
         'reference/exit-status': 'Exit status and errors',
-        'reference/renamed-theorems': 'Renamed theorems',
         'reference/glossary': 'Glossary',
       }),
       section('TypeScript API', {

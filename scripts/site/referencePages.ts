@@ -1,8 +1,7 @@
-/** Generates the reference of commands, built-in names, JSON Schemas and renamed theorems, for the documentation site. */
+/** Generates the reference of commands, built-in names and JSON Schemas, for the documentation site. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import renamed from '../../theorems/renamed.json' with { type: 'json' };
 import { schemaSections } from './schemaPages.js';
 import { escapeCell } from './tables.js';
 
@@ -49,15 +48,12 @@ function builtinSections(): string[] {
   );
 }
 
-const renamedRows = Object.entries(renamed).map(([oldId, id]) => `| \`${oldId}\` | \`${id}\` |`);
-
 /** Writes the parts that the pages in docs/reference include. */
 export function writeReferencePages(): void {
   const pages = {
     'cli.md': helpSections([]),
     'builtins.md': builtinSections(),
     'schemas.md': schemaSections(),
-    'renamed.md': [['| Old id | Current id |', '| --- | --- |', ...renamedRows].join('\n')],
   };
   mkdirSync(OUTPUT, { recursive: true });
   for (const [name, sections] of Object.entries(pages))

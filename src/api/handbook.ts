@@ -6,7 +6,7 @@ import { book } from '../../theorems/book.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { surveys } from '../../theorems/surveys.js';
 import { DefinitionError } from '../common/errors.js';
-import { ownValue } from '../common/suggestions.js';
+import { didYouMean, ownValue } from '../common/suggestions.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import { idOf } from '../library/loadTheorem.js';
 import type { Assumption } from '../problems/assumption.js';
@@ -15,7 +15,6 @@ import type { ReadingOrder } from '../simulation/readingOrder.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { builtinRegistry } from './builtinRegistry.js';
-import { suggestId } from './catalog/renamed.js';
 import { validateOptions } from './optionFields.js';
 
 /** The built-in theorems, scenarios and assumptions, with the bibliography. */
@@ -98,7 +97,7 @@ function fromHandbook(id: string, library: Library): LoadedTheorem {
   throw new DefinitionError({
     where: 'boundlab',
     problem: `the handbook has no theorem with the id "${id}"`,
-    advice: suggestId(id, Object.keys(theorems)),
+    advice: didYouMean(id, Object.keys(theorems)),
   });
 }
 

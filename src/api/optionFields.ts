@@ -115,32 +115,12 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   cache: (value) => (callable(Object(value).get) || callable(Object(value).set) ? 'a Map' : undefined),
 };
 
-/** Former option names and their replacements, for hints. */
-const RENAMED: Readonly<Record<string, string>> = {
-  horizon: 'steps',
-  params: 'set',
-  symbols: 'set',
-  accuracy: 'tolerance',
-  outside: 'ignoreAssumptions',
-  falseAlarm: 'alpha',
-  isNew: 'quick',
-  claim: 'claimIndex',
-  counterexample: 'ablation',
-};
-
 /**
  * Checks that an object has only the given options, each with a value of the right type.
  *
- * @throws {@link DefinitionError} otherwise; an old name gets a hint with its replacement.
+ * @throws {@link DefinitionError} otherwise.
  */
 export function validateOptions(options: object, names: readonly string[]): void {
-  const oldName = Object.keys(options ?? {}).find((name) => !names.includes(name) && names.includes(RENAMED[name]));
-  if (oldName !== undefined)
-    throw new DefinitionError({
-      where: 'options',
-      problem: `unknown field "${oldName}"`,
-      advice: `Did you mean "${RENAMED[oldName]}"?`,
-    });
   const fields = Object.fromEntries(names.map((name) => [name, OPTION_FIELDS[name]]));
   checkFields(options, fields, 'options', 'an object of options');
 }

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { isName } from '../api/catalog/patterns.js';
-import { suggestId } from '../api/catalog/renamed.js';
+import { didYouMean } from '../common/suggestions.js';
 import { findInHandbook } from './handbook.js';
 import { isCodeFile, UsageError } from './usage.js';
 
@@ -34,7 +34,7 @@ export function unknownTheoremError(argument: string, allIds: readonly string[])
         ? `Did you mean "${argument}/*"?`
         : found.length > 0
           ? `Closest matches: ${found.slice(0, 3).join(', ')}. boundlab list "${argument}" shows what they claim.`
-          : `${suggestId(argument, allIds)}boundlab list shows all.`,
+          : `${didYouMean(argument, allIds)}boundlab list shows all.`,
   });
 }
 

@@ -6,7 +6,6 @@ import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import type { Shard } from '../api/tasks.js';
 import { formatValue } from '../common/errors.js';
 import type { Level } from '../simulation/effort.js';
-import { renameHint } from './renamed.js';
 import { UsageError } from './usage.js';
 
 function invalidValue(flag: string, expected: string, received: string, advice = ''): UsageError {
@@ -48,7 +47,7 @@ function fraction(flag: string): (text: string) => number {
 
 function level(text: string): Level {
   if (isLevel(text)) return text;
-  throw invalidValue('--level', `one of ${LEVEL_NAMES.join(', ')}`, formatValue(text), renameHint(`--level ${text}`));
+  throw invalidValue('--level', `one of ${LEVEL_NAMES.join(', ')}`, formatValue(text));
 }
 
 function shard(text: string): Shard {

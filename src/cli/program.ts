@@ -5,7 +5,6 @@ import { formatError } from '../common/errors.js';
 import { COMMANDS } from './commandTable.js';
 import type { InlineFlags } from './inlineTheorem.js';
 import { withOptions } from './options.js';
-import { renameHint } from './renamed.js';
 import { errorText, serializeError } from './serializeError.js';
 import { type ProgramStreams, stderr, stdout, writingTo } from './streams.js';
 import { EXIT, isCodeFile, UsageError } from './usage.js';
@@ -128,8 +127,7 @@ export function reportError(error: unknown): number {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return EXIT.passed;
     const [text, hint = ''] = error.message.replace(/^error: /, '').split('\n');
-    const [, unknown = ''] = /^unknown (?:command|option) '([^'=]+)/.exec(text) ?? [];
-    const advice = renameHint(unknown) ?? hint.replace(/[()]/g, '').trim();
+    const advice = hint.replace(/[()]/g, '').trim();
     if (error.code !== 'commander.help')
       stderr().write(
         `${formatError(new UsageError({ where: 'boundlab', problem: text.replace(/\.$/, ''), advice: `${advice} See boundlab --help.`.trim() }))}\n`,

@@ -1,7 +1,7 @@
 /** Validates the fields of the definitions that users write, such as theorems, methods and scenarios. */
 
 import { DefinitionError, formatValue } from './errors.js';
-import { didYouMean, ownValue } from './suggestions.js';
+import { didYouMean } from './suggestions.js';
 
 /** Validates a value. Returns undefined if it is valid, and otherwise a description of the expected value. */
 export type Check = ((value: unknown) => string | undefined) & {
@@ -42,32 +42,6 @@ export function recordOf(one: Check, what: string): Check {
   return Object.assign(all, { entry: { one, what } });
 }
 
-/** Names that an author may try for a field, with the fields that they could mean. They are suggested, never accepted. */
-const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
-  about: ['notes'],
-  attained: ['attainedAt'],
-  because: ['proofSketch'],
-  but: ['variant'],
-  by: ['reason'],
-  errata: ['falseClaims'],
-  fails: ['counterexample'],
-  given: ['samplingBound'],
-  instead: ['claim'],
-  near: ['tightness'],
-  needs: ['uses'],
-  says: ['summary'],
-  surrogate: ['finiteHorizonClaim'],
-  that: ['statement'],
-  tried: ['examples'],
-  why: ['reason', 'skipReasons'],
-  wrong: ['mutants'],
-};
-
-function suggestField(name: string, fields: readonly string[]): string {
-  const synonym = ownValue(SYNONYMS, name)?.find((field) => fields.includes(field));
-  return synonym ? `Did you mean "${synonym}"?` : didYouMean(name, fields).trim();
-}
-
 /**
  * Validates every field of an object.
  *
@@ -85,7 +59,7 @@ export function checkFields(
       throw new DefinitionError({
         where,
         problem: `unknown field "${name}"`,
-        advice: suggestField(name, Object.keys(fields)) || `The fields are ${Object.keys(fields).join(', ')}.`,
+        advice: didYouMean(name, Object.keys(fields)).trim() || `The fields are ${Object.keys(fields).join(', ')}.`,
       });
     const expected = content === undefined ? undefined : fields[name](content);
     if (expected === undefined) continue;

@@ -432,8 +432,6 @@ export interface Theorem {
   readonly ablations: readonly Ablation[];
   /** The `demo` field as it was written. `parseDemo` validates it. */
   readonly demo?: unknown;
-  /** The author's reasons why stages do not apply. */
-  readonly skipReasons: Readonly<Partial<Record<Stage, string>>>;
 }
 
 /**

@@ -161,7 +161,7 @@ function checkStages(
   const { seed = 1, level = 'default', runs, displayName = id, now = () => 0, onStage, maxConstant } = options;
   const effort = effortOf(options);
   const stages: Partial<Record<Stage, StageOutcome>> = { validation: 'holds' };
-  const why: Partial<Record<Stage, string>> = { ...theorem.skipReasons };
+  const why: Partial<Record<Stage, string>> = {};
   const finish = (stage: Stage, result: { readonly outcome: StageOutcome; readonly why?: string }): void => {
     stages[stage] = result.outcome;
     if (result.why) why[stage] ??= result.why;

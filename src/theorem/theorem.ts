@@ -389,7 +389,6 @@ class TheoremBuilder {
       mutants,
       ablations,
       demo: spec.demo,
-      skipReasons: spec.skipReasons ?? {},
     };
   }
 

@@ -14,7 +14,7 @@ import type { Measure } from '../simulation/measure.js';
 import type { ConfiguredMethod, MethodText } from '../simulation/method.js';
 import type { Proof, ProofCase } from '../simulation/proof.js';
 import { parseStanding } from '../simulation/standing.js';
-import type { ArbitrarySequence, ReasonedLine, Theorem, UpperBound } from '../simulation/theorem.js';
+import type { ArbitrarySequence, ReasonedLine, UpperBound } from '../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
 
@@ -175,8 +175,6 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   readonly examples?: TestCases<P>;
   /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
   readonly demo?: DemoSpec | readonly DemoSpec[];
-  /** The reason why a stage of the check does not apply, if the engine cannot infer it. */
-  readonly skipReasons?: Theorem['skipReasons'];
 }
 
 const formulas = recordOf(formula, 'a formula');
@@ -269,7 +267,6 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   falseClaims: recordOf(either(text, record, ''), 'who published it'),
   examples: evidence,
   demo: either(record, listOf(record, ''), '{ on, sweep, exponent }, or a list of these'),
-  skipReasons: record,
   ...CLAIM_FIELDS,
 };
 

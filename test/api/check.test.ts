@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { replay } from '../../src/api/replay.js';
-import { run } from '../../src/api/run.js';
 import { addSearchRounds, bestRound, searchRound } from '../../src/api/search.js';
 import { theorem } from '../../src/theorem/theorem.js';
 
@@ -46,15 +45,6 @@ describe('check', () => {
 });
 
 describe('options of the use cases', () => {
-  it.each([
-    [() => check('gd/pl-linear', { isNew: false } as never), 'quick'],
-    [() => check('gd/pl-linear', { falseAlarm: 0.1 } as never), 'alpha'],
-    [() => run('gd/pl-linear', { horizon: 2 } as never), 'steps'],
-    [() => run('gd/pl-linear', { params: {} } as never), 'set'],
-  ])('suggest the replacement of an old name (%#)', (call, replacement) => {
-    expect(call).toThrow(`"${replacement}"?`);
-  });
-
   it('reject an option of another use case instead of ignoring it', () => {
     expect(() => check('gd/pl-linear', { steps: 2 } as never)).toThrow('"steps"');
   });

@@ -52,7 +52,7 @@ describe('worstCase', () => {
 
   it('rejects invalid options and theorems without a PEP', () => {
     expect(() => worstCase(ID, { steps: 0 })).toThrow(InstanceError);
-    expect(() => worstCase(ID, { horizon: 2 } as never)).toThrow(/Did you mean "steps"/);
+    expect(() => worstCase(ID, { horizon: 2 } as never)).toThrow(/unknown field "horizon"/);
     expect(() => worstCase('adaptive/adagrad-diagonal-regret', { steps: 2 })).toThrow(UnsupportedError);
   });
 });

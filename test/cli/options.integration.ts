@@ -50,22 +50,10 @@ describe('invalid command lines', () => {
     expect(await boundlab(line.split(' '))).toEqual({ status: 2, stdout: '', stderr: `${message}\n` });
   });
 
-  it.each([
-    ['words convex', 'builtins'],
-    ['coverage', 'builtins --scenarios'],
-    ['search gd/pl-linear --budget 2', 'check --budget SECONDS'],
-    ['verify-certificate proof.json', 'verify'],
-    ['merge results', 'cluster merge'],
-    ['run gd/pl-linear --horizon 5', '--steps'],
-    ['run gd/pl-linear --params={}', '--set'],
-    ['run gd/pl-linear --claim 1', '--claim-index 1'],
-    ['check --known', '--quick'],
-    ['check --level quick', '--level default'],
-    ['cluster submit check --shards 2 --at-once 1', '--max-parallel'],
-  ])('suggests the new name for %s', async (line, replacement) => {
-    const { status, stderr } = await boundlab(line.split(' '));
+  it('suggests --claim-index if --claim is a number', async () => {
+    const { status, stderr } = await boundlab(['run', 'gd/pl-linear', '--claim', '1']);
     expect(status).toBe(2);
-    expect(stderr.toLowerCase()).toContain(`did you mean ${replacement.toLowerCase()}?`);
+    expect(stderr).toContain('Did you mean --claim-index 1?');
   });
 
   it('hides the options of run that have no effect', async () => {

@@ -1,8 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { currentId } from '../../src/api/catalog/renamed.js';
 import { exactEvidence } from '../../src/pep/evidence.js';
 import { check } from '../../src/testing/check.js';
 import { library } from '../support/library.js';
+
+/** The theorems below that have been renamed since their seed was found. */
+const CURRENT_IDS: Readonly<Record<string, string>> = {
+  'lottery/subset-sum-approximation': 'model-compression/lottery-ticket-subset-sum',
+  'stability/expansivity-strongly-convex': 'stability/expansivity',
+  'adaptive/generalized-smoothness-clipped-gd': 'gd/l0l1-clipping-nonconvex',
+  'cg/energy-norm': 'momentum/conjugate-gradient-energy-norm',
+  'landscape/sam-stochastic-nonconvex': 'sharpness/sam-stochastic-nonconvex',
+  'landscape/smooth-bad-minimum': 'landscape/tanh-spurious-local-minimum',
+  'local/nonconvex-identical': 'distributed/local-sgd-identical-nonconvex',
+};
 
 describe('a true theorem with a seed that once gave a wrong verdict', () => {
   it.each([
@@ -22,7 +32,7 @@ describe('a true theorem with a seed that once gave a wrong verdict', () => {
     ['a line search that has arrived, on a problem known in float64 only', 'gd/armijo-backtracking', 21951531],
   ])('%s', (_, id, seed) => {
     // Random streams depend on the id, so each case keeps the id under which its seed was found.
-    const theorem = library.theorems[currentId(id) ?? id];
+    const theorem = library.theorems[CURRENT_IDS[id] ?? id];
     const { verdict, expected, stages } = check(id, theorem, library, { seed, exact: exactEvidence });
     expect(verdict).toBe(expected);
     expect(Object.values(stages).filter((stage) => !['holds', 'not-applicable'].includes(stage))).toEqual([]);

@@ -41,13 +41,6 @@ describe('boundlab show', () => {
     expect(stdout.replace(/\s+/g, ' ')).toMatch(/below the trivial one .* only from T = \d+ on/);
   });
 
-  it('names the current id of a renamed theorem; exit status 2', async () => {
-    expect(await boundlab(['show', 'vr/sag'])).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('Did you mean "variance-reduction/sag"?'),
-    });
-  });
-
   it('gives tight cases as commands that can be run', async () => {
     const { stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact', '--json']);
     const { tightCases, claims } = JSON.parse(stdout);
