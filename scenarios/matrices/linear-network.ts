@@ -1,6 +1,6 @@
 import { largestCurvature } from '../../src/numerics/gram.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { linearNetworkStep, linearNetwork as piece } from '../../src/problems/functions/linearNetwork.js';
+import { linearNetwork as piece } from '../../src/problems/functions/linearNetwork.js';
 import { positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
@@ -41,7 +41,6 @@ export const linearNetwork = scenario({
       minimum: 0,
       objective,
       matrices: shapes,
-      kroneckerStep: linearNetworkStep(network),
       facts: { 'bounded-below': [], 'sublevel-smooth': [L * (1 + 1e-9)] },
     };
   },

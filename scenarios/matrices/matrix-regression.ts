@@ -1,6 +1,6 @@
 import { gram, largestCurvature, roundedUp } from '../../src/numerics/gram.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { linearNetwork, linearNetworkStep } from '../../src/problems/functions/linearNetwork.js';
+import { linearNetwork } from '../../src/problems/functions/linearNetwork.js';
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { largestDual, NORMS, type Norm, steepestIn } from '../../src/problems/functions/unitBalls.js';
 import { choice, real, record, table } from '../../src/problems/generators.js';
@@ -32,7 +32,6 @@ export const matrixRegression = scenario({
       objective: shifted(linearNetwork(network), center),
       matrices: [[m, d]],
       steepest: steepestIn(norm, m),
-      kroneckerStep: linearNetworkStep(network),
       facts: {
         convex: [],
         smooth: [

@@ -2,7 +2,6 @@ import { describe, expect, expectTypeOf, it } from 'vitest';
 import { lasso } from '../../scenarios/convex/lasso.js';
 import { squareOnSimplex } from '../../scenarios/convex/square-on-simplex.js';
 import { distanceToMatrix } from '../../scenarios/matrices/distance-to-matrix.js';
-import { linearNetwork } from '../../scenarios/matrices/linear-network.js';
 import { matrixFactorization } from '../../scenarios/non-convex/matrix-factorization.js';
 import { linearOnBox } from '../../scenarios/online/linear-on-box.js';
 import { rotation } from '../../scenarios/operators/nonexpansive-maps.js';
@@ -14,7 +13,6 @@ import { dimension, scaleOf } from '../../src/language/ir/dimension.js';
 import { cubicNewton } from '../../src/library/methods/cubicNewton.js';
 import { steepestDirection } from '../../src/library/methods/directions.js';
 import { frankWolfe, newton, proximalGradient, proximalPoint } from '../../src/library/methods/gradientSteps.js';
-import { kfac } from '../../src/library/methods/kfac.js';
 import { conjugateGradient } from '../../src/library/methods/momentum.js';
 import { muon } from '../../src/library/methods/muon.js';
 import { onlineGradientDescent } from '../../src/library/methods/online.js';
@@ -64,7 +62,6 @@ describe('moved', () => {
     ['resolvents', drawn(separableLasso), douglasRachford, { eta: [0.2, 'X^2/F'], theta: [1, '1'] }],
     ['directions of a norm', drawn(distanceToMatrix), steepestDirection, STEPS],
     ['shapes of matrices', drawn(matrixFactorization), muon, STEPS],
-    ['Kronecker factors', drawn(linearNetwork), kfac, { eta: [1, '1'], lam: [0.1, 'F/X^2'] }],
     ['maps', drawn(rotation), krasnoselskiiMann, { w: [0.4, '1'] }],
     ['losses', drawn(linearOnBox), onlineGradientDescent, { eta: [0.1, 'X^2/F'] }],
   ])('transforms the oracles consistently: %s', (_what, problem, method, parameters) => {

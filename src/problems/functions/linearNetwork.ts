@@ -1,10 +1,9 @@
-/** The squared loss of a deep linear network, and the step of K-FAC on it. */
+/** The squared loss of a deep linear network. */
 
 import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
-import { symmetricPower } from '../../numerics/spaces/singularValues.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import type { FieldFunction, Objective, Problem } from '../problem.js';
-import { generic, perField } from './buildingBlock.js';
+import type { FieldFunction, Objective } from '../problem.js';
+import { generic } from './buildingBlock.js';
 
 type Rows = readonly (readonly number[])[];
 
@@ -75,39 +74,4 @@ export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork)
       },
     };
   });
-}
-
-/**
- * Builds the K-FAC oracle of {@link linearNetwork}: `(S + s*I)^-1*G*(C + c*I)^-1` for each layer. C is the second moment of the
- * layer's inputs, and S that of its output gradients under labels drawn from the model. The product `s*c` is the damping plus
- * the ridge, and `s/c` is the ratio of the mean eigenvalues of S and C. Without damping, inverses are taken on the range.
- *
- * @see Martens and Grosse (2015), arXiv:1503.05671.
- */
-export function linearNetworkStep({ inputs, shapes, ridge }: LinearNetwork): NonNullable<Problem['kroneckerStep']> {
-  const data = perField((A) => matrices(A).of(inputs));
-  return (A, x, g, damping, out) => {
-    const { add, identity, multiply, scale, transpose } = matrices(A);
-    const layers = layersOf(x, shapes);
-    const layerInputs = activations(A, layers, data(A));
-    const total = A.sqrt(A.add(damping, A.of(ridge)));
-    const meanEigenvalue = (M: Matrix): Scalar =>
-      A.div(
-        M.reduce((sum, row, i) => A.add(sum, row[i]), A.of(0)),
-        A.of(M.length),
-      );
-    const inverse = (M: Matrix, shift: Scalar): Matrix =>
-      symmetricPower(A, add(M, scale(shift, identity(M.length))), A.of(-1));
-    const steps: Matrix[] = [];
-    let slopes = identity(shapes[shapes.length - 1][0]);
-    for (let l = layers.length - 1; l >= 0; l--) {
-      const C = scale(A.div(A.of(1), A.of(inputs.length)), multiply(transpose(layerInputs[l]), layerInputs[l]));
-      const ratio = A.div(meanEigenvalue(slopes), meanEigenvalue(C));
-      const balance = A.toNumber(ratio) > 0 && Number.isFinite(A.toNumber(ratio)) ? A.sqrt(ratio) : A.of(1);
-      const G = layersOf(g, shapes)[l];
-      steps.unshift(multiply(multiply(inverse(slopes, A.mul(total, balance)), G), inverse(C, A.div(total, balance))));
-      slopes = multiply(multiply(transpose(layers[l]), slopes), layers[l]);
-    }
-    entriesOf(steps).forEach((step, i) => (out[i] = step));
-  };
 }

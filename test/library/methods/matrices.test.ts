@@ -1,18 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.js';
 import { linearNetwork } from '../../../scenarios/matrices/linear-network.js';
-import { matrixRegression } from '../../../scenarios/matrices/matrix-regression.js';
 import { adafactor } from '../../../src/library/methods/adafactor.js';
 import { adam } from '../../../src/library/methods/adaptive.js';
 import { signDescent, steepestDirection } from '../../../src/library/methods/directions.js';
-import { kfac } from '../../../src/library/methods/kfac.js';
 import { muon, nesterovMuon, newtonSchulzMuon } from '../../../src/library/methods/muon.js';
 import { shampoo } from '../../../src/library/methods/shampoo.js';
 import { soap } from '../../../src/library/methods/soap.js';
 import { precise } from '../../../src/numerics/arithmetic.js';
 import { seededStreams } from '../../../src/numerics/random.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
-import { linearNetworkStep, linearNetwork as networkPiece } from '../../../src/problems/functions/linearNetwork.js';
+import type { Field } from '../../../src/numerics/spaces/space.js';
 import { sample } from '../../../src/problems/generators.js';
 import type { Problem } from '../../../src/problems/problem.js';
 import { interpretField } from '../../../src/simulation/interpret.js';
@@ -170,56 +167,13 @@ describe('soap', () => {
   });
 });
 
-describe('kfac', () => {
-  it('solves a regression in one step', () => {
-    const inputs = [
-      [1, 2],
-      [0, 1],
-      [-1, 1],
-    ];
-    const solution = [
-      [1, -2],
-      [3, 0.5],
-    ];
-    const problem = matrixRegression.build({ norm: 'spectral', inputs, solution });
-    expectSame(visited(problem, kfac, { eta: 1, lam: 0 }), [solution.flat()]);
-  });
-
-  it('solves with the Gauss-Newton matrix of each layer where nothing is damped', () => {
-    const inputs = [
-      [1, 0.5],
-      [-1, 2],
-      [0.3, 1],
-    ];
-    const targets = inputs.map(([a, b]) => [a * b, a + b]);
-    const shapes = [
-      [2, 2],
-      [2, 2],
-    ] as const;
-    const network = { inputs, targets, shapes, ridge: 0 };
-    const x = [1, 2, -1, 1, 0.5, 1, 2, -1];
-    const f = networkPiece(network).over!(A);
-    const gradient = (at: number[]): number[] => {
-      const out: Scalar[] = at.map(A.of);
-      f.gradient(at.map(A.of), out);
-      return out.map(A.toNumber);
-    };
-    const out: Scalar[] = x.map(A.of);
-    linearNetworkStep(network)(A, x.map(A.of), gradient(x).map(A.of), A.of(0), out);
-    // f is a quadratic in each layer alone, and its gradient there changes by the Gauss-Newton matrix times the step.
-    for (const layer of [0, 4]) {
-      const moved = x.map((xi, i) => (i >= layer && i < layer + 4 ? xi - A.toNumber(out[i]) : xi));
-      for (const g of gradient(moved).slice(layer, layer + 4)) expect(Math.abs(g)).toBeLessThan(1e-13);
-    }
-  });
-
-  it('lowers the loss of a network of two layers, as the others do', () => {
+describe('muon, shampoo and soap', () => {
+  it('lower the loss of a network of two layers', () => {
     for (let seed = 1; seed <= 5; seed++) {
       const problem = linearNetwork.build(sample(linearNetwork.instance, seed));
       const value = (x: readonly number[]): number => A.toNumber(problem.objective!.over!(A).value(x.map(A.of)));
       const before = value(problem.start);
       const runs: [Method, Record<string, number>][] = [
-        [kfac, { eta: 0.1, lam: 0.1 }],
         [muon, { eta: 1e-3 }],
         [shampoo, { eta: 1e-3, beta: 1, eps: 1e-6 }],
         [soap, { alpha: 1e-3, beta1: 0.9, beta2: 0.99, eps: 1e-8 }],
