@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { startChromium } from '../src/api/node/browser.js';
+import { startChromium } from '../test/support/browser.js';
 import { table } from './table.js';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
@@ -22,7 +22,7 @@ const RESULTS = process.env.BOUNDLAB_RESULTS;
 export async function pageBench(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'boundlab-page-'));
   const file = join(folder, 'handbook.html');
-  const browser = await startChromium('the bench of the page');
+  const browser = await startChromium();
   try {
     const args = ['report', ...(RESULTS ? [RESULTS] : []), '--out', file, '--quiet'];
     const { status, stderr } = spawnSync('node', [MAIN, ...args], { encoding: 'utf8' });

@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { optimizeLate } from './api/node/jitFlags.js';
 import { BoundlabError } from './common/errors.js';
 import { escaped } from './common/escaped.js';
-import { imageOf } from './integrations/image.js';
+import { toPng } from './integrations/image.js';
 import type { Figure } from './plots/figure.js';
 import { type SvgSize, toSvg } from './plots/svg.js';
 
@@ -18,7 +18,7 @@ optimizeLate();
 /** The options of {@link show}. */
 export interface ShowOptions extends SvgSize {
   /**
-   * Default 'svg', which needs no other program. 'png' is drawn by Plotly in an installed Chromium. 'plotly' is interactive,
+   * Default 'svg'. 'png' needs the optional package `@resvg/resvg-js`. 'plotly' is interactive,
    * and needs a Plotly renderer in the notebook.
    */
   readonly as?: 'svg' | 'png' | 'plotly';
@@ -42,12 +42,12 @@ export async function show(figure: Figure | string, options: ShowOptions = {}): 
   if (typeof figure === 'string') return display.raw('image/svg+xml', figure);
   const size = { width: options.width ?? WIDTH, height: options.height ?? figure.layout.height ?? HEIGHT };
   if (options.as === 'plotly') showInteractive(figure, size);
-  else if (options.as === 'png') display.raw('image/png', await imageOf(figure, 'png', size));
+  else if (options.as === 'png') display.raw('image/png', await toPng(toSvg(figure, size)));
   else display.raw('image/svg+xml', toSvg(figure, size));
 }
 
 /**
- * Saves a figure, or the text of an SVG image, as an SVG file. This needs no browser.
+ * Saves a figure, or the text of an SVG image, as an SVG file.
  *
  * @example
  * saveSvg(seriesFigure(series('gd/pl-linear')), 'rate.svg', { width: 600 });

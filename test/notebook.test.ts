@@ -20,7 +20,6 @@ function listening(): [type: string, content: unknown][] {
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  vi.unstubAllEnvs();
 });
 
 describe('show', () => {
@@ -32,14 +31,19 @@ describe('show', () => {
     ]);
   });
 
-  it('shows an SVG without Chromium', async () => {
+  it('shows an SVG by default', async () => {
     const shown = listening();
-    vi.stubEnv('PATH', '');
-    vi.stubEnv('CHROME_PATH', '');
-    vi.stubEnv('CHROMIUM', '');
     await show(figure);
     expect(shown).toEqual([['image/svg+xml', expect.stringMatching(/^<svg .*height="200".*>measured</s)]]);
-    await expect(show(figure, { as: 'png' })).rejects.toThrow('apt install chromium');
+  });
+
+  it('draws the text of a PNG', async () => {
+    const shown = listening();
+    for (const text of ['gap', 'gap', 'loss']) await show({ ...figure, layout: { title: { text } } }, { as: 'png' });
+    const [first, same, retitled] = shown.map(([, png]) => Buffer.from(png as Uint8Array));
+    expect(shown[0][0]).toBe('image/png');
+    expect(first.equals(same)).toBe(true);
+    expect(first.equals(retitled)).toBe(false);
   });
 
   it('reports an error outside a notebook', async () => {

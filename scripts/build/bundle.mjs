@@ -3,7 +3,7 @@
  *
  * All entry points share their chunks, so a user's theorem file and the command line see the same scenario objects.
  * Most dependencies are bundled, because loading hundreds of small modules takes a third of a second. The exceptions
- * are packages that need their own files at run time (esbuild, piscina) and optional packages (playwright-core,
+ * are packages that need their own files at run time (esbuild, piscina) and optional packages (@resvg/resvg-js,
  * vitest).
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -132,7 +132,7 @@ const program = {
     'commander',
     'esbuild',
     'piscina',
-    'playwright-core',
+    '@resvg/resvg-js',
     'vitest',
   ],
   define: { BOUNDLAB_VERSION: JSON.stringify(version) },

@@ -128,9 +128,13 @@ export default theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' });`;
   return 'passes, reuses unchanged results, and fails for a false bound';
 });
 
-step('without the browser driver', () => {
-  const { stderr } = shell('npx boundlab run gd/pl-linear --plot runs.png', { status: 2 });
-  assert.match(stderr, /npm install playwright-core/);
+step('with and without the PNG renderer', () => {
+  const plot = 'npx boundlab run gd/pl-linear --plot';
+  shell(`${plot} runs.png`);
+  shell('rm -r node_modules/@resvg');
+  shell(`${plot} runs.svg`);
+  const { stderr } = shell(`${plot} runs.png`, { status: 2 });
+  assert.match(stderr, /npm install @resvg\/resvg-js/);
   assert.doesNotMatch(stderr, /\n {4}at /);
   return stderr.trim();
 });

@@ -2,8 +2,8 @@
 
 import { extname } from 'node:path';
 import type { Series } from '../api/seriesData.js';
-import { imageOf } from '../integrations/image.js';
-import { type Figure, seriesFigure, type ThemeName } from '../plots/index.js';
+import { toPng } from '../integrations/image.js';
+import { type Figure, seriesFigure, type ThemeName, toSvg } from '../plots/index.js';
 import { figurePage } from './figurePage.js';
 import { expectWritable, writeOutput } from './files.js';
 import { UsageError } from './usage.js';
@@ -41,5 +41,7 @@ export async function writeFigures(
   title: string,
   figures: (theme: ThemeName) => readonly Figure[],
 ): Promise<void> {
-  writeOutput(file, format === 'html' ? figurePage(title, figures) : await imageOf(figures('light')[0], format));
+  if (format === 'html') return writeOutput(file, figurePage(title, figures));
+  const svg = toSvg(figures('light')[0]);
+  writeOutput(file, format === 'svg' ? svg : await toPng(svg));
 }

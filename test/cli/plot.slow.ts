@@ -1,19 +1,16 @@
 /** Tests the plots and Parquet files that `run` writes. */
 
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { RunTable } from '../../src/api/run.js';
-import { hasChromium } from '../support/chromium.js';
 import { library } from '../support/library.js';
-import { boundlab, emptyFolder, jsonLines } from './boundlab.js';
+import { boundlab, emptyFolder, jsonLines, MAIN } from './boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 const SGD = 'sgd/strongly-convex-additive-noise';
-const chromium = hasChromium('pictures of boundlab run --plot');
-
-afterEach(() => void vi.unstubAllEnvs());
 
 describe('boundlab run --plot', () => {
   it('writes a page that needs no network', async () => {
@@ -27,24 +24,25 @@ describe('boundlab run --plot', () => {
     expect(readdirSync(join(folder, 'a'))).toEqual(['plot.html']);
   });
 
-  it.runIf(chromium)('draws SVG and PNG with Chromium, and the same picture each time', async () => {
+  it('draws SVG and PNG, and the same picture each time', async () => {
     const folder = emptyFolder();
     for (const file of ['one.svg', 'two.svg', 'plot.png'])
       expect((await boundlab(['run', SGD, '--runs', '5', '--plot', file], folder)).status).toBe(0);
     const [one, two] = ['one.svg', 'two.svg'].map((file) => readFileSync(join(folder, file), 'utf8'));
     expect(one).toMatch(/^<svg /);
-    expect(one).toMatch(/id="clip/);
+    expect(one).toMatch(/<text /);
     expect(two).toBe(one);
     expect(readFileSync(join(folder, 'plot.png')).subarray(1, 4).toString()).toBe('PNG');
   });
 
-  it('leaves an existing file unchanged if Chromium does not start', async () => {
+  it('leaves an existing file unchanged if the PNG renderer is missing', () => {
     const folder = emptyFolder();
     writeFileSync(join(folder, 'plot.png'), 'before');
-    vi.stubEnv('CHROME_PATH', join(folder, 'none'));
-    const { status, stderr } = await boundlab(['run', GD, '--plot', 'plot.png'], folder);
+    // resvg is a native addon.
+    const args = ['--no-addons', MAIN, 'run', GD, '--plot', 'plot.png'];
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^.*none: error: Chromium did not start: /);
+    expect(stderr).toContain('npm install @resvg/resvg-js');
     expect(readFileSync(join(folder, 'plot.png'), 'utf8')).toBe('before');
     expect(readdirSync(folder)).toEqual(['plot.png']);
   });

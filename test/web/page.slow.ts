@@ -9,13 +9,12 @@ import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { startChromium } from '../../src/api/node/browser.js';
 import { mathml } from '../../src/common/mathml.js';
 import { mathText } from '../../src/common/mathText.js';
 import { stream } from '../../src/numerics/random.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { boundlab } from '../cli/boundlab.js';
-import { hasChromium } from '../support/chromium.js';
+import { hasChromium, startChromium } from '../support/browser.js';
 import { byRun, everyNth } from '../support/nightly.js';
 import {
   BROKEN_WORDS,
@@ -89,7 +88,7 @@ const file = join(folder, 'handbook.html');
 const address = pathToFileURL(file).href;
 const site = join(folder, 'site');
 
-const browser = hasChromium('the report in a browser') ? await startChromium('the test of the report') : undefined;
+const browser = hasChromium('the report in a browser') ? await startChromium() : undefined;
 
 /** All tests share one page, because loading it takes longer than most tests. */
 let page: Page;
