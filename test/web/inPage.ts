@@ -11,10 +11,10 @@ export const GO = `async (hash, seen = 'h1') => {
     await until(() => !left.isConnected);
   };
   // A view that stays would keep what was turned in it.
-  const kindOf = (of) => /^#\\/(theorem|ask|known|schedules|false|notebook|handout)/.exec(of)?.[1];
+  const kindOf = (of) => /^#\\/(theorem|ask|known|schedules|false|notebook)/.exec(of)?.[1];
   const [here, there] = [location.hash, hash].map(kindOf);
-  const isBlank = (kind) => kind === 'handout';
-  if (here === there || !here || !there) await move(isBlank(here) || isBlank(there) ? '#/false' : '#/handout');
+  const detour = ['false', 'ask', 'schedules'].find((kind) => kind !== here && kind !== there);
+  if (here === there || !here || !there) await move('#/' + detour);
   await move(hash);
   await until(() => document.querySelector(seen));
 }`;

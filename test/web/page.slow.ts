@@ -138,7 +138,6 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/ask?q', '.theorems'],
   ['#/ask', 'textarea'],
   ['#/known', '.known b'],
-  ['#/handout', '.handout article svg'],
   ['#/schedules', '.editor svg'],
   ['#/false', '.false-claims'],
   ['#/rates', '.rate-figures svg'],
@@ -172,7 +171,7 @@ async function isInView(locator: Locator): Promise<boolean> {
 
 const VIEWS = [
   ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
-  ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`, `#/handout?of=${EXACT}`],
+  ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`],
 ];
 
 /** For views that resemble an earlier one, the parts that differ. */
@@ -353,27 +352,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     expect(await page.evaluate(movedBy('.hero input[type=range]', others, steps))).toEqual([]);
   });
 
-  it('8. has a lecture mode of 1280 x 720 with claim, formula, figure and controls, in an 18-pixel font', async () => {
-    await open(`#/theorem/${EXACT}`, { width: 1280, height: 720 });
-    await page.locator('.stage svg').waitFor();
-    await page.keyboard.press('p');
-    for (const part of ['h1', '.formula math', '.stage svg', '.stage input[type=range]', '.stage .verdict p'])
-      await soon(() => isInView(page.locator(part).first()), part).toBe(true);
-    expect(await page.evaluate<number>('document.documentElement.scrollHeight')).toBeLessThanOrEqual(720);
-    const small = await page.evaluate<string[]>(`[...document.querySelectorAll('main *')].flatMap((one) => {
-      const isText = [...one.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
-      const isSeen = one.checkVisibility() && one.getBoundingClientRect().width > 1;
-      // Exponents are smaller than what they stand on.
-      const isScript = one.closest('msup > :not(:first-child), msub > :not(:first-child), msubsup > :not(:first-child)');
-      return isText && isSeen && !isScript && parseFloat(getComputedStyle(one).fontSize) < 18 ? [one.textContent] : [];
-    })`);
-    expect(small).toEqual([]);
-    await picture('lecture');
-    await page.keyboard.press('Escape');
-    await page.locator('.answers').waitFor();
-  });
-
-  it('9. prints as a handout, with claim, symbols, answers and figure on page one', async () => {
+  it('9. prints with claim, symbols, answers and figure on page one', async () => {
     // A4 without its margins, at 96 dots an inch.
     const [width, height] = [688, 1017];
     await open(`#/theorem/${EXACT}`, { width, height });
@@ -808,7 +787,7 @@ describe.skipIf(!browser)('schedules', () => {
 });
 
 describe.skipIf(!browser)('the book', () => {
-  it('goes from question to question, in our order or a survey’s, and prints what is ticked', async () => {
+  it('goes from question to question, in our order or a survey’s', async () => {
     await open('#/known');
     const book = page.locator('#book');
     const chapter = book.locator('.contents button').last();
@@ -817,15 +796,6 @@ describe.skipIf(!browser)('the book', () => {
     expect(await book.locator('.leads').count()).toBeGreaterThan(0);
     await book.getByRole('radio', { name: 'Wang and Choromanska 2025' }).check();
     expect(await book.locator('.leads a').count()).toBeGreaterThan(0);
-    await book.getByRole('radio', { name: 'Our order' }).check();
-    await book.locator('.contents button').first().click();
-    for (const i of [0, 1]) await book.getByRole('checkbox').nth(i).check();
-    await book.getByRole('link', { name: 'Handout of 2' }).click();
-    await page.locator('.handout article svg').first().waitFor();
-    await page.emulateMedia({ media: 'print' });
-    expect(await page.locator('article:has(.claim):has(svg):visible').count()).toBe(2);
-    expect(await page.locator(':is(.mast, .skip, main > :not(article)):visible').count()).toBe(0);
-    await picture('handout');
   });
 
   it('leads from a theorem to the next', async () => {

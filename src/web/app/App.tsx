@@ -3,7 +3,6 @@
 import { useEffect } from 'preact/hooks';
 import type { FirstData, ReportData } from '../data/data.js';
 import { AskPage } from './ask/AskPage.js';
-import { HandoutPage } from './book/HandoutPage.js';
 import { FalsePage } from './FalsePage.js';
 import { FrontPage } from './front/FrontPage.js';
 import { KnownPage } from './known/KnownPage.js';
@@ -78,8 +77,6 @@ function Page({ first, data, route: { view, id, query } }: Props & { readonly ro
       return <SchedulePage data={data} query={query} />;
     case 'false':
       return <FalsePage data={data} />;
-    case 'handout':
-      return <HandoutPage data={data} query={query} />;
     case 'notebook':
       return <NotebookPage data={data} id={id} />;
   }
@@ -95,7 +92,6 @@ function titleOf({ theorems, notebooks }: ReportData, { view, id }: Route): stri
     rates: 'Reproduced rates',
     schedules: 'Draw a schedule',
     false: 'Known false claims',
-    handout: 'Handout',
     notebook: notebooks.find(({ name }) => name === id)?.title ?? 'Notebooks',
   };
   const name = theorem?.title ?? names[view];

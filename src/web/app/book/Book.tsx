@@ -1,5 +1,5 @@
 /**
- * Shows the reading orders, with check boxes that select theorems for a printable handout.
+ * Shows the reading orders.
  *
  * A reading order arranges theorems in chapters, as the handbook or a survey does. A chapter is a list of questions
  * (`asks`), each with the theorems that answer it and what these leave open (`but`).
@@ -11,25 +11,14 @@ import { Formula } from '../Math.js';
 import { headline } from '../phrases.js';
 import { hashOf } from '../route.js';
 
-/** Theorems that a reader collects for a handout. */
-interface Handout {
-  readonly chosen: readonly string[];
-  readonly toggle: (id: string) => void;
-}
-
 /** Shows the chapters of the handbook or of a survey, question by question. */
 export function Book({ data }: { readonly data: ReportData }) {
   const { orders } = data;
   const [key, setKey] = useState(orders[0]?.key);
   const [open, setOpen] = useState(0);
-  const [chosen, choose] = useState<readonly string[]>([]);
   const order = orders.find((one) => one.key === key);
   if (!order) return null;
   const chapter = order.chapters[Math.min(open, order.chapters.length - 1)];
-  const handout: Handout = {
-    chosen,
-    toggle: (id) => choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]),
-  };
   return (
     <section id="book" aria-labelledby="read">
       <h2 id="read">Reading order</h2>
@@ -77,18 +66,9 @@ export function Book({ data }: { readonly data: ReportData }) {
           ))}
         </ol>
         <div>
-          <div class="chapter">
-            <h3>{chapter.title}</h3>
-            {chosen.length === 0 ? (
-              <span class="small">Tick theorems for a handout</span>
-            ) : (
-              <a class="button" href={hashOf('handout', '', { of: chosen.join() })}>
-                Handout of {chosen.length}
-              </a>
-            )}
-          </div>
+          <h3 class="chapter">{chapter.title}</h3>
           {chapter.answers.map((answer) => (
-            <Answer key={answer.asks} data={data} answer={answer} handout={handout} />
+            <Answer key={answer.asks} data={data} answer={answer} />
           ))}
         </div>
       </div>
@@ -99,10 +79,9 @@ export function Book({ data }: { readonly data: ReportData }) {
 interface AnswerProps {
   readonly data: ReportData;
   readonly answer: AnswerEntry;
-  readonly handout: Handout;
 }
 
-function Answer({ data, answer: { asks, but, theorems }, handout }: AnswerProps) {
+function Answer({ data, answer: { asks, but, theorems } }: AnswerProps) {
   const listed = theorems.flatMap((id) => data.theorems.find((theorem) => theorem.id === id) ?? []);
   return (
     <section class="leads">
@@ -111,26 +90,18 @@ function Answer({ data, answer: { asks, but, theorems }, handout }: AnswerProps)
         {but && <small> ({but})</small>}
       </h4>
       {listed.map((theorem) => (
-        <Row key={theorem.id} theorem={theorem} handout={handout} />
+        <Row key={theorem.id} theorem={theorem} />
       ))}
     </section>
   );
 }
 
-function Row({ theorem, handout }: { readonly theorem: TheoremSummary; readonly handout: Handout }) {
+function Row({ theorem }: { readonly theorem: TheoremSummary }) {
   const { id, math } = theorem;
   return (
     <div class="row">
-      <input
-        type="checkbox"
-        aria-label={`For the handout: ${headline(theorem)}`}
-        checked={handout.chosen.includes(id)}
-        onChange={() => handout.toggle(id)}
-      />
-      <div>
-        <a href={hashOf('theorem', id)}>{headline(theorem)}</a>
-        <Formula text={math} />
-      </div>
+      <a href={hashOf('theorem', id)}>{headline(theorem)}</a>
+      <Formula text={math} />
     </div>
   );
 }

@@ -13,8 +13,7 @@ export function useWidth(): [RefObject<HTMLDivElement | null>, number] {
     setWidth(element.clientWidth);
     const observer = new ResizeObserver(() => setWidth(element.clientWidth));
     observer.observe(element);
-    // The lecture mode (theorem/lecture.ts) changes the heights of figures but not their width, so a resize must redraw
-    // them too.
+    // The height of a figure depends on that of the window, so a resize redraws it even if its width stays.
     const redraw = (): void => setRedrawCount((count) => count + 1);
     addEventListener('resize', redraw);
     return () => {

@@ -23,9 +23,9 @@ import { Compared } from './Compared.js';
 import { Credit } from './Credit.js';
 import { FalseClaims } from './FalseClaims.js';
 import { Folds } from './Folds.js';
-import { useLectureKeys, useOpenInPrint } from './lecture.js';
 import { Missing } from './Missing.js';
 import { type FigureState, Stage } from './Stage.js';
+import { useOpenInPrint } from './useOpenInPrint.js';
 import { Idea, Why } from './Why.js';
 
 interface Props {
@@ -127,7 +127,6 @@ function Loaded({
 }) {
   const [state, setState] = useState(() => stateFromQuery(query, theorem.claims));
   const isPainted = useSeen();
-  useLectureKeys();
   useOpenInPrint();
   const update = (some: Partial<FigureState>): void => {
     const next = { ...state, ...some };

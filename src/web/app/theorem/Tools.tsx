@@ -1,11 +1,10 @@
-/** The buttons below a figure: play, lecture mode, save and link. */
+/** The buttons below a figure: play, save and link. */
 
 import type { RefObject } from 'preact';
 import type { TheoremEntry } from '../../data/data.js';
 import { CopyButton } from '../CopyButton.js';
 import { saveFile, svgText } from '../copy.js';
 import { linkHere } from '../route.js';
-import { lecture } from './lecture.js';
 
 interface Props {
   readonly theorem: TheoremEntry;
@@ -22,9 +21,6 @@ export function Tools({ theorem: { id }, host, play }: Props) {
           Play the steps
         </button>
       )}
-      <button type="button" onClick={() => lecture(true)}>
-        Lecture screen
-      </button>
       <button
         type="button"
         onClick={() => saveFile(`${id.replaceAll('/', '-')}.svg`, svgText(host.current!), 'image/svg+xml')}
