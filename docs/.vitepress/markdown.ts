@@ -1,5 +1,5 @@
 /** Markdown plugins of the documentation site: mathematics, and links to files of the repository. */
-import { dirname, relative, resolve } from 'node:path';
+import { basename, dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import katex from 'katex';
 import type { MarkdownRenderer } from 'vitepress';
@@ -24,14 +24,16 @@ export function math(markdown: MarkdownRenderer): void {
   };
 }
 
-/** Keeps single asterisks, which are products or x* in these pages. Emphasis is written with underscores. */
+/** Keeps single asterisks, which are products or x* in these pages. Emphasis is written with underscores, except in notebooks. */
 export function literalAsterisks(markdown: MarkdownRenderer): void {
   for (const rule of ['em_open', 'em_close'])
-    markdown.renderer.rules[rule] = (tokens, index, options, _, renderer) =>
-      tokens[index].markup === '*' ? '*' : renderer.renderToken(tokens, index, options);
+    markdown.renderer.rules[rule] = (tokens, index, options, env, renderer) =>
+      tokens[index].markup === '*' && !env.relativePath?.startsWith('notebooks/')
+        ? '*'
+        : renderer.renderToken(tokens, index, options);
 }
 
-/** Renders links that leave docs/ as text, because the site does not contain their targets. */
+/** Points links to notebooks at their pages. Other links that leave docs/ become text, because the site lacks their targets. */
 export function repositoryLinks(markdown: MarkdownRenderer): void {
   markdown.core.ruler.push('repository-links', ({ tokens, env }) => {
     for (const { children } of tokens)
@@ -40,6 +42,10 @@ export function repositoryLinks(markdown: MarkdownRenderer): void {
         if (!href?.startsWith('../')) return;
         const target = resolve(dirname(env.path), href);
         if (target.startsWith(DOCS)) return;
+        if (target.endsWith('.ipynb')) {
+          token.attrSet('href', `/notebooks/${basename(target, '.ipynb')}.md`);
+          return;
+        }
         const close = children.slice(index).find(({ type }) => type === 'link_close')!;
         const title = `${relative(resolve(DOCS, '..'), target)} in the repository`;
         Object.assign(token, { type: 'span_open', tag: 'span', attrs: [['title', title]] });

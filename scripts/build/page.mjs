@@ -2,7 +2,7 @@
  * Builds the script and styles of the handbook page, and copies the other files that `boundlab report` needs to
  * dist/report.
  */
-import { copyFileSync, cpSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -33,8 +33,3 @@ recordPackages('page', metafile);
 copyFileSync(join(root, 'src', 'web', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
 /** The informal explanation of each theorem. */
 copyFileSync(join(root, 'docs', 'reasons.md'), join(root, 'dist', 'report', 'reasons.md'));
-/** The executed notebooks, which the page displays. */
-cpSync(join(root, 'notebooks'), join(root, 'dist', 'report', 'notebooks'), {
-  recursive: true,
-  filter: (path) => !/checkpoints/.test(path) && path !== join(root, 'notebooks', 'python'),
-});

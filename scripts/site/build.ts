@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { build, resolveConfig } from 'vitepress';
 import { writeApiPages } from './apiPages.js';
 import { findDeadLinks } from './deadLinks.js';
+import { writeNotebookPages } from './notebookPages.js';
 import { MAIN, writeReferencePages } from './referencePages.js';
 import { SCHEMAS } from './schemaPages.js';
 
@@ -17,6 +18,7 @@ const DOCS = fileURLToPath(new URL('../../docs/', import.meta.url));
 console.log('Generating the references');
 await writeApiPages();
 writeReferencePages();
+writeNotebookPages();
 await build(DOCS);
 
 const { outDir, site } = await resolveConfig(DOCS, 'build', 'production');

@@ -10,7 +10,7 @@ interface BuiltParts extends Omit<PageParts, 'packed'> {
 
 /** Returns the HTML of the single file. */
 export function onePage(
-  { data, search, entries, notebooks, lean }: ReportContent,
+  { data, search, entries, lean }: ReportContent,
   { engine, script, styles }: BuiltParts,
   gzip: (text: string) => Uint8Array,
 ): string {
@@ -28,7 +28,6 @@ export function onePage(
     ['lists', JSON.stringify({ ...data, theorems, front: undefined })],
     ...bundles,
     ['search', JSON.stringify(search)],
-    ['notebooks', JSON.stringify(Object.fromEntries(notebooks.map(({ name, html }) => [name, html])))],
     ['lean', JSON.stringify(lean ?? null)],
     ['engine', engine],
   ];

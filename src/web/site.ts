@@ -49,7 +49,6 @@ export function* siteFiles({
   data,
   search,
   entries,
-  notebooks,
   lean,
   parts,
   url,
@@ -61,7 +60,6 @@ export function* siteFiles({
   yield ['data.json', JSON.stringify(data)];
   yield ['search.json', JSON.stringify(search)];
   if (lean) yield ['lean.json', JSON.stringify(lean)];
-  yield ['notebooks.json', JSON.stringify(Object.fromEntries(notebooks.map(({ name, html }) => [name, html])))];
   const pages: Page[] = [
     {
       path: 'index.html',
@@ -73,11 +71,6 @@ export function* siteFiles({
     ...SCREENS.map(([view, title, summary]) => ({
       ...{ path: `${view}.html`, title: `${title}. boundlab`, summary, route: `#/${view}` },
       body: `<h1>${title}</h1><p>${summary}</p>${withoutScripts(view, data)}`,
-    })),
-    ...notebooks.map(({ name, title, html }) => ({
-      ...{ path: `notebook/${name}.html`, title: `${title}. boundlab`, route: `#/notebook/${name}` },
-      summary: `${title}: a notebook about theorems of optimization, with figures.`,
-      body: html.replaceAll('href="#/', 'href="../index.html#/'),
     })),
     ...entries.map((entry) => ({
       path: `theorem/${entry.id}.html`,

@@ -13,8 +13,10 @@ const pagesIn = (folder: string): string[] =>
     .flatMap((entry) => (entry.isDirectory() ? pagesIn(`${folder}/${entry.name}`) : `${folder}/${entry.name}`))
     .filter((path) => path.endsWith('.md'));
 
-/** The paths of the pages of the documentation site. */
-export const SITE_PAGES = pagesIn('docs').sort();
+/** The paths of the pages of the documentation site, without those that are generated from the notebooks. */
+export const SITE_PAGES = pagesIn('docs')
+  .filter((path) => !path.startsWith('docs/notebooks/'))
+  .sort();
 
 /** Returns the code blocks of the tutorials and how-to guides that have this language and a file name. */
 export const exampleFiles = (language: string): { name: string; text: string }[] =>

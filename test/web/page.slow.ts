@@ -141,7 +141,6 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/schedules', '.editor svg'],
   ['#/false', '.false-claims'],
   ['#/rates', '.rate-figures svg'],
-  ['#/notebook', '.notebook table'],
   ['#/', '.cards'],
 ];
 
@@ -170,7 +169,7 @@ async function isInView(locator: Locator): Promise<boolean> {
 }
 
 const VIEWS = [
-  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
+  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false'],
   ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`],
 ];
 
@@ -740,7 +739,6 @@ describe.skipIf(!browser)('links from other versions', () => {
   it.each([
     ['#/theorem/gd/convex-last-iterate', 'This theorem is not here'],
     [`#/theorem/${EXACT}?on=gone&claim=77&seed=x&parameters.gone=1`, HEADLINE],
-    ['#/notebook/gone', 'Notebooks'],
     ['#/schedules?p=gone&y=1.2&lr=x', 'Draw a schedule'],
     ['#/gone/for/ever?h=x&f=gone', 'Break a theorem'],
   ])('%s leads to "%s"', async (hash, title) => {
@@ -802,18 +800,6 @@ describe.skipIf(!browser)('the book', () => {
     await open(`#/theorem/${EXACT}`);
     await page.locator('.neighbours a[rel=next]').click();
     await soon(() => page.url()).not.toContain(EXACT);
-  });
-});
-
-describe.skipIf(!browser)('a notebook', () => {
-  it('is shown with folded code, and links to its theorems and back', async () => {
-    await open('#/notebook/01-gradient-descent', DESKTOP, '.notebook img');
-    const notebook = page.locator('.notebook');
-    await notebook.locator('img').first().waitFor();
-    expect(await notebook.locator('details pre').first().isVisible()).toBe(false);
-    await notebook.locator(`a[href="#/theorem/${EXACT}"]`).first().click();
-    await page.locator('.answers').waitFor();
-    expect(await page.getByRole('link', { name: 'Gradient descent: three classes' }).count()).toBe(1);
   });
 });
 

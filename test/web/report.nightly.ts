@@ -1,10 +1,9 @@
 /** Tests the size of the report of the whole handbook, which needs a simulated figure for every theorem. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { compress } from '../../src/cli/compress.js';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
-import { renderNotebook } from '../../src/web/data/notebook.js';
 import { reasonsIn } from '../../src/web/data/reasons.js';
 import { onePage } from '../../src/web/onePage.js';
 import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
@@ -22,13 +21,10 @@ it('compresses the entries of all theorems to at most 1.4 MB', () => {
   expect(size).toBeLessThan(1_400_000);
 });
 
-it('fits the whole handbook into one file of 3.9 MB, with its engine and its notebooks', () => {
+it('fits the whole handbook into one file of 3.9 MB, with its engine', () => {
   const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
-  const notebooks = readdirSync(new URL('../../notebooks', import.meta.url)).filter((name) => /ipynb$/.test(name));
-  const pages = notebooks.map((name) => renderNotebook(name, JSON.parse(part(`notebooks/${name}`)), ids));
   const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
-  const all = { ...input, notebooks: pages };
-  const html = onePage({ data: reportData(all), search: searchTexts(all), entries, notebooks: pages }, parts, compress);
+  const html = onePage({ data: reportData(input), search: searchTexts(input), entries }, parts, compress);
   // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
   expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
 });

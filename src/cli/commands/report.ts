@@ -1,7 +1,6 @@
 /** The `report` command: builds the handbook as a single HTML file or as a static website. */
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
@@ -194,17 +193,6 @@ function readAssets(): PageAssets {
     ...{ script: text('page.js'), styles: text('page.css'), engine: text('worker.js') },
     version: BOUNDLAB_VERSION,
     reasons: text('reasons.md'),
-    notebooks: readNotebooks(),
     preview: readBytes('preview.png'),
   };
-}
-
-/** Reads the notebooks that the build copied. */
-function readNotebooks(): ReportAssets['notebooks'] {
-  const folder = fileURLToPath(new URL('../report/notebooks', import.meta.url));
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.ipynb'))
-    .sort()
-    .map((name) => [basename(name, '.ipynb'), JSON.parse(readFileSync(join(folder, name), 'utf8'))]);
 }

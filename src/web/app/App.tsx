@@ -7,7 +7,6 @@ import { FalsePage } from './FalsePage.js';
 import { FrontPage } from './front/FrontPage.js';
 import { KnownPage } from './known/KnownPage.js';
 import { Masthead } from './Masthead.js';
-import { NotebookPage } from './notebook/NotebookPage.js';
 import { RatesPage } from './Rates.js';
 import { useReachable } from './reachable.js';
 import { hashOf, type Route, useRoute } from './route.js';
@@ -18,7 +17,7 @@ import { TheoremPage } from './theorem/TheoremPage.js';
 interface Props {
   readonly first: FirstData;
   /**
-   * The lists of theorems, rates and notebooks. They are undefined until they have been decompressed, whereas `first`
+   * The lists of theorems and rates. They are undefined until they have been decompressed, whereas `first`
    * has the little that the first screen needs.
    */
   readonly data?: ReportData;
@@ -77,12 +76,10 @@ function Page({ first, data, route: { view, id, query } }: Props & { readonly ro
       return <SchedulePage data={data} query={query} />;
     case 'false':
       return <FalsePage data={data} />;
-    case 'notebook':
-      return <NotebookPage data={data} id={id} />;
   }
 }
 
-function titleOf({ theorems, notebooks }: ReportData, { view, id }: Route): string {
+function titleOf({ theorems }: ReportData, { view, id }: Route): string {
   const theorem = theorems.find((one) => one.id === id);
   const names = {
     front: '',
@@ -92,7 +89,6 @@ function titleOf({ theorems, notebooks }: ReportData, { view, id }: Route): stri
     rates: 'Reproduced rates',
     schedules: 'Draw a schedule',
     false: 'Known false claims',
-    notebook: notebooks.find(({ name }) => name === id)?.title ?? 'Notebooks',
   };
   const name = theorem?.title ?? names[view];
   return name ? `${name}. boundlab` : 'boundlab: executable theorems of optimization';

@@ -2,7 +2,7 @@
  * Loads the page's data and worker script.
  *
  * The report comes in two forms. The single HTML file embeds each asset as a compressed element, and a static site
- * fetches it from its server. The "lists" are the summaries of all theorems, rates and notebooks, and the "engine" is
+ * fetches it from its server. The "lists" are the summaries of all theorems and rates, and the "engine" is
  * the script of the web worker that runs boundlab.
  */
 
@@ -81,14 +81,6 @@ export function engineScript(): Promise<string> {
 
 const bundles = new Map<number, Promise<string>>();
 const entries = new Map<string, TheoremEntry>();
-
-let notebooks: Promise<Readonly<Record<string, string>>> | undefined;
-
-/** The text of a notebook. */
-export async function notebookHtml(name: string): Promise<string> {
-  notebooks ??= (root === undefined ? readEmbedded('notebooks') : fetchText('notebooks.json')).then(JSON.parse);
-  return (await notebooks)[name];
-}
 
 /** Returns the standalone file that Lean accepted for a claim. */
 export async function leanText(id: string, claim: number): Promise<string> {

@@ -16,7 +16,6 @@ import './style/rateTable.css';
 import './style/rates.css';
 import './style/book.css';
 import './style/schedule.css';
-import './style/notebook.css';
 
 const host = document.getElementById('app')!;
 const first = firstData();

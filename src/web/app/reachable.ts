@@ -7,7 +7,7 @@ import { useEffect } from 'preact/hooks';
 import { fitFormulas, joinFormulas } from './fitted.js';
 
 /** The elements that may be wider than the page. */
-const WIDE = '.line, .term, .symbols > div, .scroll, .formula, .proof p, .notebook p, .list small, .near small, pre';
+const WIDE = '.line, .term, .symbols > div, .scroll, .formula, .proof p, .list small, .near small, pre';
 
 function makeReachable(): void {
   fitFormulas();

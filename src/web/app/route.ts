@@ -3,14 +3,14 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** The views of the page. */
-export const VIEWS = ['front', 'theorem', 'ask', 'known', 'rates', 'schedules', 'false', 'notebook'] as const;
+export const VIEWS = ['front', 'theorem', 'ask', 'known', 'rates', 'schedules', 'false'] as const;
 export type PageName = (typeof VIEWS)[number];
 export type Query = Readonly<Record<string, string>>;
 
 /** A parsed URL fragment. */
 export interface Route {
   readonly view: PageName;
-  /** The id of a theorem or notebook. */
+  /** The id of a theorem. */
   readonly id: string;
   readonly query: Query;
 }
@@ -20,16 +20,14 @@ export function parseRoute(hash: string): Route {
   const query = Object.fromEntries(new URLSearchParams(search));
   const [first, ...rest] = path.split('/');
   const view = VIEWS.find((one) => one === first) ?? 'front';
-  return { view, id: hasId(view) ? decoded(rest.join('/')) : '', query };
+  return { view, id: view === 'theorem' ? decoded(rest.join('/')) : '', query };
 }
 
 export function hashOf(view: PageName, id = '', query: Query = {}): string {
-  const path = view === 'front' ? '' : hasId(view) && id ? `${view}/${id}` : view;
+  const path = view === 'front' ? '' : view === 'theorem' && id ? `${view}/${id}` : view;
   const search = new URLSearchParams(Object.entries(query).filter(([, value]) => value !== '')).toString();
   return `#/${path}${search && `?${search}`}`;
 }
-
-const hasId = (view: PageName): boolean => view === 'theorem' || view === 'notebook';
 
 function decoded(text: string): string {
   try {

@@ -31,7 +31,6 @@ export function reportData(input: ReportInput): ReportData {
     guarantees: guaranteeTable(input),
     orders: ordersOf(input),
     rates: rateEntries(input),
-    notebooks: (input.notebooks ?? []).map(({ name, title, theorems }) => ({ name, title, theorems })),
   };
 }
 

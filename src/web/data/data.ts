@@ -36,8 +36,6 @@ export interface ReportData extends FirstData {
   readonly orders: readonly OrderEntry[];
   /** The stored results of the demonstrations. */
   readonly rates: readonly RateEntry[];
-  /** The notebooks, without their contents. */
-  readonly notebooks: readonly Omit<RenderedNotebook, 'html'>[];
 }
 
 /** The figure of one demonstration, with its caption. */
@@ -72,15 +70,6 @@ export interface AnswerEntry {
   readonly theorems: readonly string[];
   /** What the theorems leave open. */
   readonly but?: string;
-}
-
-/** A notebook as HTML. */
-export interface RenderedNotebook {
-  readonly name: string;
-  readonly title: string;
-  /** The ids of the theorems that it mentions. */
-  readonly theorems: readonly string[];
-  readonly html: string;
 }
 
 /** Bounds on the gap for several methods, with normalized constants. */

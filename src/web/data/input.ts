@@ -3,7 +3,7 @@
 import type { ReadingOrder } from '../../simulation/readingOrder.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Verdict } from '../../testing/verdict.js';
-import type { LeanFiles, RenderedNotebook } from './data.js';
+import type { LeanFiles } from './data.js';
 import type { TheoremProse } from './reasons.js';
 
 /** The theorems of a report, with their verdicts and related texts. */
@@ -18,8 +18,6 @@ export interface ReportInput {
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** Orders in which to read them, by name: 'book', or the key of a survey. */
   readonly orders?: Readonly<Record<string, ReadingOrder>>;
-  /** The rendered notebooks. */
-  readonly notebooks?: readonly RenderedNotebook[];
   /** Settings and reasons in words, by id. */
   readonly reasons?: ReadonlyMap<string, TheoremProse>;
   /** Proofs that Lean has accepted. */

@@ -8,10 +8,9 @@ import { InstanceError } from '../../common/errors.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { reportData, searchTexts, theoremEntries } from './assemble.js';
-import type { LeanFiles, RenderedNotebook, ReportData, TheoremEntry } from './data.js';
+import type { LeanFiles, ReportData, TheoremEntry } from './data.js';
 import type { ReportInput } from './input.js';
 import { leanFiles } from './leanFiles.js';
-import { type Notebook, renderNotebook } from './notebook.js';
 import { reasonsIn } from './reasons.js';
 
 /** The theorems of a report, and the results of checking them. */
@@ -29,8 +28,6 @@ export interface ReportAssets {
   readonly version: string;
   /** The text of reasons.md, which explains the setting and the argument of each theorem. */
   readonly reasons: string;
-  /** Parsed notebooks by name, in reading order. */
-  readonly notebooks: readonly (readonly [name: string, notebook: Notebook])[];
 }
 
 /** The data of the page. src/web turns it into one HTML file or into a website. */
@@ -39,7 +36,6 @@ export interface ReportContent {
   readonly search: readonly Findable[];
   /** In the order of `data.theorems`. */
   readonly entries: readonly TheoremEntry[];
-  readonly notebooks: readonly RenderedNotebook[];
   readonly lean?: LeanFiles;
 }
 
@@ -53,15 +49,14 @@ export function report(checked: CheckedTheorems, assets: ReportAssets, control?:
   const { library, ids, seed, level } = checked;
   const verdicts = new Map(checked.verdicts.map((verdict) => [verdict.id, verdict]));
   const lean = leanFiles({ ids, library, verdicts });
-  const notebooks = assets.notebooks.map(([name, notebook]) => renderNotebook(name, notebook, ids));
   const input: ReportInput = {
-    ...{ version: assets.version, seed, level, library, ids, verdicts, lean, notebooks },
+    ...{ version: assets.version, seed, level, library, ids, verdicts, lean },
     orders: readingOrders,
     reasons: reasonsIn(assets.reasons),
     progress: (id) => reporter(control)(`${id}: drawn`),
   };
   const entries = theoremEntries(input);
-  return { data: reportData(input), search: searchTexts(input), entries, notebooks, lean };
+  return { data: reportData(input), search: searchTexts(input), entries, lean };
 }
 
 /**

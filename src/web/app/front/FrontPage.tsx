@@ -2,7 +2,6 @@
 
 import type { FirstData, ReportData } from '../../data/data.js';
 import { Book } from '../book/Book.js';
-import { NotebookLinks } from '../notebook/NotebookPage.js';
 import { type Query, remember } from '../route.js';
 import { All } from './All.js';
 import { Cards } from './Cards.js';
@@ -31,12 +30,6 @@ export function FrontPage({ first, data, query }: Props) {
           <Cards data={data} />
           <Book data={data} />
           <All data={data} />
-          {data.notebooks.length > 0 && (
-            <section class="walks" aria-labelledby="walks">
-              <h2 id="walks">Notebooks</h2>
-              <NotebookLinks notebooks={data.notebooks} />
-            </section>
-          )}
         </>
       )}
     </main>

@@ -12,7 +12,6 @@ import type { ControlValue } from '../../session/control.js';
 import { cachedEntry, theoremEntry } from '../assets.js';
 import { bookOrder } from '../book/bookOrder.js';
 import { Formula } from '../Math.js';
-import { NotebookLinks } from '../notebook/NotebookPage.js';
 import { useSeen } from '../painted.js';
 import { headline, tightText } from '../phrases.js';
 import { TheoremRates } from '../Rates.js';
@@ -175,7 +174,6 @@ function Loaded({
           <TheoremRates data={data} id={theorem.id} />
           {theorem.compared && <Compared id={theorem.id} compared={theorem.compared} />}
           <Related data={data} theorem={theorem} />
-          <RelatedNotebooks data={data} id={theorem.id} />
           <Folds theorem={theorem} claim={theorem.claims[state.claim]} seed={data.seed} level={data.level} />
           <Neighbours data={data} id={theorem.id} />
         </>
@@ -202,18 +200,6 @@ function Related({ data, theorem: { related } }: { readonly data: ReportData; re
           </li>
         ))}
       </ul>
-    </section>
-  );
-}
-
-/** Links to the notebooks that mention the theorem. */
-function RelatedNotebooks({ data: { notebooks }, id }: { readonly data: ReportData; readonly id: string }) {
-  const own = notebooks.filter(({ theorems }) => theorems.includes(id));
-  if (own.length === 0) return null;
-  return (
-    <section class="near" aria-labelledby="walks">
-      <h2 id="walks">Notebooks about it</h2>
-      <NotebookLinks notebooks={own} />
     </section>
   );
 }
