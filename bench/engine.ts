@@ -35,12 +35,12 @@ function warmUp(): void {
   const library = { theorems: {}, works: {}, assumptions, scenarios: { huber, quadratic, gaussian } };
   const spectrum = [1, 2, 3];
   const start = [1, -1, 2];
-  const trials: [Method, DeclaredCase][] = [
+  const testCases: [Method, DeclaredCase][] = [
     [gradientDescent, { objective: at(huber, { L: 1, kink: 0.1, start: 1 }) }],
     [gradientDescent, { objective: at(quadratic, { spectrum, start }) }],
     [stochasticGradientDescent, { objective: at(quadratic, { spectrum, start }), noise: at(gaussian, { sigma2: 1 }) }],
   ];
-  for (const [method, place] of trials) {
+  for (const [method, place] of testCases) {
     const text = { title: 'Another theorem', method, parameters: { eta: '0.1' } };
     const underTest = theoremUnderTest(
       'bench/another',

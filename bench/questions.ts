@@ -42,7 +42,7 @@ const asking = (work: (ask: Asking) => string): Promise<string> =>
     return work((name, of, proofSeconds = Number(BOUNDLAB_PROVE)) => {
       const file = join(kept, `${name}.jsonl`);
       const series: AskedSeries = { of, file, solved, seconds: Number(BOUNDLAB_SECONDS), proofSeconds };
-      // An example that cannot be posed counts as one without a formula.
+      // An example that cannot be formulated counts as one without a formula.
       return run(JSON.stringify(series)).filter(({ status }) => of === 'examples' || status !== 'no worst case');
     });
   });

@@ -82,13 +82,13 @@ const OPTION_NAMES = ['problem', 'steps', 'set', 'claimIndex', 'noise', 'seed', 
  * seriesFigure(compare(['gd/convex-last-iterate-exact', 'momentum/nesterov-convex'], { problem, steps: 200 }).curves);
  */
 export function compare(theorems: readonly TheoremInput[], options: CompareOptions, control?: Control): Comparison {
-  const subjects = theorems.map((theorem) => resolveUnderTest(theorem, options, OPTION_NAMES));
+  const theoremsUnderTest = theorems.map((theorem) => resolveUnderTest(theorem, options, OPTION_NAMES));
   const given = Object.entries(options.set ?? {});
   const has = ({ theorem }: TheoremUnderTest, name: string): boolean => Object.hasOwn(theorem.parameters, name);
   // A name that no theorem has is passed on, so that the simulator reports it.
   const applies = (underTest: TheoremUnderTest, name: string): boolean =>
-    has(underTest, name) || !subjects.some((one) => has(one, name));
-  const runs = subjects.map((underTest) => ({
+    has(underTest, name) || !theoremsUnderTest.some((one) => has(one, name));
+  const runs = theoremsUnderTest.map((underTest) => ({
     underTest,
     set: Object.fromEntries(given.filter(([name]) => applies(underTest, name))),
     swept: {},

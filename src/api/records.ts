@@ -24,7 +24,7 @@ export function recordsOf(simulation: Simulation): RecordColumn[] {
       run,
       at: rowIndices(measurements, floatField),
       measured: rowScope({}, measurements, floatField),
-      comparisons: sides.map((rows) => rows[position]?.comparison),
+      comparisons: sides.map((records) => records[position]?.comparison),
     }));
   }).flat();
   const indices = [...new Set(rows.flatMap(({ at }) => Object.keys(at)))];

@@ -194,12 +194,12 @@ function columnOf(simulation: Simulation, claim: Claim): Column {
   if (kind === 'in-expectation') {
     const exact = simulation.expectation(claim);
     if (exact)
-      return { testMethod: exact.testMethod, sides: exact.rows.map((compared) => compared && sidesOf(compared)) };
+      return { testMethod: exact.testMethod, sides: exact.records.map((compared) => compared && sidesOf(compared)) };
     const sides = simulation.ranked(claim).map((compared) => compared && sampledMean(claim, compared).sides);
     return { testMethod: `mean of ${runs} runs`, sides };
   }
-  const { testMethod, rows } = simulation.worst(claim);
-  return { testMethod, sides: rows.map((compared) => compared && sidesOf(compared)) };
+  const { testMethod, records } = simulation.worst(claim);
+  return { testMethod, sides: records.map((compared) => compared && sidesOf(compared)) };
 }
 
 /** Compares the frequency of violations in each row with the probability that the claim allows. */

@@ -1,10 +1,8 @@
 /**
- * Chooses the test case of the command `run` when the caller gives no instance. A test case is a problem
- * instance with values for the parameters of the theorem (`about`).
+ * Chooses the test case of the command `run` when the caller gives no instance.
  *
  * There are three sources: the theorem's demonstration, which is an experiment that sweeps one variable to measure the
- * rate; its tight cases, which attain the bound; and a typical case, which is drawn from scenarios. A scenario is a
- * family of objectives, noises, networks or compressors, and these four kinds are the axes.
+ * rate; its tight cases, which attain the bound; and a typical case, which is drawn from scenarios.
  */
 
 import { InstanceError } from '../common/errors.js';
@@ -59,7 +57,7 @@ export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): Chose
   const [{ instance, parameters }] = testCasesAt(demo, value);
   const defaults = { ...(underTest.theorem.method && { T: DEMO_STEPS }), ...parameters };
   const params = withDefaults(underTest.theorem.parameters, fixed, defaults);
-  // `demo.subject` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
+  // `demo.underTest` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
   // theorem's `experiment`, the code that computes the measured values.
   const chosen = spec.experiment ? demo.underTest : underTest;
   const testCase = completeTestCase(chosen, { instance, params, outside: true }, 1);

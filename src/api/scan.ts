@@ -89,11 +89,11 @@ export function scan(input: TheoremInput, options: ScanOptions, control?: Contro
       report(`simulating at ${x.symbol} = ${first}, ${y.symbol} = ${second}`);
       const values = { [x.symbol]: first, [y.symbol]: second };
       const testCases = options.at ? [options.at(values)].flat() : [withParameters(options, values)];
-      const trials = testCases.map((testCase) => {
+      const casesAtPoint = testCases.map((testCase) => {
         validateOptions(testCase, SIMULATION_OPTIONS);
         return completeTestCase(underTest, { ...toSimulationOptions(testCase), outside: true }, seed);
       });
-      return worstOf(underTest, trials, number, options);
+      return worstOf(underTest, casesAtPoint, number, options);
     }),
   );
   return {
@@ -127,7 +127,7 @@ function worstOf(
   for (const testCase of testCases) {
     const simulation = new Simulation(underTest, testCase, options);
     inside &&= simulation.outside === undefined;
-    for (const record of simulation.worst(underTest.theorem.claims[number]).rows)
+    for (const record of simulation.worst(underTest.theorem.claims[number]).records)
       if (record && record.at.k !== 0 && !(record.comparison.ratio <= ratio)) ratio = record.comparison.ratio;
   }
   return { ratio, inside };

@@ -1,7 +1,5 @@
 /**
- * Computes the plot data of a claim: both of its sides along a run. A row is one point of a run at which the claim is
- * compared, usually an iteration. A `TestCase` is a test case, and an ablation is a counterexample to the theorem with one
- * assumption removed.
+ * Computes the plot data of a claim: both of its sides along a run.
  *
  * The library of theorems is a parameter, so that the page's worker can use this file without loading the bibliography.
  */
@@ -259,7 +257,7 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
       return {
         statistic: 'expectation',
         estimator: exact.testMethod,
-        rows: exact.rows.map((compared) => compared && toRowSummary(compared)),
+        rows: exact.records.map((compared) => compared && toRowSummary(compared)),
       };
     const rows = simulation.ranked(claim).map((compared) => compared && meanOf(claim, compared));
     return { statistic: 'mean', estimator: `mean of ${runs} runs`, rows };
@@ -271,9 +269,9 @@ function summarizeRows(simulation: Simulation, claim: Claim): Omit<Simulated, 's
       .map((compared, index) => compared && quantileOf(compared, allowed(index), runs));
     return { statistic: 'quantile', estimator: `1 − δ quantile of ${runs} runs`, rows };
   }
-  const { testMethod: estimator, rows } = simulation.worst(claim);
+  const { testMethod: estimator, records } = simulation.worst(claim);
   const statistic = runs > 1 ? 'worst-run' : 'single-run';
-  return { statistic, estimator, rows: rows.map((compared) => compared && toRowSummary(compared)) };
+  return { statistic, estimator, rows: records.map((compared) => compared && toRowSummary(compared)) };
 }
 
 function toRowSummary({ at, comparison }: ComparisonRecord): RowSummary {

@@ -1,9 +1,8 @@
 /**
  * Describes the evidence behind a verdict that found no counterexample, one labeled row for each stage.
  *
- * A "mutant" is a deliberately false variant of a claim, which the tests "kill" by refuting it. An "ablation" is the
- * claim with one assumption removed. A PEP (performance estimation problem) computes the exact worst case. A claim with
- * `order` has an unspecified constant, as in O(1/k).
+ * A PEP (performance estimation problem) computes the exact worst case. A claim with `order` has an unspecified
+ * constant, as in O(1/k).
  */
 
 import { isAttained, worstOverBound } from '../api/tightness.js';

@@ -1,8 +1,7 @@
 /**
  * Explains the verdict on one theorem as text: the verdict, then the evidence, then the next command.
  *
- * A "mutant" is a deliberately false variant of a claim, and an "ablation" is the claim with one assumption removed.
- * The tests must refute both, and one that they do not refute has "survived". A claim with `order` has an unspecified
+ * A mutant or an ablation that the tests do not refute has "survived". A claim with `order` has an unspecified
  * constant, as in O(1/k).
  */
 

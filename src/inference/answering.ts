@@ -66,7 +66,7 @@ export function* answering(
   const found = yield* new FormulaSearch(question, values).within(fullSpace, survey);
   if (found) return yield* answerFrom(question, values, found);
   return {
-    ...commonFields(question, fullSpace, [...survey.rows, ...survey.tests]),
+    ...commonFields(question, fullSpace, [...survey.training, ...survey.tests]),
     status: 'none',
     why: 'no simple formula matches the computed values',
     ...(yield* fallbackValues(question, fullSpace, values)),
@@ -95,9 +95,9 @@ const FALLBACK_HORIZONS = [1, 2, 3, 4, 5, 6];
 function* answerFrom(
   question: Question,
   values: ValueSource,
-  { found, tests: heldOut, features, space, survey: { rows, tests }, isSomeSteps }: RegionalFit,
+  { found, tests: heldOut, features, space, survey: { training, tests }, isSomeSteps }: RegionalFit,
 ): Generator<Observation, Answer> {
-  const common = commonFields(question, space, [...rows, ...tests]);
+  const common = commonFields(question, space, [...training, ...tests]);
   const { tree, why } = isConstant(question)
     ? constantOf(found.tree, space, features)
     : { tree: found.tree, why: undefined };
@@ -107,15 +107,15 @@ function* answerFrom(
       status: 'none',
       why: `${why}: it would be ${printed(withUnits(found.tree, question, space, features), question)}`,
     };
-  const fixedUnits = yield* unscalableUnits(question, values, space, rows);
-  const where = validWhere({ found, features }, [...rows, ...tests], space, fixedUnits);
+  const fixedUnits = yield* unscalableUnits(question, values, space, training);
+  const where = validWhere({ found, features }, [...training, ...tests], space, fixedUnits);
   return {
     ...common,
     status: 'fits',
     ...formulaFields(withUnits(tree, question, space, features), question),
     ...featureFields(features, found.tree, space, question),
     ...(isConstant(question) && { eachStep: printed(withUnits(found.tree, question, space, features), question) }),
-    points: rows.length + tests.length,
+    points: training.length + tests.length,
     tests: heldOut,
     where:
       isSomeSteps || isExceededLater(question, { found, features }, tests, space)

@@ -1,10 +1,9 @@
 /**
  * Fits a formula to sampled worst cases, and validates it on held-out points.
  *
- * A survey has the training values (`rows`) and the held-out values (`tests`). The formula is in k, the sampled
- * variables such as mu, and possibly features. A feature is a derived quantity that serves as one more variable, such
- * as the distance that the method travels on a linear function (`features.ts`). The size of a formula is roughly its
- * number of symbols and numerals.
+ * The formula is in k, the sampled variables such as mu, and possibly features. A feature is a derived quantity that
+ * serves as one more variable, such as the distance that the method travels on a linear function (`features.ts`). The
+ * size of a formula is roughly its number of symbols and numerals.
  */
 
 import { literal } from '../language/ir/build.js';
@@ -55,13 +54,13 @@ export function* fitValues(
 ): Generator<Observation, Fit | undefined> {
   const { variables } = space;
   const { accuracy = ACCURACY } = values;
-  const observations = [...survey.rows, ...survey.tests];
+  const observations = [...survey.training, ...survey.tests];
   if (observations.every(({ value }) => Math.abs(value) < NEGLIGIBLE))
     return { found: { tree: literal(0), size: 0 }, tests: survey.tests.length, features: [] };
   const found = fitted(variables, survey, { accuracy, features: [] });
   if (found) return found;
   // A step size such as 0.7/L leads to decimal coefficients, which the symbolic search does not have.
-  const simple = variables.length === 0 ? upperEnvelope(survey.rows.toSorted((a, b) => a.k - b.k)) : undefined;
+  const simple = variables.length === 0 ? upperEnvelope(survey.training.toSorted((a, b) => a.k - b.k)) : undefined;
   const tested = (found: Candidate | undefined, features: readonly Feature[] = []): Fit | undefined =>
     found && firstMismatch(found, samplesOf(variables, observations, { accuracy, features })) < 0
       ? { found, tests: survey.tests.length, features }
@@ -70,7 +69,7 @@ export function* fitValues(
   if (decimal) return decimal;
   const all = yield* grid(values, space);
   if (all.length < Math.min(6, 2 * variables.length + 1)) return undefined;
-  const rising = all.map((row) => ({ at: variables.map((name) => row[0].at[name]), values: row }));
+  const rising = all.map((sequence) => ({ at: variables.map((name) => sequence[0].at[name]), values: sequence }));
   const grown = tested(fitGrowth(variables, rising));
   if (grown || sum === undefined) return grown;
   const added = fitSum(variables, rising, sum);
@@ -89,7 +88,7 @@ export function fitWithFeatures(
   survey: Survey,
   { accuracy = ACCURACY, most: longest = LONGEST }: FitOptions = {},
 ): Fit | undefined {
-  const all = [...sets].filter((features) => areFinite(features, [...survey.rows, ...survey.tests]));
+  const all = [...sets].filter((features) => areFinite(features, [...survey.training, ...survey.tests]));
   const withoutParameters = variables.length > magnitudes.length ? [[magnitudes, MIDDLE] as const] : [];
   for (const [others, most] of [[variables, SHORT] as const, ...withoutParameters, [variables, LONGEST] as const])
     for (const features of most <= longest ? all : []) {
@@ -103,11 +102,11 @@ export function fitWithFeatures(
  * If a fit uses a feature whose value comes from a numerical maximization, fits a formula to that feature too, and
  * substitutes it.
  */
-function withFeatureFormula(fit: Fit, variables: readonly string[], { rows, tests }: Survey): Fit {
+function withFeatureFormula(fit: Fit, variables: readonly string[], { training, tests }: Survey): Fit {
   const searched = fit.features.find(({ isSearched }) => isSearched);
   const own = (all: readonly Observation[]): Observation[] =>
     all.map((one) => ({ ...one, value: searched!.at(one.at, one.k) }));
-  const inner = searched && fitted(variables, { rows: own(rows), tests: own(tests) });
+  const inner = searched && fitted(variables, { training: own(training), tests: own(tests) });
   if (!inner) return fit;
   const tree = withValue(fit.found.tree, searched.name, inner.found.tree);
   return { ...fit, found: { ...fit.found, tree }, features: fit.features.filter((one) => one !== searched) };
@@ -123,13 +122,13 @@ interface FitOptions {
 /** Fits a formula to the training values, and returns it if it matches the held-out values too. */
 export function fitted(
   variables: readonly string[],
-  { rows, tests }: Survey,
+  { training, tests }: Survey,
   options: FitOptions = {},
 ): Fit | undefined {
   const { most = LONGEST } = options;
   // Many formulas vanish somewhere, so zeros are used only for validation.
-  const used = rows.filter(({ value }) => value !== 0);
-  const heldOut = [...tests, ...rows.filter(({ value }) => value === 0)];
+  const used = training.filter(({ value }) => value !== 0);
+  const heldOut = [...tests, ...training.filter(({ value }) => value === 0)];
   if (used.length === 0) return undefined;
   for (let round = 0; round < ROUNDS && heldOut.length > 0; round++) {
     const finder = new FormulaFinder(samplesOf(variables, used, options), most);

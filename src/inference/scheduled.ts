@@ -129,13 +129,16 @@ function formulaOf(
   all: readonly ChoiceAtPoint[],
   { variables }: SampleSpace,
 ): Fit | undefined {
-  const rows = all
+  const training = all
     .flatMap(({ T, at, values }) => values[i].map((value, k) => ({ k: eachStep ? k : T, at: { ...at, T }, value })))
     // A value without effect is reported as 0, and could be anything.
     .filter(({ value }) => value !== 0);
-  const last = eachStep ? rows.filter(({ at }) => at.T === all.length).length : HELD_OUT;
-  if (last === 0 || rows.length - last < MIN_TRAINING) return undefined;
-  const used = Math.min(MAX_TRAINING, rows.length - last);
-  const found = fitted(eachStep ? ['T'] : variables, { rows: rows.slice(0, used), tests: rows.slice(used) });
+  const last = eachStep ? training.filter(({ at }) => at.T === all.length).length : HELD_OUT;
+  if (last === 0 || training.length - last < MIN_TRAINING) return undefined;
+  const used = Math.min(MAX_TRAINING, training.length - last);
+  const found = fitted(eachStep ? ['T'] : variables, {
+    training: training.slice(0, used),
+    tests: training.slice(used),
+  });
   return found && !eachStep ? { ...found, found: { ...found.found, tree: withHorizon(found.found.tree) } } : found;
 }

@@ -74,7 +74,7 @@ export class FormulaSearch {
     const { found, features, space, survey } = one;
     const misses = (observations: readonly Observation[]): boolean =>
       found.size > 0 && fails(found, space.variables, observations, features);
-    if (misses([...survey.rows, ...survey.tests])) return undefined;
+    if (misses([...survey.training, ...survey.tests])) return undefined;
     // The best value of a parameter takes fifty PEPs, which is too slow for long horizons.
     const late = this.question.parameter === undefined ? yield* lateValues(this.values, space) : [];
     if (misses(late)) return undefined;
@@ -118,11 +118,11 @@ export class FormulaSearch {
 
   /** If only k varies, fits a formula for k >= 2, because the first iteration is often an exception. */
   private afterFirstStep(space: SampleSpace, fullSurvey: Survey): RegionalFit | undefined {
-    const [rows, tests] = [fullSurvey.rows, fullSurvey.tests].map((all) => all.filter(({ k }) => k > 1));
+    const [training, tests] = [fullSurvey.training, fullSurvey.tests].map((all) => all.filter(({ k }) => k > 1));
     if (space.variables.length > 0 || isConstant(this.question)) return undefined;
-    if (rows.length < MIN_LATER_VALUES || rows.length === fullSurvey.rows.length) return undefined;
-    const found = fitted([], { rows, tests });
-    return found && { ...found, space, survey: { rows, tests }, isSomeSteps: true };
+    if (training.length < MIN_LATER_VALUES || training.length === fullSurvey.training.length) return undefined;
+    const found = fitted([], { training, tests });
+    return found && { ...found, space, survey: { training, tests }, isSomeSteps: true };
   }
 
   /** Fits a formula on a part of the region, and tries to complete it with a second formula for the rest. */
@@ -135,7 +135,7 @@ export class FormulaSearch {
       const found = own && (yield* this.at(space, own, MIDDLE));
       if (!found || this.missesDecay(found)) continue;
       if (found.features.length > 0 || space.variables.length < fullSpace.variables.length) return found;
-      const both = yield* withSecondBranch(found.found, this.values, fullSpace, [...survey.rows, ...survey.tests]);
+      const both = yield* withSecondBranch(found.found, this.values, fullSpace, [...survey.training, ...survey.tests]);
       return (both && (yield* this.tested(both))) ?? found;
     }
     return undefined;
@@ -148,13 +148,15 @@ export class FormulaSearch {
   private *inFirstSteps(space: SampleSpace, fullSurvey: Survey): SearchStep<RegionalFit> {
     const { question, values } = this;
     if (space.variables.length === 0 || question.parameter !== undefined || isConstant(question)) return undefined;
-    const [rows, early] = [fullSurvey.rows, fullSurvey.tests].map((all) => all.filter(({ k }) => k <= EARLY_HORIZON));
-    const one = fitWithFeatures(featureSets(question, space), space, { rows, tests: early }, { most: SHORT });
+    const [training, early] = [fullSurvey.training, fullSurvey.tests].map((all) =>
+      all.filter(({ k }) => k <= EARLY_HORIZON),
+    );
+    const one = fitWithFeatures(featureSets(question, space), space, { training, tests: early }, { most: SHORT });
     if (!one) return undefined;
     const last = yield* valuesAfter(values, space, EARLY_HORIZON);
     if (last.length === 0 || fails(one.found, space.variables, last, one.features)) return undefined;
     const tests = [...early, ...last];
-    return { ...one, tests: one.tests + last.length, space, survey: { rows, tests }, isSomeSteps: true };
+    return { ...one, tests: one.tests + last.length, space, survey: { training, tests }, isSomeSteps: true };
   }
 
   /**
@@ -184,7 +186,7 @@ export class FormulaSearch {
     if (more.length === 0 || one.isSomeSteps || question.parameter !== undefined) return undefined;
     const { unbounded } = values;
     const survey = yield* surveyed(values, space);
-    const observations = survey ? [...survey.rows, ...survey.tests] : [];
+    const observations = survey ? [...survey.training, ...survey.tests] : [];
     // Each new variable must have at least two values among the solved points.
     const isVaried = (name: string): boolean => new Set(observations.map(({ at }) => at[name])).size > 1;
     if (!survey || !more.every(isVaried)) return undefined;
@@ -194,7 +196,10 @@ export class FormulaSearch {
     const found = same
       ? { ...one, found: same, tests: one.tests + observations.length }
       : fitWithFeatures([theoremFeatures(question, space)], space, survey, { most: MIDDLE });
-    const both = { rows: [...one.survey.rows, ...survey.rows], tests: [...one.survey.tests, ...survey.tests] };
+    const both = {
+      training: [...one.survey.training, ...survey.training],
+      tests: [...one.survey.tests, ...survey.tests],
+    };
     const tested = found && (yield* this.tested({ ...found, space, survey: both }));
     return values.unbounded === unbounded ? tested : undefined;
   }

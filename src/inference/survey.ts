@@ -44,9 +44,9 @@ const MIN_VALUES = 5;
 /** Fewer distinct horizons do not determine the dependence on k. */
 const MIN_HORIZONS = 3;
 
-/** The training values (`rows`) and the held-out values (`tests`). */
+/** The training values and the held-out values (`tests`). */
 export interface Survey {
-  readonly rows: Observation[];
+  readonly training: Observation[];
   readonly tests: Observation[];
 }
 
@@ -54,14 +54,14 @@ export interface Survey {
 export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Observation, Survey | undefined> {
   const variesOnlyK = space.variables.length === 0;
   const [steps, last] = variesOnlyK ? [TRAINING_IN_K, TESTS_IN_K] : [TRAINING_HORIZONS, TEST_HORIZONS];
-  const [rows, tests]: Observation[][] = [[], []];
+  const [training, tests]: Observation[][] = [[], []];
   const take = function* (i: number, ks: readonly number[], into: Observation[]): Generator<Observation, void> {
     const point = space.at(i);
     let missing = point ? ks.length : 0;
     for (const k of new Set([...ks, ...FALLBACKS, ...EPOCH_FALLBACKS])) {
       if (missing === 0) return;
       // If only k varies, all points are the same, so a repeated horizon would add nothing.
-      if (variesOnlyK && [...rows, ...tests].some((one) => one.k === k)) continue;
+      if (variesOnlyK && [...training, ...tests].some((one) => one.k === k)) continue;
       if (EPOCH_FALLBACKS.includes(k) && !ks.includes(k) && !values.failure?.includes('the claim does not apply'))
         return;
       const found = k > (values.mostSteps ?? k) ? undefined : yield* values.at(point!, k);
@@ -69,12 +69,13 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
       if (found) missing--;
     }
   };
-  for (const [i, ks] of steps.entries()) yield* take(i, ks, rows);
+  for (const [i, ks] of steps.entries()) yield* take(i, ks, training);
   // A claim about the first iteration alone gets more points instead of more horizons.
-  const isFirstOnly = !variesOnlyK && rows.every(({ k }) => k === 1) && values.failure?.includes('"k = 1" is false');
-  if (isFirstOnly) for (const i of steps.keys()) yield* take(steps.length + last.length + i, [1], rows);
-  else if (new Set(rows.map(({ k }) => k)).size < MIN_HORIZONS) return undefined;
-  if (rows.length < MIN_VALUES) return undefined;
+  const isFirstOnly =
+    !variesOnlyK && training.every(({ k }) => k === 1) && values.failure?.includes('"k = 1" is false');
+  if (isFirstOnly) for (const i of steps.keys()) yield* take(steps.length + last.length + i, [1], training);
+  else if (new Set(training.map(({ k }) => k)).size < MIN_HORIZONS) return undefined;
+  if (training.length < MIN_VALUES) return undefined;
   for (const [i, k] of last.entries()) yield* take(steps.length + i, [k], tests);
   const corners = space.corners().flatMap((point) => CORNER_HORIZONS.map((k) => ({ point, k })));
   // If there are too many corners, each gets only one of the horizons.
@@ -84,8 +85,8 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
     if (found) tests.push(found);
   }
   // There must be held-out values.
-  if (tests.length === 0) tests.push(...rows.splice(rows.length > MIN_VALUES ? -2 : -1));
-  return { rows, tests };
+  if (tests.length === 0) tests.push(...training.splice(training.length > MIN_VALUES ? -2 : -1));
+  return { training, tests };
 }
 
 /** A fitted formula is tested at each corner for the first of these horizons whose PEP can be solved. */
@@ -139,12 +140,12 @@ export function* grid(values: ValueSource, space: SampleSpace): Generator<Observ
   const all: Observation[][] = [];
   for (const i of (space.variables.length === 0 ? TRAINING_IN_K : TRAINING_HORIZONS).keys()) {
     const point = space.at(i);
-    const row: Observation[] = [];
+    const sequence: Observation[] = [];
     for (const k of point ? [1, 2, 3, 4] : []) {
       const found = yield* values.at(point!, k);
-      if (found) row.push(found);
+      if (found) sequence.push(found);
     }
-    if (row.length === 4) all.push(row);
+    if (sequence.length === 4) all.push(sequence);
   }
   return all;
 }

@@ -37,7 +37,7 @@ export function* fitBranches(
   survey: Survey,
 ): Generator<Observation, RegionalFit | undefined> {
   const { variables, ranges } = space;
-  const observations = [...survey.rows, ...survey.tests];
+  const observations = [...survey.training, ...survey.tests];
   const branches = new Branches(new FormulaFinder(samplesOf(variables, observations)));
   const one = branches.widest();
   const both = one && (yield* withSecondBranch(one, values, space, observations));
@@ -47,10 +47,10 @@ export function* fitBranches(
   const [low, high] = ranges[side.variable];
   const own = space.with({ narrow: { [side.variable]: side.side === '<=' ? [low, side.end] : [side.end, high] } });
   const sideSurvey = yield* surveyed(values, own);
-  if (!sideSurvey || fails(side, variables, [...sideSurvey.rows, ...sideSurvey.tests])) return undefined;
+  if (!sideSurvey || fails(side, variables, [...sideSurvey.training, ...sideSurvey.tests])) return undefined;
   return {
     found: side,
-    tests: sideSurvey.rows.length + sideSurvey.tests.length,
+    tests: sideSurvey.training.length + sideSurvey.tests.length,
     features: [],
     space: own,
     survey: sideSurvey,
@@ -82,12 +82,12 @@ export function* withSecondBranch(
     left = missed(all);
   }
   if (left.length < MIN_TRAINING) return undefined;
-  const other = fitted(variables, { rows: left.slice(0, -HELD_OUT), tests: left.slice(-HELD_OUT) });
+  const other = fitted(variables, { training: left.slice(0, -HELD_OUT), tests: left.slice(-HELD_OUT) });
   if (!other) return undefined;
   const larger = operation('max', one.tree, other.found.tree);
   const found = [asOneRate(larger) ?? larger, larger]
     .map((tree) => ({ tree, size: one.size + other.found.size }))
     .find((formula) => !fails(formula, variables, all));
   if (!found) return undefined;
-  return { ...other, found, space, survey: { rows: all.slice(0, -HELD_OUT), tests: all.slice(-HELD_OUT) } };
+  return { ...other, found, space, survey: { training: all.slice(0, -HELD_OUT), tests: all.slice(-HELD_OUT) } };
 }

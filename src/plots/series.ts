@@ -1,7 +1,4 @@
-/**
- * Draws both sides of a claim along a run. A "row" of a series is one comparison of the two sides, usually at one
- * iteration.
- */
+/** Draws both sides of a claim along a run. */
 
 import { type Scales, scalesOf } from '../api/axisScales.js';
 import type { Series } from '../api/seriesData.js';
@@ -61,8 +58,8 @@ export function seriesFigure(series: Series | readonly Series[], options: Series
 }
 
 /**
- * Returns the ticks of the horizontal axis: iteration counts written out in full, a single tick for a single row, and
- * none if the rows are not iterations.
+ * Returns the ticks of the horizontal axis: iteration counts written out in full, a single tick for a single point, and
+ * none if the points are not iterations.
  */
 function xTicks(all: readonly Series[], { logX, x }: PlotWindow): FigureAxis {
   const at = [...new Set(all.flatMap(({ at }) => at))];
@@ -96,7 +93,7 @@ function individualRunsTrace({ at, runs }: Series, { view, color, name }: TraceS
   if (runs.length === 0) return [];
   const few = at.length < MIN_LINE_POINTS;
   const gap: Coordinate[] = [null];
-  // If there is only one row, the runs are spread horizontally so that they do not overlap.
+  // If there is only one point, the runs are spread horizontally so that they do not overlap.
   const jitter = (run: number): number =>
     at.length === 1 ? JITTER_WIDTH * (run / Math.max(1, runs.length - 1) - 0.5) : 0;
   return [
@@ -198,7 +195,7 @@ function boundTrace({ at, bound, is, latex }: Series, { theme, view, color, name
   };
 }
 
-/** Highlights the rows that violate the bound, with a cross at the first. */
+/** Highlights the points that violate the bound, with a cross at the first. */
 function violationTrace(
   { index, at, violated, measured: { values } }: Series,
   { theme, view, name }: TraceStyle,

@@ -1,9 +1,4 @@
-/**
- * Draws the evidence of a verdict as a dot plot of the ratios measured/bound.
- *
- * A "scenario" is a family of test problems. A "mutant" is a deliberately false variant of a claim, and an "ablation"
- * is a counterexample to the claim without one assumption.
- */
+/** Draws the evidence of a verdict as a dot plot of the ratios measured/bound. */
 
 import type { Outcome, SettingReport, Verdict } from '../testing/verdict.js';
 import type { Figure, ScatterTrace } from './figure.js';

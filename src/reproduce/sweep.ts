@@ -2,7 +2,7 @@
  * Runs the demonstration of a rate, and records the measured value and the bound at each value of the swept variable.
  *
  * Each such value is a point of the sweep. With the option `stepsTo`, the measured value is the number of iterations
- * until the left side of the claim has fallen by that factor. A scope has the values of all symbols in one iteration.
+ * until the left side of the claim has fallen by that factor.
  */
 import { DefinitionError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';

@@ -2,8 +2,7 @@
  * Compares the two sides of a claim in one row of a run, taking rounding errors into account. Every verdict rests on
  * this.
  *
- * A row has the measured values of one iteration, and a scope adds the constants and parameters to them. `A` is the
- * arithmetic: float64, or one with more digits.
+ * `A` is the arithmetic: float64, or one with more digits.
  */
 
 import { DefinitionError } from '../common/errors.js';

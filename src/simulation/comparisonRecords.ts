@@ -1,8 +1,7 @@
 /**
  * Compares a claim with all rows of one run, or with an exact expectation.
  *
- * A row has the measured values of one iteration, and a scope adds the constants and parameters to them. An exact
- * expectation is a weighted mean over sample paths, which are the possible outcomes of a run's random choices.
+ * An exact expectation is a weighted mean over sample paths, which are the possible outcomes of a run's random choices.
  */
 
 import { DefinitionError, UnsupportedError } from '../common/errors.js';
@@ -17,7 +16,7 @@ import { floatField, measuredSymbols, type Observed, type Precision, type TestCa
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type Measurements } from './theorem.js';
 
-/** One comparison, with everything that is needed to repeat it. */
+/** One comparison of a claim's two sides, usually at one iteration of one run, with all that is needed to repeat it. */
 export interface ComparisonRecord {
   readonly comparison: Comparison;
   readonly entry: Entry;
@@ -88,8 +87,8 @@ export function comparisonRecords(
     const observed = adjust?.(direct) ?? direct;
     compareRows(comparerIn(observed.A), observed, step, collect);
   }
-  const names = only && new Set(only.map(rowName));
-  return names ? compared.filter((other) => names.has(rowName(other))) : compared;
+  const names = only && new Set(only.map(comparisonKey));
+  return names ? compared.filter((other) => names.has(comparisonKey(other))) : compared;
 }
 
 /**
@@ -116,8 +115,8 @@ export function applicableSteps(
   return steps;
 }
 
-/** Returns a key that identifies a row across runs of the same test case. */
-export function rowName({ at, index }: ComparisonRecord): string {
+/** Returns a key that identifies a comparison across runs of the same test case. */
+export function comparisonKey({ at, index }: ComparisonRecord): string {
   return JSON.stringify(Object.keys(at).length > 0 ? at : index);
 }
 

@@ -7,7 +7,7 @@ import { ALPHA_CHECK, MAX_CHECKS } from './samplingSchedule.js';
  */
 export interface Effort {
   /** The number of random test cases of a theorem. Each combination of scenarios gets at least `testCasesEach`. */
-  readonly trials: number;
+  readonly testCases: number;
   readonly testCasesEach: number;
   /** The maximum number of combinations of scenarios, so that the cost does not grow with the library. */
   readonly settings: number;
@@ -83,7 +83,7 @@ export function effortOf({ level = 'default', runs, falseAlarm, isNew = false }:
 
 export const LEVELS = {
   default: {
-    trials: 40,
+    testCases: 40,
     testCasesEach: 1,
     settings: 40,
     runs: 8,
@@ -101,7 +101,7 @@ export const LEVELS = {
     alpha: ALPHA_CHECK,
   },
   full: {
-    trials: 400,
+    testCases: 400,
     testCasesEach: 10,
     settings: 200,
     runs: 32,
@@ -119,7 +119,7 @@ export const LEVELS = {
     alpha: ALPHA_CHECK,
   },
   deep: {
-    trials: 2000,
+    testCases: 2000,
     testCasesEach: 40,
     settings: Number.POSITIVE_INFINITY,
     runs: 128,

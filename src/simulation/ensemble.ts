@@ -1,7 +1,4 @@
-/**
- * Samples many runs of one test case for a statistical test. A row holds the measured values of one
- * iteration of a run.
- */
+/** Samples many runs of one test case for a statistical test. */
 
 import type { Streams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';

@@ -2,10 +2,8 @@
  * Builds the problem and the constants of a test case, and prepares the test case to run in a given arithmetic.
  *
  * A problem has up to four parts, called axes: objective, noise, network and compressor. A scenario generates instances
- * of one part. A test case is an instance of each part with values for the parameters, and the setup is the
- * problem that is built from these instances. The scope holds the values of the constants and parameters, and a row
- * holds the measured values of one iteration. In a mode with `moments`, a run computes exact expectations instead of
- * sampling.
+ * of one part. The setup is the problem that is built from the instances of a test case. In a mode with `moments`, a
+ * run computes exact expectations instead of sampling.
  */
 
 import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
@@ -84,7 +82,10 @@ export interface NamedInstance {
   readonly beyond?: true;
 }
 
-/** A test case as plain JSON, in the form in which it is generated, shrunk and saved. */
+/**
+ * A problem instance with values for the theorem's parameters, among them the number of iterations T. It has one scenario
+ * instance for each axis, such as the objective and the noise. It is plain JSON, so it can be generated, shrunk and saved.
+ */
 export interface TestCase {
   readonly instance: ComposedInstance;
   /** The values of the free parameters, and of computed ones that are overridden. */
@@ -359,6 +360,7 @@ function exactEnd(rule: ParameterRule, given: number, scope: Record<string, Scal
 /** The arithmetic of a run. With `moments`, its rows are exact expectations. */
 export type Mode = Precision | `${Precision} moments`;
 
+/** The result of one run: the values of the constants and parameters (`scope`), and the table of measurements. */
 export interface Observed {
   readonly A: Field;
   readonly scope: Readonly<Record<string, Scalar>>;

@@ -500,7 +500,7 @@ function expectWithin(name: string, hypothesis: ParameterRule, scope: Record<str
     });
 }
 
-/** Whether a trial lies within the test ranges of the parameters and satisfies the `where` conditions. */
+/** Whether a test case lies within the test ranges of the parameters and satisfies the `where` conditions. */
 export function admissible(underTest: TheoremUnderTest, testCase: TestCase): boolean {
   return brokenConditions(underTest, testCase, buildSetup(underTest, testCase.instance)).next().value === undefined;
 }

@@ -1,7 +1,4 @@
-/**
- * Rejects simulations that would run out of memory. A simulation stores one row of measured values for each iteration
- * of each run.
- */
+/** Rejects simulations that would run out of memory. */
 
 import { InstanceError } from '../common/errors.js';
 

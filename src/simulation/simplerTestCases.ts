@@ -1,9 +1,7 @@
 /**
  * Proposes simpler versions of a test case, to shrink a counterexample.
  *
- * A test case has parameters, among them the number of iterations T, and an instance for each axis: objective, noise,
- * network and compressor. `own` is data that the theorem itself generates. `slack` loosens the constants of the
- * instance.
+ * `own` is data that the theorem itself generates. `slack` loosens the constants of the instance.
  */
 import { AXES } from '../problems/assumption.js';
 import type { TestCase, TheoremUnderTest } from './experiment.js';

@@ -82,7 +82,7 @@ export class Simulation {
   }
 
   /** Returns the exact expectation and how it was computed, or undefined if it is not available. */
-  expectation(claim: Claim): { testMethod: string; rows: ByRow<ComparisonRecord> } | undefined {
+  expectation(claim: Claim): { testMethod: string; records: ByRow<ComparisonRecord> } | undefined {
     const exact = this.runner.exact(this.testCase, averagedIn(claim));
     if (exact instanceof UnsupportedError) return undefined;
     const compared = comparisonRecords(this.runner, claim, this.entry, {
@@ -90,22 +90,22 @@ export class Simulation {
       mode: 'expectation',
       outside: !!this.outside,
     });
-    return { testMethod: `exact expectation by ${exact.technique}`, rows: byRow(compared) };
+    return { testMethod: `exact expectation by ${exact.technique}`, records: byRow(compared) };
   }
 
   /** Returns the comparisons of all runs for each row, from the best to the worst. */
   ranked(claim: Claim): ByRow<readonly ComparisonRecord[]> {
     const runs = Array.from({ length: this.runs }, (_, run) => this.inRun(claim, run));
     return this.observed(0).rows.map((_, index) => {
-      const compared = runs.flatMap((rows) => rows[index] ?? []);
+      const compared = runs.flatMap((records) => records[index] ?? []);
       return compared.length > 0 ? compared.sort(byRatio) : undefined;
     });
   }
 
   /** Returns the comparison with the largest ratio for each row. */
-  worst(claim: Claim): { testMethod: string; rows: ByRow<ComparisonRecord> } {
+  worst(claim: Claim): { testMethod: string; records: ByRow<ComparisonRecord> } {
     const testMethod = this.runs > 1 ? `the worst of ${this.runs} runs` : 'one run';
-    return { testMethod, rows: this.ranked(claim).map((compared) => compared?.at(-1)) };
+    return { testMethod, records: this.ranked(claim).map((compared) => compared?.at(-1)) };
   }
 }
 
@@ -115,9 +115,9 @@ function byRatio(a: ComparisonRecord, b: ComparisonRecord): number {
 
 /** The last comparison of each row. */
 function byRow(compared: readonly ComparisonRecord[]): ByRow<ComparisonRecord> {
-  const rows: (ComparisonRecord | undefined)[] = [];
-  for (const record of compared) rows[record.index] = record;
-  return rows;
+  const records: (ComparisonRecord | undefined)[] = [];
+  for (const record of compared) records[record.index] = record;
+  return records;
 }
 
 /** The sampled mean of the left side in a row, against the bound of its first run. */

@@ -53,12 +53,12 @@ export function findViolation(
 const compiled = new WeakMap<AssumedCondition, Map<string, CompiledCondition>>();
 
 function codeOf(condition: AssumedCondition, target: string): CompiledCondition {
-  const bySubject = compiled.get(condition) ?? new Map<string, CompiledCondition>();
-  compiled.set(condition, bySubject);
-  let code = bySubject.get(target);
+  const byTarget = compiled.get(condition) ?? new Map<string, CompiledCondition>();
+  compiled.set(condition, byTarget);
+  let code = byTarget.get(target);
   if (!code) {
     code = new CompiledCondition(withTarget(condition, target), true);
-    bySubject.set(target, code);
+    byTarget.set(target, code);
   }
   return code;
 }

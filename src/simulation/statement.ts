@@ -1,8 +1,7 @@
 /**
  * Converts a theorem to the plain data that the commands `show` and `list` and the web page display.
  *
- * A scenario generates test problems. A tight case is a test case that attains a bound. A mutant is a deliberately
- * false variant of a claim, and an ablation drops an assumption. Tests must refute both.
+ * A tight case is a test case that attains a bound.
  */
 
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';

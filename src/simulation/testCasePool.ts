@@ -33,7 +33,7 @@ import type { DeclaredCase } from './theorem.js';
 export function drawPool(underTest: TheoremUnderTest, seed: number, effort: Effort, round = 0): Entry[] {
   const { theorem, library, id } = underTest;
   const combinations = chooseCombinations(underTest, scenarioCombinations(underTest), effort.settings, seed);
-  const count = Math.max(effort.testCasesEach, Math.round(effort.trials / combinations.length));
+  const count = Math.max(effort.testCasesEach, Math.round(effort.testCases / combinations.length));
   const examples = caseEntries(library, theorem.tight).map((entry): Entry => ({ ...entry, origin: 'tight' }));
   const withAttempts = attemptBudget();
   const generated: Entry[] = [];

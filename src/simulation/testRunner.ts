@@ -1,8 +1,8 @@
 /**
  * Runs the test cases of one theorem, and caches the runs.
  *
- * A run yields one row of measured values for each iteration. An expectation is computed exactly, by propagating
- * moments or by enumerating all sample paths, or it is estimated from an ensemble of sampled runs.
+ * An expectation is computed exactly, by propagating moments or by enumerating all sample paths, or it is estimated
+ * from an ensemble of sampled runs.
  */
 
 import { UnsupportedError } from '../common/errors.js';
@@ -26,6 +26,7 @@ import {
 export interface Entry {
   readonly testCase: TestCase;
   readonly scenario: string;
+  /** 'drawn' if it is random, 'tight' for the theorem's examples, and 'case' if it was given explicitly. */
   readonly origin: 'drawn' | 'short' | 'tight' | 'case' | 'worst';
 }
 

@@ -1,9 +1,7 @@
 /**
  * The types of a checked theorem, as all engines see it. `theorem` builds it from what the user wrote.
  *
- * A measure is a quantity of a run that a claim is about, and a row holds the values of the measures in one iteration.
- * The horizon T is the number of iterations. A scenario generates instances of one part of a problem. A mutant is a
- * deliberately false variant of a claim, and an ablation drops an assumption. Tests must refute both.
+ * A measure is a quantity of a run that a claim is about. The horizon T is the number of iterations.
  */
 
 import { DefinitionError } from '../common/errors.js';
@@ -161,7 +159,10 @@ export type ParameterRule<F = Expr> = (
   readonly hypothesis?: ParameterRule<F>;
 };
 
-/** The values of symbols in one row, as numbers or as scalars of the run's arithmetic. */
+/**
+ * The measured values of one iteration, as numbers or as scalars of the run's arithmetic. A run yields a table with one
+ * such row for each iteration, or for each iteration and component if a measure has a value for each component.
+ */
 export type Measurements = Readonly<Record<string, number | Scalar>>;
 
 /** The measured values of one run: its constants, and one row for each iteration. */
@@ -227,11 +228,13 @@ export interface Change {
   readonly why: string;
 }
 
+/** A deliberately false variant of a claim. The tests must refute it, which is called killing it. */
 export interface Mutant extends Change {
   /** The test cases on which it fails. Default: the test cases of the theorem. */
   readonly on?: DeclaredCase | readonly DeclaredCase[];
 }
 
+/** A theorem with one hypothesis dropped or its method changed, and test cases on which the claim must then fail. */
 export interface Ablation extends Change {
   /** The assumption or condition that is dropped. */
   readonly drops: string;

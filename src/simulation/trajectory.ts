@@ -1,9 +1,4 @@
-/**
- * Runs a method once, and evaluates the measures (the quantities that claims are about) along its trajectory.
- *
- * A row holds the values of the measures in one iteration. If a measure has a value for each component, the iteration
- * has a row for each. The scope holds the values of the constants and parameters.
- */
+/** Runs a method once, and evaluates the measures (the quantities that claims are about) along its trajectory. */
 
 import { DefinitionError, formatValue } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';

@@ -32,12 +32,12 @@ export function checkAsymptoticClaims(
   const { theorem } = runner.underTest;
   let counterexample: Counterexample | undefined;
   const claims = theorem.asymptoticClaims.map((claim, i): ClaimVerdict => {
-    const { order, reason, violation } = testAsymptoticClaim(runner, claim, options);
+    const { order, reason, violation: refutation } = testAsymptoticClaim(runner, claim, options);
     const index = firstAsymptoticIndex(theorem) + i;
-    if (violation && !counterexample) {
-      const { underTest, violation: refuting, constant } = violation;
+    if (refutation && !counterexample) {
+      const { underTest, violation, constant } = refutation;
       counterexample = {
-        ...buildCounterexample(underTest, { ...refuting, claim: 0 }, circumstances),
+        ...buildCounterexample(underTest, { ...violation, claim: 0 }, circumstances),
         claim: index,
         constant,
       };

@@ -101,8 +101,8 @@ export class CandidateFilter {
     const { underTest, seed, effort } = this.runner;
     const { claim } = this.target;
     const independent = new TestRunner(underTest, hash(seed, 'sieve', runs), effort);
-    const rows = attempt(() => estimateRatios(independent, claim, entryOf(testCase), runs)) ?? [];
-    return Math.max(-1, ...rows.flatMap(({ ratio, at }) => ((at.k ?? 0) > this.middle === late ? [ratio] : [])));
+    const estimates = attempt(() => estimateRatios(independent, claim, entryOf(testCase), runs)) ?? [];
+    return Math.max(-1, ...estimates.flatMap(({ ratio, at }) => ((at.k ?? 0) > this.middle === late ? [ratio] : [])));
   }
 
   private test(testCase: TestCase): ClaimResult | undefined {

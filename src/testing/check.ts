@@ -2,8 +2,7 @@
  * Runs all stages of a check on one theorem, and assembles the verdict.
  *
  * The stages are validation, units, random tests, worst case, certificate, proof, adversarial search and mutation
- * tests. The subject is the theorem under test with its library of scenarios, and the pool is its list of random test
- * cases. A `Violation` is a confirmed violation, from which the counterexample is built.
+ * tests. The pool is the theorem's list of random test cases.
  */
 
 import { notationField } from '../language/print/notation.js';

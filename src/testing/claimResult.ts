@@ -1,7 +1,4 @@
-/**
- * The result of testing one claim on a list of test cases. A row is one comparison of the claim's two sides, usually at
- * one iteration of one run, and its ratio is measured/bound.
- */
+/** The result of testing one claim on a list of test cases. */
 
 import type { ComparisonMode, ComparisonRecord } from '../simulation/comparisonRecords.js';
 import type { Entry } from '../simulation/testRunner.js';
@@ -23,7 +20,7 @@ export interface ClaimResult {
   readonly verdict: Outcome;
   /** The methods of comparison, such as 'every run' or 'sampled mean'. */
   readonly testMethods: readonly string[];
-  /** The row with the largest ratio, among those that were compared without sampling. */
+  /** The comparison with the largest ratio, among those that were made without sampling. */
   readonly best?: ComparisonRecord;
   readonly violation?: Violation;
   /** The number of generated test cases that kill a mutant, if they are so few that another seed may generate none. */

@@ -1,10 +1,9 @@
 /**
  * Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding.
  *
- * A row is one comparison of the claim's two sides, usually at one iteration of one run. Suspicious rows are repeated
- * in several arithmetics with more digits. A snapping arithmetic treats a value within rounding of a jump, as in floor
- * or in a comparison, as being exactly at the jump. The parameter `as` says whether one run or an exact expectation is
- * compared. A closed formula of numbers must also fail in interval arithmetic, which is rigorous.
+ * Suspicious comparisons are repeated in several arithmetics with more digits. A snapping arithmetic treats a value
+ * within rounding of a jump, as in floor or in a comparison, as being exactly at the jump. A closed formula of numbers
+ * must also fail in interval arithmetic, which is rigorous.
  */
 
 import { UnsupportedError } from '../common/errors.js';
@@ -18,8 +17,8 @@ import type { Comparison } from '../simulation/compare.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
+  comparisonKey,
   comparisonRecords,
-  rowName,
 } from '../simulation/comparisonRecords.js';
 import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
@@ -63,9 +62,9 @@ export type Decision =
   | { outcome: 'violated'; violation: Violation }
   | { outcome: 'unknown'; reason: string };
 
-/** A row that may violate the claim, with its comparison in each arithmetic so far. The comparison is missing if the condition was false. */
+/** A comparison that may violate the claim, with its result in each arithmetic so far. The result is missing if the condition was false. */
 interface Suspect {
-  readonly row: ComparisonRecord;
+  readonly record: ComparisonRecord;
   readonly history: { readonly arithmetic: Arithmetic; readonly comparison?: Comparison }[];
 }
 
@@ -88,21 +87,21 @@ export function decide(
     isClosedForm
       ? decideClosedForm(runner, claim, confirmed[0], mode)
       : decideWithInexactData(runner, claim, unconditional, confirmed, mode);
-  let suspects = records.map((record): Suspect => ({ row: record, history: [] }));
+  let suspects = records.map((record): Suspect => ({ record, history: [] }));
   let reason: string | undefined;
   for (const arithmetic of ARITHMETICS) {
-    const options = { run, mode, precision: arithmetic.precision, only: suspects.map(({ row: record }) => record) };
+    const options = { run, mode, precision: arithmetic.precision, only: suspects.map(({ record }) => record) };
     const tested = { ...(arithmetic.snaps ? claim : unconditional), nonNegative: false };
     const repeated = catchUnsupported(() => comparisonRecords(runner, tested, entry, options));
     if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, mode, repeated);
-    const comparisons = new Map(repeated.map((record) => [rowName(record), record.comparison]));
-    if (arithmetic.snaps && suspects.some(({ row: record }) => !comparisons.has(rowName(record)))) {
+    const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
+    if (arithmetic.snaps && suspects.some(({ record }) => !comparisons.has(comparisonKey(record)))) {
       if (dependsOnRounding(runner, tested, entry, options, comparisons))
         reason ??= 'the condition of the claim is true in float64 and false with more digits';
-      suspects = suspects.filter(({ row: record }) => comparisons.has(rowName(record)));
+      suspects = suspects.filter(({ record }) => comparisons.has(comparisonKey(record)));
     }
-    for (const { row: record, history } of suspects)
-      extendHistory(history, arithmetic, comparisons.get(rowName(record)));
+    for (const { record, history } of suspects)
+      extendHistory(history, arithmetic, comparisons.get(comparisonKey(record)));
     const confirmed = suspects.filter(isConfirmed);
     const decision = confirmed.length > 0 ? decideConfirmed(confirmed) : undefined;
     if (decision?.outcome === 'violated') return decision;
@@ -116,15 +115,15 @@ export function decide(
 /** Intervals with more digits may still show that a closed formula holds. */
 function decideUnconfirmed(runner: TestRunner, claim: Claim, suspect: Suspect, mode: ComparisonMode): Decision {
   const outcome =
-    runner.underTest.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.row, mode);
+    runner.underTest.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.record, mode);
   return outcome === 'holds' ? { outcome } : { outcome: 'unknown', reason: unconfirmedReason(suspect, claim) };
 }
 
-/** Decides the only row of a closed formula, after high precision has confirmed its excess. */
+/** Decides the only comparison of a closed formula, after high precision has confirmed its excess. */
 function decideClosedForm(
   runner: TestRunner,
   claim: Claim,
-  { row: record, history }: Suspect,
+  { record, history }: Suspect,
   mode: ComparisonMode,
 ): Decision {
   const outcome = decideWithIntervals(runner, claim, record, mode);
@@ -138,7 +137,7 @@ function decideClosedForm(
   return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'interval' });
 }
 
-function unconfirmedReason({ row: record, history }: Suspect, claim: Claim): string {
+function unconfirmedReason({ record, history }: Suspect, claim: Claim): string {
   const comparison = history.findLast(({ arithmetic }) => arithmetic.snaps)!.comparison!;
   return comparison.outcome === 'undefined'
     ? undefinedReason({ ...record, comparison }, claim)
@@ -157,7 +156,7 @@ function dependsOnRounding(
   applicable: ReadonlyMap<string, unknown>,
 ): boolean {
   const sensitive = withConditions(claim, (condition) => isStrict(condition) || isMeasured(runner, condition));
-  return comparisonRecords(runner, sensitive, entry, options).some((record) => !applicable.has(rowName(record)));
+  return comparisonRecords(runner, sensitive, entry, options).some((record) => !applicable.has(comparisonKey(record)));
 }
 
 function extendHistory(
@@ -170,7 +169,7 @@ function extendHistory(
 }
 
 /**
- * Whether any of the given rows of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
+ * Whether any of the given comparisons of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
  * a sample, and rounding may break a tie at a nonsmooth point in either direction.
  */
 export function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
@@ -216,7 +215,7 @@ function isRounding({ history }: Suspect): boolean {
 }
 
 /**
- * Decides rows that high precision has confirmed. More digits do not remove the errors of a minimizer or of constants
+ * Decides comparisons that high precision has confirmed. More digits do not remove the errors of a minimizer or of constants
  * that were computed in float64, so the excess must survive those errors too.
  */
 function decideWithInexactData(
@@ -226,7 +225,7 @@ function decideWithInexactData(
   confirmed: readonly Suspect[],
   mode: ComparisonMode,
 ): Decision {
-  const records = confirmed.map(({ row: record }) => record);
+  const records = confirmed.map(({ record }) => record);
   if (!hasExactSolution(runner.underTest, records[0].entry.testCase))
     return decideInFloat64(
       runner,
@@ -240,7 +239,7 @@ function decideWithInexactData(
     mode,
     precision,
   });
-  for (const { row: record, history } of confirmed) {
+  for (const { record, history } of confirmed) {
     const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
     if (survives(record, comparison!))
       return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'stochastic' });
@@ -271,8 +270,8 @@ const isMeasured = ({ underTest }: TestRunner, condition: Expr): boolean =>
   freeSymbols(condition).some((symbol) => measuredSymbols(underTest).has(symbol));
 
 /**
- * Returns the names of the rows that meet the condition of a claim only within rounding, such as `gradSquared > 0` after
- * convergence. In those rows, rounding also decides the comparisons inside the method.
+ * Returns the keys of the comparisons that meet the condition of a claim only within rounding, such as `gradSquared > 0` after
+ * convergence. There, rounding also decides the comparisons inside the method.
  */
 function barelyApplicable(
   runner: TestRunner,
@@ -289,7 +288,7 @@ function barelyApplicable(
     const magnitude = Math.max(instanceScale(runner.underTest, condition, entry.testCase), ...sizes);
     return records
       .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
-      .map(rowName);
+      .map(comparisonKey);
   });
   return new Set(names);
 }
@@ -322,7 +321,7 @@ function decideInFloat64(
         Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR) * magnitude, experimentError));
   const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
   const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
-  const applicable = exceeding.filter((record) => !borderline!.has(rowName(record)));
+  const applicable = exceeding.filter((record) => !borderline!.has(comparisonKey(record)));
   const remaining = survivesUncertainty(runner, claim, applicable, mode);
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
   const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');

@@ -24,7 +24,7 @@ const CLEAR = 1.001;
  * Runs a short local search at each horizon, in increasing order. At the first one with a violation, the search
  * continues until the excess is visible.
  *
- * @param as - Whether one run or an exact expectation is compared with the bound.
+ * @param mode - Whether one run or an exact expectation is compared with the bound.
  * @param budget - The total number of test cases.
  */
 export function earliestViolation(
@@ -77,8 +77,8 @@ function highest(
   entry: Entry,
   mode: ComparisonMode,
 ): ComparisonRecord | undefined {
-  const row = comparisonRecords(new TestRunner(underTest, seed, effort), claim, entry, { run: 0, mode });
-  return row
+  const records = comparisonRecords(new TestRunner(underTest, seed, effort), claim, entry, { run: 0, mode });
+  return records
     .filter(({ at, comparison }) => at.k !== 0 && comparison.outcome !== 'skipped')
     .sort((a, b) => b.comparison.ratio - a.comparison.ratio || 0)[0];
 }

@@ -1,6 +1,6 @@
 /**
  * Tests claims about exact worst cases, such as `min[c] sup[gap] <= ...`: the worst gap over the function class, for
- * the best value of the parameter c. A mutant is a deliberately false variant of the right side, which must be refuted.
+ * the best value of the parameter c.
  */
 
 import { UnsupportedError } from '../common/errors.js';

@@ -2,8 +2,8 @@
  * Tests whether a violation depends on the last digits of data that was computed in float64, such as a minimizer or a
  * smoothness constant.
  *
- * A row is one comparison of the claim's two sides, usually at one iteration of one run. A measure is a quantity that
- * the run computes, such as the gap. It is negligible if it is tiny relative to its natural scale.
+ * A measure is a quantity that the run computes, such as the gap. It is negligible if it is tiny relative to its
+ * natural scale.
  */
 
 import type { Scalar } from '../numerics/spaces/space.js';
@@ -13,8 +13,8 @@ import type { Comparison } from '../simulation/compare.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
+  comparisonKey,
   comparisonRecords,
-  rowName,
 } from '../simulation/comparisonRecords.js';
 import { variableFor } from '../simulation/describe.js';
 import {
@@ -54,7 +54,7 @@ export function hasExactSolution(underTest: TheoremUnderTest, { instance }: Test
 
 /**
  * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in which it
- * remains valid. Returns a test of whether the excess of a row changes by less than a factor of two.
+ * remains valid. Returns a test of whether the excess of a comparison changes by less than a factor of two.
  */
 export function survivesLooserConstants(
   { underTest, seed, effort }: TestRunner,
@@ -66,9 +66,9 @@ export function survivesLooserConstants(
   if (!AXES.some((axis) => entry.testCase.instance[axis])) return () => true;
   const runner = new TestRunner(underTest, seed, effort, (setup) => withLooserConstants(underTest, setup));
   const repeated = comparisonRecords(runner, claim, entry, { ...options, run, only: records });
-  const comparisons = new Map(repeated.map((record) => [rowName(record), record.comparison]));
+  const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
   return (record, before) => {
-    const after = comparisons.get(rowName(record));
+    const after = comparisons.get(comparisonKey(record));
     // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
     if (after?.outcome === 'undefined') return true;
     if (after?.outcome !== 'violated') return false;
@@ -94,7 +94,7 @@ function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup)
 }
 
 /**
- * Filters rows of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
+ * Filters comparisons of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
  * largest negligible value, and when arguments within rounding of a jump are moved onto it. Near ties are always retained.
  */
 export function survivesUncertainty(
@@ -118,10 +118,10 @@ export function survivesUncertainty(
   const violations = [0, NEGLIGIBLE].map((fraction) => {
     const adjust = (observed: Observed): Observed => withNegligibleValues(observed, scales, fraction);
     const repeated = comparisonRecords(runner, { ...claim, nonNegative: false }, entry, { run, mode, only, adjust });
-    return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(rowName));
+    return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(comparisonKey));
   });
   return records.filter(
-    (record) => record.comparison.outcome === 'close' || violations.every((names) => names.has(rowName(record))),
+    (record) => record.comparison.outcome === 'close' || violations.every((names) => names.has(comparisonKey(record))),
   );
 }
 

@@ -5,8 +5,8 @@ import type { ProblemSetup } from '../problems/problemSetup.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
+  comparisonKey,
   comparisonRecords,
-  rowName,
 } from '../simulation/comparisonRecords.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
@@ -31,7 +31,7 @@ export function survivesJitter(
   const excess = Math.abs(comparison.left - comparison.right);
   return perturbedRunners(runner).every((runner) => {
     const again = comparisonRecords(runner, claim, entry, { run, mode }).find(
-      (other) => rowName(other) === rowName(record),
+      (other) => comparisonKey(other) === comparisonKey(record),
     );
     const { outcome, left, right } = again?.comparison ?? comparison;
     return outcome === 'violated' && isSimilarExcess(excess, Math.abs(left - right));

@@ -1,9 +1,8 @@
 /**
  * Mutation tests and ablations, which show that the tests of a theorem are able to fail.
  *
- * A mutant is a deliberately false variant of a claim, and is killed if a counterexample is found. An ablation removes
- * one assumption, and names test cases on which the claim then fails. Both are called changes. The pool is the list of
- * the theorem's test cases, and the tight ones are those that the theorem lists as attaining its bound.
+ * Mutants and ablations are both called changes. The pool is the list of the theorem's test cases, and the tight ones
+ * are those that the theorem lists as attaining its bound.
  */
 
 import { FormulaError, UnsupportedError } from '../common/errors.js';

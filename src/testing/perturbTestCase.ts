@@ -1,8 +1,7 @@
 /**
  * The moves of the local search for counterexamples: random perturbations of a test case, and degenerate variants.
  *
- * A test case has one scenario instance for each part (`axis`) of the problem, such as the objective and the noise. A
- * theorem about data has its `own` instance instead.
+ * A theorem about data has its `own` instance instead of scenario instances.
  */
 
 import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';

@@ -1,7 +1,4 @@
-/**
- * Reproduces a counterexample. It repeats one row, which is one comparison of the claim's two sides at one iteration of
- * one run, or else a statistical test.
- */
+/** Reproduces a counterexample. It repeats one comparison of the claim's two sides, or else a statistical test. */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formulaText } from '../language/print/formula.js';
@@ -27,7 +24,7 @@ import { testClaim } from './testClaim.js';
 import type { CaseDescription, Counterexample, Outcome, SampledInterval } from './verdict.js';
 
 export interface ReplayOptions extends UserTestCase, EffortOptions {
-  /** The indices of the row, such as k. Default: the row with the largest ratio. */
+  /** The indices of the comparison, such as k. Default: the comparison with the largest ratio. */
   readonly at?: Readonly<Record<string, number>>;
   /** The index of the claim. Default 0. */
   readonly claim?: number;
@@ -133,8 +130,10 @@ function compareAgain(
   claim: Claim,
   { entry, run, mode, at }: { entry: Entry; run: number; mode: ComparisonMode; at?: Readonly<Record<string, number>> },
 ): Pick<Replay, 'at' | 'verdict' | 'reason' | 'sides'> {
-  const found = worst(comparisonRecords(runner, claim, entry, { run, mode }).filter((record) => sameRow(record, at)));
-  if (!found) throw noSuchRow(claim, at);
+  const found = worst(
+    comparisonRecords(runner, claim, entry, { run, mode }).filter((record) => hasIndices(record, at)),
+  );
+  if (!found) throw noSuchComparison(claim, at);
   const decided = decide(runner, claim, [found], mode);
   const exactly = catchUnsupported(() =>
     comparisonRecords(runner, claim, entry, { run, mode, precision: 'precise', only: [found] }),
@@ -145,14 +144,14 @@ function compareAgain(
   return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };
 }
 
-function worst(row: readonly ComparisonRecord[]): ComparisonRecord | undefined {
-  return row.reduce<ComparisonRecord | undefined>(
+function worst(records: readonly ComparisonRecord[]): ComparisonRecord | undefined {
+  return records.reduce<ComparisonRecord | undefined>(
     (best, other) => (best && !(other.comparison.ratio > best.comparison.ratio) ? best : other),
     undefined,
   );
 }
 
-function sameRow(record: ComparisonRecord, at: Readonly<Record<string, number>> = {}): boolean {
+function hasIndices(record: ComparisonRecord, at: Readonly<Record<string, number>> = {}): boolean {
   return Object.entries(at).every(([symbol, value]) => record.at[symbol] === value);
 }
 
@@ -164,7 +163,7 @@ function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio 
   return { arithmetic, measured: leftText, bound: rightText, ratio };
 }
 
-function noSuchRow(claim: Claim, at: Readonly<Record<string, number>> | undefined): InstanceError {
+function noSuchComparison(claim: Claim, at: Readonly<Record<string, number>> | undefined): InstanceError {
   return new InstanceError({
     where: 'at',
     problem: at

@@ -1,10 +1,10 @@
 /**
  * Tests claims about expectations and probabilities by sampling runs, with anytime-valid sequential tests.
  *
- * A row is one comparison of the claim's two sides, usually at one iteration. A cell collects the values of one row of
- * one test case over many runs. A claim is violated if the e-value against it is large (`statistics/betting.ts`). It
- * holds if every confidence limit is within the resolution `rho` of its bound, relative to that bound. The number of
- * runs is limited by three increasing budgets of the effort level: `cap`, `reserve` and `utmost`.
+ * A cell collects the values of one comparison, usually at one iteration of one test case, over many runs. A claim is
+ * violated if the e-value against it is large (`statistics/betting.ts`). It holds if every confidence limit is within
+ * the resolution `rho` of its bound, relative to that bound. The number of runs is limited by three increasing budgets
+ * of the effort level: `cap`, `reserve` and `utmost`.
  */
 
 import { DefinitionError } from '../common/errors.js';

@@ -33,7 +33,7 @@ import type { TestedSizes } from './verdict.js';
 export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 'open'> {
   /** The numbers of combinations of scenarios and of test cases that were tried. */
   readonly families: number;
-  readonly trials: number;
+  readonly testCaseCount: number;
   readonly sizes: TestedSizes;
   /** The largest ratio in the late iterations, beyond the geometric middle of the range of horizons. */
   readonly lateRatios: ReadonlyMap<number, number>;
@@ -168,7 +168,7 @@ class Search {
   /** For each combination of scenarios and range of horizons: the number of failed draws, or -Infinity after a success. */
   private readonly failedDraws = new Map<string, number>();
   private generatedCount = 0;
-  private trials = 0;
+  private testCaseCount = 0;
   private readonly sizes = { maxIterations: 0, maxDimension: 0, maxIntegers: {} as Record<string, number> };
 
   constructor(
@@ -225,7 +225,7 @@ class Search {
     const families = new Set(this.niches.map(({ name }) => name)).size;
     const late = this.climbers.filter((climber) => climber.late).sort((a, b) => a.ratio - b.ratio);
     const lateRatios = new Map(late.map(({ claim, ratio }) => [claim, ratio]));
-    return { highest, refuted, open, lateRatios, families, trials: this.trials, sizes: this.sizes };
+    return { highest, refuted, open, lateRatios, families, testCaseCount: this.testCaseCount, sizes: this.sizes };
   }
 
   private exploreUntil(explorationEnd: number): void {
@@ -308,7 +308,7 @@ class Search {
   private count({ instance, parameters }: TestCase): void {
     const { underTest } = this.runner;
     const { sizes } = this;
-    if (++this.trials % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.trials);
+    if (++this.testCaseCount % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.testCaseCount);
     sizes.maxIterations = Math.max(sizes.maxIterations, parameters.T ?? 0);
     const setup = attempt(() => buildSetup(underTest, instance));
     const { counts } = underTest.theorem;

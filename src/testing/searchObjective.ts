@@ -123,7 +123,7 @@ export class SearchObjective {
     );
     const excesses = records.filter(isSuspect);
     if (excesses.length > 0) this.decide(runner, target, excesses, mode);
-    // At k = 0 many bounds are attained by definition, so that row counts only if it is the only one.
+    // At k = 0 many bounds are attained by definition, so that comparison counts only if it is the only one.
     const later = records.filter(({ at }) => at.k !== 0);
     const others = (later.length > 0 ? later : records).filter((record) => !isSuspect(record));
     for (const record of others)
@@ -144,10 +144,10 @@ export class SearchObjective {
   /** Returns the largest ratios in the early and in the late iterations. */
   private reached(
     claim: number,
-    rows: readonly { readonly ratio: number; readonly at: Readonly<Record<string, number>> }[],
+    comparisons: readonly { readonly ratio: number; readonly at: Readonly<Record<string, number>> }[],
   ): RatioReached[] {
     const highest: (number | undefined)[] = [undefined, undefined];
-    for (const { ratio, at } of rows) {
+    for (const { ratio, at } of comparisons) {
       const late = Number((at.k ?? 0) > this.options.middle);
       highest[late] = Math.max(ratio, highest[late] ?? ratio);
     }

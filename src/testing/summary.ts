@@ -58,13 +58,15 @@ export function tightnessRecord(
   results: readonly ClaimResult[],
   further: readonly (ComparisonRecord | undefined)[],
 ): TightnessRecord | null {
-  const rows = results.flatMap(({ best }, claim) =>
+  const candidates = results.flatMap(({ best }, claim) =>
     ['=', '<=>'].includes(theorem.claims[claim].is)
       ? []
       : [best, further[claim]].flatMap((record) => (record ? [{ claim, record }] : [])),
   );
-  if (rows.length === 0) return null;
-  const { claim, record } = rows.reduce((a, b) => (b.record.comparison.ratio > a.record.comparison.ratio ? b : a));
+  if (candidates.length === 0) return null;
+  const { claim, record } = candidates.reduce((a, b) =>
+    b.record.comparison.ratio > a.record.comparison.ratio ? b : a,
+  );
   const { comparison, entry, at } = record;
   const { instance, parameters: params } = entry.testCase;
   return { ratio: finite(comparison.ratio)!, claim, scenario: entry.scenario, instance, params, at };

@@ -1,10 +1,4 @@
-/**
- * Tests one claim on a list of test cases, by direct comparison or by sampling.
- *
- * An entry is a test case with its origin: 'tight' for the theorem's examples, 'case' if it was given explicitly, and
- * 'drawn' if it is random. A row is one comparison of the claim's two sides, usually at one iteration of one run. The
- * parameter `as` says whether single runs or exact expectations are compared.
- */
+/** Tests one claim on a list of test cases, by direct comparison or by sampling. */
 
 import { UnsupportedError } from '../common/errors.js';
 import {
@@ -150,24 +144,24 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
   let best: ComparisonRecord | undefined;
   let skipped: ComparisonRecord | undefined;
   let comparisons = 0;
-  const recordRow = (row: ComparisonRecord, tally: ScenarioTally): void => {
-    const { outcome, ratio } = row.comparison;
+  const tallyRecord = (record: ComparisonRecord, tally: ScenarioTally): void => {
+    const { outcome, ratio } = record.comparison;
     if (outcome === 'skipped') {
-      skipped = row;
+      skipped = record;
       return;
     }
     if (outcome === 'undefined') {
-      suspected.push(row);
+      suspected.push(record);
       return;
     }
     // An infinite bound can't fail.
-    if (Number.isFinite(row.comparison.right)) comparisons++;
+    if (Number.isFinite(record.comparison.right)) comparisons++;
     tally.comparisons++;
-    if (outcome === 'violated') suspected.push(row);
-    else if (row.at.k !== 0) tally.maxRatio = Math.max(tally.maxRatio, ratio);
-    if (outcome === 'close') close.push(row);
+    if (outcome === 'violated') suspected.push(record);
+    else if (record.at.k !== 0) tally.maxRatio = Math.max(tally.maxRatio, ratio);
+    if (outcome === 'close') close.push(record);
     // At k = 0 many bounds are attained by definition, which is no evidence of tightness.
-    if (outcome !== 'violated' && row.at.k !== 0 && !(ratio <= (best?.comparison.ratio ?? -1))) best = row;
+    if (outcome !== 'violated' && record.at.k !== 0 && !(ratio <= (best?.comparison.ratio ?? -1))) best = record;
   };
   const record = (entry: Entry): void => {
     const runs = mode === 'every-run' && runner.isRandom(entry.testCase) ? runner.effort.runs : 1;
@@ -176,7 +170,7 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
     tally.instances++;
     for (let run = 0; run < runs; run++) {
       tally.runs++;
-      for (const row of comparisonRecords(runner, claim, entry, { run, mode })) recordRow(row, tally);
+      for (const record of comparisonRecords(runner, claim, entry, { run, mode })) tallyRecord(record, tally);
     }
   };
   const entryOf = new Map(smallestFirst(entries).map((entry) => [entry.testCase, entry]));
@@ -203,8 +197,8 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
     flags.push(`${roundingErrors} float64 excesses were rounding, decided with ${PRECISE_DIGITS} digits`);
 
   const borderline = [...close.sort(byRatio).slice(0, runner.effort.precise), ...(skipped ? [skipped] : [])];
-  for (const row of borderline) {
-    const decision = decide(runner, claim, [row], mode);
+  for (const record of borderline) {
+    const decision = decide(runner, claim, [record], mode);
     if (decision.outcome === 'violated')
       return { ...result, verdict: 'violated', violation: decision.violation, flags };
     if (decision.outcome !== 'unknown') continue;

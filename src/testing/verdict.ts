@@ -1,9 +1,7 @@
 /**
  * The JSON format of a verdict, which is the result of checking one theorem.
  *
- * A scenario generates problem instances, and a test case is an instance with parameter values. Ratios are
- * measured/bound. A mutant is a deliberately false variant of a claim, and an ablation is the claim without one of its
- * assumptions: both must be refuted. Exact worst cases come from performance estimation (PEP).
+ * Ratios are measured/bound. Exact worst cases come from performance estimation (PEP).
  */
 
 import type { Notation } from '../language/ir/nodes.js';
@@ -185,7 +183,7 @@ export interface Statistics {
 export interface SampledInterval {
   readonly claim: number;
   readonly scenario: string;
-  /** The compared row. */
+  /** The indices of the comparison, such as k. */
   readonly at: Readonly<Record<string, number>>;
   readonly runs: number;
   readonly mean: number;

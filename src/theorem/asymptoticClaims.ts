@@ -2,8 +2,7 @@
  * Prepares a claim with an unspecified constant, such as `gap = O(L*D^2/T)`, for testing.
  *
  * The result has the claim with the constant 1, one claim for each summand of the bound, and a function that inserts
- * any constant. A claim with an `accuracy` eps instead bounds the number of iterations, as in O(1/eps). A mutant is a
- * deliberately false variant that the tests must refute.
+ * any constant. A claim with an `accuracy` eps instead bounds the number of iterations, as in O(1/eps).
  */
 
 import { DefinitionError } from '../common/errors.js';

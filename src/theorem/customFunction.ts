@@ -1,9 +1,8 @@
 /**
  * Turns a function that a theorem defines itself, as in where: { 'f(x)': 'log(1 + exp(-x))' }, into a scenario.
  *
- * A scenario is a family of test problems. Here one member, an instance, consists of values for the function's
- * parameters and for x0. A problem's `facts` are the assumptions that it satisfies, with their constants, which are
- * estimated numerically.
+ * An instance of it consists of values for the function's parameters and for x0. A problem's `facts` are the
+ * assumptions that it satisfies, with their constants, which are estimated numerically.
  */
 
 import { DefinitionError, formatValue } from '../common/errors.js';

@@ -2,10 +2,7 @@
  * Defines a theorem: checks its fields and formulas, and assembles what the engines (testing, performance estimation
  * and proofs) run. theoremSpec.ts describes the fields.
  *
- * A "mutant" is a deliberately false variant of a claim, which the tests must refute. An "ablation" drops a hypothesis
- * or changes the method, and the claim must then fail. The "subject" (subject.ts) is what the theorem is about: runs of
- * a method, given data, or an experiment. "Auxiliary" symbols were not written by the author, but added while
- * completing the definition.
+ * "Auxiliary" symbols were not written by the author, but added while completing the definition.
  */
 
 import { BoundlabError, DefinitionError, formatValue } from '../common/errors.js';

@@ -1,8 +1,7 @@
 /**
  * The fields of a theorem: their TypeScript types, and the checks that validate them at run time.
  *
- * A "mutant" is a deliberately false variant of a claim, which the tests must refute. A `Check` returns undefined for a
- * valid value, and otherwise a description of what was expected.
+ * A `Check` returns undefined for a valid value, and otherwise a description of what was expected.
  */
 
 import { type Check, code, either, formula, listOf, number, record, recordOf, text } from '../common/validateFields.js';

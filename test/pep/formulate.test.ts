@@ -50,7 +50,7 @@ const refused = (text: TestText, horizon = 2): string => {
     if (error instanceof UnsupportedError) return error.message;
     throw error;
   }
-  return 'posed';
+  return 'formulated';
 };
 
 describe('a PEP is rejected for', () => {
@@ -96,7 +96,7 @@ describe('a PEP is rejected for', () => {
   it('a measured bound at a step where it is infinite', () => {
     const text = { ...base, method: gradientDescent, claim: 'gap <= L*|x - x*|^2/(k - 1)' };
     expect(refused(text, 1)).toMatch(/not finite at this step/);
-    expect(refused(text, 2)).toBe('posed');
+    expect(refused(text, 2)).toBe('formulated');
   });
 
   it('a horizon that is not a positive integer, or needs too much memory', () => {

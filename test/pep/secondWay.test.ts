@@ -19,7 +19,7 @@ function numbers(seed: number): () => number {
   };
 }
 
-function posed(underTest: TheoremUnderTest, claim: number, symbols?: Symbols): FormulatedPep | undefined {
+function formulatePep(underTest: TheoremUnderTest, claim: number, symbols?: Symbols): FormulatedPep | undefined {
   try {
     return pose(underTest, { horizon: HORIZON, claim, symbols });
   } catch (error) {
@@ -33,7 +33,7 @@ const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
   return theorem.claims.flatMap((_, claim) => {
     const name = `${id}, claim ${claim}`;
     // For mu > L/2, the SDP is written in terms of f - mu/2 |x|^2.
-    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => posed(underTest, claim, symbols));
+    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => formulatePep(underTest, claim, symbols));
     return [
       ...(found ? [{ name, underTest, found }] : []),
       ...(curved ? [{ name: `${name}, mu = 0.9 L`, underTest, found: curved }] : []),

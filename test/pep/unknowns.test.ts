@@ -14,7 +14,7 @@ import { Affine } from '../../src/pep/gram/affine.js';
 import { gramSpace } from '../../src/pep/gram/gramSpace.js';
 import { stated, type TestText } from '../support/stated.js';
 
-const posed = (text: TestText) =>
+const formulatePep = (text: TestText) =>
   pose(
     stated({
       assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -77,7 +77,7 @@ describe('InexactGradient', () => {
 });
 
 describe('unsupported oracle calls', () => {
-  it.each<[string, Parameters<typeof posed>[0], RegExp]>([
+  it.each<[string, Parameters<typeof formulatePep>[0], RegExp]>([
     ['inexact gradients of which nothing is assumed', { method: inexactGradientDescent }, /with an error/],
     ['single coordinates', { method: randomCoordinateDescent }, /single coordinates/],
     [
@@ -96,7 +96,7 @@ describe('unsupported oracle calls', () => {
       /assumption box on the losses or decisions/,
     ],
   ])('%s', (_what, text, why) => {
-    expect(() => posed(text)).toThrow(why);
+    expect(() => formulatePep(text)).toThrow(why);
   });
 
   it('the regret of several numbers of rounds at once', () => {
@@ -107,6 +107,6 @@ describe('unsupported oracle calls', () => {
     };
     const assumes = ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'];
     const text = { assumes, parameters: { eta: 'diam/G' }, measures: [twice], claim: 'regret <= G*diam' };
-    expect(() => posed({ ...text, method: onlineGradientDescent })).toThrow(/depends on the number of rounds/);
+    expect(() => formulatePep({ ...text, method: onlineGradientDescent })).toThrow(/depends on the number of rounds/);
   });
 });

@@ -87,7 +87,7 @@ describe('drawPool', () => {
   ])('has a test case for a claim that assumes $ofClaim on every seed', ({ assumes, method, ofClaim }) => {
     const claims = { general: { claim: 'gap >= 0' }, special: { claim: 'gap <= Delta', assumes: ofClaim } };
     const underTest = theoremUnderTest('test', theorem({ assumes, method, claims }), library);
-    const effort = { ...effortOf({}), settings: 2, trials: 2 };
+    const effort = { ...effortOf({}), settings: 2, testCases: 2 };
     for (const seed of SEEDS.slice(0, 10))
       expect(() => checkWellFormed(underTest, drawPool(underTest, seed, effort))).not.toThrow();
   });

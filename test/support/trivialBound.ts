@@ -25,7 +25,7 @@ export function convergenceClaim(underTest: TheoremUnderTest): Claim | undefined
     const decreases = ({ testCase }: Entry): boolean => decreasesWithSteps(underTest, claim, testCase);
     if (named.some(decreases)) return true;
     // Named test cases often lie at the edge of the hypotheses, where the bound is constant.
-    generated ??= drawPool(underTest, SEED, { ...EFFORT, settings: 2, trials: 4, testCasesEach: 2 });
+    generated ??= drawPool(underTest, SEED, { ...EFFORT, settings: 2, testCases: 4, testCasesEach: 2 });
     return generated.some(decreases);
   });
 }

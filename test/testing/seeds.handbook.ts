@@ -17,7 +17,7 @@ const CURRENT_IDS: Readonly<Record<string, string>> = {
 describe('a true theorem with a seed that once gave a wrong verdict', () => {
   it.each([
     ['its condition is rarely met, and where it was nothing moved', 'sgd/convex-any-schedule-weighted', 20261319],
-    ['its condition is met by sampled trials only', 'lottery/subset-sum-approximation', 20263015],
+    ['its condition is met by sampled test cases only', 'lottery/subset-sum-approximation', 20263015],
     ['points far from 0 that are close together', 'stability/expansivity-strongly-convex', 20261317],
     ['the root of a square that underflows', 'adaptive/generalized-smoothness-clipped-gd', 20270022],
     ['an error as short as rounding, whose image was lost', 'cg/energy-norm', 20410143],
@@ -27,7 +27,7 @@ describe('a true theorem with a seed that once gave a wrong verdict', () => {
     ['a mean on the right that rare noise leaves alike in the first runs', 'online/online-to-batch', 13449529],
     ['a line search whose decrease is rounding', 'gd/armijo-backtracking', 13449538],
     ['a condition that only rounding meets', 'gd/l0l1-hard-clipping', 23549018],
-    ['a wrong variant whose condition no first trial meets', 'landscape/smooth-bad-minimum', 23549011],
+    ['a wrong variant whose condition no first test case meets', 'landscape/smooth-bad-minimum', 23549011],
     ['a mean far below its bound, of infinite variance', 'local/nonconvex-identical', 13449536],
     ['a line search that has arrived, on a problem known in float64 only', 'gd/armijo-backtracking', 21951531],
   ])('%s', (_, id, seed) => {

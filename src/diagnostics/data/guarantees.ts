@@ -38,7 +38,7 @@ const REFINEMENTS = 3;
  * Searches for the smallest k at which some parameters bring the right side of a claim down to the target.
  * The search need not find the best parameters, but its result is verified with 60 digits.
  *
- * @param subject - A theorem whose free parameters have test ranges with numbers as their ends.
+ * @param underTest - A theorem whose free parameters have test ranges with numbers as their ends.
  * @param setup - Supplies the constants.
  * @returns Undefined if the target is not reached within {@link MAX_ITERATIONS}.
  */

@@ -1,6 +1,5 @@
 /**
- * Lets the simulator run on a user's data. A scenario is a family of test problems, or of noise models, that declares
- * which assumptions it satisfies (its `facts`). A linear model with certified constants becomes two scenarios: its
+ * Lets the simulator run on a user's data. A linear model with certified constants becomes two scenarios: its
  * objective, and the noise of sampling its rows.
  */
 

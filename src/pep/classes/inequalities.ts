@@ -2,8 +2,7 @@
  * Turns the inequalities of the library into constraints of a performance estimation problem. The proof checker and the
  * export to Lean read the same inequalities.
  *
- * A row is a vector as a list of coefficients in the basis of the Gram matrix. A form is an affine function of that
- * matrix and the function values.
+ * A form is an affine function of the Gram matrix and the function values.
  */
 
 import { memoizeByText } from '../../common/lazy.js';
@@ -21,7 +20,7 @@ import type { InterpolationPoint } from './functionClass.js';
 export type Inequality = (x: InterpolationPoint, y?: InterpolationPoint) => Affine;
 
 type Points = Readonly<Record<string, InterpolationPoint>>;
-type Row = (points: Points) => readonly number[];
+type CompiledVector = (points: Points) => readonly number[];
 
 interface Term {
   readonly weight: number;
@@ -36,7 +35,7 @@ const nameOf = (point: Expr): string => (point as Reference).variable.name;
 const isNumber = (expr: Expr): boolean => !contains(expr, (part) => part.op === 'oracle' || !isScalar(part));
 
 /** Compiles a difference of points and gradients. Points are relative to x*. */
-function compileRow(expr: Expr, constants: Values<number>): Row {
+function compileVector(expr: Expr, constants: Values<number>): CompiledVector {
   const [first, second] = expr.args;
   if (isQuery(expr, 'minimizer')) return () => [];
   if (expr.op === 'variable') return (points) => points[nameOf(expr)].x;
@@ -45,12 +44,12 @@ function compileRow(expr: Expr, constants: Values<number>): Row {
   const [factor, vector] = isApply(second, 'multiply')
     ? [evaluate(second.args[0], constants), second.args[1]]
     : [1, second];
-  const [u, v] = [first, vector].map((one) => compileRow(one, constants));
+  const [u, v] = [first, vector].map((one) => compileVector(one, constants));
   return (points) => minus(u(points), v(points), factor);
 }
 
 function innerProduct(u: Expr, v: Expr, constants: Values<number>): Term {
-  const [left, right] = [u, v].map((one) => compileRow(one, constants));
+  const [left, right] = [u, v].map((one) => compileVector(one, constants));
   const hasGradient = contains(u, (part) => isQuery(part, 'gradient', 'operator'));
   const rank = u !== v ? PRODUCT : hasGradient ? SQUARE_OF_GRADIENTS : SQUARE_OF_POINTS;
   return { weight: 1, rank, add: (form, weight, points) => form.plusInner(weight, left(points), right(points)) };

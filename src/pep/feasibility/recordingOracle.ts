@@ -12,7 +12,7 @@ import type { Oracle } from '../../simulation/method.js';
 import type { Listener } from '../formulate.js';
 import type { Functions } from '../functions/functions.js';
 import { inside } from '../gram/affine.js';
-import { rowOf } from '../gram/gramSpace.js';
+import { asGramVector } from '../gram/gramSpace.js';
 import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.js';
 import { lengthOf, plus, type Real } from './reals.js';
 import type { RecoveredUnknowns } from './unknowns.js';
@@ -30,8 +30,8 @@ export function listener(unknowns: RecoveredUnknowns): Listener {
   const { A } = concrete;
   let current: Functions;
   const at = (x: Vector): Real => {
-    if (!unknowns.vectorOf(rowOf(x))) unknowns.separate({ functions: current });
-    const vectorOf = unknowns.vectorOf(rowOf(x));
+    if (!unknowns.vectorOf(asGramVector(x))) unknowns.separate({ functions: current });
+    const vectorOf = unknowns.vectorOf(asGramVector(x));
     if (!vectorOf)
       throw new UnsupportedError('a vector of the run combines oracle outputs that the instance cannot separate');
     return vectorOf;
@@ -60,7 +60,7 @@ export function listener(unknowns: RecoveredUnknowns): Listener {
       const answer = concrete.ask((oracle, out, on) => {
         of(oracle)[name](...onPath(args, name, question, out, on));
       });
-      unknowns.learn(rowOf(given[question.out] as Vector), answer, name);
+      unknowns.learn(asGramVector(given[question.out] as Vector), answer, name);
     };
 
   return (space, gram, start, functions) => {
@@ -71,7 +71,7 @@ export function listener(unknowns: RecoveredUnknowns): Listener {
     const { onLineStep } = space;
     space.onLineStep = (from, to, along) => {
       onLineStep(from, to, along);
-      const [x, direction] = [from, along].map((row) => at(row as never));
+      const [x, direction] = [from, along].map((gramVector) => at(gramVector as never));
       unknowns.learn(to, plus(A, x, A.neg(lineSearch(x, direction)), direction), 'a line search');
     };
     const lineSearch = (x: Real, along: Real): Scalar => {

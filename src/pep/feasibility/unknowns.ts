@@ -1,8 +1,8 @@
 /**
  * Recovers the values that the variables of a performance estimation problem (PEP) have in a real run of the method.
  *
- * The variables are basis vectors and function values. A row is a vector of the run as a list of coefficients in that
- * basis, and each row with its concrete value is a linear equation for the basis vectors.
+ * The variables are basis vectors and function values. Each Gram vector of the run, with its concrete value, is a
+ * linear equation for the basis vectors.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -14,7 +14,7 @@ import { lengthOf, plus, type Real } from './reals.js';
 
 /** A reason why a run is not feasible for an SDP. */
 export interface Infeasibility {
-  /** The violated constraint, or the vector that differs from its row. */
+  /** The violated constraint, or the vector that differs from its Gram vector. */
   readonly what: string;
   /** The size of the violation, relative to the terms that are added. */
   readonly by: number;
@@ -22,13 +22,13 @@ export interface Infeasibility {
 
 interface Equation {
   /** The coefficients, starting with that of x*. */
-  readonly row: readonly number[];
+  readonly coefficients: readonly number[];
   readonly is: Real;
   readonly what: string;
 }
 
 /**
- * Solves for the basis vectors, given the concrete vector that each row of coefficients stands for.
+ * Solves for the basis vectors, given the concrete vector that each Gram vector stands for.
  *
  * With several blocks of coordinates, basis vector i lies in block i modulo their number, as in the Gram space.
  */
@@ -49,34 +49,38 @@ export class RecoveredUnknowns {
     this.zero = concrete.start.map(() => concrete.A.of(0));
   }
 
-  /** Records the vector of a row. If exactly one of its basis vectors is unknown, that determines it. */
-  learn(row: readonly number[], is: Real, what: string): void {
-    this.equations.push({ row: [...row], is, what });
-    this.solve(row.slice(1), this.relative(row, is));
+  /** Records the concrete value of a Gram vector. If exactly one of its basis vectors is unknown, that determines it. */
+  learn(coefficients: readonly number[], is: Real, what: string): void {
+    this.equations.push({ coefficients: [...coefficients], is, what });
+    this.solve(coefficients.slice(1), this.relative(coefficients, is));
   }
 
-  /** Returns the vector of a row, if it is determined. */
-  vectorOf(row: readonly number[]): Real | undefined {
+  /** Returns the concrete value of a Gram vector, if it is determined. */
+  vectorOf(coefficients: readonly number[]): Real | undefined {
     const { A, reference } = this.concrete;
-    if (this.isKnown(row.slice(1))) return plus(A, this.along(row.slice(1)), A.of(row[0] ?? 0), reference);
-    return this.equations.find((one) => sameRow(one.row, row))?.is;
+    if (this.isKnown(coefficients.slice(1)))
+      return plus(A, this.along(coefficients.slice(1)), A.of(coefficients[0] ?? 0), reference);
+    return this.equations.find((one) => sameCoefficients(one.coefficients, coefficients))?.is;
   }
 
-  isKnown(row: readonly number[]): boolean {
-    return row.every((a, i) => a === 0 || this.basis.has(i));
+  isKnown(coefficients: readonly number[]): boolean {
+    return coefficients.every((a, i) => a === 0 || this.basis.has(i));
   }
 
-  along(row: readonly number[], skip = -1): Real {
+  along(coefficients: readonly number[], skip = -1): Real {
     const { A } = this.concrete;
-    return row.reduce<Real>(
+    return coefficients.reduce<Real>(
       (sum, a, i) => (a === 0 || i === skip ? sum : plus(A, sum, A.of(a), this.basis.get(i)!)),
       this.zero,
     );
   }
 
-  /** Returns the total size of the terms of a row. */
-  extent(row: readonly number[], skip = -1): number {
-    return row.reduce((sum, a, i) => (a === 0 || i === skip ? sum : sum + Math.abs(a) * (this.sizes.get(i) ?? 0)), 0);
+  /** Returns the total size of the terms of a Gram vector. */
+  extent(coefficients: readonly number[], skip = -1): number {
+    return coefficients.reduce(
+      (sum, a, i) => (a === 0 || i === skip ? sum : sum + Math.abs(a) * (this.sizes.get(i) ?? 0)),
+      0,
+    );
   }
 
   /**
@@ -86,7 +90,9 @@ export class RecoveredUnknowns {
   separate({ functions }: Pick<FormulatedPep, 'functions'>): void {
     const points = allFunctions(functions).flatMap((of) => of.points.map((point) => ({ of, ...point })));
     for (let more = true; more; ) {
-      more = this.equations.some(({ row, is }) => this.solve(row.slice(1), this.relative(row, is)));
+      more = this.equations.some(({ coefficients, is }) =>
+        this.solve(coefficients.slice(1), this.relative(coefficients, is)),
+      );
       for (const point of more ? [] : points) {
         const at = this.isKnown(point.g) ? undefined : this.vectorOf([1, ...point.x]);
         // At a nonsmooth minimizer, the oracle may return another subgradient than the one that balances the other
@@ -143,31 +149,31 @@ export class RecoveredUnknowns {
     }
   }
 
-  /** Returns the row that differs most from its concrete vector. */
+  /** Returns the Gram vector that differs most from its concrete vector. */
   worst(): Infeasibility {
     const { A, reference } = this.concrete;
     let worst: Infeasibility = { what: '', by: 0 };
-    for (const { row, is, what } of this.equations) {
-      const rest = row.slice(1);
+    for (const { coefficients, is, what } of this.equations) {
+      const rest = coefficients.slice(1);
       if (!this.isKnown(rest)) continue;
-      const size = this.extent(rest) + lengthOf(A, is) + Math.abs(row[0] ?? 0) * lengthOf(A, reference);
-      const by = lengthOf(A, plus(A, this.relative(row, is), A.of(-1), this.along(rest))) / (size || 1);
+      const size = this.extent(rest) + lengthOf(A, is) + Math.abs(coefficients[0] ?? 0) * lengthOf(A, reference);
+      const by = lengthOf(A, plus(A, this.relative(coefficients, is), A.of(-1), this.along(rest))) / (size || 1);
       if (by > worst.by) worst = { what: `${what} differs from its row of the Gram factor`, by };
     }
     return worst;
   }
 
-  private relative(row: readonly number[], is: Real): Real {
+  private relative(coefficients: readonly number[], is: Real): Real {
     const { A, reference } = this.concrete;
-    return row[0] ? plus(A, is, A.of(-row[0]), reference) : is;
+    return coefficients[0] ? plus(A, is, A.of(-coefficients[0]), reference) : is;
   }
 
-  /** Solves row . basis = is in each block where exactly one basis vector is unknown. */
-  private solve(row: readonly number[], is: Real): boolean {
+  /** Solves coefficients . basis = is in each block where exactly one basis vector is unknown. */
+  private solve(coefficients: readonly number[], is: Real): boolean {
     const { A } = this.concrete;
     let solved = false;
     for (let block = 0; block < this.blocks; block++) {
-      const own = row.map((a, i) => (i % this.blocks === block ? a : 0));
+      const own = coefficients.map((a, i) => (i % this.blocks === block ? a : 0));
       const missing = own.flatMap((a, i) => (a !== 0 && !this.basis.has(i) ? [i] : []));
       if (missing.length !== 1) continue;
       const [i] = missing;
@@ -184,6 +190,6 @@ export class RecoveredUnknowns {
   }
 }
 
-function sameRow(x: readonly number[], y: readonly number[]): boolean {
+function sameCoefficients(x: readonly number[], y: readonly number[]): boolean {
   return Array.from({ length: Math.max(x.length, y.length) }, (_, i) => (x[i] ?? 0) === (y[i] ?? 0)).every(Boolean);
 }

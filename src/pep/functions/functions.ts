@@ -86,7 +86,8 @@ export function dropUnusedPoints(all: readonly UnknownFunction[], forms: readonl
   for (const one of all) {
     const basis = new Set<number>();
     const values = new Set<number>();
-    const addBasis = (row: readonly number[]): void => row.forEach((coefficient, i) => coefficient && basis.add(i));
+    const addBasis = (gramVector: readonly number[]): void =>
+      gramVector.forEach((coefficient, i) => coefficient && basis.add(i));
     const reads = ({ free }: Affine): void => free.forEach((_, m) => values.add(m));
     for (const form of forms) {
       form.basis(basis);

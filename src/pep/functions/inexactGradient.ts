@@ -55,7 +55,7 @@ export class InexactGradient {
    * Returns the worst-case errors as an oracle for a concrete run. It applies the error of the nearest recorded
    * gradient.
    */
-  replay(coordinates: (row: readonly number[]) => number[]): NonNullable<Noise['inexact']> {
+  replay(coordinates: (gramVector: readonly number[]) => number[]): NonNullable<Noise['inexact']> {
     const errors = this.answers.map(({ gradient, given }) => {
       const g = coordinates(gradient);
       return { g, error: coordinates(given).map((d, j) => d - g[j]) };

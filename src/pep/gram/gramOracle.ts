@@ -16,7 +16,7 @@ import { ImplicitSteps } from '../functions/implicitSteps.js';
 import { NoNoise } from '../functions/noNoise.js';
 import type { UnknownFunction } from '../functions/unknownFunction.js';
 import { Affine, comparable, inside, LineStep, numberOf, simple } from './affine.js';
-import { direction, type GramSpace, rowOf } from './gramSpace.js';
+import { asGramVector, direction, type GramSpace } from './gramSpace.js';
 import { accumulate, type GramVector, minus, same, times } from './gramVector.js';
 
 export interface GramOracle extends Oracle {
@@ -61,8 +61,8 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     return total;
   };
   const answeringSum = (sum: readonly Summand[]): Evaluated => ({
-    value: (x) => scalarOf(valueAt(rowOf(x), sum)),
-    gradient: (x, out) => put(out, asDirection(gradientAt(rowOf(x), sum))),
+    value: (x) => scalarOf(valueAt(asGramVector(x), sum)),
+    gradient: (x, out) => put(out, asDirection(gradientAt(asGramVector(x), sum))),
   });
   const answering = (part: UnknownFunction): Evaluated => answeringSum([{ part, weight: 1 }]);
   const sumNamed = (symbol: string): readonly Summand[] | undefined => {
@@ -116,8 +116,8 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     objective:
       summands.length > 0
         ? {
-            value: (x) => scalarOf(valueAt(rowOf(x))),
-            gradient: (x, out) => put(out, asDirection(gradientAt(rowOf(x)))),
+            value: (x) => scalarOf(valueAt(asGramVector(x))),
+            gradient: (x, out) => put(out, asDirection(gradientAt(asGramVector(x)))),
           }
         : undefined,
     components:
@@ -132,11 +132,12 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
       noise &&
       ((x, out, stream) => {
         if (noise === 'sampled') return answering(components[stream.index(components.length)]).gradient(x, out);
-        if (noise instanceof NoNoise) return put(out, asDirection(gradientAt(rowOf(x))));
+        if (noise instanceof NoNoise) return put(out, asDirection(gradientAt(asGramVector(x))));
         relaxations.add(noise.relaxation);
-        put(out, asDirection(noise.answer(gradientAt(rowOf(x)), space, imposed)));
+        put(out, asDirection(noise.answer(gradientAt(asGramVector(x)), space, imposed)));
       }),
-    inexact: inexact && ((x, out) => put(out, asDirection(inexact.answer(gradientAt(rowOf(x)), space, imposed)))),
+    inexact:
+      inexact && ((x, out) => put(out, asDirection(inexact.answer(gradientAt(asGramVector(x)), space, imposed)))),
     minimum: isAttained ? space.scalar.of(0) : undefined,
     knows: (symbol) => sumNamed(symbol) !== undefined,
     constrained,
@@ -148,7 +149,7 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
       put(
         out,
         steps.take(
-          rowOf(x),
+          asGramVector(x),
           sum.map(({ part, weight }) => ({ part, weight: length * weight })),
         ),
       );
@@ -156,10 +157,10 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     argmin({ terms, slope, center, pull }: SumToMinimize, out) {
       const sum = summandsIn(terms);
       if (sum.length === 0) throw new UnsupportedError('it minimizes a sum that contains no function');
-      if (!center) return put(out, steps.balance(slope ? rowOf(slope) : [], sum));
+      if (!center) return put(out, steps.balance(slope ? asGramVector(slope) : [], sum));
       const strength = numberOf(pull!, 'a proximal step that depends on');
-      const from = [...rowOf(center)];
-      if (slope) accumulate(from, -1 / strength, rowOf(slope));
+      const from = [...asGramVector(center)];
+      if (slope) accumulate(from, -1 / strength, asGramVector(slope));
       put(
         out,
         steps.take(
@@ -175,14 +176,16 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
     },
     opposing(slope, out) {
       const [{ part: set }] = named('h');
-      const inward = times(-1, direction(rowOf(slope), 'a linear minimization'));
+      const inward = times(-1, direction(asGramVector(slope), 'a linear minimization'));
       const existing = set.points.find((other) => same(other.g, inward));
       const corner = existing?.x ?? space.freshStep().slice(1);
       if (!existing) set.answer(corner, inward);
       put(out, [1, ...corner]);
     },
     blocks:
-      space.blocks > 1 ? { count: space.blocks, part: (x, i, out) => put(out, space.part(rowOf(x), i)) } : undefined,
+      space.blocks > 1
+        ? { count: space.blocks, part: (x, i, out) => put(out, space.part(asGramVector(x), i)) }
+        : undefined,
     stored:
       stored &&
       ((i, out) => {
@@ -194,21 +197,21 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
       best: (rounds) => scalarOf(losses.best(rounds)),
     },
     lineStep(x, along) {
-      direction(rowOf(along), 'a line search');
-      return new LineStep(rowOf(x).slice(), rowOf(along).slice()) as unknown as Scalar;
+      direction(asGramVector(along), 'a line search');
+      return new LineStep(asGramVector(x).slice(), asGramVector(along).slice()) as unknown as Scalar;
     },
     polyakStep(x, g, factor) {
       if (!f || h) throw new UnsupportedError('it takes a Polyak step on a sum of functions');
       const { curvature } = f.chosen.conditions;
       const times = numberOf(factor, 'a Polyak step with a factor that depends on');
-      const from = { g: rowOf(g).slice(1), factor: times, gap: valueAt(rowOf(x)), curvature };
-      return space.scalar.of(functions.polyak.length(rowOf(x), from, imposed));
+      const from = { g: asGramVector(g).slice(1), factor: times, gap: valueAt(asGramVector(x)), curvature };
+      return space.scalar.of(functions.polyak.length(asGramVector(x), from, imposed));
     },
     stationaryPoint(x, directions, out) {
       relaxations.add('a subspace search is modeled only by its first-order optimality condition');
       const end = space.freshPoint();
-      const along = directions.map((u) => direction(rowOf(u), 'a direction of a search'));
-      stationary(end, [...along, minus(end, rowOf(x)).slice(1)], 'search over a subspace');
+      const along = directions.map((u) => direction(asGramVector(u), 'a direction of a search'));
+      stationary(end, [...along, minus(end, asGramVector(x)).slice(1)], 'search over a subspace');
       put(out, end);
     },
   };

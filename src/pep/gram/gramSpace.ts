@@ -1,8 +1,8 @@
 /**
  * The vector space of the symbolic run that formulates a performance estimation problem (PEP).
  *
- * A vector is a row of coefficients: first that of x*, and then those of the basis vectors. Inner products are forms,
- * which are affine functions of the Gram matrix of that basis. Methods run on this space as on any other.
+ * The first coefficient of a vector is that of x*, and the others are those of the basis vectors. Inner products are
+ * forms, which are affine functions of the Gram matrix of that basis. Methods run on this space as on any other.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -15,7 +15,7 @@ import { type GramVector, sameVector } from './gramVector.js';
  * Returns the coefficients of a symbolic vector. The first is that of x*, which is 1 for a point and 0 for a direction.
  * A method that mixes the two, as weight decay does, depends on the origin and is rejected.
  */
-export const rowOf = (x: Vector): GramVector => x as unknown as GramVector;
+export const asGramVector = (x: Vector): GramVector => x as unknown as GramVector;
 
 /** The relative rounding error of a computed coefficient, or of a product of two. */
 const ROUNDING = 4 * Number.EPSILON;
@@ -72,20 +72,20 @@ export function point(x: GramVector, use: string): GramVector {
 }
 
 /**
- * Returns a space whose vectors are rows of coefficients, and whose inner products are affine forms in the Gram matrix.
+ * Returns a space whose vectors are lists of coefficients, and whose inner products are affine forms in the Gram matrix.
  *
  * With several blocks of coordinates, basis vector i lies in block i modulo their number. Inner products across blocks
  * still appear in the forms, until `Affine.within` removes them.
  *
- * @param units - The typical sizes of the variables, which make the coefficients of a row comparable.
+ * @param units - The typical sizes of the variables, which make the coefficients of a Gram vector comparable.
  */
 export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, gradient: 1 }): GramSpace {
   const size = { basis: 0, values: 0 };
   const freshOf = (unit: number): GramVector => {
-    const row = new Array<number>(size.basis + 1).fill(0);
-    for (let i = 0; i < blocks; i++) row.push(unit);
+    const gramVector = new Array<number>(size.basis + 1).fill(0);
+    for (let i = 0; i < blocks; i++) gramVector.push(unit);
     size.basis += blocks;
-    return row;
+    return gramVector;
   };
   /** The error bound on the coefficient of x*, for vectors that are neither points nor directions. */
   const errors = new WeakMap<GramVector, number>();
@@ -111,14 +111,14 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
   const add = (x: Vector, a: Parameters<Space['addScaled']>[1], y: Vector, sign: 1 | -1): void => {
     const step = inside(a);
     if (!(step instanceof LineStep)) {
-      combine(rowOf(x), 1, rowOf(y), sign * numberOf(a, 'a coefficient that depends on'));
+      combine(asGramVector(x), 1, asGramVector(y), sign * numberOf(a, 'a coefficient that depends on'));
       return;
     }
-    const from = rowOf(x).slice();
-    if (step.sign * sign !== -1 || !sameVector(step.from, from) || !sameVector(step.direction, rowOf(y)))
+    const from = asGramVector(x).slice();
+    if (step.sign * sign !== -1 || !sameVector(step.from, from) || !sameVector(step.direction, asGramVector(y)))
       throw new UnsupportedError('the step of an exact line search is used outside its search line');
     const end = space.freshPoint();
-    rowOf(x).splice(0, from.length, ...end);
+    asGramVector(x).splice(0, from.length, ...end);
     space.onLineStep(from, end, step.direction);
   };
   const space: GramSpace = {
@@ -126,19 +126,21 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
     scalar: { ...scalarsOf(gramField), min: (a, b) => extreme(-1, a, b), max: (a, b) => extreme(1, a, b) },
     zeros: () => [] as unknown as Vector,
     copy(x, y) {
-      rowOf(x).splice(0, rowOf(x).length, ...rowOf(y));
-      errors.set(rowOf(x), errors.get(rowOf(y)) ?? 0);
+      asGramVector(x).splice(0, asGramVector(x).length, ...asGramVector(y));
+      errors.set(asGramVector(x), errors.get(asGramVector(y)) ?? 0);
     },
-    scale: (x, a) => combine(rowOf(x), numberOf(a, 'a coefficient that depends on'), [], 0),
+    scale: (x, a) => combine(asGramVector(x), numberOf(a, 'a coefficient that depends on'), [], 0),
     addScaled: (x, a, y) => add(x, a, y, 1),
     subtractScaled: (x, a, y) => add(x, a, y, -1),
     mix: (x, a, y, b) => {
       const use = 'a coefficient that depends on';
-      combine(rowOf(x), numberOf(a, use), rowOf(y), numberOf(b, use));
+      combine(asGramVector(x), numberOf(a, use), asGramVector(y), numberOf(b, use));
     },
     dot(x, y) {
       const use = 'an inner product with an iterate';
-      return simple(new Affine().plusInner(1, direction(rowOf(x), use), direction(rowOf(y), use))) as never;
+      return simple(
+        new Affine().plusInner(1, direction(asGramVector(x), use), direction(asGramVector(y), use)),
+      ) as never;
     },
     get coordinates(): CoordinateOperations {
       throw new UnsupportedError(NO_COORDINATES);

@@ -1,13 +1,11 @@
-/**
- * The symbolic vectors of performance estimation, called rows: lists of coefficients over the basis of the Gram matrix.
- */
+/** The symbolic vectors of performance estimation, and their comparison up to rounding. */
 
-/** The coefficients of a vector over the basis. Missing ones at the end are 0. */
+/** The coefficients of a vector over the basis of the Gram matrix. Missing ones at the end are 0. */
 export type GramVector = number[];
 
 /** The relative rounding error of a coefficient. */
 const ROUNDING = 1e-13;
-/** The same for rows that were computed in different ways, relative to their largest coefficient. */
+/** The same for Gram vectors that were computed in different ways, relative to their largest coefficient. */
 const SAME = 1e-12;
 
 /** Returns u - factor*v. Rounding residues are set to 0, because they would multiply vectors of arbitrary length. */
@@ -33,10 +31,10 @@ export function accumulate(total: GramVector, weight: number, u: readonly number
   u.forEach((coefficient, i) => (total[i] = (total[i] ?? 0) + weight * coefficient));
 }
 
-/** Tests whether two rows are the same vector up to rounding. */
+/** Tests whether two Gram vectors are the same vector up to rounding. */
 export const same = (x: readonly number[], y: readonly number[]): boolean => sameAs(x)(y);
 
-/** Returns a function that tests whether a row equals x up to rounding. It stops at the first clear difference. */
+/** Returns a function that tests whether a Gram vector equals x up to rounding. It stops at the first clear difference. */
 export function sameAs(x: readonly number[]): (y: readonly number[]) => boolean {
   const size = sizeOf(x);
   return (y) => {
@@ -53,7 +51,7 @@ export function sameAs(x: readonly number[]): (y: readonly number[]) => boolean 
   };
 }
 
-/** Compares rows that start with the coefficient of x*, which has no unit. */
+/** Compares Gram vectors that start with the coefficient of x*, which has no unit. */
 export function sameVector([atX = 0, ...x]: readonly number[], [atY = 0, ...y]: readonly number[]): boolean {
   return atX === atY && same(x, y);
 }

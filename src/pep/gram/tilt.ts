@@ -30,8 +30,8 @@ class Sum {
   }
 }
 
-const along = (row: readonly number[], v: ReadonlyMap<number, number>): Sum =>
-  row.reduce((sum, coefficient, i) => sum.add(coefficient * (v.get(i) ?? 0)), new Sum());
+const along = (gramVector: readonly number[], v: ReadonlyMap<number, number>): Sum =>
+  gramVector.reduce((sum, coefficient, i) => sum.add(coefficient * (v.get(i) ?? 0)), new Sum());
 
 /**
  * Tests whether replacing f and h by f + <c, x - x*> and h - <c, x - x*> leaves every form unchanged. Then the gradient

@@ -1,6 +1,6 @@
 /**
  * Factors the optimal Gram matrix of a performance estimation problem (PEP) into concrete points and gradients. In the
- * PEP, each of these is a row of coefficients over the basis of that matrix.
+ * PEP, each of these is a `GramVector`.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -23,8 +23,8 @@ const FAR = 1e-7;
 
 /** The vectors and function values of a solution, in as many coordinates as its rank. */
 export interface SolutionCoordinates {
-  /** Returns the vector of a row of coefficients. */
-  vectorOf(row: readonly number[]): number[];
+  /** Returns the concrete value of a Gram vector. */
+  vectorOf(gramVector: readonly number[]): number[];
   found(of: UnknownFunction): NumericPoint[];
 }
 
@@ -35,9 +35,9 @@ export function coordinatesOf(pep: FormulatedPep, solution: Solution): SolutionC
   const { order } = sdp;
   const basis = triangularized(factorOf(gram, order));
   const dim = basis[0]?.length ?? 0;
-  const vectorOf = (row: readonly number[]): number[] => {
+  const vectorOf = (gramVector: readonly number[]): number[] => {
     const x = new Array<number>(dim).fill(0);
-    row.forEach((coefficient, i) => {
+    gramVector.forEach((coefficient, i) => {
       const vector = basis[position.get(i) ?? -1];
       if (vector) for (let j = 0; j < dim; j++) x[j] += coefficient * vector[j];
     });

@@ -1,8 +1,8 @@
 /**
  * Constructs a function that attains a worst case, simplifies it, and confirms it by running the method.
  *
- * The input is a performance estimation problem (PEP, `FormulatedPep`) with its optimal Gram matrix. The function interpolates
- * the points of that solution, and is an instance of a scenario in `scenarios/worst`.
+ * The input is a performance estimation problem (PEP) with its optimal Gram matrix. The function interpolates the
+ * points of that solution, and is an instance of a scenario in `scenarios/worst`.
  */
 
 import { DefinitionError, InstanceError, UnsupportedError } from '../../common/errors.js';
@@ -141,7 +141,7 @@ function withoutTestCase(
   underTest: TheoremUnderTest,
   pep: FormulatedPep,
   { scenario, instance }: NamedInstance,
-  vectorOf: (row: readonly number[]) => number[],
+  vectorOf: (gramVector: readonly number[]) => number[],
 ): WorstFunction {
   const { functions } = pep;
   const built = scenarioNamed(underTest.library, scenario, 'worst function').build(instance) as Problem;
@@ -164,7 +164,10 @@ function runDirectly({ sides }: FormulatedPep, problem: Problem, noise: Noise | 
 }
 
 /** Returns the noise, or the oracle errors, that the worst case has chosen. */
-function noiseOf({ noise, inexact }: Functions, vectorOf: (row: readonly number[]) => number[]): Noise | undefined {
+function noiseOf(
+  { noise, inexact }: Functions,
+  vectorOf: (gramVector: readonly number[]) => number[],
+): Noise | undefined {
   if (noise instanceof NoNoise) return noise.noise;
   if (noise === 'sampled') return { facts: {}, sampling: 'uniform' };
   return inexact && { facts: {}, inexact: inexact.replay(vectorOf) };

@@ -1,7 +1,4 @@
-/**
- * Names what goes wrong in an ablation, in a few words. An ablation removes one assumption or condition from a theorem,
- * and shows with a counterexample that the claim then fails.
- */
+/** Names what goes wrong in an ablation, in a few words. */
 
 import { numeralValue } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';

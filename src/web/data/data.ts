@@ -1,7 +1,6 @@
 /**
- * The types of the JSON data that the report's web page reads. An ablation is a theorem with one assumption removed, a
- * mutant is a deliberately wrong variant of a theorem that the tests should refute, and a demonstration is an
- * experiment that measures a theorem's rate.
+ * The types of the JSON data that the report's web page reads. A demonstration is an experiment that measures a
+ * theorem's rate.
  */
 
 import type { Area } from '../../api/catalog/areas.js';

@@ -1,7 +1,6 @@
 /**
- * Builds the English sentence that states the hypotheses and the method before the formula of a claim. An ablation is a
- * counterexample to the theorem with one hypothesis removed. Each piece of the sentence records in `drops` which
- * hypothesis it states, so that the page can link the piece to its ablation.
+ * Builds the English sentence that states the hypotheses and the method before the formula of a claim. Each piece of
+ * the sentence records in `drops` which hypothesis it states, so that the page can link the piece to its ablation.
  */
 
 import { toLatex } from '../../api/formulas.js';

@@ -1,7 +1,6 @@
 /**
  * Builds everything that the report's page shows about one theorem; data.ts describes the fields. The verdict is the
- * result of checking the theorem. A mutant is a deliberately wrong variant that the check should refute. An ablation is
- * a counterexample to the theorem without the hypothesis `drops`. An extreme is a claim about the exact worst case.
+ * result of checking the theorem. An extreme is a claim about the exact worst case.
  */
 
 import { mathml } from '../../common/mathml.js';

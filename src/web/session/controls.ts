@@ -1,8 +1,4 @@
-/**
- * Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. A test
- * case, of type `TestCase`, is a problem instance together with values for the theorem's parameters. A `TheoremUnderTest` is the
- * theorem under test.
- */
+/** Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. */
 
 import { compile } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';

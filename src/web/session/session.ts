@@ -1,7 +1,6 @@
 /**
- * Runs the test cases of the page's interactive figures. A test case is a problem instance with values for the
- * theorem's parameters; testCaseGroup.ts lists their kinds. A control is a slider for one of these numbers, and a sweep
- * repeats the test case along the range of one control.
+ * Runs the test cases of the page's interactive figures. testCaseGroup.ts lists the kinds of test cases. A control is a
+ * slider for one number of a test case, and a sweep repeats the test case along the range of one control.
  */
 
 import { type Series, seriesOf } from '../../api/seriesData.js';

@@ -1,7 +1,6 @@
 /**
- * Lists the test cases that the page offers for a theorem. A test case is a problem instance, drawn from a family of
- * problems (a scenario), with values for the theorem's parameters. An ablation is the theorem with one assumption
- * removed. testCaseGroup.ts explains the kinds 'fits', 'attains', 'drops' and 'lacks'.
+ * Lists the test cases that the page offers for a theorem. testCaseGroup.ts explains the kinds 'fits', 'attains',
+ * 'drops' and 'lacks'.
  */
 
 import { type Series, seriesOf } from '../../api/seriesData.js';

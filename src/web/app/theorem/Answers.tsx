@@ -2,8 +2,7 @@
  * The three questions at the top of a theorem's page: whether the claim is true, whether it is tight, and what breaks
  * it.
  *
- * An ablation is a counterexample to the claim once one assumption is removed. The ablations are in
- * `theorem.counterexamples`, and the figure's test case for the i-th has the key `drops i`.
+ * The ablations are in `theorem.counterexamples`, and the figure's test case for the i-th has the key `drops i`.
  */
 
 import type { ComponentChildren } from 'preact';

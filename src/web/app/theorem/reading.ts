@@ -48,7 +48,7 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
           ? ''
           : `at ${index} = ${numberText(row)}`;
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
-  const target = SUBJECTS[measured.statistic];
+  const quantity = QUANTITIES[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
   if (is === '<=>') {
     const at = truthText(measured.values[measured.values.length - 1] !== 0);
@@ -62,17 +62,17 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
       : describe(holding('Both sides agree'), agreementText(Boolean(measured.lower), worst.ratio));
   if (isViolated && unmeetable)
     return describe('Violated', `The bound is negative${ending(violated)}, so it cannot hold.`);
-  if (isViolated) return describe('Violated', `${target} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isViolated) return describe('Violated', `${quantity} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
-    return describe(holding('Attained'), `${target} reaches exactly the bound${ending(worst.at)}.`);
+    return describe(holding('Attained'), `${quantity} reaches exactly the bound${ending(worst.at)}.`);
   return describe(
     holding('Holds on this run'),
-    `${target} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
+    `${quantity} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
   );
 }
 
 /** Names the statistic of the runs that is compared with the bound. */
-const SUBJECTS = {
+const QUANTITIES = {
   'single-run': 'It',
   'worst-run': 'The worst run',
   mean: 'The mean',
