@@ -8,7 +8,7 @@ import { type Entry, TestRunner } from '../src/simulation/testRunner.js';
 import type { Theorem } from '../src/simulation/theorem.js';
 import { completeTestCase } from '../src/simulation/userTestCase.js';
 import { testClaim } from '../src/testing/testClaim.js';
-import { theorem as parseTheorem, withTestRanges } from '../src/theorem/theorem.js';
+import { theorem as parseTheorem, specOf } from '../src/theorem/theorem.js';
 
 import { library } from './support/library.js';
 import { everyNth } from './support/nightly.js';
@@ -98,7 +98,9 @@ function drawCases(underTest: TheoremUnderTest): Entry[] {
 
 /** The indices of the true claims that are violated on test cases from other test ranges. */
 function violatedClaims(id: string, theorem: Theorem, testRanges: Record<string, string>): number[] {
-  const underTest = theoremUnderTest(id, withTestRanges(theorem, testRanges), library);
+  const spec = specOf(theorem)!;
+  const widened = parseTheorem({ ...spec, testRanges: { ...spec.testRanges, ...testRanges } });
+  const underTest = theoremUnderTest(id, widened, library);
   const pool = drawCases(underTest);
   const runner = new TestRunner(underTest, 1, EFFORT);
   return underTest.theorem.claims.flatMap((claim, index) =>

@@ -153,12 +153,6 @@ const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();
 /** Returns the definition that a theorem was made from, unless it was derived from another theorem. */
 export const specOf = (defined: Theorem): TheoremSpec<Rules> | undefined => specs.get(defined);
 
-/** Defines a theorem again, with some test ranges replaced. They must lie within its hypotheses. */
-export function withTestRanges(original: Theorem, testRanges: Rules): Theorem {
-  const spec = specs.get(original)!;
-  return theorem({ ...spec, testRanges: { ...spec.testRanges, ...testRanges } });
-}
-
 /** `attainedAt` promises that this multiple of the bound is refuted. */
 const ATTAINED = 0.999;
 

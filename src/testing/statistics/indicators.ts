@@ -48,11 +48,6 @@ export class Tally implements SampledClaim {
     );
   }
 
-  /** Tests the same counts against another delta, so that a mutant needs no new runs. */
-  against(delta: number): Tally {
-    return new Tally(delta, this.runs, this.hits);
-  }
-
   /** Uses Clopper-Pearson limits. An indicator is bounded, so a sample without any occurrence is informative. */
   assess(rho: number): Assessment {
     const { runs, hits, delta } = this;

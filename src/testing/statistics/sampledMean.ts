@@ -90,13 +90,6 @@ export class SampledMean implements SampledClaim {
     return this.sides[logs.indexOf(Math.max(...logs))]?.suspect ?? 'nothing';
   }
 
-  /** Tests the same values against another bound, so that a mutant needs no new runs. */
-  against(bound: number): SampledMean {
-    const cell = new SampledMean({ ...this.claim, bound });
-    for (const x of this.values) cell.add(x);
-    return cell;
-  }
-
   /**
    * Returns distribution-free confidence limits in units of the bound: the bounds that betting rejects at level 1e-3.
    * An unbounded measure has no such upper limit, and a signed one has neither limit.

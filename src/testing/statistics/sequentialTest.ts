@@ -91,8 +91,3 @@ function indexOfLargest(values: readonly number[]): number {
   });
   return best;
 }
-
-/** The same runs against other bounds, bound / factor for each cell: mutants of a bound need no new runs. */
-export function rescaled(cells: readonly SampledMean[], factors: readonly number[]): SampledMean[] {
-  return cells.map((cell, i) => cell.against(cell.claim.bound / factors[i]!));
-}

@@ -57,11 +57,6 @@ describe('Tally', () => {
     expect(new Tally(1e-6, 1e9, 1200).logE()).toBeGreaterThan(10);
   });
 
-  it('takes another delta without new runs', () => {
-    const tally = new Tally(0.1, 1000, 57);
-    expect(tally.against(0.05).logE()).toBe(new Tally(0.05, 1000, 57).logE());
-  });
-
   it('refuses delta = 0, which is a claim about every run', () => {
     expect(() => new Tally(0)).toThrow('claim about every run');
   });

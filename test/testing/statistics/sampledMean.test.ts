@@ -4,7 +4,7 @@ import { type Stream, stream } from '../../../src/numerics/random.js';
 import { looks } from '../../../src/simulation/samplingSchedule.js';
 import type { MeanClaim } from '../../../src/testing/statistics/claim.js';
 import { SampledMean } from '../../../src/testing/statistics/sampledMean.js';
-import { rescaled, testExpectation } from '../../../src/testing/statistics/sequentialTest.js';
+import { testExpectation } from '../../../src/testing/statistics/sequentialTest.js';
 import { type LawName, laws } from './laws.js';
 
 fc.configureGlobal({ seed: 1 });
@@ -30,39 +30,11 @@ function verdict(claim: Partial<MeanClaim>, draw: (rng: Stream) => number, cap =
 }
 
 const positive = fc.double({ min: 1e-3, max: 1e3, noNaN: true });
-const claims: fc.Arbitrary<Partial<MeanClaim>> = fc.record({
-  is: fc.constantFrom('<=', '>=', '='),
-  bound: positive,
-  margin: fc.constantFrom(0, 0.02),
-  floor: fc.constantFrom(0, 1e-12),
-  knowledge: fc.oneof(
-    positive.map((most) => ({ range: [0, 1e3 + most] as const })),
-    fc.constant({ range: [0, Infinity] as const }),
-    positive.map((secondMoment) => ({ secondMoment })),
-    positive.map((variance) => ({ variance })),
-  ),
-});
 const measured = fc
   .array(fc.integer({ min: 0, max: 1e6 }), { minLength: 1, maxLength: 100 })
   .map((xs) => xs.map((x) => x / 1e3));
 
 describe('SampledMean', () => {
-  it('gives a mutant, by rescaling, what the mutant gets from the same runs', () => {
-    fc.assert(
-      fc.property(claims, measured, positive, (claim, xs, factor) => {
-        const cell = new SampledMean(claim);
-        const fresh = new SampledMean({ ...claim, bound: claim.bound! / factor });
-        for (const x of xs) {
-          cell.add(x);
-          fresh.add(x);
-        }
-        const [mutant] = rescaled([cell], [factor]);
-        expect(mutant!.logE()).toBe(fresh.logE());
-        expect(mutant!.assess(0)).toEqual(fresh.assess(0));
-      }),
-    );
-  });
-
   it('measures means in units of the bound', () => {
     fc.assert(
       fc.property(positive, measured, (bound, xs) => {
