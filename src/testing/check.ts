@@ -2,8 +2,7 @@
  * Runs all stages of a check on one theorem, and assembles the verdict.
  *
  * The stages are validation, units, random tests, worst case, certificate, proof, adversarial search and mutation
- * tests. The subject is the theorem under test with its library of scenarios, and the pool is its list of random test
- * cases. A `Violation` is a confirmed violation, from which the counterexample is built.
+ * tests. The pool is the theorem's list of random test cases.
  */
 
 import { notationField } from '../language/print/notation.js';
@@ -161,7 +160,7 @@ function checkStages(
   const { seed = 1, level = 'default', runs, displayName = id, now = () => 0, onStage, maxConstant } = options;
   const effort = effortOf(options);
   const stages: Partial<Record<Stage, StageOutcome>> = { validation: 'holds' };
-  const why: Partial<Record<Stage, string>> = { ...theorem.skipReasons };
+  const why: Partial<Record<Stage, string>> = {};
   const finish = (stage: Stage, result: { readonly outcome: StageOutcome; readonly why?: string }): void => {
     stages[stage] = result.outcome;
     if (result.why) why[stage] ??= result.why;

@@ -2,10 +2,7 @@
  * Defines a theorem: checks its fields and formulas, and assembles what the engines (testing, performance estimation
  * and proofs) run. theoremSpec.ts describes the fields.
  *
- * A "mutant" is a deliberately false variant of a claim, which the tests must refute. An "ablation" drops a hypothesis
- * or changes the method, and the claim must then fail. The "subject" (subject.ts) is what the theorem is about: runs of
- * a method, given data, or an experiment. "Auxiliary" symbols were not written by the author, but added while
- * completing the definition.
+ * "Auxiliary" symbols were not written by the author, but added while completing the definition.
  */
 
 import { BoundlabError, DefinitionError, formatValue } from '../common/errors.js';
@@ -155,12 +152,6 @@ const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();
 
 /** Returns the definition that a theorem was made from, unless it was derived from another theorem. */
 export const specOf = (defined: Theorem): TheoremSpec<Rules> | undefined => specs.get(defined);
-
-/** Defines a theorem again, with some test ranges replaced. They must lie within its hypotheses. */
-export function withTestRanges(original: Theorem, testRanges: Rules): Theorem {
-  const spec = specs.get(original)!;
-  return theorem({ ...spec, testRanges: { ...spec.testRanges, ...testRanges } });
-}
 
 /** `attainedAt` promises that this multiple of the bound is refuted. */
 const ATTAINED = 0.999;
@@ -389,7 +380,6 @@ class TheoremBuilder {
       mutants,
       ablations,
       demo: spec.demo,
-      skipReasons: spec.skipReasons ?? {},
     };
   }
 

@@ -1,8 +1,7 @@
 /**
  * The fields of a theorem: their TypeScript types, and the checks that validate them at run time.
  *
- * A "mutant" is a deliberately false variant of a claim, which the tests must refute. A `Check` returns undefined for a
- * valid value, and otherwise a description of what was expected.
+ * A `Check` returns undefined for a valid value, and otherwise a description of what was expected.
  */
 
 import { type Check, code, either, formula, listOf, number, record, recordOf, text } from '../common/validateFields.js';
@@ -14,7 +13,7 @@ import type { Measure } from '../simulation/measure.js';
 import type { ConfiguredMethod, MethodText } from '../simulation/method.js';
 import type { Proof, ProofCase } from '../simulation/proof.js';
 import { parseStanding } from '../simulation/standing.js';
-import type { ArbitrarySequence, ReasonedLine, Theorem, UpperBound } from '../simulation/theorem.js';
+import type { ArbitrarySequence, ReasonedLine, UpperBound } from '../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
 
@@ -175,8 +174,6 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   readonly examples?: TestCases<P>;
   /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
   readonly demo?: DemoSpec | readonly DemoSpec[];
-  /** The reason why a stage of the check does not apply, if the engine cannot infer it. */
-  readonly skipReasons?: Theorem['skipReasons'];
 }
 
 const formulas = recordOf(formula, 'a formula');
@@ -269,7 +266,6 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   falseClaims: recordOf(either(text, record, ''), 'who published it'),
   examples: evidence,
   demo: either(record, listOf(record, ''), '{ on, sweep, exponent }, or a list of these'),
-  skipReasons: record,
   ...CLAIM_FIELDS,
 };
 

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import type * as Entry from '../../src/index.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../../src/pep/gram/sdpa.js';
+import { fromSdpa } from '../support/fromSdpa.js';
 
 const { ask, bestRate, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry =
   await import(createRequire(import.meta.url).resolve('boundlab'));
@@ -52,7 +52,7 @@ describe('worstCase', () => {
 
   it('rejects invalid options and theorems without a PEP', () => {
     expect(() => worstCase(ID, { steps: 0 })).toThrow(InstanceError);
-    expect(() => worstCase(ID, { horizon: 2 } as never)).toThrow(/Did you mean "steps"/);
+    expect(() => worstCase(ID, { horizon: 2 } as never)).toThrow(/unknown field "horizon"/);
     expect(() => worstCase('adaptive/adagrad-diagonal-regret', { steps: 2 })).toThrow(UnsupportedError);
   });
 });

@@ -9,13 +9,12 @@ import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { startChromium } from '../../src/api/node/browser.js';
 import { mathml } from '../../src/common/mathml.js';
 import { mathText } from '../../src/common/mathText.js';
 import { stream } from '../../src/numerics/random.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { boundlab } from '../cli/boundlab.js';
-import { hasChromium } from '../support/chromium.js';
+import { hasChromium, startChromium } from '../support/browser.js';
 import { byRun, everyNth } from '../support/nightly.js';
 import {
   BROKEN_WORDS,
@@ -89,7 +88,7 @@ const file = join(folder, 'handbook.html');
 const address = pathToFileURL(file).href;
 const site = join(folder, 'site');
 
-const browser = hasChromium('the report in a browser') ? await startChromium('the test of the report') : undefined;
+const browser = hasChromium('the report in a browser') ? await startChromium() : undefined;
 
 /** All tests share one page, because loading it takes longer than most tests. */
 let page: Page;
@@ -139,11 +138,9 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/ask?q', '.theorems'],
   ['#/ask', 'textarea'],
   ['#/known', '.known b'],
-  ['#/handout', '.handout article svg'],
   ['#/schedules', '.editor svg'],
   ['#/false', '.false-claims'],
   ['#/rates', '.rate-figures svg'],
-  ['#/notebook', '.notebook table'],
   ['#/', '.cards'],
 ];
 
@@ -172,8 +169,8 @@ async function isInView(locator: Locator): Promise<boolean> {
 }
 
 const VIEWS = [
-  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false', '#/notebook/09-which-schedule'],
-  ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`, `#/handout?of=${EXACT}`],
+  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false'],
+  ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`],
 ];
 
 /** For views that resemble an earlier one, the parts that differ. */
@@ -354,27 +351,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     expect(await page.evaluate(movedBy('.hero input[type=range]', others, steps))).toEqual([]);
   });
 
-  it('8. has a lecture mode of 1280 x 720 with claim, formula, figure and controls, in an 18-pixel font', async () => {
-    await open(`#/theorem/${EXACT}`, { width: 1280, height: 720 });
-    await page.locator('.stage svg').waitFor();
-    await page.keyboard.press('p');
-    for (const part of ['h1', '.formula math', '.stage svg', '.stage input[type=range]', '.stage .verdict p'])
-      await soon(() => isInView(page.locator(part).first()), part).toBe(true);
-    expect(await page.evaluate<number>('document.documentElement.scrollHeight')).toBeLessThanOrEqual(720);
-    const small = await page.evaluate<string[]>(`[...document.querySelectorAll('main *')].flatMap((one) => {
-      const isText = [...one.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
-      const isSeen = one.checkVisibility() && one.getBoundingClientRect().width > 1;
-      // Exponents are smaller than what they stand on.
-      const isScript = one.closest('msup > :not(:first-child), msub > :not(:first-child), msubsup > :not(:first-child)');
-      return isText && isSeen && !isScript && parseFloat(getComputedStyle(one).fontSize) < 18 ? [one.textContent] : [];
-    })`);
-    expect(small).toEqual([]);
-    await picture('lecture');
-    await page.keyboard.press('Escape');
-    await page.locator('.answers').waitFor();
-  });
-
-  it('9. prints as a handout, with claim, symbols, answers and figure on page one', async () => {
+  it('9. prints with claim, symbols, answers and figure on page one', async () => {
     // A4 without its margins, at 96 dots an inch.
     const [width, height] = [688, 1017];
     await open(`#/theorem/${EXACT}`, { width, height });
@@ -762,7 +739,6 @@ describe.skipIf(!browser)('links from other versions', () => {
   it.each([
     ['#/theorem/gd/convex-last-iterate', 'This theorem is not here'],
     [`#/theorem/${EXACT}?on=gone&claim=77&seed=x&parameters.gone=1`, HEADLINE],
-    ['#/notebook/gone', 'Notebooks'],
     ['#/schedules?p=gone&y=1.2&lr=x', 'Draw a schedule'],
     ['#/gone/for/ever?h=x&f=gone', 'Break a theorem'],
   ])('%s leads to "%s"', async (hash, title) => {
@@ -809,7 +785,7 @@ describe.skipIf(!browser)('schedules', () => {
 });
 
 describe.skipIf(!browser)('the book', () => {
-  it('goes from question to question, in our order or a survey’s, and prints what is ticked', async () => {
+  it('goes from question to question, in our order or a survey’s', async () => {
     await open('#/known');
     const book = page.locator('#book');
     const chapter = book.locator('.contents button').last();
@@ -818,33 +794,12 @@ describe.skipIf(!browser)('the book', () => {
     expect(await book.locator('.leads').count()).toBeGreaterThan(0);
     await book.getByRole('radio', { name: 'Wang and Choromanska 2025' }).check();
     expect(await book.locator('.leads a').count()).toBeGreaterThan(0);
-    await book.getByRole('radio', { name: 'Our order' }).check();
-    await book.locator('.contents button').first().click();
-    for (const i of [0, 1]) await book.getByRole('checkbox').nth(i).check();
-    await book.getByRole('link', { name: 'Handout of 2' }).click();
-    await page.locator('.handout article svg').first().waitFor();
-    await page.emulateMedia({ media: 'print' });
-    expect(await page.locator('article:has(.claim):has(svg):visible').count()).toBe(2);
-    expect(await page.locator(':is(.mast, .skip, main > :not(article)):visible').count()).toBe(0);
-    await picture('handout');
   });
 
   it('leads from a theorem to the next', async () => {
     await open(`#/theorem/${EXACT}`);
     await page.locator('.neighbours a[rel=next]').click();
     await soon(() => page.url()).not.toContain(EXACT);
-  });
-});
-
-describe.skipIf(!browser)('a notebook', () => {
-  it('is shown with folded code, and links to its theorems and back', async () => {
-    await open('#/notebook/01-gradient-descent', DESKTOP, '.notebook img');
-    const notebook = page.locator('.notebook');
-    await notebook.locator('img').first().waitFor();
-    expect(await notebook.locator('details pre').first().isVisible()).toBe(false);
-    await notebook.locator(`a[href="#/theorem/${EXACT}"]`).first().click();
-    await page.locator('.answers').waitFor();
-    expect(await page.getByRole('link', { name: 'Gradient descent: three classes' }).count()).toBe(1);
   });
 });
 

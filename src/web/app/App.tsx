@@ -3,12 +3,10 @@
 import { useEffect } from 'preact/hooks';
 import type { FirstData, ReportData } from '../data/data.js';
 import { AskPage } from './ask/AskPage.js';
-import { HandoutPage } from './book/HandoutPage.js';
 import { FalsePage } from './FalsePage.js';
 import { FrontPage } from './front/FrontPage.js';
 import { KnownPage } from './known/KnownPage.js';
 import { Masthead } from './Masthead.js';
-import { NotebookPage } from './notebook/NotebookPage.js';
 import { RatesPage } from './Rates.js';
 import { useReachable } from './reachable.js';
 import { hashOf, type Route, useRoute } from './route.js';
@@ -19,7 +17,7 @@ import { TheoremPage } from './theorem/TheoremPage.js';
 interface Props {
   readonly first: FirstData;
   /**
-   * The lists of theorems, rates and notebooks. They are undefined until they have been decompressed, whereas `first`
+   * The lists of theorems and rates. They are undefined until they have been decompressed, whereas `first`
    * has the little that the first screen needs.
    */
   readonly data?: ReportData;
@@ -78,14 +76,10 @@ function Page({ first, data, route: { view, id, query } }: Props & { readonly ro
       return <SchedulePage data={data} query={query} />;
     case 'false':
       return <FalsePage data={data} />;
-    case 'handout':
-      return <HandoutPage data={data} query={query} />;
-    case 'notebook':
-      return <NotebookPage data={data} id={id} />;
   }
 }
 
-function titleOf({ theorems, notebooks }: ReportData, { view, id }: Route): string {
+function titleOf({ theorems }: ReportData, { view, id }: Route): string {
   const theorem = theorems.find((one) => one.id === id);
   const names = {
     front: '',
@@ -95,8 +89,6 @@ function titleOf({ theorems, notebooks }: ReportData, { view, id }: Route): stri
     rates: 'Reproduced rates',
     schedules: 'Draw a schedule',
     false: 'Known false claims',
-    handout: 'Handout',
-    notebook: notebooks.find(({ name }) => name === id)?.title ?? 'Notebooks',
   };
   const name = theorem?.title ?? names[view];
   return name ? `${name}. boundlab` : 'boundlab: executable theorems of optimization';

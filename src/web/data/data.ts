@@ -1,7 +1,6 @@
 /**
- * The types of the JSON data that the report's web page reads. An ablation is a theorem with one assumption removed, a
- * mutant is a deliberately wrong variant of a theorem that the tests should refute, and a demonstration is an
- * experiment that measures a theorem's rate.
+ * The types of the JSON data that the report's web page reads. A demonstration is an experiment that measures a
+ * theorem's rate.
  */
 
 import type { Area } from '../../api/catalog/areas.js';
@@ -36,8 +35,6 @@ export interface ReportData extends FirstData {
   readonly orders: readonly OrderEntry[];
   /** The stored results of the demonstrations. */
   readonly rates: readonly RateEntry[];
-  /** The notebooks, without their contents. */
-  readonly notebooks: readonly Omit<RenderedNotebook, 'html'>[];
 }
 
 /** The figure of one demonstration, with its caption. */
@@ -72,15 +69,6 @@ export interface AnswerEntry {
   readonly theorems: readonly string[];
   /** What the theorems leave open. */
   readonly but?: string;
-}
-
-/** A notebook as HTML. */
-export interface RenderedNotebook {
-  readonly name: string;
-  readonly title: string;
-  /** The ids of the theorems that it mentions. */
-  readonly theorems: readonly string[];
-  readonly html: string;
 }
 
 /** Bounds on the gap for several methods, with normalized constants. */

@@ -26,7 +26,7 @@ const SAME = 1e-5;
  */
 export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnswer): FigureReading {
   const { worst, violated, unmeetable } = reading;
-  const { is, index, quantifier, measured, at } = series;
+  const { is, index, measured, at } = series;
   const isOutside = dropped.length > 0;
   const isViolated = violated !== undefined;
   // If the reader has removed an assumption (a test case 'drops ...'), the page already shows which. The ids of
@@ -48,12 +48,8 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
           ? ''
           : `at ${index} = ${numberText(row)}`;
   const ending = (row: number): string => (after(row) ? `, ${after(row)}` : '');
-  const target = SUBJECTS[measured.statistic];
+  const quantity = QUANTITIES[measured.statistic];
   const holding = (word: string): string => (isOutside ? 'Still true' : word);
-  if (quantifier === 'rate')
-    return isViolated
-      ? describe('Violated', 'It falls more slowly than claimed.')
-      : describe('Holds on this run', 'It falls at least as fast as claimed.');
   if (is === '<=>') {
     const at = truthText(measured.values[measured.values.length - 1] !== 0);
     return isViolated
@@ -66,17 +62,17 @@ export function readingOf({ series, axis, reading, dropped, testCase }: LiveAnsw
       : describe(holding('Both sides agree'), agreementText(Boolean(measured.lower), worst.ratio));
   if (isViolated && unmeetable)
     return describe('Violated', `The bound is negative${ending(violated)}, so it cannot hold.`);
-  if (isViolated) return describe('Violated', `${target} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
+  if (isViolated) return describe('Violated', `${quantity} ${brokenText(worst.ratio, is)}${ending(worst.at)}.`);
   if (worst.ratio >= ATTAINED)
-    return describe(holding('Attained'), `${target} reaches exactly the bound${ending(worst.at)}.`);
+    return describe(holding('Attained'), `${quantity} reaches exactly the bound${ending(worst.at)}.`);
   return describe(
     holding('Holds on this run'),
-    `${target} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
+    `${quantity} ${closenessText(worst.ratio, is)}${worst.ratio <= 0 ? '' : ending(worst.at)}.`,
   );
 }
 
 /** Names the statistic of the runs that is compared with the bound. */
-const SUBJECTS = {
+const QUANTITIES = {
   'single-run': 'It',
   'worst-run': 'The worst run',
   mean: 'The mean',
