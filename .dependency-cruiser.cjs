@@ -8,8 +8,8 @@ const LAYERS = [
   'problems',
   'simulation',
   'library',
-  'theorem',
   'testing',
+  'theorem',
   'reproduce',
   'pep',
   'proofs',
@@ -105,6 +105,12 @@ module.exports = {
       'The proof checker imports nothing of the search, the SDP solver or the export to Lean.',
       { path: '^src/proofs/checker/' },
       { path: '^src/(proofs|pep|testing|numerics/sdp)/', pathNot: '^src/proofs/checker/' },
+    ),
+    forbid(
+      'proofs-read-the-statement',
+      'Proofs and worst cases use the hypotheses as they were written, and nothing that approximates them for sampling.',
+      { path: '^src/(proofs|pep)/' },
+      { path: '^src/(theorem|testing/proposals)/|^src/language/ir/(intervals|solveInequality)[.]ts$' },
     ),
     forbid(
       'plots-take-plain-data',

@@ -13,6 +13,7 @@ import { bindParameters, definedParameters } from '../simulation/bindParameters.
 import { inEngineSymbols, parameterText } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { withParameters } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
@@ -131,5 +132,5 @@ function withUnknownParameters(theorem: Theorem, id: string, set: NonNullable<As
       advice: didYouMean(missing, names).trim() || `Its parameters are: ${names.join(', ') || 'none'}.`,
     });
   const unknowns = Object.fromEntries(requested.map((name) => [name, { kind: 'formula', formula: UNKNOWN } as const]));
-  return requested.length > 0 ? { ...theorem, parameters: { ...theorem.parameters, ...unknowns } } : theorem;
+  return requested.length > 0 ? withParameters(theorem, unknowns) : theorem;
 }

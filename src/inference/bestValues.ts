@@ -12,6 +12,7 @@ import { UNKNOWN } from '../language/ir/solve.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import { withParameters } from '../simulation/theorem.js';
 import type { ResultCache } from './cache.js';
 import { type Question, questionOf, unitOfUnknown } from './query.js';
 import { SampleSpace } from './samplePoints.js';
@@ -52,10 +53,7 @@ export function parameterQuestion(original: TheoremUnderTest, index: number, ope
     } as const;
     const ranges = Object.fromEntries(names.map((name) => [name, { ...range, high: highOf(name) }]));
     const { id, theorem, library } = original;
-    return questionOf(
-      theoremUnderTest(id, { ...theorem, parameters: { ...theorem.parameters, ...ranges } }, library),
-      index,
-    ).underTest;
+    return questionOf(theoremUnderTest(id, withParameters(theorem, ranges), library), index).underTest;
   };
   const underTest = within(() => literal(MAX_MULTIPLE));
   const { units } = new SampleSpace(underTest, underTest.theorem.claims[index], { unknowns: names });
@@ -78,6 +76,6 @@ export function withParameter(
   parameter: string,
   formula: Expr,
 ): TheoremUnderTest {
-  const parameters = { ...theorem.parameters, [parameter]: { kind: 'formula', formula } as const };
-  return theoremUnderTest(id, { ...theorem, parameters }, library);
+  const parameters = { [parameter]: { kind: 'formula', formula } as const };
+  return theoremUnderTest(id, withParameters(theorem, parameters), library);
 }

@@ -16,6 +16,7 @@ import { answer } from '../pep/worstCase.js';
 import { checkClaim, proveClaim } from '../proofs/prove.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim, ParameterRule } from '../simulation/theorem.js';
+import { withParameters } from '../simulation/theorem.js';
 import type { Answer, AnswerCheck } from './answer.js';
 import { featureSets, sumOf } from './features.js';
 import type { Question } from './query.js';
@@ -109,7 +110,8 @@ export function stated({ underTest, claim }: Question, right: Expr, where: Answe
       ? [name, { kind: 'formula', formula: literal(low) }]
       : [name, { ...rule, low: literal(low), high: literal(high), hypothesis: undefined }];
   });
-  return theoremUnderTest(id, { ...theorem, claims, parameters: Object.fromEntries(parameters) }, library);
+  const changes = parameters.filter(([name, rule]) => rule !== theorem.parameters[name]);
+  return theoremUnderTest(id, { ...withParameters(theorem, Object.fromEntries(changes)), claims }, library);
 }
 
 /**

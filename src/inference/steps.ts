@@ -17,6 +17,7 @@ import { formulateTerms, worstTerm } from '../pep/worstCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { parameterFormula } from '../simulation/method.js';
 import type { ParameterRule } from '../simulation/theorem.js';
+import { withParameters } from '../simulation/theorem.js';
 import type { SlopedValue } from './descend.js';
 import type { OpenParameter } from './unknown.js';
 
@@ -53,8 +54,8 @@ export class StepsOfChoice {
       (underTest, one) => (one.eachStep ? withSteps(underTest, one.name, piecewise(namesOf(one))) : underTest),
       original,
     );
-    const parameters = { ...theorem.parameters, ...Object.fromEntries(this.names.map((name) => [name, UNRESTRICTED])) };
-    this.underTest = theoremUnderTest(id, { ...theorem, parameters }, library);
+    const parameters = Object.fromEntries(this.names.map((name) => [name, UNRESTRICTED]));
+    this.underTest = theoremUnderTest(id, withParameters(theorem, parameters), library);
   }
 
   /** Returns the worst case and its gradient. The value is infinite if the PEP cannot be solved. */

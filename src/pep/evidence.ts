@@ -10,9 +10,10 @@ import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
 import { inUserSymbols } from '../language/print/notation.js';
 import type { Sdp } from '../numerics/sdp/sdp.js';
-import { auxiliaryValues } from '../simulation/describe.js';
+import { derivedValues } from '../simulation/describe.js';
 import type { Level } from '../simulation/effort.js';
 import type { TestCase, TheoremUnderTest } from '../simulation/experiment.js';
+import { isOfFamily } from '../simulation/hypotheses.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import type { ExactRecord } from '../testing/verdict.js';
 import {
@@ -453,8 +454,8 @@ function recordOf(found: SolvedWorstCase): ExactRecord {
 }
 
 function locationOf({ theorem }: TheoremUnderTest, { horizon, symbols }: WorstCase): string {
-  const values = Object.entries({ ...inUserSymbols(symbols), ...auxiliaryValues(theorem, { ...symbols, T: horizon }) })
-    .filter(([symbol]) => symbol !== 'T' && !theorem.auxiliary?.parameters.includes(symbol))
+  const values = Object.entries({ ...inUserSymbols(symbols), ...derivedValues(theorem, { ...symbols, T: horizon }) })
+    .filter(([symbol]) => symbol !== 'T' && !isOfFamily(theorem, symbol))
     .map(([symbol, x]) => `${symbol} = ${Number(x.toPrecision(6))}`);
   return `after ${steps(horizon)}, with ${values.join(', ')}`;
 }

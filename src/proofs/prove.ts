@@ -154,10 +154,11 @@ function regionOf(
     ...timed.map(print),
     ...(usesHorizon && !isFixed && isUpToHorizon ? [`${rule.notation.counter} <= ${last}`] : []),
     ...texts,
-    ...statement.sequences.map(
-      ({ term, low, high, isBelowHigh }) =>
-        `${low ? `${print(low)} <=` : '0 <'} ${print(term)}${high ? ` ${isBelowHigh ? '<' : '<='} ${print(high)}` : ''}`,
-    ),
+    ...statement.sequences.map(({ term, lower, upper }) => {
+      const from = lower ? `${print(lower.value)} ${lower.isStrict ? '<' : '<='} ` : '';
+      const to = upper ? ` ${upper.isStrict ? '<' : '<='} ${print(upper.value)}` : '';
+      return from + print(term) + to;
+    }),
     ...exceptions,
   ];
 }

@@ -32,21 +32,24 @@ export function quantifiedText(claim: Claim): string {
 }
 
 /**
- * Returns the values of the author's symbols that auxiliary parameters define: R, or the first terms and the last term
+ * Returns the values of the author's symbols that a test case has no entry for: R, or the first terms and the last term
  * of a sequence eta_k.
  *
  * @param values - Constants and parameters by their symbols, including the horizon T.
  */
-export function auxiliaryValues(theorem: Theorem, values: Readonly<Record<string, number>>): Record<string, number> {
+export function derivedValues(theorem: Theorem, values: Readonly<Record<string, number>>): Record<string, number> {
   const { first = 0 } = theorem.notation ?? {};
   const steps = [...new Set([0, 1, 2, values.T - 1])].filter((k) => k >= 0 && k < Math.max(1, values.T));
-  const entries = Object.entries(theorem.auxiliary?.definitions() ?? {}).flatMap(([name, formula]) => {
-    const symbols = freeSymbols(formula);
-    if (!symbols.every((symbol) => symbol === COUNTER.symbol || symbol in values)) return [];
-    return symbols.includes(COUNTER.symbol)
-      ? steps.map((k) => [`${name}_${k + first}`, evaluate(formula, { ...values, k })] as const)
-      : [[name, evaluate(formula, values)] as const];
-  });
+  const families = theorem.proposals.families.map(({ name, formula }) => [name, formula] as const);
+  const entries = [...Object.entries(theorem.constantFormulas?.definitions() ?? {}), ...families].flatMap(
+    ([name, formula]) => {
+      const symbols = freeSymbols(formula);
+      if (!symbols.every((symbol) => symbol === COUNTER.symbol || symbol in values)) return [];
+      return symbols.includes(COUNTER.symbol)
+        ? steps.map((k) => [`${name}_${k + first}`, evaluate(formula, { ...values, k })] as const)
+        : [[name, evaluate(formula, values)] as const];
+    },
+  );
   return Object.fromEntries(entries);
 }
 

@@ -32,7 +32,7 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from './experiment.js';
-import { withHypothesesAsRanges } from './hypotheses.js';
+import { brokenIteration, describeHypothesis, isOfFamily, withHypothesesAsRanges } from './hypotheses.js';
 import { parameterFormula } from './method.js';
 import { missingOracle } from './missingOracles.js';
 import { choiceAt, integerAt, type NumericRange, positionArbitrary, valueAt } from './rangePositions.js';
@@ -45,7 +45,7 @@ import {
   satisfiesAll,
 } from './registry.js';
 import { simplerTestCases } from './simplerTestCases.js';
-import type { ParameterRule } from './theorem.js';
+import type { ParameterRule, Theorem } from './theorem.js';
 
 /** A combination of scenarios, one for each axis the theorem needs. */
 export interface ScenarioCombination {
@@ -549,8 +549,28 @@ export function* brokenConditions(
     if (floatField.toNumber(compile(divisor, floatField)(all)) === 0)
       yield { hypothesis: divisor, text: `the method divides by ${formulaText(divisor)} = 0` };
   }
+  yield* brokenFilters(theorem, scope as unknown as Record<string, number>);
+}
+
+/** Only a counterexample is tested against a hypothesis in the iterations after this one. */
+const LAST_FILTERED_ITERATION = 64;
+
+function* brokenFilters(theorem: Theorem, scope: Record<string, number>): Generator<BrokenHypothesis, undefined> {
+  for (const hypothesis of theorem.method ? theorem.statement.hypotheses : []) {
+    if (!hypothesis.forAllIterations) continue;
+    const formula = theorem.proposals.formulaOf(hypothesis);
+    if (brokenIteration(formula, scope, Math.min(scope.T, LAST_FILTERED_ITERATION)) !== undefined)
+      yield { hypothesis: formula, text: `"${describeHypothesis(theorem, hypothesis)}" false` };
+  }
   for (const condition of theorem.where) {
-    if (value(condition) !== 0) continue;
+    if (evaluate(condition, scope) !== 0) continue;
+    const stated = theorem.statement.hypotheses.find(
+      (hypothesis) => theorem.proposals.formulaOf(hypothesis) === condition,
+    );
+    if (stated && freeSymbols(condition).some((symbol) => isOfFamily(theorem, symbol))) {
+      yield { hypothesis: condition, text: `"${describeHypothesis(theorem, stated)}" false` };
+      continue;
+    }
     const values = freeSymbols(condition).map((symbol) => `${symbolText(theorem, symbol)} = ${scope[symbol]}`);
     yield {
       hypothesis: condition,

@@ -1,6 +1,16 @@
 /** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
+
+import { extensibleCopy } from '../common/records.js';
+import { evaluate } from '../language/ir/formula.js';
+import { asInequality } from '../language/ir/inequalities.js';
+import type { Expr } from '../language/ir/nodes.js';
+import type { Hypothesis } from '../language/ir/statement.js';
+import { isApply } from '../language/ir/traverse.js';
+import { formulaText } from '../language/print/formula.js';
+import { hypothesisText } from '../language/print/statement.js';
 import type { TheoremUnderTest } from './experiment.js';
 import type { ParameterRule, Theorem } from './theorem.js';
+import { HYPOTHESIS_ROUNDING } from './tolerances.js';
 
 /** The hypothesis on a parameter: its test range, unless the theorem states a wider one. */
 export const hypothesisOf = (rule: ParameterRule): ParameterRule => rule.hypothesis ?? rule;
@@ -23,3 +33,37 @@ export const claimedHorizons = ({
   horizonHypothesis,
 }: Pick<Theorem, 'horizon' | 'horizonHypothesis'>): readonly [number, number] =>
   horizonHypothesis ?? [Math.min(1, horizon[0]), Number.POSITIVE_INFINITY];
+
+/** Tests for a parameter of a family of test values, which the author did not write. */
+export const isOfFamily = ({ proposals }: Theorem, name: string): boolean =>
+  proposals.families.some(({ parameters }) => parameters.includes(name));
+
+export const describeHypothesis = ({ notation }: Theorem, hypothesis: Hypothesis): string =>
+  hypothesisText(hypothesis, (expr) => formulaText(expr, notation), notation?.counter ?? 'k');
+
+/** Evaluates a condition in float64, where a value at the end of its range may exceed it by a rounding error. */
+export function holdsUpToRounding(condition: Expr, values: Readonly<Record<string, number>>): boolean {
+  if (condition.op === 'if')
+    return holdsUpToRounding(condition.args[evaluate(condition.args[0], values) ? 1 : 2], values);
+  if (evaluate(condition, values) !== 0) return true;
+  if (asInequality(condition)?.isStrict !== false && !isApply(condition, '=')) return false;
+  const [left, right] = condition.args.map((side) => evaluate(side, values));
+  return Math.abs(left - right) / largestTerm(condition, values) <= HYPOTHESIS_ROUNDING;
+}
+
+/** The scale of the rounding error in a condition such as 1 - eta*L >= 0. */
+function largestTerm(expr: Expr, values: Readonly<Record<string, number>>): number {
+  const isSum = isApply(expr, 'add', 'subtract', '<=', '>=', '=');
+  return isSum ? Math.max(...expr.args.map((term) => largestTerm(term, values))) : Math.abs(evaluate(expr, values));
+}
+
+/** Returns the first iteration up to `last` in which a condition fails. */
+export function brokenIteration(
+  condition: Expr,
+  values: Readonly<Record<string, number>>,
+  last: number,
+): number | undefined {
+  const scope = extensibleCopy(values);
+  for (scope.k = 0; scope.k <= last; scope.k++) if (!holdsUpToRounding(condition, scope)) return scope.k;
+  return undefined;
+}

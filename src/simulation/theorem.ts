@@ -5,8 +5,9 @@
  */
 
 import { DefinitionError } from '../common/errors.js';
-import { operation } from '../language/ir/formula.js';
+import { numeralValue, operation, symbolic } from '../language/ir/formula.js';
 import type { Expr, Notation, Variable } from '../language/ir/nodes.js';
+import type { Hypothesis, Sort, Statement } from '../language/ir/statement.js';
 import type { SymbolInfo } from '../language/ir/symbolTable.js';
 import type { Node } from '../language/syntax/ast.js';
 import type { Streams } from '../numerics/random.js';
@@ -293,23 +294,29 @@ export const STAGES = [
 ] as const;
 export type Stage = (typeof STAGES)[number];
 
-/** A sequence of which a theorem assumes only limits, such as 0 < eta_k <= 1/L. Tests draw it from a family of formulas. */
-export interface ArbitrarySequence<F = Expr> {
-  /** Its term in iteration k. */
-  readonly term: F;
-  /** Without a lower limit, the terms are positive. */
-  readonly low?: F;
-  readonly high?: F;
-  readonly isBelowHigh: boolean;
-  /** The parameters of the family. They are not part of the theorem. */
-  readonly testParameters: readonly string[];
+/** The formulas from which tests draw a symbol that has no range: a sequence, or the R of `|x_0 - x*| <= R`. */
+export interface Family {
+  readonly name: string;
+  readonly isSequence: boolean;
+  /** They are among the theorem's `parameters`, but are not part of its statement. Reports leave them out. */
+  readonly parameters: readonly string[];
+  readonly formula: Expr;
 }
 
-/** The R of a hypothesis `|x_0 - x*| <= R`. Tests define it as a parameter times the left side, which misses x_0 = x* with R > 0. */
-export interface UpperBound {
-  readonly name: string;
-  /** That parameter. It is at least 1, or above 1 if the hypothesis is strict. It is not part of the theorem. */
-  readonly testParameter: string;
+/** What connects the statement of a theorem with its test cases. */
+export interface Proposals {
+  readonly families: readonly Family[];
+  /** Returns a hypothesis in terms of the values of a test case. */
+  formulaOf(hypothesis: Hypothesis): Expr;
+  /** The quantities of the initial point in these formulas. */
+  readonly measures: readonly Measure[];
+  /** Evaluates such a formula in a theorem about data. */
+  readonly valueOnData?: (
+    formula: Expr,
+    data: unknown,
+    A: Field,
+    parameters: Readonly<Record<string, Scalar>>,
+  ) => Scalar;
 }
 
 /** The typed IR behind the formulas of a theorem. */
@@ -317,8 +324,6 @@ export interface CheckedFormulas {
   readonly isAboutData: boolean;
   /** Whether the theorem is about data, and its claims need no recurrence and no matrix decomposition. */
   readonly isClosedForm: boolean;
-  /** Tests the conditions on the arrays and integers of a theorem about data. */
-  admitsData(data: unknown, A: Field): boolean;
   /** Returns the expression in k that one side of a claim was made from. */
   expressionOf(formula: Expr): Expr | undefined;
   /** Returns one side of a claim for display, with the names of the theorem's definitions in place of their values. */
@@ -329,18 +334,15 @@ export interface CheckedFormulas {
   meaningOf(measure: Variable): Expr | undefined;
   /** Returns the first value of a sequence of numbers, and its value at k + 1 in terms of those at k. */
   recurrenceOf(measure: Variable): { readonly boundary: Expr; readonly rule: Expr } | undefined;
-  /** All other formulas have `tested`, the formula of the family, in place of the term of such a sequence. */
-  arbitrarySequences(): readonly (ArbitrarySequence & { readonly tested: Expr })[];
-  readonly upperBounds: readonly UpperBound[];
+  /** Writes D for |x_0 - x*|, and Delta for the initial gap. */
+  withConstants(expr: Expr): Expr;
   /** Checks a further formula in the theorem's notation, such as an invariant, and expands its definitions. */
   check(node: Node, variables?: readonly Variable[]): Expr;
 }
 
-/** The parameters, definitions and conditions that were generated for hypotheses such as `|x_0 - x*| <= R` or `1-smooth`. */
-export interface Auxiliary {
-  /** The parameters that the author did not write, such as RSlack. Reports leave them out. */
-  readonly parameters: readonly string[];
-  /** Returns the author's symbols that are computed from those parameters or from constants. A sequence depends on k. */
+/** What the formulas in assumptions such as `bounded-variance(sigma^2)` and `1-smooth` stand for. */
+export interface ConstantFormulas {
+  /** Returns the author's symbols in terms of the constants. */
   readonly definitions: () => Readonly<Record<string, Expr>>;
   /** The conditions that compare a constant with the value that the author gave it. */
   readonly conditions: readonly Expr[];
@@ -379,8 +381,12 @@ export interface Theorem {
   readonly parameters: Readonly<Record<string, ParameterRule>>;
   /** The `testRanges` of the theorem's text, each with its hypothesis, as they were written. They include sizes of data. */
   readonly testRanges?: Readonly<Record<string, { readonly range: string; readonly hypothesis: string }>>;
+  /** The conditions by which tests reject a draw from these rules. */
   readonly where: readonly Expr[];
-  readonly auxiliary?: Auxiliary;
+  /** The numerical hypotheses as they were written. Change them with `withParameters`. */
+  readonly statement: Statement;
+  readonly proposals: Proposals;
+  readonly constantFormulas?: ConstantFormulas;
   /** The smallest and the largest number of iterations that tests generate. */
   readonly horizon: readonly [number, number];
   /** The horizons for which the theorem is claimed, if it restricts them. The upper end may be infinite. */
@@ -437,6 +443,41 @@ export interface Theorem {
   readonly demo?: unknown;
 }
 
+/** Returns the statement that some parameters follow their rules. */
+export function statementOfRules(rules: Theorem['parameters']): Statement {
+  const symbols = new Map<string, Sort>();
+  const hypotheses: Hypothesis[] = [];
+  for (const [symbol, tested] of Object.entries(rules)) {
+    const rule = tested.hypothesis ?? tested;
+    if (rule.kind !== 'range') {
+      symbols.set(symbol, rule.kind === 'choice' ? rule : { kind: 'defined', value: rule.formula });
+      continue;
+    }
+    symbols.set(symbol, { kind: rule.isInteger ? 'integer' : 'real' });
+    for (const end of ['low', 'high'] as const) {
+      if (Math.abs(numeralValue(rule[end])) === Infinity) continue;
+      const sides = end === 'low' ? [rule.low, symbolic(symbol)] : [symbolic(symbol), rule.high];
+      const holds = operation(rule.open[end] ? '<' : '<=', ...sides);
+      hypotheses.push({ holds, written: holds, origin: rule[end].span, restricts: symbol });
+    }
+  }
+  return { symbols, hypotheses };
+}
+
+/** Gives some parameters other rules, which replace the hypotheses on them. */
+export function withParameters(theorem: Theorem, rules: Theorem['parameters']): Theorem {
+  const added = statementOfRules(rules);
+  const others = theorem.statement.hypotheses.filter(({ restricts = '' }) => !added.symbols.has(restricts));
+  return {
+    ...theorem,
+    parameters: { ...theorem.parameters, ...rules },
+    statement: {
+      symbols: new Map([...theorem.statement.symbols, ...added.symbols]),
+      hypotheses: [...others, ...added.hypotheses],
+    },
+  };
+}
+
 /**
  * Applies a mutant or an ablation. If it has its own test cases, the claim is tested on them whatever assumptions they
  * satisfy.
@@ -458,12 +499,11 @@ export function applyChange(theorem: Theorem, change: Change & { readonly on?: u
   );
   const alone = change.on !== undefined;
   return {
-    ...theorem,
+    ...withParameters(theorem, change.parameters ?? {}),
     assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
     claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
     method: change.method ?? theorem.method,
     with: change.with ?? theorem.with,
-    parameters: { ...theorem.parameters, ...change.parameters },
     observe: change.observe ?? theorem.observe,
     checked: (change.method ?? change.with ?? change.observe) ? undefined : theorem.checked,
   };

@@ -72,3 +72,6 @@ export const MEAN_ROUNDINGS = 1e3;
 
 /** The relative accuracy of the values, gradients and constants of a problem. */
 export const SCENARIO_ACCURACY = 1e-10;
+
+/** Two sides of a hypothesis that differ by this fraction may be equal, since a test case has float64 values. */
+export const HYPOTHESIS_ROUNDING = 8 * Number.EPSILON;

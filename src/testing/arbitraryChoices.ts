@@ -1,7 +1,7 @@
 /** Finds the values that a test gave to the arbitrary points and the arbitrary sequences of a theorem. */
 
 import { COUNTER, literal } from '../language/ir/build.js';
-import { freeSymbols, valueKey } from '../language/ir/formula.js';
+import { valueKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import {
   allStatements,
@@ -62,15 +62,16 @@ function arbitraryPointNames({ method, notation, isLemma }: Theorem): string[] {
 
 /** Returns the formula of each arbitrary sequence, such as `{ eta_k: '0.5*(k + 1)^(-0.3)' }`. */
 export function sequenceFormulas(
-  { auxiliary, notation }: Theorem,
+  { proposals, notation }: Theorem,
   values: Readonly<Record<string, number>>,
 ): Record<string, string> {
   const formulas: Record<string, string> = {};
-  for (const [name, definition] of Object.entries(auxiliary?.definitions() ?? {})) {
-    if (!freeSymbols(definition).includes(COUNTER.symbol)) continue;
+  const parameters = proposals.families.flatMap((family) => family.parameters);
+  for (const { name, formula: definition, isSequence } of proposals.families) {
+    if (!isSequence) continue;
     const formula = rewrite(definition, (part) => {
-      const isAuxiliary = part.op === 'variable' && auxiliary?.parameters.includes(valueKey(part));
-      return isAuxiliary ? literal(Number(values[valueKey(part)].toPrecision(DIGITS))) : simplify(part);
+      const isOfFamily = part.op === 'variable' && parameters.includes(valueKey(part));
+      return isOfFamily ? literal(Number(values[valueKey(part)].toPrecision(DIGITS))) : simplify(part);
     });
     formulas[`${name}_${notation?.counter ?? COUNTER.symbol}`] = formulaText(formula, notation);
   }

@@ -243,7 +243,7 @@ function checkStages(
   if (isUnexpected) auditTestCase(underTest, violation.record.entry.testCase);
   const found = violation && buildCounterexample(underTest, violation, circumstances);
   const testedRanges = listTestedRanges(theorem, searched);
-  const auxiliary = theorem.auxiliary?.parameters ?? [];
+  const drawnSymbols = theorem.proposals.families.map(({ name }) => name);
   const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
   return {
     schema: VERDICT_SCHEMA,
@@ -275,7 +275,7 @@ function checkStages(
     ablations,
     statistics: statisticsOf(results, effort),
     worstCases: exact.worst,
-    ...(auxiliary.length > 0 && { auxiliaryParameters: auxiliary }),
+    ...(drawnSymbols.length > 0 && { families: drawnSymbols }),
     certificates: exact.certified.records,
     proofs: proved.records,
     ...(counterexample && { counterexample }),
@@ -295,9 +295,9 @@ function highestComparison(evidence: Evidence, index: number): ComparisonRecord 
   return counterexample?.record ?? evidence.searched.highest.get(index);
 }
 
-/** The expanded formulas of a claim would show the auxiliary parameters, which the author did not write. */
-const claimText = ({ auxiliary }: Theorem, claim: Claim): string =>
-  auxiliary?.parameters.length ? claimStatement(claim) : quantifiedText(claim);
+/** The expanded formulas of a claim would show the parameters of families, which the author did not write. */
+const claimText = ({ proposals }: Theorem, claim: Claim): string =>
+  proposals.families.length > 0 ? claimStatement(claim) : quantifiedText(claim);
 
 function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
   const { runner, pool, results, exact, searched } = evidence;

@@ -33,6 +33,7 @@ import {
   STRICT_TOLERANCE,
 } from '../simulation/tolerances.js';
 import { FLOAT_DIGITS, type Violation } from './claimResult.js';
+import { testHypotheses } from './hypothesisGate.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
 import { instanceScale } from './instanceScale.js';
 import { decideWithIntervals } from './intervalDecision.js';
@@ -68,12 +69,23 @@ interface Suspect {
   readonly history: { readonly arithmetic: Arithmetic; readonly comparison?: Comparison }[];
 }
 
+/** Decides whether some comparisons of one run refute a claim. A counterexample must satisfy the written hypotheses. */
+export function decide(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
+  const decision = decideExcess(runner, claim, records, mode);
+  return (decision.outcome !== 'holds' && testHypotheses(runner, records[0])) || decision;
+}
+
 /**
  * Repeats comparisons of one run with more and more digits, until one is confirmed or none is left. A counterexample has finite
  * sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too, since these
  * arithmetics have exponents up to 9e15.
  */
-export function decide(
+function decideExcess(
   runner: TestRunner,
   claim: Claim,
   records: readonly ComparisonRecord[],

@@ -2,9 +2,10 @@
 
 import { notationField } from '../language/print/notation.js';
 import { AXES } from '../problems/assumption.js';
-import { auxiliaryValues, symbolText } from '../simulation/describe.js';
+import { derivedValues, symbolText } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
 import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
+import { isOfFamily } from '../simulation/hypotheses.js';
 import { requirementsOf } from '../simulation/registry.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.js';
@@ -27,7 +28,7 @@ export function describeCase(
         .filter(([, value]) => Number.isFinite(value)),
     );
   const parameters = [...Object.keys(theorem.parameters), ...(mentioned.has('T') ? ['T'] : [])];
-  const declared = parameters.filter((name) => !theorem.auxiliary?.parameters.includes(name));
+  const declared = parameters.filter((name) => !isOfFamily(theorem, name));
   const assumed = requirementsOf(library, theorem, `theorem ${id}`).flatMap(({ requirement }) => requirement.symbols);
   const titles = AXES.flatMap((axis) => {
     const name = testCase.instance[axis]?.scenario;
@@ -53,6 +54,6 @@ export function describeCase(
     ...(Object.keys(points).length > 0 && { points }),
     ...(Object.keys(sequences).length > 0 && { sequences }),
     constants: valuesOf([...assumed, ...mentioned].filter((symbol) => !parameters.includes(symbol))),
-    parameters: { ...valuesOf(declared), ...auxiliaryValues(theorem, scope as never) },
+    parameters: { ...valuesOf(declared), ...derivedValues(theorem, scope as never) },
   };
 }

@@ -29,6 +29,7 @@ import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
 import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, type Violation } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
+import { testHypotheses } from './hypothesisGate.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
 import type { Knowledge } from './statistics/claim.js';
@@ -227,7 +228,10 @@ function confirmViolation(
       verdict: 'inconclusive',
       reason: 'the runs that exceed the bound in float64 satisfy it in higher precision',
     };
-  return { verdict: 'violated', violation: violatingCell(repeated) };
+  const violation = violatingCell(repeated);
+  if (testHypotheses(runner, violation.record))
+    return { verdict: 'inconclusive', reason: 'the bound is exceeded on a test case that may violate a hypothesis' };
+  return { verdict: 'violated', violation };
 }
 
 /**

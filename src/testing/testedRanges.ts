@@ -1,7 +1,6 @@
 /** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
 
 import { userName } from '../language/ir/symbols.js';
-import { formulaText } from '../language/print/formula.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { UnboundedResult } from './scaling/unboundedRanges.js';
 import type { SearchStage } from './searchStage.js';
@@ -29,9 +28,11 @@ function commonExtent(name: string, results: readonly UnboundedResult[]): Tested
 }
 
 /** Describes a parameter in the author's symbols, even if it exists only for the tests. */
-function describeParameter({ checked, notation }: Theorem, name: string): string {
-  const bound = checked?.upperBounds.find(({ testParameter }) => testParameter === name);
-  if (bound) return `${bound.name}/(its lower bound)`;
-  const sequence = checked?.arbitrarySequences().find(({ testParameters }) => testParameters.includes(name));
-  return sequence ? `the scale of ${formulaText(sequence.term, notation)}` : name;
+function describeParameter({ proposals, notation }: Theorem, name: string): string {
+  const family = proposals.families.find(({ parameters }) => parameters.includes(name));
+  if (!family) return name;
+  const role = name.slice(family.name.length + 1);
+  return family.isSequence
+    ? `the ${role} of ${family.name}_${notation?.counter ?? 'k'}`
+    : `${family.name}/(its lower bound)`;
 }

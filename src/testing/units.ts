@@ -61,7 +61,7 @@ export function checkDimensions(underTest: TheoremUnderTest): void {
 export function hasNumericConstant(underTest: TheoremUnderTest): boolean {
   const symbols = symbolDimensions(underTest);
   try {
-    for (const condition of underTest.theorem.auxiliary?.conditions ?? []) unitsOf(condition, symbols);
+    for (const condition of underTest.theorem.constantFormulas?.conditions ?? []) unitsOf(condition, symbols);
     return false;
   } catch (error) {
     if (error instanceof UnitError) return true;

@@ -300,8 +300,8 @@ export interface Verdict {
   readonly ablations: readonly AblationResult[];
   readonly statistics: Statistics;
   readonly worstCases: readonly ExactRecord[];
-  /** The parameters that only stand for a hypothesis, such as RSlack for `|x_0 - x*| <= R`. */
-  readonly auxiliaryParameters?: readonly string[];
+  /** The symbols that tests draw from a family of formulas: sequences, and the R of `|x_0 - x*| <= R`. */
+  readonly families?: readonly string[];
   readonly certificates: readonly CertifiedRecord[];
   readonly proofs: readonly ProofRecord[];
   readonly counterexample?: Counterexample;

@@ -60,8 +60,8 @@ export interface FunctionSpec {
 }
 
 export class OwnFunction {
-  readonly scenario: Scenario;
   readonly checked: CheckedFunction;
+  private cachedScenario?: Scenario;
   /** The names of what an instance consists of: the function's parameters, and x0 unless it is computed from them. */
   readonly instanceNames: readonly string[];
   /** Quantities of the initial point that the theorem uses, such as |x0|^2. */
@@ -74,7 +74,7 @@ export class OwnFunction {
   }));
 
   constructor(
-    private readonly spec: FunctionSpec,
+    private spec: FunctionSpec,
     private readonly at: FieldName,
   ) {
     const { fields, parameters } = spec;
@@ -95,14 +95,27 @@ export class OwnFunction {
       hasDimension: parameters.d !== undefined && integerRange(String(parameters.d))?.[1] !== 1,
     });
     this.instanceNames = [...this.checked.parameters.map(({ name }) => name), ...(this.checked.start ? [] : ['x0'])];
-    this.scenario = scenario<Instance>({
+  }
+
+  /** Replaces the ranges of the parameters by those that the hypotheses give. */
+  restrict(parameters: Rules, hypotheses: Rules): void {
+    this.spec = { ...this.spec, parameters, hypotheses };
+  }
+
+  get scenario(): Scenario {
+    return (this.cachedScenario ??= this.buildScenario());
+  }
+
+  private buildScenario(): Scenario {
+    const { fields, parameters, hypotheses } = this.spec;
+    return scenario<Instance>({
       title: fields['f(x)'] === undefined ? 'a start' : `f(x) = ${fields['f(x)']}`,
       satisfies: [...(fields['x*'] === undefined ? [] : ['minimizer']), ...this.tested.map(({ fact }) => fact)].join(
         ' ',
       ),
       instance: {
         ...this.generator(parameters),
-        hypothesis: () => this.generator(spec.hypotheses),
+        hypothesis: () => this.generator(hypotheses),
       } as InstanceGenerator<Instance>,
       build: (instance) => this.problem(instance),
     }) as unknown as Scenario;

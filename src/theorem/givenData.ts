@@ -12,7 +12,7 @@ import type { CheckedClaim } from '../language/check/claim.js';
 import { Definitions } from '../language/check/definitions.js';
 import type { Scope } from '../language/check/scope.js';
 import { dataScope } from '../language/check/theoremScope.js';
-import { conjunction, reference } from '../language/ir/build.js';
+import { conjunction, literal, reference } from '../language/ir/build.js';
 import { isClosedForm } from '../language/ir/closedForm.js';
 import type { Expr, Variable } from '../language/ir/nodes.js';
 import { isScalarOperation, isTrue } from '../language/ir/scalarOperations.js';
@@ -30,7 +30,6 @@ import { tableOf } from '../simulation/parameterRules.js';
 import type { Measurements } from '../simulation/theorem.js';
 import {
   type ClaimFormulas,
-  checkScalar,
   definitionSources,
   type FieldName,
   onlyScalars,
@@ -47,26 +46,22 @@ type Texts = Readonly<Record<string, string>>;
 export interface DataSpec {
   /** The ranges that tests draw from. */
   readonly parameters: Rules;
-  /** The ranges for which the theorem is claimed. */
-  readonly hypotheses: Rules;
   readonly where: Texts;
-  readonly conditions: readonly string[];
 }
 
 export class GivenData implements TheoremSubject {
   readonly scope: Scope;
   /** The real parameters, whose ranges may depend on each other. The arrays and the integers make up an instance. */
-  readonly rules: Rules;
+  rules: Rules = {};
   /** The sizes of arrays, and the other integers. */
   readonly sizes: readonly string[];
   /** The conditions on real parameters alone. */
-  readonly parameterConditions: readonly Expr[];
+  parameterConditions: readonly Expr[] = [];
   /** The conditions on both the instance and parameters or random variables, by their text. Every claim has them. */
   readonly claimConditions = new Map<string, Expr>();
-  readonly experiment: Experiment<never, never>;
-  /** The conditions on the instance alone. */
-  private readonly dataConditions: Expr[] = [];
-  private readonly fields: Texts;
+  experiment!: Experiment<never, never>;
+  private conditions: readonly string[] = [];
+  private fields: Texts = {};
   private readonly shapes: ReadonlyMap<string, readonly string[]>;
   readonly definitions: Definitions;
   /** The quantities that the claims use, by their symbol. */
@@ -93,30 +88,38 @@ export class GivenData implements TheoremSubject {
     );
     const integers = ranges.filter(([, range]) => /^-?\d+\.\.-?\d+$/.test(range)).map(([name]) => name);
     this.sizes = [...new Set([...[...this.shapes.values()].flat(), ...integers])];
-    this.fields = Object.fromEntries(ranges.filter(([name]) => this.isOfInstance(name)));
-    this.rules = Object.fromEntries(ranges.filter(([name]) => !this.isOfInstance(name)));
     this.scope = dataScope(
       ranges.map(([name]) => ({ name, sizes: this.shapes.get(name) ?? [], isInteger: this.sizes.includes(name) })),
     );
     // The generator rejects a size that is not declared.
-    shapeOf(this.fields);
+    shapeOf(Object.fromEntries(ranges.filter(([name]) => this.isOfInstance(name))));
     this.definitions = new Definitions(
       definitionSources(spec.where, at),
       this.scope,
       new Set(Object.keys(spec.parameters)),
     );
     this.definitions.checkAll();
+  }
+
+  /**
+   * Builds the experiment, once the hypotheses have been checked in this scope.
+   *
+   * @param parameters - The ranges that tests draw from.
+   * @param hypotheses - The ranges for which the theorem is claimed.
+   * @param conditions - What a draw must also satisfy, by its text.
+   */
+  restrict(parameters: Rules, hypotheses: Rules, conditions: ReadonlyMap<string, Expr>): void {
+    const ranges = Object.entries(parameters).map(([name, range]) => [name, String(range)] as const);
+    this.fields = Object.fromEntries(ranges.filter(([name]) => this.isOfInstance(name)));
+    this.rules = Object.fromEntries(ranges.filter(([name]) => !this.isOfInstance(name)));
+    this.conditions = [...conditions.keys()];
     const filters: Record<string, (instance: Instance) => boolean> = {};
-    this.parameterConditions = spec.conditions.flatMap((text) => {
-      const condition = checkScalar(this, { text, where: at('when') });
+    this.parameterConditions = [...conditions].flatMap(([text, condition]) => {
       const { inputs, isRandom } = dependenciesOf(condition);
       const isPlain = subexpressions(condition).every(isScalarOperation);
       if (isPlain && !inputs.some((name) => this.isOfInstance(name))) return this.constantFormula(condition);
       if (isRandom || inputs.some((name) => !this.isOfInstance(name))) this.claimConditions.set(text, condition);
-      else {
-        this.dataConditions.push(condition);
-        filters[text] = (instance) => this.satisfies(instance, condition, floatField);
-      }
+      else filters[text] = (instance) => isTrue(floatField, this.valueOn(condition, instance, floatField, {}));
       return [];
     });
     const tested = experiment({
@@ -125,7 +128,7 @@ export class GivenData implements TheoremSubject {
       precision: 'any',
       run: (instance, { A, constants, streams }) => this.row(instance as Instance, A, constants, streams),
     }) as unknown as Experiment<never, never>;
-    const claimed = Object.fromEntries(Object.keys(this.fields).map((name) => [name, String(spec.hypotheses[name])]));
+    const claimed = Object.fromEntries(Object.keys(this.fields).map((name) => [name, String(hypotheses[name])]));
     this.experiment = Object.assign(
       tested,
       tested.shape && { shape: { ...tested.shape, hypothesis: () => shapeOf(claimed, filters as never) } },
@@ -175,7 +178,7 @@ export class GivenData implements TheoremSubject {
     return [
       ...Object.entries(this.fields).map(([name, range]) => `${name} in ${range}`),
       ...Object.entries(this.spec.where).map(([name, text]) => `${name} ${text.startsWith('~') ? '' : '= '}${text}`),
-      ...this.spec.conditions.map((one) => `where ${one}`),
+      ...this.conditions.map((one) => `where ${one}`),
     ];
   }
 
@@ -199,14 +202,11 @@ export class GivenData implements TheoremSubject {
     return counts;
   };
 
-  /** Tests the conditions on the instance alone, in any arithmetic. */
-  admits(instance: unknown, A: Field): boolean {
-    return this.dataConditions.every((condition) => this.satisfies(instance as Instance, condition, A));
-  }
+  valueOn = (formula: Expr, instance: unknown, A: Field, parameters: Readonly<Record<string, Scalar>>): Scalar =>
+    this.code(formula, A)(this.evaluation((instance ?? {}) as Instance, A, parameters)) as Scalar;
 
-  private satisfies(instance: Instance, condition: Expr, A: Field): boolean {
-    return isTrue(A, this.code(condition, A)(this.evaluation(instance, A, {})) as Scalar);
-  }
+  /** Returns a hypothesis for `valueOn`. One about random variables is a condition of every claim, and is tested with it. */
+  withoutRandomness = (condition: Expr): Expr => (dependenciesOf(condition).isRandom ? literal(1) : condition);
 
   private isOfInstance(name: string): boolean {
     return this.shapes.has(name) || this.sizes.includes(name);

@@ -47,7 +47,7 @@ export interface QuantitySetting {
   readonly notation: Notation;
   readonly ownFunction?: OwnFunction;
   readonly isComposite: boolean;
-  readonly signs: KnownSigns;
+  readonly signs: () => KnownSigns;
   readonly units: () => UnitInference;
   /** Returns the definition of a measure in terms of k, unless code computes it. */
   readonly meaningOf: (measure: Variable) => Expr | undefined;
@@ -95,6 +95,14 @@ export class RunQuantities {
       const builtIn = this.libraryQuantity(part);
       if (builtIn && !leavesOf(builtIn).some(isOfRun)) return builtIn;
       return this.startQuantity(part) ?? onlyScalars(part);
+    });
+
+  /** Writes D for |x_0 - x*| and Delta for the initial gap, and keeps everything else. */
+  withConstants = (expr: Expr): Expr =>
+    scalarFormula(expr, (part) => {
+      const builtIn = this.libraryQuantity(part);
+      if (builtIn && !leavesOf(builtIn).some(isOfRun)) return builtIn;
+      return isScalarOperation(part) ? undefined : part;
     });
 
   /** Replaces the parameters of the method outside of quantities by their formulas. */
@@ -221,7 +229,7 @@ export class RunQuantities {
       Object.assign(
         derived,
         fields,
-        ownFunction ? { signed: true } : { expression: expr, signed: !isNonNegative(expr, signs) },
+        ownFunction ? { signed: true } : { expression: expr, signed: !isNonNegative(expr, signs()) },
       ) as Measure,
     );
   }

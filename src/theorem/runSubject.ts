@@ -36,7 +36,8 @@ import {
 } from '../language/ir/build.js';
 import { type Dimension, dimension, showDimension, standardDimensions } from '../language/ir/dimension.js';
 import { expand } from '../language/ir/expand.js';
-import { previousKeys, soleSymbol, symbolic } from '../language/ir/formula.js';
+import { previousKeys, soleSymbol, symbolic, unfold } from '../language/ir/formula.js';
+import { isUseOf } from '../language/ir/inequalities.js';
 import type { Expr, Notation, Reference, Statement, Type, Variable } from '../language/ir/nodes.js';
 import {
   inexactGradientOf,
@@ -55,11 +56,13 @@ import {
   contains,
   expressionsOf,
   isQuery,
+  isSame,
   isVariable,
   mentions,
   plus,
   references,
   rewrite,
+  substitute,
   timeOf,
 } from '../language/ir/traverse.js';
 import { latexOf } from '../language/print/latex.js';
@@ -115,14 +118,23 @@ export interface RunSpec {
    * about.
    */
   readonly problem: Pick<RuleSetting, 'hasNoise' | 'isOnline' | 'points'>;
-  /** Whether the hypotheses may restrict the horizon. */
-  readonly hasFixedHorizon: boolean;
+  /** The sequences that are free symbols. */
+  readonly freeSequences: readonly string[];
   readonly constantUnits: Readonly<Record<string, string>>;
   readonly ownFunction?: OwnFunction;
   /** Whether the objective is f + h, and whether the problem has an h at all. */
   readonly isComposite: boolean;
   readonly hasRegularizer: boolean;
+}
+
+/** What follows from the hypotheses, which can only be checked once the names are declared. */
+export interface RunLimits {
+  /** Whether the hypotheses may restrict the horizon. */
+  readonly hasFixedHorizon: boolean;
+  readonly leastHorizon: number;
   readonly signs: Omit<KnownSigns, 'statements'>;
+  /** The formulas that the engines get in place of some symbols. */
+  readonly families: ReadonlyMap<string, { readonly formula: Expr }>;
 }
 
 export class RunSubject implements TheoremSubject {
@@ -139,6 +151,14 @@ export class RunSubject implements TheoremSubject {
   /** The right sides of the lines of a flow. */
   private readonly flow?: ReadonlyMap<string, Node>;
   private units?: UnitInference;
+  limits: RunLimits = {
+    hasFixedHorizon: false,
+    leastHorizon: 1,
+    signs: { convex: new Set(), positive: new Set() },
+    families: new Map(),
+  };
+  /** The expressions behind the engines' formulas that contain a family. */
+  readonly withoutFamilies = new WeakMap<Expr, Expr>();
 
   constructor(
     private readonly spec: RunSpec,
@@ -201,6 +221,7 @@ export class RunSubject implements TheoremSubject {
             }),
           ),
         ...this.sequences.keys(),
+        ...spec.freeSequences.map((name) => variable(name, 'definition', { symbol: symbolFor(name), axes: [TIME] })),
       ],
     };
     this.scope = runScope(this.declarations);
@@ -209,10 +230,10 @@ export class RunSubject implements TheoremSubject {
       notation: this.notation,
       ownFunction: spec.ownFunction,
       isComposite: spec.isComposite,
-      signs: { ...spec.signs, statements: checked?.statements ?? [] },
+      signs: () => ({ ...this.limits.signs, statements: checked?.statements ?? [] }),
       units: () => this.unitInference(),
       meaningOf: (measure) => this.meaningOf(measure),
-      formulaOf: (schedule) => this.methodParameter(parameterKey(schedule.variable)),
+      formulaOf: (schedule) => this.withFamilies(this.methodParameter(parameterKey(schedule.variable))),
       builtIn: (symbol) => this.builtIn(symbol),
     });
     this.definitions = new Definitions(
@@ -226,12 +247,33 @@ export class RunSubject implements TheoremSubject {
   prepare = (expr: Expr): Expr =>
     inStandardForm(withBestIterates(withRandomIterates(withoutRows(expand(expr)))), this.spec.isComposite);
 
-  constantFormula = (expr: Expr): Expr => this.quantities.constantFormula(expr);
+  constantFormula = (expr: Expr): Expr => this.quantities.constantFormula(this.withFamilies(expr));
 
-  formula = (expr: Expr): Expr => this.quantities.formula(expr);
+  formula = (expr: Expr): Expr => {
+    const tested = this.withFamilies(expr);
+    const formula = this.quantities.formula(tested);
+    if (!isSame(tested, expr)) this.withoutFamilies.set(formula, this.withConstants(expr));
+    return formula;
+  };
 
-  abbreviated = (expr: Expr): Expr =>
-    this.quantities.abbreviated(expr, definitionFinder(this.definitions, this.prepare));
+  withConstants = (expr: Expr): Expr => unfold(this.quantities.withConstants(expr));
+
+  private withFamilies(expr: Expr): Expr {
+    const { families } = this.limits;
+    if (families.size === 0) return expr;
+    return rewrite(expr, (part) => {
+      const family =
+        part.op === 'variable' && isUseOf(part, part.variable.symbol) && families.get(part.variable.symbol);
+      if (!family) return undefined;
+      return { ...substitute(this.withFamilies(family.formula), COUNTER, part.args[0] ?? NOW), span: part.span };
+    });
+  }
+
+  abbreviated = (expr: Expr): Expr => {
+    const { families } = this.limits;
+    if (references(expr).some((use) => families.has(use.variable.symbol))) return expr;
+    return this.quantities.abbreviated(expr, definitionFinder(this.definitions, this.prepare));
+  };
 
   /** The assumptions that a line such as `any d: |d - ∇f(x)| <= eps` states. */
   get impliedAssumptions(): string[] {
@@ -243,8 +285,8 @@ export class RunSubject implements TheoremSubject {
   claimFormulas({ left, right, when }: CheckedClaim): ClaimFormulas {
     const parts = [left, right, ...(when ? [when] : [])];
     this.expectKnownOptimum(parts);
-    const { move, first, atHorizon } = scheduleOf(parts, () => this.isAnytime);
-    const formula = (expr: Expr): Expr => this.quantities.formula(move(expr));
+    const { move, first, atHorizon } = scheduleOf(parts, () => this.isAnytime, this.limits.leastHorizon);
+    const formula = (expr: Expr): Expr => this.formula(move(expr));
     const condition = (sides: readonly Expr[]): Expr | undefined => {
       const own = when && formula(when);
       // If a formula uses the previous iteration, the engines skip iteration 0 without being told.
@@ -254,7 +296,7 @@ export class RunSubject implements TheoremSubject {
         first > Math.max(Number(skipsStart), when ? firstAllowedBy(move(when)) : 0) ? fromIteration(first) : undefined,
         atHorizon,
       ]);
-      return all && this.quantities.formula(all);
+      return all && this.formula(all);
     };
     return { moved: move, formula, condition };
   }
@@ -308,7 +350,7 @@ export class RunSubject implements TheoremSubject {
     const formulas = Object.keys(this.plainMethod.parameters).flatMap((name) =>
       name === 'k' ? [] : this.methodParameter(name),
     );
-    return !this.spec.hasFixedHorizon && !formulas.some((formula) => mentions(formula, HORIZON));
+    return !this.limits.hasFixedHorizon && !formulas.some((formula) => mentions(formula, HORIZON));
   }
 
   private get plainMethod(): Method {
@@ -330,6 +372,7 @@ export class RunSubject implements TheoremSubject {
     const numbers = [
       ...parameters.filter((name) => !(this.spec.ownFunction && (name === 'x0' || name === 'd'))),
       ...Object.keys(where),
+      ...this.spec.freeSequences,
       ...keys.flatMap((key) => (key.kind === 'name' && key.subscripts.some(bareName) ? key.name : [])),
       ...constants.filter((name) => name !== 'n').map(userName),
     ];
@@ -522,10 +565,10 @@ export class RunSubject implements TheoremSubject {
   }
 
   /** Returns the equations of the definitions that some formulas use, directly or through others. */
-  describeDefinitions(formulas: readonly Expr[], auxiliary: readonly string[], printer: TextPrinter): string[] {
+  describeDefinitions(formulas: readonly Expr[], hidden: readonly string[], printer: TextPrinter): string[] {
     const used = new Set(formulas.flatMap(references).map((use) => use.variable));
     const isShown = (one: Variable): boolean =>
-      !auxiliary.includes(one.name) && !Object.hasOwn(this.plainMethod.parameters, one.name);
+      !hidden.includes(one.name) && !Object.hasOwn(this.plainMethod.parameters, one.name);
     const lines: string[] = [];
     for (const one of used)
       for (const { pattern, value } of isShown(one) ? (one.equations ?? []) : []) {
@@ -542,14 +585,12 @@ export class RunSubject implements TheoremSubject {
   /**
    * Returns the lines of the method, and the formulas of its parameters.
    *
-   * @param auxiliary - The parameters whose formulas are left out.
+   * @param hidden - The parameters whose formulas are left out.
    */
-  describeMethod(auxiliary: readonly string[]): { lines: string[]; printer: TextPrinter } {
+  describeMethod(hidden: readonly string[]): { lines: string[]; printer: TextPrinter } {
     const { checked, parameters } = this.plainMethod;
     const written = (name: string): Expr =>
-      this.prepareForReading(
-        expand(this.checkedParameter(name, this.method, []), (one) => auxiliary.includes(one.name)),
-      );
+      this.prepareForReading(expand(this.checkedParameter(name, this.method, []), (one) => hidden.includes(one.name)));
     const schedules = new Map(
       Object.keys(parameters).flatMap((name) => (name === 'k' ? [] : [[name, written(name)] as const])),
     );
@@ -557,7 +598,7 @@ export class RunSubject implements TheoremSubject {
     const printer = new TextPrinter(this.notation, changes, this.spec.problem.points !== undefined);
     const formulas = [...schedules].flatMap(([name, expr]) => {
       const text = printer.expression(expr);
-      return text === userName(name) || auxiliary.includes(name)
+      return text === userName(name) || hidden.includes(name)
         ? []
         : `${name}${changes(name) ? `_${this.notation.counter}` : ''} = ${text}`;
     });
@@ -619,7 +660,8 @@ export class RunSubject implements TheoremSubject {
     );
     this.units.learn(this.flow ? this.eulerStep() : (checked?.statements ?? []));
     for (const one of checked?.parameters ?? [])
-      if (Object.hasOwn(parameters, one.name)) this.units.equate(reference(one), this.methodParameter(one.name));
+      if (Object.hasOwn(parameters, one.name))
+        this.units.equate(reference(one), this.withFamilies(this.methodParameter(one.name)));
     return this.units;
   }
 
@@ -634,7 +676,7 @@ export class RunSubject implements TheoremSubject {
     const byName = (name: string): Expr => symbolic(name);
     const { entries } = Object;
     for (const [name, rule] of entries(rules)) if (rule.kind === 'formula') units.equate(byName(name), rule.formula);
-    for (const { left, right } of claims) units.equate(left, right);
+    for (const { left, right } of claims) units.equate(this.withFamilies(left), this.withFamilies(right));
     for (const [name, { hypothesis, ...tested }] of entries(rules)) {
       const rule = hypothesis ?? tested;
       if (rule.kind === 'range') for (const end of [rule.high, rule.low]) units.equate(byName(name), end);

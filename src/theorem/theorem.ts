@@ -1,8 +1,6 @@
 /**
  * Defines a theorem: checks its fields and formulas, and assembles what the engines (testing, performance estimation
  * and proofs) run. theoremSpec.ts describes the fields.
- *
- * "Auxiliary" symbols were not written by the author, but added while completing the definition.
  */
 
 import { BoundlabError, DefinitionError, formatValue } from '../common/errors.js';
@@ -13,17 +11,15 @@ import { FUNCTION_FIELDS } from '../language/check/objective.js';
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import { splitIndexSuffix } from '../language/check/references.js';
 import { isSequence } from '../language/check/sequence.js';
-import { COUNTER, conjunction, literal, variable } from '../language/ir/build.js';
+import { conjunction, literal, variable } from '../language/ir/build.js';
 import { dimension } from '../language/ir/dimension.js';
 import { freeSymbols, leavesOf, operation, soleSymbol, symbolic } from '../language/ir/formula.js';
 import type { Expr, Variable } from '../language/ir/nodes.js';
 import { symbolFor, userName } from '../language/ir/symbols.js';
 import { type SymbolInfo, standardSymbols, symbolInfoOf } from '../language/ir/symbolTable.js';
 import { isOfRun } from '../language/ir/time.js';
-import { mentions, references } from '../language/ir/traverse.js';
 import { formulaText } from '../language/print/formula.js';
 import { TextPrinter } from '../language/print/text.js';
-import { tokenize } from '../language/syntax/tokenStream.js';
 import { gap, gradientNormSquared } from '../library/measures/index.generated.js';
 import { requirement } from '../problems/assumption.js';
 import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../simulation/caseSpec.js';
@@ -34,10 +30,10 @@ import { parseStanding } from '../simulation/standing.js';
 import {
   type Ablation,
   type AsymptoticClaim,
-  type Auxiliary,
   averagedIn,
   type CheckedFormulas,
   type Claim,
+  type ConstantFormulas,
   type DeclaredCase,
   type Mutant,
   type OtherReading,
@@ -54,11 +50,12 @@ import { OwnFunction } from './customFunction.js';
 import { expectDeclarable, normalizedNames } from './declarations.js';
 import { GivenData } from './givenData.js';
 import { constantUnitsOf, namedAssumption } from './namedAssumptions.js';
+import { NumericalHypotheses } from './numericalHypotheses.js';
 import { namePlaceholders } from './placeholders.js';
 import { readProof } from './proofFields.js';
 import { reasonedLines } from './proofSketch.js';
-import { RunSubject } from './runSubject.js';
-import { checkScalar, definingLines, experimentSubject, type TheoremSubject } from './subject.js';
+import { type RunLimits, RunSubject } from './runSubject.js';
+import { checkScalar, definingLines, experimentSubject, type FieldName, type TheoremSubject } from './subject.js';
 import { DEFAULT_HORIZON, isPositive, parseHorizons, testedRules, withDefaultRanges } from './testRanges.js';
 import type { CompleteSpec } from './theoremSpec.js';
 import {
@@ -111,14 +108,7 @@ function define(input: TheoremSpec<Rules>, isVarying = false): Theorem {
     complete({ ...input, ...namePlaceholders(input.method, input.parameters) }, at, isVarying),
     at,
   );
-  const hypotheses = normalized.parameters ?? {};
-  const testRanges = withDefaultRanges(
-    hypotheses,
-    normalized.testRanges,
-    (normalized.method ?? input.experiment) !== undefined,
-  );
-  const parameters = testedRules(hypotheses, testRanges ?? {}, at);
-  const result = new TheoremBuilder({ ...normalized, parameters, testRanges }, hypotheses, at).build();
+  const result = new TheoremBuilder(normalized, at).build();
   const otherReadings = otherReadingsOf(input, normalized, result);
   const completed = otherReadings.length > 0 ? { ...result, otherReadings } : result;
   specs.set(completed, input);
@@ -175,6 +165,16 @@ const standardNames = (assumes: readonly string[] = []): string[] => assumes.map
 const originalOf = (text: string, { left, is, right, when }: ClaimParts): Claim['original'] =>
   defined({ text, left, is, right, when });
 
+function withTestedRanges(
+  spec: CompleteSpec,
+  hypotheses: Rules,
+  given: Rules | undefined,
+  at: FieldName,
+): CompleteSpec {
+  const testRanges = withDefaultRanges(hypotheses, given, (spec.method ?? spec.experiment) !== undefined);
+  return { ...spec, parameters: testedRules(hypotheses, testRanges ?? {}, at), testRanges };
+}
+
 class TheoremBuilder {
   private readonly subject: TheoremSubject;
   private readonly runs?: RunSubject;
@@ -192,22 +192,19 @@ class TheoremBuilder {
   private readonly rules: Theorem['parameters'];
   /** The symbols that a test case can give values to, apart from the parameters. */
   private readonly constants: readonly string[];
-  /** The entries of `when`. One about the iteration, such as t >= 1, restricts the claims. */
-  private readonly conditions: readonly {
-    readonly text: string;
-    readonly expr: Expr;
-    readonly isOfIteration: boolean;
-  }[];
+  private readonly numbers: NumericalHypotheses;
+  /** The theorem, with the ranges that tests draw from as its `parameters`. */
+  private readonly spec: CompleteSpec;
+  /** The wider ranges for which it is claimed. */
+  private readonly hypotheses: Rules;
 
-  /**
-   * @param spec - The theorem, with the ranges that tests draw from as its `parameters`.
-   * @param hypotheses - The `parameters` as they were written.
-   */
   constructor(
-    private readonly spec: CompleteSpec,
-    private readonly hypotheses: Rules,
+    private readonly written: CompleteSpec,
     private readonly at: (field: string) => string,
   ) {
+    const hypotheses = written.parameters ?? {};
+    const spec = withTestedRanges(written, hypotheses, written.testRanges, at);
+    this.spec = spec;
     const { method, experiment, where = {}, parameters = {}, claims = {} } = spec;
     this.expectSubjectAndClaim();
     this.functions = compositeFunctions(where, standardNames(spec.assumes), at);
@@ -237,11 +234,7 @@ class TheoremBuilder {
       Object.entries(spec.symbols ?? {}).map(([name, text]) => [this.symbolOf(name), symbolInfoOf(text)]),
     );
     if (method) this.runs = this.runSubject(allAssumed);
-    else if (!experiment)
-      this.data = new GivenData(
-        { parameters, hypotheses, where: this.definitions, conditions: [spec.when ?? []].flat() },
-        at,
-      );
+    else if (!experiment) this.data = new GivenData({ parameters, where: this.definitions }, at);
     this.subject =
       this.runs ?? this.data ?? experimentSubject(this.definitions, Object.keys(parameters), this.assumedConstants, at);
     this.assumptions = [...new Set([...standardNames(spec.assumes), ...(this.runs?.impliedAssumptions ?? [])])];
@@ -254,39 +247,34 @@ class TheoremBuilder {
     );
     this.constants = [...(this.data?.names ?? this.ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
     const ofInstance = this.ownFunction ? [...this.ownFunction.instanceNames, 'x0', 'd'] : [];
-    const sampledRanges = Object.entries(this.data?.rules ?? parameters).filter(
+    const numbers = new NumericalHypotheses(written, {
+      subject: this.subject,
+      runs: this.runs,
+      data: this.data,
+      ofInstance: this.data?.names ?? ofInstance,
+      constants: assumedConstants,
+      symbolOf: (name) => this.symbolOf(name),
+      at,
+    });
+    this.numbers = numbers;
+    this.hypotheses = numbers.ranges;
+    this.spec = withTestedRanges(written, numbers.ranges, numbers.testRanges, at);
+    const tested = this.spec.parameters!;
+    this.data?.restrict(tested, this.hypotheses, numbers.filtersByText());
+    this.ownFunction?.restrict(tested, this.hypotheses);
+    if (this.runs) this.runs.limits = this.runLimits();
+    const sampledRanges = Object.entries(this.data?.rules ?? tested).filter(
       ([name]) => name !== 'T' && !ofInstance.includes(name),
     );
     this.rules = Object.fromEntries(
       sampledRanges.map(([name, range]) => [this.symbolOf(name), this.parameterRule(name, range)]),
     );
-    for (const { name } of this.runs ? (spec.bounds ?? []) : []) this.expectConstantBound(name);
-    this.conditions = (this.data ? [] : [spec.when ?? []].flat()).map((text) => {
-      const expr = checkScalar(this.subject, { text, where: at('when') });
-      return {
-        text,
-        expr,
-        isOfIteration:
-          mentions(expr, COUNTER) && !references(expr).some((use) => isOfRun(use) && mentions(use, COUNTER)),
-      };
-    });
     this.reader = new ClaimReader(
       this.subject,
       (use) => this.runs !== undefined && isOfRun(use),
       (parts) => this.decidable(parts),
-      conjunction(this.conditions.filter(({ isOfIteration }) => isOfIteration).map(({ expr }) => expr)),
+      conjunction(numbers.ofClaims),
     );
-  }
-
-  /** The B of `|m_k| <= B` would be drawn as a multiple of the current |m_k|, and so would not bound the earlier ones. */
-  private expectConstantBound(name: string): void {
-    const where = this.at('where');
-    if (mentions(checkScalar(this.subject, { text: name, where }), COUNTER))
-      throw new DefinitionError({
-        where,
-        problem: `${name} bounds all iterations, which is supported only as the size of a feasible set`,
-        advice: 'Write |x - y| <= D, or |x_0 - x*| <= R. A condition on one iteration follows the claim, after "when".',
-      });
   }
 
   build(): Theorem {
@@ -304,9 +292,8 @@ class TheoremBuilder {
       .map(({ claim }) => claim);
     const engineClaims = [...claims.map((claim) => this.engineClaim(claim)), ...this.falseClaims()];
     const { mutants, tight, ablations } = this.allEvidence(claims);
-    const conditions =
-      data?.parameterConditions ??
-      this.conditions.flatMap(({ expr, isOfIteration }) => (isOfIteration ? [] : this.subject.constantFormula(expr)));
+    const proposals = this.numbers.proposals();
+    const conditions = data?.parameterConditions ?? this.numbers.filterFormulas();
     const used = [...engineClaims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap((one) =>
       [
         one.left,
@@ -367,7 +354,9 @@ class TheoremBuilder {
       parse: (text, extraSymbols = []) => this.parse(text, extraSymbols),
       where: conditions,
       ...(spec.points && { isLemma: true as const }),
-      ...(spec.auxiliary?.length && { auxiliary: this.auxiliary(spec.auxiliary) }),
+      statement: this.numbers.statement,
+      proposals,
+      ...(spec.ofConstants?.length && { constantFormulas: this.constantFormulas(spec.ofConstants) }),
       measures,
       claims: engineClaims.map((claim) => ({
         ...claim,
@@ -446,28 +435,13 @@ class TheoremBuilder {
     return {
       isAboutData: this.data !== undefined,
       isClosedForm: this.data?.isClosedForm ?? false,
-      admitsData: (data, A) => this.data?.admits(data, A) ?? true,
-      expressionOf: (formula) => reader.sides.get(formula),
+      expressionOf: (formula) => reader.sides.get(formula) ?? runs?.withoutFamilies.get(formula),
       abbreviated: (formula) =>
         (reader.sides.has(formula) && subject.abbreviated?.(reader.sides.get(formula)!)) || formula,
       methodParameter: (name) => runs!.methodParameter(name),
       meaningOf: (measure) => runs?.meaningOf(measure),
       recurrenceOf: (measure) => runs?.recurrenceOf(measure),
-      arbitrarySequences: () =>
-        (this.spec.sequences ?? []).map(({ term, low, high, ...others }) => {
-          const check = (text?: string, prepare = subject.prepare): Expr | undefined =>
-            text === undefined
-              ? undefined
-              : checkScalar({ scope: subject.scope, prepare }, { text, where: this.at('where') });
-          return {
-            ...others,
-            term: check(term, (expr) => expr)!,
-            tested: check(term)!,
-            low: check(low),
-            high: check(high),
-          };
-        }),
-      upperBounds: this.spec.bounds ?? [],
+      withConstants: (expr) => runs?.withConstants(expr) ?? expr,
       check: (node, variables = []) => subject.prepare(subject.scope.with(variables).check(node)),
     };
   }
@@ -475,25 +449,20 @@ class TheoremBuilder {
   /** Returns the method, the hypotheses, the definitions and the claims, as they were understood. */
   private reading(claims: readonly NamedClaim[]): string[] {
     const { runs, spec } = this;
-    const { points, stated = [], auxiliary = [] } = spec;
-    const { lines, printer } = runs?.describeMethod(auxiliary) ?? {
+    const { points, stated = [], ofConstants = [] } = spec;
+    const hidden = [...ofConstants, ...this.freeSequences];
+    const { lines, printer } = runs?.describeMethod(hidden) ?? {
       lines: [],
       printer: new TextPrinter(DEFAULT_NOTATION),
     };
     const { counter, first, horizon } = runs?.notation ?? DEFAULT_NOTATION;
     const method = lines.length > 0 ? [`${lines.join('; ')}, for ${counter} = ${first}, ${first + 1}, ...`] : [];
-    const ranges = Object.entries(this.hypotheses).flatMap(([name, range]) =>
-      (name === 'T' && points) || auxiliary.includes(name)
+    const ranges = Object.entries(this.numbers.declared).flatMap(([name, range]) =>
+      name === 'T' && points
         ? []
         : `${name === 'T' ? horizon : name} ${this.rules[name]?.kind === 'formula' ? '=' : 'in'} ${range}`,
     );
-    const conditions = this.conditions.flatMap(({ text, expr, isOfIteration }) =>
-      isOfIteration || auxiliary.includes(text) ? [] : printer.expression(expr),
-    );
-    const ofData = (this.data ? [spec.when ?? []].flat() : []).map((text) =>
-      printer.expression(checkScalar(this.subject, { text, where: this.at('when') })),
-    );
-    const hypotheses = [...stated, ...ranges, ...conditions, ...ofData];
+    const hypotheses = [...stated, ...ranges, ...this.numbers.describe(printer)];
     const assuming = hypotheses.length > 0 ? [`assuming ${hypotheses.join(', ')}`] : [];
     if (!runs) return [...assuming, ...claims.map(({ checked }) => printer.claim(checked))];
     const named = claims.map((claim) => {
@@ -502,7 +471,7 @@ class TheoremBuilder {
     });
     const definitions = runs.describeDefinitions(
       named.flatMap(({ left, right }) => [left, right]),
-      auxiliary,
+      hidden,
       printer,
     );
     definitions.unshift(...(this.ownFunction?.describe() ?? []));
@@ -531,14 +500,11 @@ class TheoremBuilder {
     });
   }
 
-  private auxiliary(names: readonly string[]): Auxiliary {
+  private constantFormulas(names: readonly string[]): ConstantFormulas {
     const defined = names.filter((name) => this.subject.definitions.names.includes(name));
     return {
-      parameters: names.filter((name) => Object.hasOwn(this.rules, name)),
       definitions: () => Object.fromEntries(defined.map((name) => [name, this.parse(name, [])])),
-      conditions: this.conditions.flatMap(({ text, expr }) =>
-        names.includes(text) ? this.subject.constantFormula(expr) : [],
-      ),
+      conditions: this.numbers.ofConstants.map(this.subject.constantFormula),
     };
   }
 
@@ -547,8 +513,9 @@ class TheoremBuilder {
    * a number is left out, since it is only compared with its estimate.
    */
   private estimatedConstants(): string[] {
-    const pinned = this.conditions.filter(({ text }) => this.spec.auxiliary?.includes(text));
-    return this.assumedConstants.filter((name) => !pinned.some(({ expr }) => freeSymbols(expr).includes(name)));
+    return this.assumedConstants.filter(
+      (name) => !this.numbers.ofConstants.some((expr) => freeSymbols(expr).includes(name)),
+    );
   }
 
   private expectSubjectAndClaim(): void {
@@ -566,20 +533,13 @@ class TheoremBuilder {
   private runSubject(assumed: readonly string[]): RunSubject {
     const { spec } = this;
     const requirements = assumed.map(requirement);
-    const own = standardNames(spec.assumes);
-    const positive = new Set([
-      ...own.flatMap((one) => requirement(one).symbols).map(userName),
-      ...Object.keys(this.hypotheses).filter(
-        (name) => name !== 'T' && isPositive(this.hypotheses[name], this.at(`parameters.${name}`)),
-      ),
-    ]);
     const isComposite = requirements.some(({ property }) => property === 'composite' || property === 'splittable');
     return new RunSubject(
       {
         method: spec.method!,
         notation: spec.notation,
         problem: { hasNoise: spec.hasNoise, isOnline: spec.isOnline, points: spec.points },
-        hasFixedHorizon: this.hypotheses.T !== undefined || this.isHorizonRestricted(),
+        freeSequences: this.freeSequences,
         constantUnits: Object.fromEntries(requirements.flatMap(constantUnitsOf)),
         parameters: Object.keys(spec.parameters ?? {}),
         where: this.definitions,
@@ -592,18 +552,31 @@ class TheoremBuilder {
         ownFunction: this.ownFunction,
         isComposite,
         hasRegularizer: isComposite || requirements.some(({ property }) => property === 'proximable'),
-        signs: { convex: convexFunctions(own, this.functions, positive), positive },
       },
       this.at,
     );
   }
 
-  /** Tests whether a range or a condition depends on the horizon, directly or through a definition. */
-  private isHorizonRestricted(): boolean {
-    const { when = [], notation } = this.spec;
-    const texts = [...Object.values(this.hypotheses), ...[when].flat()].map(String);
-    const names = [notation?.horizon ?? 'T', ...Object.keys(this.definitions)];
-    return texts.some((text) => tokenize({ text, where: this.at('when') }).some((token) => names.includes(token.text)));
+  private get freeSequences(): string[] {
+    return (this.written.freeSymbols ?? []).filter(({ isSequence }) => isSequence).map(({ name }) => name);
+  }
+
+  private runLimits(): RunLimits {
+    const { spec } = this;
+    const own = standardNames(spec.assumes);
+    const positive = new Set([
+      ...own.flatMap((one) => requirement(one).symbols).map(userName),
+      ...Object.keys(this.hypotheses).filter(
+        (name) => name !== 'T' && isPositive(this.hypotheses[name], this.at(`parameters.${name}`)),
+      ),
+    ]);
+    const [least, most] = parseHorizons(this.hypotheses.T ?? '1..inf', this.at('parameters.T'));
+    return {
+      hasFixedHorizon: least > 1 || most < Infinity || this.numbers.usesHorizon,
+      leastHorizon: least,
+      signs: { convex: convexFunctions(own, this.functions, positive), positive },
+      families: this.numbers.families,
+    };
   }
 
   private constantFormula(text: string, where: string, subject = this.subject): Expr {
@@ -913,7 +886,7 @@ class TheoremBuilder {
 
   /** Parses the conditions in a list of dropped hypotheses. The other items are names, or describe a change in words. */
   private conditionsIn(drops: string): Expr[] {
-    if ((this.spec.when ?? []).length === 0) return [];
+    if (!this.spec.when?.length && !this.spec.conditions?.length) return [];
     return splitList(drops).flatMap((text) => {
       try {
         return this.constantFormula(text, this.at('without'));
@@ -979,8 +952,7 @@ class TheoremBuilder {
         advice: 'Change its method or its parameters.',
       });
     const other = new TheoremBuilder(
-      { ...this.spec, where: { ...this.spec.where, ...changes } },
-      this.hypotheses,
+      { ...this.written, where: { ...this.written.where, ...changes } },
       (field) => `${where}.${field}`,
     );
     // Reading the claims tells the experiment which quantities to compute.

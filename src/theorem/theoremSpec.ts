@@ -7,13 +7,14 @@
 import { type Check, code, either, formula, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import type { Key, Property, Standard } from '../language/check/names.generated.js';
 import type { Notation } from '../language/ir/nodes.js';
+import type { Node } from '../language/syntax/ast.js';
 import type { Experiment } from '../library/experiments/experiment.js';
 import type { CaseInput } from '../simulation/caseSpec.js';
 import type { Measure } from '../simulation/measure.js';
 import type { ConfiguredMethod, MethodText } from '../simulation/method.js';
 import type { Proof, ProofCase } from '../simulation/proof.js';
 import { parseStanding } from '../simulation/standing.js';
-import type { ArbitrarySequence, ReasonedLine, UpperBound } from '../simulation/theorem.js';
+import type { ReasonedLine } from '../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
 
@@ -280,20 +281,37 @@ export const WITHOUT_FIELDS: Readonly<Record<keyof AblationSpec, Check>> = {
   parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
 };
 
+/** A symbol that the conditions in `where` introduce, or that the method leaves open. */
+export interface FreeSymbol {
+  readonly name: string;
+  readonly isInteger?: boolean;
+  /** Whether it is declared to be any real number. */
+  readonly isSigned?: boolean;
+  readonly isSequence?: boolean;
+  /** The sizes of a vector or a matrix. */
+  readonly sizes?: readonly string[];
+}
+
+export interface WrittenCondition {
+  readonly node: Node;
+  /** Set if it is assumed in all iterations that satisfy these conditions. */
+  readonly forAllIterations?: readonly Node[];
+  readonly isDefault?: boolean;
+}
+
 /** A definition in which everything that the author left implicit has been filled in. */
 export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where'> {
   readonly where?: Readonly<Record<string, string>>;
   /** The assumptions that were added, such as 'minimizer'. */
   readonly inferred: readonly string[];
-  /** The assumptions in the author's constants, and the hypotheses that the auxiliary symbols stand for. */
+  /** The assumptions in the author's constants. */
   readonly stated?: readonly string[];
-  readonly sequences?: readonly ArbitrarySequence<string>[];
-  readonly bounds?: readonly UpperBound[];
-  /**
-   * The parameters, definitions and conditions that were added to the author's. They are left out when the theorem is
-   * printed.
-   */
-  readonly auxiliary?: readonly string[];
+  readonly freeSymbols?: readonly FreeSymbol[];
+  readonly conditions?: readonly WrittenCondition[];
+  /** The smoothness constant for each step size of the method, or '' if there is none. */
+  readonly smoothness?: ReadonlyMap<string, string>;
+  /** The definitions and conditions that stand for formulas in assumptions, as in `1-smooth`. They are not printed. */
+  readonly ofConstants?: readonly string[];
   /** Whether the index of the initial point is a guess. */
   readonly isFirstGuessed?: boolean;
   /** The parameters that were read as constant although their equation has the counter, as in `η = 1/√t`. */

@@ -32,7 +32,7 @@ export interface Schedule {
  * @param isAnytime - Tests whether the run is the same for every horizon. Then a claim may go beyond it, as x_{T+1} does.
  * @throws {@link FormulaError} if no iteration has all the values.
  */
-export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean): Schedule {
+export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean, leastHorizon = 1): Schedule {
   const all = conjunction(parts)!;
   const { offset, earliest, horizonOffset, fixed, unbounded } = availableAfter(all);
   if (unbounded)
@@ -62,7 +62,7 @@ export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean): Sc
     );
   if (horizonOffset > 0)
     return {
-      first: Math.max(first, horizonOffset + 1),
+      first: Math.max(first, horizonOffset + leastHorizon),
       move: (expr) => substitute(expr, HORIZON, plus(NOW, -horizonOffset)),
     };
   return { first, move: atCounter, atHorizon: apply('=', [NOW, reference(HORIZON)]) };

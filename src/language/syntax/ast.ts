@@ -140,6 +140,13 @@ export type StatementNode = { readonly span: Span } & (
   | { readonly kind: 'suppose'; readonly condition: Node }
 );
 
+/** `∀ x, y` or `for all k >= 3`, with the symbols that it mentions. */
+export interface QuantifierNode {
+  readonly kind: 'quantifier';
+  readonly symbols: readonly string[];
+  readonly domain?: StatementNode;
+}
+
 /** Returns the nodes directly below a node. */
 export function childNodes(node: Node): readonly Node[] {
   switch (node.kind) {

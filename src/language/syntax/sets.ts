@@ -65,7 +65,8 @@ function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode 
       ? { kind: 'integers', first: { ...zero, digits: sign === 'from 0' ? '0' : '1' } }
       : { kind: 'named', name, sizes };
   }
-  if (sign !== 'positive' || sizes.length > 0) return { kind: 'named', name: sign ? 'NonNegativeReals' : name, sizes };
+  if (sign !== 'positive') return { kind: 'named', name: sign ? 'NonNegativeReals' : name, sizes };
+  if (sizes.length > 0) return { kind: 'named', name: 'PositiveReals', sizes };
   return {
     kind: 'interval',
     lower: { value: zero, isStrict: true },
@@ -146,7 +147,7 @@ export function expectWholeSet({ element, set, span }: Omit<NodeOf<'member'>, 'k
   if (set.kind !== 'named' || (element.kind === 'name' && element.mark === '*')) return;
   const isPart =
     set.subscripts ||
-    (set.name === 'NonNegativeReals' && set.sizes.length > 0) ||
+    (['NonNegativeReals', 'PositiveReals'].includes(set.name) && set.sizes.length > 0) ||
     set.sizes.some((size) => bareName(size) === '*');
   if (isPart)
     fail(

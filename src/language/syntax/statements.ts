@@ -1,6 +1,13 @@
 /** Parses the lines of an update rule, and the distributions that variables are drawn from. */
 
-import { bareName, type DistributionNode, type Node, type StatementNode } from './ast.js';
+import {
+  allNodes,
+  bareName,
+  type DistributionNode,
+  type Node,
+  type QuantifierNode,
+  type StatementNode,
+} from './ast.js';
 import { ExpressionParser } from './parser.js';
 import { parseSet, parseSizes, rangeEnd } from './sets.js';
 import { fail, type Source } from './source.js';
@@ -13,12 +20,21 @@ import { TokenStream } from './tokenStream.js';
  * @example
  * parseStatements({ text: 'i ~ 1..n; x+ = x - eta*∇f_i(x)', where: 'method' });
  */
-export function parseStatements(source: Source): StatementNode[] {
+export const parseStatements = (source: Source): StatementNode[] => withoutQuantifiers(parseQuantified(source));
+
+/** Does the same, and keeps the quantifiers apart from the other statements. */
+export function parseQuantified(source: Source): Item[] {
   const parser = new ExpressionParser(new TokenStream(source, true));
-  const statements = statementList(parser, [',', ';']);
+  const items = statementList(parser, [',', ';']);
   parser.tokens.finish();
-  return statements;
+  return items;
 }
+
+type Item = StatementNode | QuantifierNode;
+
+/** A quantifier after a line of a method, as in "for all t >= 0", states the range of the counter. */
+const withoutQuantifiers = (items: readonly Item[]): StatementNode[] =>
+  items.flatMap((item) => (item.kind === 'quantifier' ? (item.domain ?? []) : item));
 
 /** Parses a text such as `~ normal^(n x d)`. Returns undefined if the text does not start with `~`. */
 export function parseDistribution(source: Source): DistributionNode | undefined {
@@ -29,17 +45,17 @@ export function parseDistribution(source: Source): DistributionNode | undefined 
   return result;
 }
 
-function statementList(parser: ExpressionParser, separators: readonly string[]): StatementNode[] {
+function statementList(parser: ExpressionParser, separators: readonly string[]): Item[] {
   const { tokens } = parser;
-  const statements: StatementNode[] = [];
+  const statements: Item[] = [];
   const takeSeparator = (): boolean => separators.some((separator) => tokens.take(separator));
   let isContinued: boolean;
   do {
     while (takeSeparator());
     tokens.take('where');
-    const next = tokens.peek() && tokens.nested(() => statement(parser));
+    const next = tokens.peek() && tokens.nested(() => item(parser));
     if (next) statements.push(next);
-    isContinued = declaresPoints(next) && tokens.take(':');
+    isContinued = declaresPoints(next?.kind === 'quantifier' ? next.domain : next) && tokens.take(':');
   } while (
     isContinued ||
     takeSeparator() ||
@@ -52,22 +68,34 @@ function statementList(parser: ExpressionParser, separators: readonly string[]):
 const declaresPoints = (line: StatementNode | undefined): boolean =>
   !line || (line.kind === 'suppose' && line.condition.kind === 'member' && line.condition.set.kind === 'named');
 
-/** Returns undefined for a line that states nothing. */
-function statement(parser: ExpressionParser): StatementNode | undefined {
+function item(parser: ExpressionParser): Item | undefined {
   const { tokens } = parser;
   const from = tokens.start;
   if (tokens.peek(1)?.is === 'word' && tokens.take('any')) return choice(parser, from);
-  // A quantifier after a line, as in "for all t >= 0", states the range of the counter.
-  const isQuantifier = tokens.takeAll(['∀', 'for']);
-  if (isQuantifier) tokens.takeAll(['all', 'every', 'each', 'any']);
+  if (!tokens.takeAll(['∀', 'for'])) return statement(parser, parser.statement(), from);
+  tokens.takeAll(['all', 'every', 'each', 'any']);
   const left = parser.statement();
-  if (isQuantifier && left.kind === 'name' && !hasConditionInList(tokens)) return skipSymbols(tokens);
+  const symbols = allNodes(left).flatMap((node) => bareName(node) ?? []);
+  if (left.kind !== 'name' || hasConditionInList(tokens))
+    return { kind: 'quantifier', symbols, domain: statement(parser, left, from) };
+  while (tokens.take(',')) symbols.push(tokens.next().text);
+  return { kind: 'quantifier', symbols };
+}
+
+/** Parses what follows the first formula of a line. Returns undefined if the line states nothing. */
+function statement(parser: ExpressionParser, left: Node, from: number): StatementNode | undefined {
+  const { tokens } = parser;
   if (left.kind === 'name' && tokens.take(':')) return signature(parser, left);
   if (left.kind === 'member' && left.set.kind === 'integers')
     return { kind: 'range', target: left.element, first: left.set.first, last: left.set.last, span: left.span };
   if (tokens.take('times')) {
     tokens.expect(':', 'and the lines to repeat, as in "m times: y = y - eta*∇f(y)"');
-    return { kind: 'repeat', count: left, body: statementList(parser, [',']), span: tokens.spanFrom(from) };
+    return {
+      kind: 'repeat',
+      count: left,
+      body: withoutQuantifiers(statementList(parser, [','])),
+      span: tokens.spanFrom(from),
+    };
   }
   if (tokens.take('~'))
     return { kind: 'draw', target: left, distribution: distribution(parser), span: tokens.spanFrom(from) };
@@ -83,11 +111,6 @@ function hasConditionInList(tokens: TokenStream): boolean {
   let offset = 0;
   while (tokens.is(',', offset) && tokens.peek(offset + 1)?.is === 'word') offset += 2;
   return tokens.peek(offset) !== undefined && !tokens.is(';', offset) && !tokens.is(':', offset);
-}
-
-/** Skips the rest of `∀ x, y`. The points of a hypothesis are arbitrary anyway. */
-function skipSymbols(tokens: TokenStream): undefined {
-  while (tokens.take(',')) tokens.next();
 }
 
 /** Parses the rest of `f: ℝ^d -> ℝ`, as a condition that keeps the name of the function and its domain. */

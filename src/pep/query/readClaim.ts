@@ -8,6 +8,7 @@ import { freeSymbols, keysOfMeasure, previousKey } from '../../language/ir/formu
 import type { Expr } from '../../language/ir/nodes.js';
 import { type Assumption, type Requirement, requirement } from '../../problems/assumption.js';
 import type { TheoremUnderTest } from '../../simulation/experiment.js';
+import { describeHypothesis, isOfFamily } from '../../simulation/hypotheses.js';
 import type { Measure } from '../../simulation/measure.js';
 import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
@@ -35,7 +36,8 @@ export interface ReadClaim extends Pick<Theorem, 'method' | 'with' | 'parameters
   assumptionOf(need: Requirement): Assumption;
   readonly constants: readonly AssumedConstant[];
   /** The hypotheses on constants and parameters. */
-  readonly conditions: readonly Expr[];
+  readonly hypotheses: readonly { readonly formula: Expr; readonly isOfIterations: boolean; describe(): string }[];
+  readonly isOfFamily: (symbol: string) => boolean;
   /** The values of each parameter in the test cases on which the bound is nearly attained. */
   readonly near: Readonly<Record<string, readonly number[]>>;
   /** Returns the units of the symbols, or undefined if they are inconsistent. The units stage reports that. */
@@ -81,7 +83,12 @@ function parseClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
     assumptionOf,
     dimensions: () => (dimensions ??= fittingDimensions(underTest)),
     constants: needs.flatMap((need) => constantsOf(need, assumptionOf(need))),
-    conditions: theorem.where,
+    hypotheses: theorem.statement.hypotheses.map((hypothesis) => ({
+      formula: theorem.proposals.formulaOf(hypothesis),
+      describe: () => describeHypothesis(theorem, hypothesis),
+      isOfIterations: hypothesis.forAllIterations !== undefined,
+    })),
+    isOfFamily: (symbol) => isOfFamily(theorem, symbol),
     near: Object.fromEntries(
       Object.keys(parameters).map((name) => [
         name,

@@ -5,13 +5,13 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { dimension, isPure } from '../../language/ir/dimension.js';
-import { compile, freeSymbols } from '../../language/ir/formula.js';
+import { compile, freeSymbols, leavesOf } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import { formulaText } from '../../language/print/formula.js';
+import { isOfRun } from '../../language/ir/time.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { bindParameters, brokenDefinition } from '../../simulation/bindParameters.js';
-import { hypothesisOf } from '../../simulation/hypotheses.js';
+import { brokenIteration, hypothesisOf } from '../../simulation/hypotheses.js';
 import { choiceAt, valueAt } from '../../simulation/rangePositions.js';
 import type { ParameterRule } from '../../simulation/theorem.js';
 import type { GramUnits } from '../gram/gramSpace.js';
@@ -155,11 +155,15 @@ function defaultOf(
   return rule.isInteger ? Math.round(inside) : inside;
 }
 
-export function valueIn(formula: Expr, symbols: Symbols): number {
+function expectComputable(formula: Expr, symbols: Symbols): void {
   const missing = freeSymbols(formula).find((symbol) => !(symbol in symbols));
   if (missing === 'd') throw new UnsupportedError('it uses the dimension d, but a PEP covers all dimensions');
   if (missing !== undefined)
     throw new UnsupportedError(`it uses ${missing}, which is not a constant of the function class`);
+}
+
+export function valueIn(formula: Expr, symbols: Symbols): number {
+  expectComputable(formula, symbols);
   return compile(formula, floatField)(symbols as unknown as Record<string, Scalar>) as unknown as number;
 }
 
@@ -176,7 +180,7 @@ function outsideRule(rule: ParameterRule, value: number, symbols: Symbols): stri
   return fits ? undefined : `${rule.open.low ? '(' : '['}${low}, ${high}${rule.open.high ? ')' : ']'}`;
 }
 
-function expectInside({ where, claim, parameters, conditions }: ReadClaim, symbols: Symbols): void {
+function expectInside({ where, parameters, hypotheses, isOfFamily }: ReadClaim, symbols: Symbols): void {
   for (const [name, rule] of Object.entries(parameters)) {
     const problem = brokenDefinition(name, rule, symbols[name], (formula) => valueIn(formula, symbols));
     if (problem)
@@ -189,14 +193,20 @@ function expectInside({ where, claim, parameters, conditions }: ReadClaim, symbo
     if (expected)
       throw new InstanceError({ where, problem: `${name} = ${symbols[name]} is outside its range ${expected}` });
   }
-  for (const condition of conditions) {
-    const names = freeSymbols(condition);
-    const free = STARTS.some((symbol) => names.includes(symbol) && !(symbol in symbols));
-    if (free || valueIn(condition, symbols) !== 0) continue;
-    const received = names.map((symbol) => `${symbol} = ${symbols[symbol]}`).join(', ');
+  for (const { formula, isOfIterations, describe } of hypotheses) {
+    const names = freeSymbols(formula);
+    // A PEP leaves open the quantities of the initial point that the bound does not use.
+    const isOpen =
+      STARTS.some((symbol) => names.includes(symbol) && !(symbol in symbols)) || leavesOf(formula).some(isOfRun);
+    if (isOpen) continue;
+    expectComputable(formula, { ...symbols, k: 0 });
+    if (brokenIteration(formula, symbols, isOfIterations ? symbols.T : 0) === undefined) continue;
+    const received = names
+      .filter((symbol) => symbol in symbols && !isOfFamily(symbol))
+      .map((symbol) => `${symbol} = ${symbols[symbol]}`);
     throw new InstanceError({
       where,
-      problem: `the hypothesis ${formulaText(condition, claim.notation)} does not hold for ${received}`,
+      problem: `the hypothesis ${describe()} does not hold for ${received.join(', ') || 'the default values'}`,
     });
   }
 }

@@ -6,7 +6,6 @@ import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import { TextPrinter } from '../../language/print/text.js';
 import { decimalQuotient } from '../../numerics/exact/integer.js';
-import type { ArbitrarySequence } from '../../simulation/theorem.js';
 import {
   type Fraction,
   fraction,
@@ -19,6 +18,7 @@ import {
   type Sign,
   ZERO,
 } from './field.js';
+import type { ArbitrarySequence } from './hypotheses.js';
 import type { Problem } from './problem.js';
 import { intervalOfSign, type Region } from './region.js';
 import { CONSTANT, type Form, type Index, NOTHING, type Space, single, type Vector } from './space.js';
@@ -223,13 +223,18 @@ export abstract class Evaluator {
   }
 
   /** Each term of an arbitrary sequence is a new symbol between its limits. */
-  private term({ term, low, high, isBelowHigh }: ArbitrarySequence, time: Fraction): Fraction {
+  private term({ term, lower, upper }: ArbitrarySequence, time: Fraction): Fraction {
     const { region } = this;
-    const [from = ZERO, to] = [low, high].map((limit) => limit && this.number(limit, atIteration(time)));
+    const [from, to] = [lower, upper].map((limit) => limit && this.number(limit.value, atIteration(time)));
+    const [hasFrom, hasTo] = [lower, upper].map((limit) => !limit?.isStrict);
     return region.symbol(`term ${canonicalKey(term)}`, [time], () => {
-      const has0 = low !== undefined;
-      const position = region.newCoordinate(to ? { kind: 'unit', has0, has1: !isBelowHigh } : { kind: 'ray', has0 });
-      return region.add(from, to ? region.multiply(region.subtract(to, from), position) : position);
+      if (from && to) {
+        const position = region.newCoordinate({ kind: 'unit', has0: hasFrom, has1: hasTo });
+        return region.add(from, region.multiply(region.subtract(to, from), position));
+      }
+      if (from) return region.add(from, region.newCoordinate({ kind: 'ray', has0: hasFrom }));
+      if (to) return region.subtract(to, region.newCoordinate({ kind: 'ray', has0: hasTo }));
+      return region.newCoordinate(intervalOfSign(undefined));
     });
   }
 

@@ -16,18 +16,19 @@ import { numeralValue, previousKeys, unfold } from '../../language/ir/formula.js
 import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import { isDraw, isRandom } from '../../language/ir/randomness.js';
 import { explicitStep, inexactGradientOf } from '../../language/ir/rewrites.js';
-import { isNonNegative } from '../../language/ir/signs.js';
-import { parameterKey, symbolFor } from '../../language/ir/symbols.js';
+import { parameterKey } from '../../language/ir/symbols.js';
 import { availableAfter, isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import type { ConfiguredMethod } from '../../simulation/method.js';
-import type { ArbitrarySequence, CheckedFormulas, Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
+import type { CheckedFormulas, Claim, Theorem } from '../../simulation/theorem.js';
 import { type Assumptions, readAssumptions, symbolNamed } from './assumptions.js';
 import { reject } from './field.js';
+import { type NumericalHypotheses, readHypotheses } from './hypotheses.js';
 
-export interface Statement {
+/** Its `hypotheses` include the conditions of the claim. */
+export interface Statement extends NumericalHypotheses {
   readonly rule: UpdateRule;
   /** A comparison in terms of k. It holds in every run, or for the expectations of both sides. */
   readonly claim: Expr;
@@ -41,17 +42,6 @@ export interface Statement {
   readonly assumptions: Assumptions;
   /** The symbols that are free. */
   readonly symbols: ReadonlySet<string>;
-  /** The symbols that are formulas of others. */
-  readonly definitions: ReadonlyMap<string, Expr>;
-  readonly sequences: readonly ArbitrarySequence[];
-  /** The parameters with finitely many values. */
-  readonly choices: ReadonlyMap<string, readonly number[]>;
-  /** The free symbols that only take integer values. */
-  readonly integers: ReadonlySet<string>;
-  /** The ranges of the parameters, and the conditions of the theorem and of the claim. */
-  readonly hypotheses: readonly Expr[];
-  /** The hypotheses such as `|x_0 - x*| <= R`, by their right sides. */
-  readonly bounds: ReadonlyMap<string, Expr>;
   readonly usesHorizon: boolean;
   /** Whether x* is a zero of A + B, and not of A alone. */
   readonly hasSecondOperator: boolean;
@@ -86,24 +76,18 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
     return reject(`the claim is of the kind "${quantifier.kind}"`);
   if (is === '<=>') return reject('the claim is an equivalence');
 
-  const tested = checked.arbitrarySequences();
-  const { parameters, bounds, expand: expandOne } = withFreeBounds(theorem, checked, expansion(checked, tested));
-  const assumptions = readAssumptions([...theorem.assumptions, ...claim.assumes], [...bounds.keys()]);
-  expectOneInexactOracle(method.checked, assumptions);
+  const expandOne = expansion(checked);
   const { rule, expand } = coupled
     ? twoRuns(coupled, checked)
     : { rule: expanded(method.checked, expandOne), expand: expandOne };
-  const sequences = tested.map(({ low, high, ...others }) => ({
-    ...others,
-    low: low && expand(low),
-    high: high && expand(high),
-  }));
+  const numerical = readHypotheses(theorem.statement, expand, checked.withConstants);
+  const { sequences, choices, integers, hypotheses, bounds } = numerical;
+  const assumptions = readAssumptions([...theorem.assumptions, ...claim.assumes], [...bounds.keys()]);
+  expectOneInexactOracle(method.checked, assumptions);
   const read = (formula: Expr): Expr => expand(checked.expressionOf(formula) ?? unfold(formula));
   const [left, right] = [claim.left, claim.right].map(read);
-  const { symbols, definitions, choices, hypotheses } = readParameters(parameters, assumptions, sequences, read);
-  const integers = integerSymbols(parameters);
-  hypotheses.push(...bounds.values());
-  hypotheses.push(...[...theorem.where, ...(claim.when ? [claim.when] : [])].map(read).flatMap(IR.conjuncts));
+  const { symbols, definitions } = readSymbols(theorem, numerical, assumptions);
+  if (claim.when) hypotheses.push(...IR.conjuncts(read(claim.when)));
   // A claim about the previous iteration says nothing at the start, and neither does one that divides by k.
   if ([claim.left, claim.right].flatMap(previousKeys).length > 0 || [left, right].some(isUndefinedAtStart))
     hypotheses.push(apply('>=', [NOW, literal(1)]));
@@ -116,7 +100,8 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   };
   const expressions = [relation, ...lines, ...definitions.values(), ...hypotheses];
   const recurrences = recurrencesIn(expressions, recurrenceOf);
-  const all = [...expressions, ...recurrences, ...sequences.map((one) => one.tested)];
+  const limits = sequences.flatMap(({ lower, upper }) => [lower?.value ?? [], upper?.value ?? []].flat());
+  const all = [...expressions, ...recurrences, ...limits];
   if (all.some((one) => IR.contains(one, isLongNumeral))) reject('a numeral has more than 15 digits');
   const horizons = theorem.horizonHypothesis ?? [1, Infinity];
   const usesHorizon = horizons[1] < Infinity || all.some((one) => IR.mentions(one, HORIZON));
@@ -158,32 +143,6 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
   };
 }
 
-/**
- * Makes the R of a hypothesis `|x_0 - x*| <= R` a free parameter. Tests draw it as a multiple of the left side, and
- * the formulas of the theorem contain that product.
- */
-function withFreeBounds({ parameters: rules, parse }: Theorem, checked: CheckedFormulas, expandTested: Expand) {
-  const [bounds, symbols] = [new Map<string, Expr>(), new Map<string, Expr>()];
-  const expand: Expand = (expr) =>
-    IR.rewrite(expandTested(expr), (part) => (symbols.size > 0 ? symbols.get(canonicalKey(part)) : undefined));
-  const parameters = Object.entries(rules).map(([key, rule]): [string, ParameterRule] => {
-    const name = checked.upperBounds.find(({ testParameter }) => testParameter === key)?.name;
-    if (!name) return [key, rule];
-    const [symbol, range] = [symbolFor(name), rule.hypothesis as Extract<ParameterRule, { kind: 'range' }>];
-    const isMultiple = IR.isLiteral(range.low, 1) && range.high.op === 'constant';
-    if (!isMultiple || symbol === HORIZON.symbol || symbol in rules)
-      reject(`the name ${name} or ${key} has two meanings`);
-    // Ranges and conditions write D for |x_0 - x*|, and Delta for the initial gap.
-    const products = [checked.check(parseExpression({ text: name, where: 'where' })), unfold(parse(name))].map(expand);
-    for (const one of products) symbols.set(canonicalKey(one), symbolNamed(symbol));
-    bounds.set(symbol, apply(range.open.low ? '<' : '<=', [products[0].args[1], symbolNamed(symbol)]));
-    const signs = { convex: new Set<string>(), positive: new Set(['D', 'Delta']), statements: [] };
-    const isSigned = !products.some(({ args }) => isNonNegative(args[1], signs));
-    return [symbol, { ...range, low: isSigned ? apply('negate', [range.high]) : literal(0) }];
-  });
-  return { parameters: Object.fromEntries(parameters), bounds, expand };
-}
-
 /** A line `any v: |v - ∇f(x)| <= a` becomes a call of d(x), so nothing else may call that oracle or constrain it. */
 function expectOneInexactOracle({ statements }: UpdateRule, { conditions, declared }: Assumptions): void {
   const lines = IR.allStatements(statements);
@@ -211,40 +170,16 @@ function horizonBounds([first, last]: readonly number[]): Expr[] {
   return [...(last < Infinity ? [apply('<=', [T, literal(last)])] : []), apply('>=', [T, literal(first)])];
 }
 
-function integerSymbols(parameters: Theorem['parameters']): Set<string> {
-  const isInteger = (name: string): boolean => {
-    if (!(name in parameters)) return true;
-    const range = parameters[name].hypothesis ?? parameters[name];
-    return range.kind === 'choice' ? range.values.every(Number.isInteger) : range.kind === 'range' && range.isInteger;
-  };
-  return new Set([COUNT.symbol, HORIZON.symbol, ...Object.keys(parameters)].filter(isInteger));
-}
-
-/** Reads the hypotheses on the parameters. Their test ranges play no part in a proof. */
-function readParameters(
-  parameters: Theorem['parameters'],
-  assumptions: Statement['assumptions'],
-  sequences: Statement['sequences'],
-  read: (formula: Expr) => Expr,
-) {
-  const [symbols, definitions] = [new Set(assumptions.constants), new Map(assumptions.definitions)];
-  const [choices, hypotheses] = [new Map<string, readonly number[]>(), [] as Expr[]];
-  const count = [...definitions].find(([, value]) => IR.isVariable(value, COUNT));
-  if (count && COUNT.symbol in parameters)
+/** Joins the parameters with the constants of the assumptions. */
+function readSymbols({ statement }: Theorem, numerical: NumericalHypotheses, assumptions: Assumptions) {
+  const count = [...assumptions.definitions].find(([, value]) => IR.isVariable(value, COUNT));
+  if (count && statement.symbols.has(COUNT.symbol))
     reject(`the parameter n would be taken for the count ${count[0]}; rename it`);
-  for (const [name, { hypothesis, ...tested }] of Object.entries(parameters)) {
-    if (sequences.some(({ testParameters }) => testParameters.includes(name))) continue;
-    const range = hypothesis ?? tested;
-    if (range.kind === 'choice' && range.isRounded)
-      reject(`a value of ${name} is not a short decimal; give ${name} an interval or a single value`);
-    if (range.kind === 'formula') definitions.set(name, read(range.formula));
-    else hypotheses.push(...boundsOf(name, range, read));
-    const values = finiteValues(range);
-    if (values) choices.set(name, values);
-    symbols.add(name);
-  }
+  const numbers = [...statement.symbols].flatMap(([symbol, { kind }]) => (kind === 'sequence' ? [] : symbol));
+  const symbols = new Set([...assumptions.constants, ...numbers]);
+  const definitions = new Map([...assumptions.definitions, ...numerical.definitions]);
   if (!symbols.has('kappa')) definitions.set('kappa', apply('divide', ['L', 'mu'].map(symbolNamed)));
-  return { symbols, definitions, choices, hypotheses };
+  return { symbols, definitions };
 }
 
 /** Rejects a claim about expectations in which something outside the expectation may be random. */
@@ -309,27 +244,6 @@ const mentionsOptimum = (expr: Expr): boolean =>
     (part) => IR.isQuery(part, 'minimizer', 'minimum') || isSymbol(part, 'D') || isSymbol(part, 'Delta'),
   );
 
-function boundsOf(name: string, range: Exclude<ParameterRule, { kind: 'formula' }>, read: Expand): Expr[] {
-  const symbol = symbolNamed(name);
-  if (range.kind === 'choice')
-    return [
-      apply('<=', [literal(Math.min(...range.values)), symbol]),
-      apply('<=', [symbol, literal(Math.max(...range.values))]),
-    ];
-  const { low, high, open } = range;
-  return [
-    ...(numeralValue(low) === -Infinity ? [] : [apply(open.low ? '<' : '<=', [read(low), symbol])]),
-    ...(numeralValue(high) === Infinity ? [] : [apply(open.high ? '<' : '<=', [symbol, read(high)])]),
-  ];
-}
-
-function finiteValues(range: ParameterRule): readonly number[] | undefined {
-  if (range.kind !== 'range') return range.kind === 'choice' ? range.values : undefined;
-  const [low, high] = [range.low, range.high].map(numeralValue);
-  const isSmall = range.isInteger && Number.isInteger(low) && high - low < 100;
-  return isSmall ? Array.from({ length: high - low + 1 }, (_, i) => low + i) : undefined;
-}
-
 /**
  * Replaces the best decision in hindsight by x*, which in an online problem is any feasible point. A claim that holds
  * for every such point holds for the best one.
@@ -352,30 +266,11 @@ function withComparator(expr: Expr): Expr {
 
 type Expand = Statement['expand'];
 
-type TestedSequences = ReturnType<CheckedFormulas['arbitrarySequences']>;
-
-/** Returns the term of an arbitrary sequence, if an expression is the formula by which tests replace it. */
-function termOfSequence(expr: Expr, sequences: TestedSequences): Expr | undefined {
-  for (const { term, tested, testParameters } of sequences) {
-    if (!IR.references(expr).some(({ variable }) => testParameters.includes(variable.name))) continue;
-    // The formula counts the iterations from 1.
-    const times = IR.subexpressions(expr).flatMap((part) =>
-      IR.isApply(part, 'power') ? IR.plus(part.args[0], -1) : [],
-    );
-    const time = times.find((one) => IR.isSame(expr, IR.substitute(tested, COUNTER, one)));
-    if (time) return IR.substitute(term, COUNTER, time);
-  }
-  return undefined;
-}
-
 /** Returns the function that replaces measures and the parameters of the method by their definitions. */
-function expansion(
-  formulas: Pick<CheckedFormulas, 'meaningOf' | 'methodParameter'>,
-  sequences: TestedSequences = [],
-): Expand {
+function expansion(formulas: Pick<CheckedFormulas, 'meaningOf' | 'methodParameter'>): Expand {
   const expand = (expr: Expr): Expr =>
     IR.rewrite(expr, (part) => {
-      if (part.op !== 'variable') return termOfSequence(part, sequences);
+      if (part.op !== 'variable') return undefined;
       const { variable } = part;
       const meaning =
         variable.role === 'schedule'

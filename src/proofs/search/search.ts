@@ -393,7 +393,7 @@ function degenerateCases(statement: Statement): string[] {
     ...statement.hypotheses.flatMap((one) =>
       isApply(one, '<', '<=') && one.args[0].op === 'variable' ? one.args[1] : [],
     ),
-    ...statement.sequences.flatMap(({ high }) => high ?? []),
+    ...statement.sequences.flatMap(({ upper }) => upper?.value ?? []),
   ];
   const chosen = assumptions.nondegenerate.filter((one) => {
     if (!isApply(one, '>')) return !isApply(one, '<=');

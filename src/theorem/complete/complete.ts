@@ -1,5 +1,5 @@
 /**
- * Completes a theorem that is stated as in a paper. It sorts a list of hypotheses into definitions and ranges, gives the
+ * Completes a theorem that is stated as in a paper. It sorts a list of hypotheses into definitions and conditions, gives the
  * assumptions their standard names, and adds those that the formulas imply. The checker then reads every formula as usual.
  * A theorem that states all of this passes through unchanged.
  */
@@ -23,27 +23,27 @@ import { canonicalName } from '../declarations.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import type { FieldName } from '../subject.js';
 import { isPositive } from '../testRanges.js';
-import type { AssumptionText, ClaimSpec, CompleteSpec, Rules, TheoremSpec } from '../theoremSpec.js';
+import type { AssumptionText, ClaimSpec, CompleteSpec, FreeSymbol, Rules, TheoremSpec } from '../theoremSpec.js';
 import { Constants, describeProperty, mayBeNoise, type Property, withoutRepeats } from './assumptions.js';
+import { Conditions } from './conditions.js';
 import { baseOf } from './distinctSymbols.js';
-import { Hypotheses } from './hypotheses.js';
+import { Equations, type RelationSetting } from './equations.js';
 import { hasRounds, isAboutLosses, partsOf, withImplied } from './implied.js';
 import { constantsOf, type Lines, type ParsedTheorem, parseLines, parseTheorem } from './parse.js';
-import { rangesOf } from './ranges.js';
 import { headOf, isRandomQuantity, linksOf, type Relation, sidesOf } from './relations.js';
 import { excerpt, printed, symbolsIn } from './scalars.js';
 import { stepSizesOf } from './stepSizes.js';
 import { extractAssumptions } from './writtenOut.js';
 
-/** A step size without an upper limit is tested up to 4/L, where most methods diverge. `ask` fits its formulas up to 1/L. */
-const [LONGEST_STEP, LONGEST_ASKED_STEP] = [4, 1];
+/** `ask` fits its formulas for step sizes up to 1/L. */
+const LONGEST_ASKED_STEP = 1;
 
 /**
  * @param isVarying - Whether to read `η = 1/√t` as the sequence η_t.
  * @throws {@link FormulaError} if a formula cannot be parsed, or a hypothesis has no meaning.
  * @example
- * complete({ assumes: ['convex', 'L-smooth'], method: 'w_{t+1} = w_t - η*∇F(w_t)', where: ['η <= 1/L'], claim }, at).parameters;
- * // { eta: '(0, 1/L]' }
+ * complete({ assumes: ['convex', 'L-smooth'], method: 'w_{t+1} = w_t - η*∇F(w_t)', where: ['η <= 1/L'], claim }, at).freeSymbols;
+ * // [{ name: 'eta' }]
  */
 export function complete(spec: TheoremSpec<Rules>, at: FieldName, isVarying = false): CompleteSpec {
   if (spec.experiment && !Array.isArray(spec.where)) return { ...spec, inferred: [] } as CompleteSpec;
@@ -74,7 +74,8 @@ class Completion {
   private readonly assumptions: readonly (Property | string)[];
   private readonly hasNoise: boolean;
   private readonly constants: Constants;
-  private readonly hypotheses: Hypotheses;
+  private readonly equations: Equations;
+  private readonly conditions: Conditions;
   private readonly lines: Lines;
   private readonly rule?: UpdateRule;
   private readonly problem: Pick<CompleteSpec, 'hasNoise' | 'isOnline'>;
@@ -114,11 +115,11 @@ class Completion {
       ...this.constants.names,
       ...this.given.flatMap((one) => (typeof one === 'string' ? constantsOf(one) : [])),
     ];
-    this.hypotheses = new Hypotheses(relations, {
+    const setting: RelationSetting = {
       notation: subject === 'data' ? undefined : roles,
       variables,
       isVarying,
-      isSigned,
+      usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),
       hasOptimum: subject === 'method',
       isObjective: (terms) => isWholeObjective(terms, parsed, isFunction),
       namesCounter: parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),
@@ -128,14 +129,16 @@ class Completion {
       usedByMethod: new Set(parsed.lines.nodes.flatMap((node) => headOf(node) ?? [])),
       isKnown: (name) => known.includes(name) || (subject !== 'data' && name === 'd'),
       isFunction,
-    });
-    this.lines = this.withLines(this.hypotheses.lines);
+    };
+    this.equations = new Equations(relations, setting);
+    this.conditions = new Conditions(relations, this.equations, setting);
+    this.lines = this.withLines(this.equations.lines);
     this.problem = this.problemOf(properties);
     const numbers = [
       ...known,
-      ...Object.keys(this.hypotheses.definitions),
-      ...this.hypotheses.uses.keys(),
-      ...this.hypotheses.limits.keys(),
+      ...Object.keys(this.equations.definitions),
+      ...this.equations.uses.keys(),
+      ...this.conditions.symbols.keys(),
     ].filter((name) => name !== 'n');
     this.rule = subject === 'method' ? this.checkRule(numbers) : undefined;
     this.assumptions =
@@ -160,23 +163,31 @@ class Completion {
   }
 
   result(): CompleteSpec {
-    const { spec, parsed, constants, hypotheses, assumptions } = this;
+    const { spec, parsed, constants, equations, conditions, assumptions } = this;
     if (parsed.origin && !this.rule?.iterate.isPosition)
       fail(parsed.origin, 'a fixed initial point is supported only if the method is invariant under translation');
     const steps = this.stepSizes();
     const undeclared = this.limitUndeclared(steps);
-    const longestStep = (name: string): string | undefined =>
-      steps.get(name) ? `${LONGEST_STEP}/${steps.get(name)}` : undefined;
-    const ranges = rangesOf(hypotheses, { notation: this.rule?.notation ?? parsed.roles, longestStep });
+    const { counter, horizon } = parsed.roles;
+    const symbols = [...conditions.symbols.values()];
+    const numbers = symbols.flatMap((symbol) => (symbol.isSequence ? [] : [[symbol.name, wholeRange(symbol)]]));
     const described = assumptions.map((one) => (typeof one === 'string' ? one : describeProperty(one)));
     const fields = {
       assumes: [
         ...new Set(assumptions.map((one) => (typeof one === 'string' ? one : constants.spell(one)))),
       ] as AssumptionText[],
-      parameters: { ...parsed.parameters, ...ranges.parameters, ...(parsed.points && { T: 1 }) },
-      testRanges: { ...ranges.testRanges, ...spec.testRanges },
-      where: { ...parsed.definitions, ...constants.definitions, ...hypotheses.definitions, ...ranges.definitions },
-      when: [...[spec.when ?? []].flat(), ...constants.conditions, ...hypotheses.conditions, ...ranges.conditions],
+      parameters: {
+        ...(conditions.leastHorizon === 0 && { [horizon]: '0..inf' }),
+        ...parsed.parameters,
+        ...Object.fromEntries(numbers),
+        ...(parsed.points && { T: 1 }),
+      },
+      where: { ...parsed.definitions, ...constants.definitions, ...equations.definitions },
+      when: [
+        ...[spec.when ?? []].flat(),
+        ...constants.conditions,
+        ...(equations.tuned.length > 0 ? [`${counter} = ${horizon}`] : []),
+      ],
       notation: parsed.notation,
     };
     return {
@@ -188,12 +199,13 @@ class Completion {
       ...(this.lines.texts.length > 0 && { method: this.lines.texts }),
       ...this.problemOf(assumptions.filter((one) => typeof one !== 'string')),
       inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
-      stated: [...new Set(described), ...ranges.stated],
-      sequences: ranges.sequences,
-      bounds: ranges.bounds,
-      auxiliary: [...Object.keys(constants.definitions), ...constants.conditions, ...ranges.auxiliary],
+      stated: [...new Set(described)],
+      freeSymbols: symbols,
+      conditions: conditions.written,
+      smoothness: steps,
+      ofConstants: [...Object.keys(constants.definitions), ...constants.conditions],
       isFirstGuessed: parsed.isFirstGuessed,
-      tunedToHorizon: hypotheses.tuned,
+      tunedToHorizon: equations.tuned,
       points: parsed.points,
     } as CompleteSpec;
   }
@@ -263,15 +275,15 @@ class Completion {
 
   /** Returns the smoothness constant for each step size of the method, or '' if there is none. */
   private stepSizes(): ReadonlyMap<string, string> {
-    const { rule, hypotheses } = this;
-    if (!rule || (hypotheses.limits.size === 0 && this.openParameters().length === 0)) return new Map();
+    const { rule } = this;
+    if (!rule || (this.conditions.symbols.size === 0 && this.openParameters().length === 0)) return new Map();
     const smooth = this.assumptions.find((one): one is Property => typeof one !== 'string' && one.name === 'smooth');
     return stepSizesOf(rule, smooth?.constants[0] && printed(smooth.constants[0]));
   }
 
   /** A step size is positive and a count is a positive integer, also if no hypothesis says so. Returns what was added. */
   private limitUndeclared(steps: ReadonlyMap<string, string>): string[] {
-    const { hypotheses, parsed } = this;
+    const { equations, parsed } = this;
     const counts = this.rule?.parameters.flatMap(({ name, isInteger }) => (isInteger ? name : [])) ?? [];
     this.expectIndicesDefined();
     const isQuestion = parsed.claims.some((claim) => allNodes(claim).some(({ kind }) => kind === 'placeholder'));
@@ -284,20 +296,22 @@ class Completion {
       });
     const added = this.openParameters().flatMap((name) => {
       if (!counts.includes(name) && !steps.has(name)) return [];
-      const limits = hypotheses.limitsOf(name);
+      const isSequence = !counts.includes(name) && isSubscripted(name) && !equations.constant.has(name);
+      this.conditions.declare(name, { isSequence });
       if (counts.includes(name)) return `${name} >= 1`;
-      if (isSubscripted(name) && !hypotheses.constant.has(name)) limits.sequence = 'any';
       if (!isQuestion || !steps.get(name)) return `${name} > 0`;
       const text = `${LONGEST_ASKED_STEP}/${steps.get(name)}`;
-      limits.upper.push({ text, isStrict: false, symbols: [] });
+      const node = parseExpression({ text: `${name} <= ${text}`, where: this.at('where') });
+      this.conditions.written.push({ node, isDefault: true, ...(isSequence && { forAllIterations: [] }) });
       return `0 < ${name} <= ${text}`;
     });
     // The constant of `η_t = η/√t` is positive like the sequence.
-    const bases = [...hypotheses.uses].flatMap(([name, symbols]) =>
+    const bases = [...equations.uses].flatMap(([name, symbols]) =>
       symbols.filter((one) => one === baseOf(name) && !this.isDefined(one)),
     );
-    for (const name of bases) hypotheses.limitsOf(name);
-    for (const name of counts) if (hypotheses.limits.has(name)) hypotheses.limitsOf(name).isInteger = true;
+    for (const name of bases) this.conditions.declare(name);
+    for (const name of counts)
+      if (this.conditions.symbols.has(name)) this.conditions.declare(name, { isInteger: true });
     return [...added, ...bases.map((name) => `${name} > 0`)];
   }
 
@@ -310,8 +324,8 @@ class Completion {
     for (const index of indices) {
       if (index.op !== 'variable' || index.variable.role !== 'schedule') continue;
       const { name } = index.variable;
-      const limits = this.hypotheses.limits.get(name);
-      if (limits ? !limits.isInteger : !this.isDefined(name))
+      const symbol = this.conditions.symbols.get(name);
+      if (symbol ? !symbol.isInteger || symbol.isSequence : !this.isDefined(name))
         fail(
           index.span,
           `this subscript must be a coordinate or a component, but nothing chooses ${name}`,
@@ -345,13 +359,13 @@ class Completion {
   }
 
   private isDefined(name: string): boolean {
-    const { parsed, hypotheses, constants } = this;
+    const { parsed, equations, constants } = this;
     const { counter, horizon } = parsed.roles;
     // The equation `η_t = η` gives η no value.
-    const declared = parsed.declared.filter((one) => !hypotheses.constant.has(one) || one in parsed.parameters);
+    const declared = parsed.declared.filter((one) => !equations.constant.has(one) || one in parsed.parameters);
     if ([counter, horizon, 'k', 'D', 'Delta', ...declared].includes(name) || parsed.variables.has(name)) return true;
     if (this.given.flatMap(constantsOf).includes(name)) return true;
-    if (hypotheses.limits.has(name) || constants.names.has(name) || name in hypotheses.definitions) return true;
+    if (this.conditions.symbols.has(name) || constants.names.has(name) || name in equations.definitions) return true;
     const nameOf = (key: string): string => headOf(parseExpression({ text: key, where: this.at(key) })) ?? key;
     const keys = Object.keys({ ...parsed.parameters, ...parsed.definitions }).filter(
       (key) => !/^\w+$/.test(key) || key.includes('_'),
@@ -425,6 +439,12 @@ class Completion {
       ? { claim: undefined, title: title ?? claim, claims: Object.fromEntries(links) }
       : (links[0]?.[1] ?? {});
   }
+}
+
+/** Returns the entry of `parameters` that declares a free symbol, and restricts it to nothing but its sort. */
+function wholeRange({ isInteger, sizes }: FreeSymbol): string {
+  if (isInteger) return '0..inf';
+  return sizes ? `(-inf, inf)^(${sizes.join(' x ')})` : '(-inf, inf)';
 }
 
 /** If the method takes a proximal step on a second function, the objective is the sum of both. */

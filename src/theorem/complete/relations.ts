@@ -3,6 +3,7 @@
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import {
   allNodes,
+  type Comparison,
   type DistributionNode,
   type Node,
   type SetNode,
@@ -10,9 +11,15 @@ import {
   structureOf,
 } from '../../language/syntax/ast.js';
 import { fail, type Source, type Span, spanning } from '../../language/syntax/source.js';
-import { parseStatements } from '../../language/syntax/statements.js';
+import { parseQuantified } from '../../language/syntax/statements.js';
 
-export type Relation = { readonly span: Span } & (
+export type Relation = {
+  readonly span: Span;
+  /** Set for the `k >= 3` of `∀ k >= 3`. */
+  readonly isQuantifier?: boolean;
+  /** The symbols in the quantifiers of the same text. */
+  readonly quantified?: readonly string[];
+} & (
   | { readonly kind: 'equation'; readonly left: Node; readonly right: Node }
   /** `left < right` or `left <= right`. */
   | { readonly kind: 'inequality'; readonly left: Node; readonly right: Node; readonly isStrict: boolean }
@@ -43,7 +50,7 @@ export function isSpecialValue(
   return rules.length > 0 && !rules.some((one) => one.kind === 'equation' && allNodes(one.right).some(uses));
 }
 
-export const NUMBER_SETS: readonly string[] = ['Reals', 'NonNegativeReals', 'Naturals'];
+export const NUMBER_SETS: readonly string[] = ['Reals', 'NonNegativeReals', 'PositiveReals', 'Naturals'];
 
 /** Returns the name of a symbol or a call, without its indices. */
 export const headOf = (node: Node): string | undefined =>
@@ -51,7 +58,9 @@ export const headOf = (node: Node): string | undefined =>
 
 /** @throws {@link FormulaError} if the text is not a list of definitions and conditions. */
 export function parseRelations(source: Source): Relation[] {
-  const statements = parseStatements(source);
+  const items = parseQuantified(source);
+  const quantified = items.flatMap((item) => (item.kind === 'quantifier' ? item.symbols : []));
+  const statements = items.flatMap((item) => (item.kind === 'quantifier' ? (item.domain ?? []) : item));
   const relations: Relation[] = [];
   /** The a and b of `a, b, c > 0`. */
   let sharing: Node[] = [];
@@ -61,9 +70,10 @@ export function parseRelations(source: Source): Relation[] {
       sharing.push(condition);
       continue;
     }
-    rejectSharedChain(statements[i - 1], statement);
+    const isQuantifier = !items.includes(statements[i - sharing.length]);
+    if (!isQuantifier) rejectSharedChain(statements[i - sharing.length - 1], statement);
     const subject = condition?.kind === 'member' ? condition.element : condition?.kind === 'binary' && condition.left;
-    const own = relationsOf(statement);
+    const own = relationsOf(statement).map((relation) => ({ ...relation, isQuantifier, quantified }));
     for (const name of sharing)
       relations.push(
         ...own.map((one) => {
@@ -78,16 +88,20 @@ export function parseRelations(source: Source): Relation[] {
   return sharing.length > 0 ? fail(sharing[0].span, 'this is neither a definition nor a condition', hint) : relations;
 }
 
+/** Rejects `p <= a, b <= q`. */
 function rejectSharedChain(before: StatementNode | undefined, statement: StatementNode): void {
   const [a, b] = [before, statement].map((one) =>
-    one?.kind === 'suppose' && one.condition.kind === 'binary' && one.condition.operator.startsWith('<')
+    one?.kind === 'suppose' && one.condition.kind === 'binary' && ['<', '>'].includes(one.condition.operator[0])
       ? one.condition
       : undefined,
   );
   if (
-    a?.left.kind === 'number' &&
+    a &&
+    a.operator[0] === b?.operator[0] &&
+    !allNodes(a.left).some(({ kind }) => kind === 'bars' || kind === 'call' || kind === 'bracket') &&
+    headOf(a.left) !== headOf(a.right) &&
     a.right.kind === 'name' &&
-    b?.left.kind === 'name' &&
+    b.left.kind === 'name' &&
     structureOf(a.right) !== structureOf(b.left)
   )
     fail(
@@ -158,3 +172,18 @@ export const isPointMembership = (relation: Relation): boolean =>
   relation.kind === 'member' &&
   relation.set.kind === 'named' &&
   (relation.set.isDomain || relation.set.sizes.length > 0 || !NUMBER_SETS.includes(relation.set.name));
+
+export const comparison = (operator: Comparison, left: Node, right: Node, span: Span): Node => ({
+  kind: 'binary',
+  operator,
+  left,
+  right,
+  span,
+});
+
+export const numeral = (value: number, span: Span): Node => ({
+  kind: 'number',
+  digits: String(value),
+  subscripts: [],
+  span,
+});

@@ -1,0 +1,74 @@
+/** Prints the hypotheses of a statement. A lower and an upper limit of one symbol are joined to an interval. */
+
+import { NOW, reference } from '../ir/build.js';
+import { directLimit, type Limit, trendOf } from '../ir/inequalities.js';
+import type { Expr } from '../ir/nodes.js';
+import type { Hypothesis, Sort, Statement } from '../ir/statement.js';
+import { userName } from '../ir/symbols.js';
+import { constantIndex, contains, isScalar } from '../ir/traverse.js';
+
+type Print = (expr: Expr) => string;
+
+export function hypothesisText({ written, forAllIterations }: Hypothesis, print: Print, counter: string): string {
+  if (!forAllIterations) return print(written);
+  return `${print(written)} for all ${forAllIterations.when ? print(forAllIterations.when) : counter}`;
+}
+
+/** Returns texts such as 'eta in (0, 1/L]' and 'eta*beta <= 1'. */
+export function statementTexts({ symbols, hypotheses }: Statement, print: Print, counter: string): string[] {
+  const remaining = new Set(hypotheses);
+  const take = (symbol: string, test: (condition: Expr) => boolean): Expr | undefined => {
+    const isSequence = symbols.get(symbol)!.kind === 'sequence';
+    const found = [...remaining].find(
+      ({ restricts, forAllIterations, written }) =>
+        restricts === symbol && (isSequence ? !forAllIterations?.when : !forAllIterations) && test(written),
+    );
+    if (found) remaining.delete(found);
+    return found?.written;
+  };
+  const ranges = [...symbols].flatMap(([symbol, sort]) => {
+    const isEnd = (limit: Limit | undefined): boolean =>
+      limit !== undefined &&
+      (isInteger(sort) ? constantIndex(limit.value) !== undefined : !contains(limit.value, (part) => !isScalar(part)));
+    const [lower, upper] = (['lower', 'upper'] as const)
+      .map((side) =>
+        take(
+          symbol,
+          (condition) => directLimit(condition, symbol)?.side === side && isEnd(directLimit(condition, symbol)),
+        ),
+      )
+      .map((condition) => condition && directLimit(condition, symbol));
+    const range = isInteger(sort) ? integerRange(lower, upper) : intervalText(lower, upper, print);
+    switch (sort.kind) {
+      case 'sequence': {
+        const falls = take(symbol, (condition) => trendOf(condition, symbol) === 'nonincreasing');
+        return `${print(reference(sort.variable, [NOW]))} any ${falls ? 'nonincreasing ' : ''}sequence in ${range}`;
+      }
+      case 'array':
+        return `${userName(symbol)} in ${range}^(${sort.sizes.join(' x ')})`;
+      case 'choice':
+        return `${userName(symbol)} in {${sort.values.join(', ')}}`;
+      case 'defined':
+        return `${userName(symbol)} = ${print(sort.value)}`;
+      default: {
+        const isIntroducedLater = [...remaining].some(({ written }) => directLimit(written, symbol)?.side === 'lower');
+        return !lower && !upper && sort.kind === 'real' && isIntroducedLater ? [] : `${userName(symbol)} in ${range}`;
+      }
+    }
+  });
+  return [...ranges, ...[...remaining].map((hypothesis) => hypothesisText(hypothesis, print, counter))];
+}
+
+const isInteger = (sort: Sort): boolean => sort.kind === 'integer' || (sort.kind === 'sequence' && sort.isInteger);
+
+export function intervalText(lower: Limit | undefined, upper: Limit | undefined, print: Print): string {
+  const from = lower ? `${lower.isStrict ? '(' : '['}${print(lower.value)}` : '(-inf';
+  const to = upper ? `${print(upper.value)}${upper.isStrict ? ')' : ']'}` : 'inf)';
+  return `${from}, ${to}`;
+}
+
+function integerRange(lower: Limit | undefined, upper: Limit | undefined): string {
+  const from = lower ? constantIndex(lower.value)! + Number(lower.isStrict) : '-inf';
+  const to = upper ? constantIndex(upper.value)! - Number(upper.isStrict) : 'inf';
+  return `${from}..${to}`;
+}
