@@ -1,17 +1,21 @@
 /** The use case `ask`: infers a formula for each `?` in a theorem from its worst cases. */
 
-import { InstanceError } from '../common/errors.js';
+import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import type { Answer } from '../inference/answer.js';
 import { answerQuestions } from '../inference/answers.js';
 import type { ResultCache } from '../inference/cache.js';
 import { hasChoice, isQuestion } from '../inference/unknown.js';
-import type { Notation } from '../language/ir/nodes.js';
+import { unfold } from '../language/ir/formula.js';
+import type { Expr, Notation } from '../language/ir/nodes.js';
 import { UNKNOWN } from '../language/ir/solve.js';
+import { userName } from '../language/ir/symbols.js';
+import { references, rewrite } from '../language/ir/traverse.js';
 import { notationField } from '../language/print/notation.js';
 import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
 import { inEngineSymbols, parameterText } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
+import { isOfFamily } from '../simulation/hypotheses.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { withParameters } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
@@ -64,7 +68,7 @@ export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: C
   const { displayName, ...underTest } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
   const { claimIndex, steps, proof } = options;
   const set = inEngineSymbols(underTest.theorem, options.set);
-  const query = withUnknownParameters(underTest.theorem, underTest.id, set);
+  const query = withUnknownParameters(withoutFamilies(underTest.theorem), underTest.id, set);
   if (steps !== undefined && !hasChoice(query))
     throw new InstanceError({
       where: '--steps',
@@ -119,6 +123,43 @@ function withoutUnknowns(options: AskOptions): AskOptions {
 function decideOutcome({ status, published }: Answer): AskResult['outcome'] {
   if (published?.verdict === 'violated' && published.expected !== 'violated') return 'failed';
   return status === 'none' || published?.verdict === 'inconclusive' ? 'inconclusive' : 'passed';
+}
+
+/** A formula is fitted to the values of parameters, and those of a family would mean nothing to the author. */
+function withoutFamilies(theorem: Theorem): Theorem {
+  const { families } = theorem.proposals;
+  if (families.length === 0) return theorem;
+  const rules = Object.entries(theorem.parameters).filter(([name]) => !isOfFamily(theorem, name));
+  const ofRules = rules.flatMap(([, rule]) =>
+    rule.kind === 'range' ? [rule.low, rule.high] : rule.kind === 'formula' ? rule.formula : [],
+  );
+  // A bound in the R of `|x_0 - x*| <= R` is tightest if R is that distance, which is the second factor of its family.
+  const atDistance = (part: Expr): Expr | undefined =>
+    part.standsFor?.indices.length === 0 ? part.args[1] : undefined;
+  const claims = theorem.claims.map((claim) => ({ ...claim, right: rewrite(claim.right, atDistance) }));
+  const used = [
+    ...Object.values(theorem.with),
+    ...theorem.where,
+    ...ofRules,
+    ...claims.flatMap(({ left, right, when }) => [left, right, when ?? []].flat()),
+  ];
+  const symbols = used
+    .map(unfold)
+    .flatMap(references)
+    .map(({ variable }) => variable.symbol);
+  const family = families.find(({ parameters }) => parameters.some((name) => symbols.includes(name)));
+  if (family?.isSequence)
+    throw new UnsupportedError(
+      `no formula can be inferred for an arbitrary sequence; give ${family.name} a formula or a constant value`,
+    );
+  if (family)
+    throw new UnsupportedError(
+      `no formula can be inferred for an arbitrary bound; define ${family.name} by an equation, as in ${family.name} = |x_0 - x*|`,
+    );
+  const hypotheses = theorem.statement.hypotheses.filter(
+    ({ restricts = '' }) => !families.some(({ name }) => name === userName(restricts)),
+  );
+  return { ...theorem, claims, parameters: Object.fromEntries(rules), statement: { ...theorem.statement, hypotheses } };
 }
 
 function withUnknownParameters(theorem: Theorem, id: string, set: NonNullable<AskOptions['set']>): Theorem {

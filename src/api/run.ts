@@ -3,7 +3,7 @@
 import { InstanceError } from '../common/errors.js';
 import { rowScope } from '../simulation/compare.js';
 import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecords.js';
-import { claimText } from '../simulation/describe.js';
+import { claimText, statedValues } from '../simulation/describe.js';
 import {
   type ComposedInstance,
   floatField,
@@ -157,7 +157,7 @@ function tableOf(simulation: Simulation): RunTable {
     outside,
     seed,
     runs,
-    constants,
+    constants: statedValues(theorem, constants),
     claims: theorem.claims.map((claim, i) => ({
       text: claimText(claim),
       quantifier: claim.quantifier.kind,

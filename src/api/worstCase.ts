@@ -13,7 +13,7 @@ import type { FormulatedPep } from '../pep/formulate.js';
 import { toSdpa } from '../pep/gram/sdpa.js';
 import { type Minimized, minimize } from '../pep/minimize.js';
 import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
-import { claimStatement, inEngineSymbols } from '../simulation/describe.js';
+import { claimStatement, inEngineSymbols, statedValues } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
@@ -167,6 +167,7 @@ function compareWithBound(
     : undefined;
   const result = {
     ...worst,
+    symbols: statedValues(underTest.theorem, worst.symbols),
     statement: claimStatement(claim),
     ...notationField(claim.notation),
     ...(isLemma && { isLemma }),

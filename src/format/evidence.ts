@@ -127,13 +127,13 @@ function worstCaseLines(verdict: Verdict): string[] {
   return stages.worstCase === 'not-applicable' && stageReasons.worstCase ? [stageReasons.worstCase] : [];
 }
 
-function worstCaseText(records: readonly ExactRecord[], { notation, families }: Verdict): string {
+function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryParameters }: Verdict): string {
   const horizons = [...new Set(records.map(({ horizon }) => horizon))].sort((a, b) => a - b);
   const fixed = Object.entries(records[0].symbols).filter(
     ([symbol, value]) => symbol !== 'T' && records.every(({ symbols }) => symbols[symbol] === value),
   );
   const values =
-    records.length > horizons.length || families
+    records.length > horizons.length || auxiliaryParameters
       ? ' for selected parameter values'
       : fixed.length > 0
         ? ` with ${formatValues(inUserSymbols(Object.fromEntries(fixed), notation))}`

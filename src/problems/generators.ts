@@ -317,7 +317,7 @@ export function record<F extends Fields>(
         if (length <= min || tableSize(value, name)) return [];
         return Array.from({ length }, (_, drop) => ({
           ...value,
-          ...Object.fromEntries(keys.map((key) => [key, (value[key] as unknown[]).filter((_item, i) => i !== drop)])),
+          ...Object.fromEntries(keys.map((key) => [key, withoutEntry(value[key], fields[key].form, name, drop)])),
         }));
       });
       const simplerFields = generators.flatMap(([key, generator]) =>
@@ -334,6 +334,13 @@ export function record<F extends Fields>(
       return Array.isArray(entry) && Array.isArray(entry[0]) && sized(name).every((other) => other !== key);
     });
   }
+}
+
+/** Removes one position from every list of a given size, so that a square matrix stays square. */
+function withoutEntry(value: unknown, form: InstanceGenerator<unknown>['form'], size: string, position: number): unknown {
+  if (form.kind !== 'list' || !Array.isArray(value)) return value;
+  const items = value.filter((_, i) => form.size !== size || i !== position);
+  return items.map((item) => withoutEntry(item, form.item.form, size, position));
 }
 
 /** A filter gives up after this many rejections in a row. fast-check itself would go on forever. */

@@ -12,6 +12,7 @@ import { symbolFor } from '../language/ir/symbols.js';
 import { formulaText } from '../language/print/formula.js';
 import { startConstantText } from '../language/print/notation.js';
 import { requirement } from '../problems/assumption.js';
+import { isOfFamily } from './hypotheses.js';
 import { printRule } from './parameterRules.js';
 import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
@@ -51,6 +52,16 @@ export function derivedValues(theorem: Theorem, values: Readonly<Record<string, 
     },
   );
   return Object.fromEntries(entries);
+}
+
+/** Replaces the values of the parameters of families by those of the author's symbols. */
+export function statedValues(
+  theorem: Theorem,
+  values: Readonly<Record<string, number>>,
+): Readonly<Record<string, number>> {
+  if (theorem.proposals.families.length === 0) return values;
+  const own = Object.entries(values).filter(([name]) => !isOfFamily(theorem, name));
+  return { ...Object.fromEntries(own), ...derivedValues(theorem, values) };
 }
 
 /** Returns a claim in its author's notation where that is known, on one line. */

@@ -1,7 +1,7 @@
 /** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
 
 import { extensibleCopy } from '../common/records.js';
-import { evaluate } from '../language/ir/formula.js';
+import { evaluate, operation } from '../language/ir/formula.js';
 import { asInequality } from '../language/ir/inequalities.js';
 import type { Expr } from '../language/ir/nodes.js';
 import type { Hypothesis } from '../language/ir/statement.js';
@@ -66,4 +66,30 @@ export function brokenIteration(
   const scope = extensibleCopy(values);
   for (scope.k = 0; scope.k <= last; scope.k++) if (!holdsUpToRounding(condition, scope)) return scope.k;
   return undefined;
+}
+
+/** Describes a parameter in the author's symbols, even if it exists only for the tests. */
+export function describeParameter({ proposals, notation }: Theorem, name: string): string {
+  const family = proposals.families.find(({ parameters }) => parameters.includes(name));
+  if (!family) return name;
+  const role = name.slice(family.name.length + 1);
+  return family.isSequence
+    ? `the ${role} of ${family.name}_${notation?.counter ?? 'k'}`
+    : `${family.name}/(its lower bound)`;
+}
+
+/** Returns the conditions that the ranges of the author's own parameters do not express. */
+export function conditionsBeyondRanges({ statement, parameters, where, proposals }: Theorem): Expr[] {
+  const ofFamilies = proposals.families.length > 0 ? statement.hypotheses : [];
+  const conditions = ofFamilies
+    .filter(
+      (hypothesis) =>
+        hypothesis.restricts &&
+        !(hypothesis.restricts in parameters) &&
+        !where.includes(proposals.formulaOf(hypothesis)),
+    )
+    .map(({ written, forAllIterations: { when } = {} }) =>
+      when ? operation('or', operation('not', when), written) : written,
+    );
+  return [...conditions, ...where];
 }

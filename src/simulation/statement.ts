@@ -7,6 +7,7 @@
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
+import { statementTexts } from '../language/print/statement.js';
 import { isCondition } from '../problems/assumption.js';
 import { statedAssumption } from '../problems/statedAssumption.js';
 import { Typesetter } from './claimLatex.js';
@@ -20,7 +21,7 @@ import {
   variableFor,
 } from './describe.js';
 import { type ComposedInstance, composeInstance, scenarioLabel } from './experiment.js';
-import { hypothesesOf } from './hypotheses.js';
+import { describeParameter, hypothesesOf } from './hypotheses.js';
 import { type Citation, citation } from './reference.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
 import { type Standing, standingOf } from './standing.js';
@@ -154,11 +155,11 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     }),
     given: theorem.given,
     parameters: [
-      ...Object.entries(hypothesesOf(theorem)).map(([name, rule]) => parameterText(name, rule, notation)),
+      ...parameterTexts(theorem),
       ...(theorem.horizonHypothesis ? [horizonText(theorem.horizonHypothesis, theorem.notation)] : []),
     ],
     testRanges: testRangeTexts(theorem),
-    where: where.map((condition) => formulaText(condition, notation)),
+    where: (theorem.proposals.isDerived ? [] : where).map((condition) => formulaText(condition, notation)),
     horizon,
     method: bound && {
       title: bound.method.title,
@@ -215,10 +216,18 @@ function horizonText([low, high]: readonly [number, number], { horizon } = DEFAU
   return Number.isFinite(high) ? `${horizon} in ${low}..${high}` : `${horizon} >= ${low}`;
 }
 
-function testRangeTexts({ testRanges = {}, steps, horizon, horizonHypothesis, notation }: Theorem): string[] {
+function parameterTexts(theorem: Theorem): string[] {
+  const { statement, proposals, notation } = theorem;
+  return proposals.isDerived
+    ? statementTexts(statement, (expr) => formulaText(expr, notation), notation?.counter ?? 'k')
+    : Object.entries(hypothesesOf(theorem)).map(([name, rule]) => parameterText(name, rule, notation));
+}
+
+function testRangeTexts(theorem: Theorem): string[] {
+  const { testRanges = {}, steps, horizon, horizonHypothesis, notation } = theorem;
   const { T: _, ...ranges } = testRanges;
   return [
-    ...Object.entries(ranges).map(([name, { range }]) => `${name} in ${range}`),
+    ...Object.entries(ranges).map(([name, { range }]) => `${describeParameter(theorem, name)} in ${range}`),
     ...(steps && String(horizon) !== String(horizonHypothesis) ? [horizonText(horizon, notation)] : []),
   ];
 }

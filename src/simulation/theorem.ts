@@ -305,6 +305,8 @@ export interface Family {
 
 /** What connects the statement of a theorem with its test cases. */
 export interface Proposals {
+  /** Whether some of the theorem's `parameters` were derived from conditions, and not written as ranges. */
+  readonly isDerived: boolean;
   readonly families: readonly Family[];
   /** Returns a hypothesis in terms of the values of a test case. */
   formulaOf(hypothesis: Hypothesis): Expr;
@@ -336,6 +338,8 @@ export interface CheckedFormulas {
   recurrenceOf(measure: Variable): { readonly boundary: Expr; readonly rule: Expr } | undefined;
   /** Writes D for |x_0 - x*|, and Delta for the initial gap. */
   withConstants(expr: Expr): Expr;
+  /** Replaces the symbols that tests draw from a family by its formula. */
+  withFamilies(expr: Expr): Expr;
   /** Checks a further formula in the theorem's notation, such as an invariant, and expands its definitions. */
   check(node: Node, variables?: readonly Variable[]): Expr;
 }

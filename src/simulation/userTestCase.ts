@@ -32,7 +32,7 @@ import {
   type ScenarioCombination,
   scenarioCombinations,
 } from './generateTestCase.js';
-import { claimedHorizons, hypothesesOf } from './hypotheses.js';
+import { claimedHorizons, hypothesesOf, isOfFamily } from './hypotheses.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
 import { type Claim, type DeclaredCase, firstAsymptoticIndex } from './theorem.js';
 import { auditTestCase } from './validateScenario.js';
@@ -237,7 +237,10 @@ export function parametersOf(
     if (!names.includes(name))
       throw new InstanceError({
         where,
-        problem: `${id} has no parameter "${name}"; its parameters are ${names.map((symbol) => symbolText(theorem, symbol)).join(', ')}`,
+        problem: `${id} has no parameter "${name}"; its parameters are ${names
+          .filter((symbol) => !isOfFamily(theorem, symbol))
+          .map((symbol) => symbolText(theorem, symbol))
+          .join(', ')}`,
       });
     if (typeof value !== 'number')
       throw new InstanceError({ where, expected: `a number ${name}`, received: formatValue(value) });

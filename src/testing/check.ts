@@ -14,7 +14,7 @@ import { NoTestCase } from '../simulation/generateTestCase.js';
 import type { Library } from '../simulation/registry.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { type Claim, STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
+import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import { checkAsymptoticClaims } from './asymptoticClaims.js';
 import type { ClaimResult, Violation } from './claimResult.js';
@@ -84,7 +84,7 @@ function untested({ id, theorem }: TheoremUnderTest, error: NoTestCase, options:
   const skipped = STAGES.filter((stage) => !outcomes[stage]);
   const claims = [
     ...theorem.claims.map((claim) => ({
-      text: claimText(theorem, claim),
+      text: quantifiedText(claim),
       statement: claimStatement(claim),
       relation: claim.is,
       expected: claim.expected,
@@ -275,7 +275,7 @@ function checkStages(
     ablations,
     statistics: statisticsOf(results, effort),
     worstCases: exact.worst,
-    ...(drawnSymbols.length > 0 && { families: drawnSymbols }),
+    ...(drawnSymbols.length > 0 && { auxiliaryParameters: drawnSymbols }),
     certificates: exact.certified.records,
     proofs: proved.records,
     ...(counterexample && { counterexample }),
@@ -294,10 +294,6 @@ function highestComparison(evidence: Evidence, index: number): ComparisonRecord 
   const counterexample = expected === 'holds' ? refutationOf(evidence, index) : undefined;
   return counterexample?.record ?? evidence.searched.highest.get(index);
 }
-
-/** The expanded formulas of a claim would show the parameters of families, which the author did not write. */
-const claimText = ({ proposals }: Theorem, claim: Claim): string =>
-  proposals.families.length > 0 ? claimStatement(claim) : quantifiedText(claim);
 
 function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
   const { runner, pool, results, exact, searched } = evidence;
@@ -318,7 +314,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
   const insensitiveConstants = holds ? findInsensitiveConstants(runner, claim, evidenceOfClaim) : [];
   return {
     index,
-    text: claimText(runner.underTest.theorem, claim),
+    text: quantifiedText(claim),
     statement: claimStatement(claim),
     relation: claim.is,
     ...(claim.assumes.length > 0 ? { assumes: claim.assumes } : {}),

@@ -1,6 +1,7 @@
 /** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
 
 import { userName } from '../language/ir/symbols.js';
+import { describeParameter } from '../simulation/hypotheses.js';
 import type { Theorem } from '../simulation/theorem.js';
 import type { UnboundedResult } from './scaling/unboundedRanges.js';
 import type { SearchStage } from './searchStage.js';
@@ -25,14 +26,4 @@ function commonExtent(name: string, results: readonly UnboundedResult[]): Tested
   const min = Math.max(...extents.map(([, [low]]) => low));
   const max = Math.min(...extents.map(([, [, high]]) => high));
   return min < max ? { min, max } : undefined;
-}
-
-/** Describes a parameter in the author's symbols, even if it exists only for the tests. */
-function describeParameter({ proposals, notation }: Theorem, name: string): string {
-  const family = proposals.families.find(({ parameters }) => parameters.includes(name));
-  if (!family) return name;
-  const role = name.slice(family.name.length + 1);
-  return family.isSequence
-    ? `the ${role} of ${family.name}_${notation?.counter ?? 'k'}`
-    : `${family.name}/(its lower bound)`;
 }

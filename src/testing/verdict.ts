@@ -301,7 +301,7 @@ export interface Verdict {
   readonly statistics: Statistics;
   readonly worstCases: readonly ExactRecord[];
   /** The symbols that tests draw from a family of formulas: sequences, and the R of `|x_0 - x*| <= R`. */
-  readonly families?: readonly string[];
+  readonly auxiliaryParameters?: readonly string[];
   readonly certificates: readonly CertifiedRecord[];
   readonly proofs: readonly ProofRecord[];
   readonly counterexample?: Counterexample;

@@ -44,15 +44,20 @@ function leavesSignOpen(condition: Expr, symbol: string, signs: Intervals): bool
   const comparesTerms = [lesser, greater].every((side) => isUseOf(side, symbol));
   if (comparesTerms) return true;
   return (
-    !isImpossible(inequality, signs) &&
+    !isImpossible(inequality, symbol, signs) &&
     isLimitedAbove(lesser, 1, symbol, signs) &&
     isLimitedAbove(greater, -1, symbol, signs)
   );
 }
 
 /** Tests for `c < 0` and `a + 1 <= 1`, which no positive number satisfies. */
-const isImpossible = ({ lesser, greater }: Inequality, signs: Intervals): boolean =>
-  intervalOf(lesser, signs)[0] >= intervalOf(greater, signs)[1];
+function isImpossible({ lesser, greater }: Inequality, symbol: string, signs: Intervals): boolean {
+  const terms = (side: Expr, extremum: 'max' | 'min'): readonly Expr[] =>
+    isApply(side, extremum) && usesSymbol(side, symbol) ? side.args.filter((arg) => usesSymbol(arg, symbol)) : [side];
+  return terms(lesser, 'max').some((low) =>
+    terms(greater, 'min').some((high) => intervalOf(low, signs)[0] >= intervalOf(high, signs)[1]),
+  );
+}
 
 /** The equation `T = 4/eps^2` means the positive root. */
 function isOnlySquared(expr: Expr, symbol: string): boolean {

@@ -145,6 +145,7 @@ export class NumericalHypotheses {
       .filter(isOfRun)
       .map((use) => use.variable);
     return {
+      isDerived: this.ofWhere.symbols.size > 0,
       families: [...this.families].map(([symbol, { formula, ranges }]) => ({
         name: userName(symbol),
         isSequence: this.statement.symbols.get(symbol)!.kind === 'sequence',

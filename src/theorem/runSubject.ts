@@ -258,22 +258,23 @@ export class RunSubject implements TheoremSubject {
 
   withConstants = (expr: Expr): Expr => unfold(this.quantities.withConstants(expr));
 
-  private withFamilies(expr: Expr): Expr {
+  withFamilies(expr: Expr): Expr {
     const { families } = this.limits;
     if (families.size === 0) return expr;
     return rewrite(expr, (part) => {
       const family =
         part.op === 'variable' && isUseOf(part, part.variable.symbol) && families.get(part.variable.symbol);
       if (!family) return undefined;
-      return { ...substitute(this.withFamilies(family.formula), COUNTER, part.args[0] ?? NOW), span: part.span };
+      return {
+        ...substitute(this.withFamilies(family.formula), COUNTER, part.args[0] ?? NOW),
+        span: part.span,
+        standsFor: { variable: part.variable, indices: part.args },
+      };
     });
   }
 
-  abbreviated = (expr: Expr): Expr => {
-    const { families } = this.limits;
-    if (references(expr).some((use) => families.has(use.variable.symbol))) return expr;
-    return this.quantities.abbreviated(expr, definitionFinder(this.definitions, this.prepare));
-  };
+  abbreviated = (expr: Expr): Expr =>
+    this.quantities.abbreviated(this.withFamilies(expr), definitionFinder(this.definitions, this.prepare));
 
   /** The assumptions that a line such as `any d: |d - ∇f(x)| <= eps` states. */
   get impliedAssumptions(): string[] {

@@ -441,6 +441,7 @@ class TheoremBuilder {
       methodParameter: (name) => runs!.methodParameter(name),
       meaningOf: (measure) => runs?.meaningOf(measure),
       recurrenceOf: (measure) => runs?.recurrenceOf(measure),
+      withFamilies: (expr) => runs?.withFamilies(expr) ?? expr,
       withConstants: (expr) => runs?.withConstants(expr) ?? expr,
       check: (node, variables = []) => subject.prepare(subject.scope.with(variables).check(node)),
     };

@@ -64,7 +64,7 @@ const MAX_ROWS = 24;
 const MAX_COLUMNS = 9;
 
 function text(table: RunTable, isOnData: boolean): string {
-  const { id, title, scenario, instance, params, constants, claims, runs, outside } = table;
+  const { id, title, scenario, instance, constants, claims, runs, outside } = table;
   const numbers = (named: Readonly<Record<string, number>>): string =>
     Object.entries(named)
       .map(([name, value]) => `${name} = ${shortNumber(value)}`)
@@ -74,7 +74,7 @@ function text(table: RunTable, isOnData: boolean): string {
     `${id}: ${title}`,
     ...(outside ? [`The theorem's conditions are not met: ${outside}.`] : []),
     isOnData ? `on the ${scenario}` : `on ${scenario}: ${instanceText(instance)}`,
-    `with ${numbers({ ...constants, ...params })}${runs > 1 ? `; ${runs} runs, seed ${table.seed}` : ''}`,
+    `with ${numbers(constants)}${runs > 1 ? `; ${runs} runs, seed ${table.seed}` : ''}`,
     ...claims.map((claim, i) => `claim ${i}: ${claim.text}  (${claim.testMethod})`),
     '',
     formatRowTable(rows, claims.length),

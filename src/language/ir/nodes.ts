@@ -151,7 +151,11 @@ export type Expr = Term & { readonly type: Type; readonly span: Span };
 export type ExprOf<Op extends Term['op']> = Extract<Term, { op: Op }> & { readonly type: Type; readonly span: Span };
 
 /** Every node keeps its operands in `args`, so that one function traverses all nodes. The comments list the operands. */
-export type Term = { readonly args: readonly Expr[] } & (
+export type Term = {
+  readonly args: readonly Expr[];
+  /** For a formula that tests use in place of a symbol: that symbol, which is printed instead. */
+  readonly standsFor?: { readonly variable: Variable; readonly indices: readonly Expr[] };
+} & (
   | { readonly op: 'literal'; readonly digits: string }
   | { readonly op: 'constant'; readonly name: 'pi' | 'infinity' | 'identity' }
   /** One index for each axis. */

@@ -61,6 +61,8 @@ export function rewrite(expr: Expr, rule: (part: Expr) => Expr | undefined): Exp
   const args = expr.args.map((arg) => rewrite(arg, rule));
   if (args.every((arg, i) => arg === expr.args[i])) return rule(expr) ?? expr;
   const updated = { ...expr, args };
+  if (expr.standsFor)
+    updated.standsFor = { ...expr.standsFor, indices: expr.standsFor.indices.map((index) => rewrite(index, rule)) };
   return rule(updated) ?? foldOffsets(updated);
 }
 

@@ -34,6 +34,7 @@ function print(formula: Expr, notation: Notation): string {
 export const forDisplay = (formula: Expr, notation: Notation): Expr =>
   withCounterAlone(
     rewrite(unfold(formula), (part) => {
+      if (part.standsFor) return reference(part.standsFor.variable, part.standsFor.indices);
       const [first, second] = part.args;
       const hasOneEntry = ({ type }: Expr): boolean => type.kind === 'vector' && isLiteral(type.size, 1);
       if ((part.op === 'entry' && hasOneEntry(first)) || (part.op === 'list' && hasOneEntry(part))) return first;

@@ -94,7 +94,7 @@ export function completed(parsed: ReadClaim, horizon: number, given: Symbols, dr
   const bound = bindParameters(parsed.parameters, given, symbols);
   for (const [name, rule] of Object.entries(parsed.parameters))
     symbols[name] = bound[name] ?? defaultOf(parsed, name, rule, symbols, draw.positions?.[name] ?? draw.within);
-  expectSettable(given, symbols, where);
+  expectSettable(given, symbols, parsed);
   expectValid(symbols, given, { sizes, counts }, where);
   expectInside(parsed, symbols);
   return symbols;
@@ -120,10 +120,12 @@ function expectValid(
   }
 }
 
-function expectSettable(given: Symbols, symbols: Symbols, where: string): void {
+function expectSettable(given: Symbols, symbols: Symbols, { where, isOfFamily }: ReadClaim): void {
   const unknown = Object.keys(given).find((symbol) => !(symbol in symbols) || symbol === 'T' || symbol === 'kappa');
   if (unknown !== undefined) {
-    const settable = Object.keys(symbols).filter((symbol) => symbol !== 'T' && symbol !== 'kappa');
+    const settable = Object.keys(symbols).filter(
+      (symbol) => symbol !== 'T' && symbol !== 'kappa' && !isOfFamily(symbol),
+    );
     const advice =
       unknown === 'T'
         ? 'The number of steps is the horizon: --steps, or { horizon } in code.'

@@ -2,7 +2,7 @@
 
 import { apply, COUNT, COUNTER, HORIZON, literal, NOW, reference } from '../../language/ir/build.js';
 import { numeralValue } from '../../language/ir/formula.js';
-import { directLimit, isUseOf, type Limit } from '../../language/ir/inequalities.js';
+import { directLimit, isUseOf, type Limit, usesSymbol } from '../../language/ir/inequalities.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isNonNegative } from '../../language/ir/signs.js';
 import type { Hypothesis, Sort, Statement } from '../../language/ir/statement.js';
@@ -51,7 +51,10 @@ export function readHypotheses(
     bounds: new Map(),
   };
   // A proof ignores what holds only in some iterations.
-  const usable = statement.hypotheses.filter(({ forAllIterations }) => !forAllIterations?.when);
+  const usable = statement.hypotheses
+    .filter(({ forAllIterations }) => !forAllIterations?.when)
+    .flatMap(withLinearForms);
+  const implied = impliedLowerLimits([...statement.symbols.keys()], usable);
   const conditionsOf = (hypotheses: readonly Hypothesis[]): Expr[] =>
     hypotheses.flatMap(({ holds }) => IR.conjuncts(read(holds)));
   for (const [symbol, sort] of statement.symbols) {
@@ -72,10 +75,52 @@ export function readHypotheses(
       conditions.push(...signOfBound(read(bound.holds), symbol));
     }
     if (sort.kind === 'defined') result.definitions.set(symbol, read(sort.value));
+    if (sort.kind === 'real' && implied.has(symbol)) result.hypotheses.push(read(implied.get(symbol)!));
     addParameter(symbol, sort, conditions, result);
   }
   result.hypotheses.push(...result.bounds.values(), ...conditionsOf(usable.filter(({ restricts }) => !restricts)));
   return result;
+}
+
+/** Only linear hypotheses change coordinates. So `|h| <= c` becomes two, and `h^2*L^2 <= c` adds `h*L <= sqrt(c)`. */
+function withLinearForms(hypothesis: Hypothesis): Hypothesis[] {
+  const { holds, restricts } = hypothesis;
+  const [lesser, greater] = holds.args;
+  if (!restricts || !IR.isApply(holds, '<', '<=') || !usesSymbol(lesser, restricts)) return [hypothesis];
+  const withSides = (...args: Expr[]): Hypothesis => ({ ...hypothesis, holds: { ...holds, args } });
+  if (IR.isApply(lesser, 'abs'))
+    return [withSides(apply('negate', [greater]), lesser.args[0]), withSides(lesser.args[0], greater)];
+  const root = rootOf(lesser);
+  return root ? [withSides(root, apply('sqrt', [greater])), hypothesis] : [hypothesis];
+}
+
+/** Returns a formula whose square is a given product of squares. */
+function rootOf(expr: Expr): Expr | undefined {
+  if (expr.op === 'literal') return apply('sqrt', [expr]);
+  if (IR.isApply(expr, 'power') && IR.isLiteral(expr.args[1], 2)) return expr.args[0];
+  if (!IR.isApply(expr, 'multiply', 'divide')) return undefined;
+  const args = expr.args.flatMap((factor) => rootOf(factor) ?? []);
+  return args.length === 2 ? { ...expr, args } : undefined;
+}
+
+/** From `0 < eta <= c/L` follows `0 < c/L`. A symbol c without a lower limit needs this before its upper limit. */
+function impliedLowerLimits(symbols: readonly string[], hypotheses: readonly Hypothesis[]): Map<string, Expr> {
+  const implied = new Map<string, Expr>();
+  const limitsOf = (symbol: string, side: Limit['side']): Limit[] =>
+    [...hypotheses.filter(({ restricts }) => restricts === symbol).map(({ holds }) => holds), implied.get(symbol) ?? []]
+      .flat()
+      .flatMap((condition) => directLimit(condition, symbol) ?? [])
+      .filter((limit) => limit.side === side && !IR.mentions(limit.value, COUNTER));
+  for (const symbol of symbols.toReversed()) {
+    const [lower] = limitsOf(symbol, 'lower');
+    for (const upper of lower ? limitsOf(symbol, 'upper') : []) {
+      const other = symbols.findLast(
+        (earlier) => usesSymbol(upper.value, earlier) && limitsOf(earlier, 'lower').length === 0,
+      );
+      if (other) implied.set(other, apply(lower.isStrict || upper.isStrict ? '<' : '<=', [lower.value, upper.value]));
+    }
+  }
+  return implied;
 }
 
 function addParameter(symbol: string, sort: Sort, conditions: readonly Expr[], result: NumericalHypotheses): void {

@@ -60,7 +60,10 @@ export class ReferenceRun implements Environment {
       case 'local':
         return this.stored(use, indices);
       case 'schedule': {
-        const value = this.valueAt(formulas.methodParameter(parameterKey(use.variable)), indices[0]) as BigNumber;
+        const value = this.valueAt(
+          formulas.withFamilies(formulas.methodParameter(parameterKey(use.variable))),
+          indices[0],
+        ) as BigNumber;
         return isInteger ? value.round() : value;
       }
       case 'measure':

@@ -63,7 +63,7 @@ function usesIn(source: Source): Use[] {
       next === '_' &&
       script?.is === 'word' &&
       script.text.length === 1 &&
-      tokens.some(({ text }) => text === '=')
+      tokens.slice(i).find(({ text }) => RELATIONS.includes(text))?.text === '='
     )
       target = use;
   }

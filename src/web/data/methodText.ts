@@ -15,6 +15,7 @@ import {
 } from '../../language/ir/traverse.js';
 import type { LatexPrinter } from '../../language/print/latex.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
+import { isOfFamily } from '../../simulation/hypotheses.js';
 import type { BoundMethod } from '../../simulation/method.js';
 import { parameterFormula } from '../../simulation/method.js';
 import type { Theorem } from '../../simulation/theorem.js';
@@ -64,12 +65,16 @@ export function methodTextOf(bound: BoundMethod, theorem: Theorem, claimed: Expr
         : method.latex.split(SEPARATORS).map(withOwnSymbols),
     chosen: [
       ...settings.flatMap(({ symbol, formula }) =>
-        symbol === undefined || symbol === soleSymbol(formula) || Object.hasOwn(parameters, symbol) || symbol === 'k'
+        symbol === undefined ||
+        symbol === formula.standsFor?.variable.name ||
+        symbol === soleSymbol(formula) ||
+        Object.hasOwn(parameters, symbol) ||
+        symbol === 'k'
           ? []
           : { latex: `${typesetter.formula(symbolic(symbol))} = ${typesetter.formula(formula)}` },
       ),
       ...[...needed]
-        .filter((name) => Object.hasOwn(parameters, name))
+        .filter((name) => Object.hasOwn(parameters, name) && !isOfFamily(theorem, name))
         .map((name) => ({
           latex: parameterLatex(typesetter.symbol(name), parameters[name], typesetter.formula),
           name,

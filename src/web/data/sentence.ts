@@ -14,6 +14,7 @@ import { isCondition, requirement } from '../../problems/assumption.js';
 import { closureOfNames } from '../../problems/facts.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
 import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
+import { conditionsBeyondRanges } from '../../simulation/hypotheses.js';
 import { type Library, lookUpAssumption, rules } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { type AssumptionPhrase, PHRASES, type PhraseTarget } from './assumptionPhrases.js';
@@ -192,7 +193,7 @@ function methodParts(theorem: Theorem, claim: Claim, typesetter: Typesetter): Se
   const bound = theorem.method ? { method: theorem.method, with: theorem.with } : theorem.iterated;
   if (!bound) return [];
   const { lines, chosen } = methodTextOf(bound, theorem, claimExpression(claim));
-  const limits = theorem.where
+  const limits = conditionsBeyondRanges(theorem)
     .filter((condition) => !isTrivial(condition))
     .flatMap(conjuncts)
     .map((condition) => [

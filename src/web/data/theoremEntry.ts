@@ -13,6 +13,7 @@ import { requirement } from '../../problems/assumption.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
 import { mutantText, quantifierText } from '../../simulation/describe.js';
+import { conditionsBeyondRanges, isOfFamily } from '../../simulation/hypotheses.js';
 import { citation, type Work } from '../../simulation/reference.js';
 import { type Library, lookUpAssumption } from '../../simulation/registry.js';
 import { standingOf } from '../../simulation/standing.js';
@@ -59,7 +60,7 @@ export function theoremEntry(
   const theorem = library.theorems[id];
   const verdict = verdicts.get(id);
   const typesetter = new Typesetter(theorem);
-  const { summary, notes, sources, parameters, where } = theorem;
+  const { summary, notes, sources, parameters } = theorem;
   const record = verdict?.tightness;
   const first = firstClaim(theorem.claims);
   const opening = initialFigure(id, first, session, input.seed);
@@ -76,11 +77,13 @@ export function theoremEntry(
     extremes: extremeEntries(theorem, verdict, library),
     assumptions: assumed(library, theorem.assumptions),
     region: [
-      ...Object.entries(parameters).map(([name, rule]) =>
-        mathml(parameterLatex(typesetter.symbol(name), rule, typesetter.formula)),
-      ),
+      ...Object.entries(parameters)
+        .filter(([name]) => !isOfFamily(theorem, name))
+        .map(([name, rule]) => mathml(parameterLatex(typesetter.symbol(name), rule, typesetter.formula))),
       ...(theorem.horizonHypothesis ? [mathml(horizonLatex(theorem.horizonHypothesis, theorem.notation))] : []),
-      ...where.flatMap(conjuncts).map((condition) => mathml(typesetter.formula(condition))),
+      ...conditionsBeyondRanges(theorem)
+        .flatMap(conjuncts)
+        .map((condition) => mathml(typesetter.formula(condition))),
     ],
     tightest: record ? { ...testCaseEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
     refutation: refutationEntry(id, theorem, verdict),

@@ -6,6 +6,7 @@ import { formulaText } from '../../language/print/formula.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { AXES } from '../../problems/assumption.js';
 import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
+import { isOfFamily } from '../../simulation/hypotheses.js';
 import { scenarioNamed } from '../../simulation/registry.js';
 import type { ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { shortDescription } from './axisName.js';
@@ -129,7 +130,7 @@ function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Con
   const scope = constantsIn(underTest, testCase);
   return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]): Control[] => {
     const value = testCase.parameters[name];
-    if (rule.kind === 'formula' || value === undefined) return [];
+    if (rule.kind === 'formula' || value === undefined || isOfFamily(underTest.theorem, name)) return [];
     const base = { key: `parameters.${name}`, group: 'parameters', label: symbolText(name) } as const;
     if (rule.kind === 'choice') {
       const options = [...new Set([...rule.values, value])].sort((a, b) => a - b);
