@@ -9,6 +9,7 @@ import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { conditional, literal, NOW } from '../language/ir/build.js';
 import { operation, symbolic, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
+import { UNKNOWN } from '../language/ir/solve.js';
 import type { LinearForm, Solution } from '../numerics/sdp/sdp.js';
 import { solveSdp } from '../numerics/sdp/solve.js';
 import { type FormulatedPep, pose } from '../pep/formulate.js';
@@ -107,9 +108,10 @@ export function withSteps(
     return after === before ? [] : [[name, after]];
   });
   const { [parameter]: _, ...parameters } = theorem.parameters;
+  const { statement } = withParameters(theorem, { [parameter]: { kind: 'formula', formula: UNKNOWN } });
   return theoremUnderTest(
     id,
-    { ...theorem, parameters, with: { ...theorem.with, ...Object.fromEntries(changes) } },
+    { ...theorem, parameters, statement, with: { ...theorem.with, ...Object.fromEntries(changes) } },
     library,
   );
 }

@@ -10,7 +10,7 @@ import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
 import { inUserSymbols } from '../language/print/notation.js';
 import type { Sdp } from '../numerics/sdp/sdp.js';
-import { derivedValues } from '../simulation/describe.js';
+import { derivedValues, statedValues } from '../simulation/describe.js';
 import type { Level } from '../simulation/effort.js';
 import type { TestCase, TheoremUnderTest } from '../simulation/experiment.js';
 import { isOfFamily } from '../simulation/hypotheses.js';
@@ -84,7 +84,7 @@ function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCa
       ? { found, draw, ratio: Math.max(0, ratioToBound(found)) || 0 }
       : undefined;
   });
-  const records = [...first.worst, ...points.map(({ found }) => recordOf(found))];
+  const records = [...first.worst, ...points.map(({ found }) => recordOf(underTest, found))];
   const worst = [
     ...new Map(records.map((record) => [JSON.stringify([record.horizon, record.symbols]), record])).values(),
   ];
@@ -100,7 +100,7 @@ function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCa
       witness,
     };
     const reason = reasonOf(underTest, earliest.found, verdict);
-    return { verdict, worst: [...worst, recordOf(earliest.found)], reason, witness: earliest.witness };
+    return { verdict, worst: [...worst, recordOf(underTest, earliest.found)], reason, witness: earliest.witness };
   }
   if (!crossing) return { ...first, worst };
   const { last, horizon } = crossing;
@@ -201,7 +201,7 @@ export interface WorstCasePreview {
 export function previewWorstCases(underTest: TheoremUnderTest): WorstCasePreview {
   const claims = underTest.theorem.claims.map((_, claim) => solveOnGrid(underTest, claim, PREVIEW));
   const solved = claims.flatMap(({ answers }) => answers).filter(({ worst }) => worst.status === 'solved');
-  if (solved.length > 0) return { worstCases: solved.map(recordOf) };
+  if (solved.length > 0) return { worstCases: solved.map((found) => recordOf(underTest, found)) };
   return { worstCases: [], whyNoWorstCases: noPepReason(claims.map(({ why }) => why || 'the solver did not finish')) };
 }
 
@@ -228,7 +228,7 @@ function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): W
       : `up to ${Number((1 / loosest.boundOverWorst).toPrecision(3))} times the bound`;
     return {
       verdict: 'inconclusive',
-      worst: answers.map(recordOf),
+      worst: answers.map((found) => recordOf(underTest, found)),
       reason: `a relaxation allows ${upTo}; ${loosest.relaxationReason}`,
     };
   }
@@ -242,7 +242,7 @@ function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): W
   const earlier =
     verdicts.at(-1) === 'violated' && earliestViolation(underTest, claim, answers, answers[verdicts.length - 1]);
   if (earlier) {
-    const all = [...answers, earlier.found].map(recordOf);
+    const all = [...answers, earlier.found].map((found) => recordOf(underTest, found));
     return {
       verdict: 'violated',
       worst: all,
@@ -254,7 +254,7 @@ function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): W
   const decisive = verdicts.indexOf(verdict);
   return {
     verdict,
-    worst: answers.map(recordOf),
+    worst: answers.map((found) => recordOf(underTest, found)),
     reason:
       verdict !== 'holds'
         ? reasonOf(underTest, answers[decisive], verdict)
@@ -444,10 +444,16 @@ function violates({ least, bound }: WorstCase, measured: number): boolean {
 /** Whether the PEP maximizes left - right plus an arbitrary offset, so that its value and bound are not the sides of the claim. */
 const isDifference = ({ pep }: SolvedWorstCase): boolean => pep.measuredRight === 'difference';
 
-function recordOf(found: SolvedWorstCase): ExactRecord {
+function recordOf({ theorem }: TheoremUnderTest, found: SolvedWorstCase): ExactRecord {
   const { claim, horizon, symbols, value, bound, boundOverWorst, exactness, relaxationReason } = found.worst;
   return {
-    ...{ claim, horizon, symbols, value, bound, boundOverWorst, exactness },
+    claim,
+    horizon,
+    symbols: statedValues(theorem, symbols),
+    value,
+    bound,
+    boundOverWorst,
+    exactness,
     ...(relaxationReason !== undefined && { relaxationReason }),
     ...(isDifference(found) && { isDifference: true }),
   };

@@ -337,7 +337,12 @@ export function record<F extends Fields>(
 }
 
 /** Removes one position from every list of a given size, so that a square matrix stays square. */
-function withoutEntry(value: unknown, form: InstanceGenerator<unknown>['form'], size: string, position: number): unknown {
+function withoutEntry(
+  value: unknown,
+  form: InstanceGenerator<unknown>['form'],
+  size: string,
+  position: number,
+): unknown {
   if (form.kind !== 'list' || !Array.isArray(value)) return value;
   const items = value.filter((_, i) => form.size !== size || i !== position);
   return items.map((item) => withoutEntry(item, form.item.form, size, position));

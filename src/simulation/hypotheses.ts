@@ -88,8 +88,8 @@ export function conditionsBeyondRanges({ statement, parameters, where, proposals
         !(hypothesis.restricts in parameters) &&
         !where.includes(proposals.formulaOf(hypothesis)),
     )
-    .map(({ written, forAllIterations: { when } = {} }) =>
-      when ? operation('or', operation('not', when), written) : written,
+    .map(({ original, forAllIterations: { when } = {} }) =>
+      when ? operation('or', operation('not', when), original) : original,
     );
   return [...conditions, ...where];
 }

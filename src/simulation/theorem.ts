@@ -462,7 +462,7 @@ export function statementOfRules(rules: Theorem['parameters']): Statement {
       if (Math.abs(numeralValue(rule[end])) === Infinity) continue;
       const sides = end === 'low' ? [rule.low, symbolic(symbol)] : [symbolic(symbol), rule.high];
       const holds = operation(rule.open[end] ? '<' : '<=', ...sides);
-      hypotheses.push({ holds, written: holds, origin: rule[end].span, restricts: symbol });
+      hypotheses.push({ holds, original: holds, origin: rule[end].span, restricts: symbol });
     }
   }
   return { symbols, hypotheses };

@@ -1,9 +1,10 @@
 /** Finds the numbers in a bound that the tests do not constrain. */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { reference } from '../language/ir/build.js';
 import { compile, freeSymbols, operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
-import { isApply, isLiteral } from '../language/ir/traverse.js';
+import { isApply, isLiteral, rewrite } from '../language/ir/traverse.js';
 import { formulaText } from '../language/print/formula.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
@@ -47,7 +48,11 @@ export function findInsensitiveConstants(
 }
 
 /** Tests whether the exact worst case exceeds a bound. */
-function exceeds({ horizon, symbols, value }: ExactRecord, bound: Expr): boolean {
+function exceeds({ horizon, symbols, value }: ExactRecord, tested: Expr): boolean {
+  // A record has the value of R, and not the parameters of its family.
+  const bound = rewrite(tested, ({ standsFor }) =>
+    standsFor?.indices.length === 0 ? reference(standsFor.variable) : undefined,
+  );
   const scope = { ...symbols, k: horizon, T: horizon } as Readonly<Record<string, number>>;
   if (!freeSymbols(bound).every((symbol) => symbol in scope)) return false;
   return value > (1 + FLOAT_MARGIN) * (compile(bound, floatField)(scope as never) as unknown as number);

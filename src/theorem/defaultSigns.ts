@@ -22,8 +22,8 @@ export function positiveByDefault(
 ): string[] {
   const inequalities = conditions.flatMap((condition) => asInequality(condition) ?? []);
   const assumed = new Map([...intervals, ...candidates.map((symbol) => [symbol, NON_NEGATIVE] as const)]);
-  const written = narrowIntervals(inequalities, others, intervals);
-  const signs = new Map([...written, ...assumed]);
+  const narrowed = narrowIntervals(inequalities, others, intervals);
+  const signs = new Map([...narrowed, ...assumed]);
   const signedBy = (some: readonly Expr[]): string[] =>
     candidates.filter((symbol) => some.some((condition) => !leavesSignOpen(condition, symbol, signs)));
   // Conditions on a single symbol come first, because it may be a negative factor of another one.

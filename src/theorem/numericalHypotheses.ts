@@ -63,7 +63,7 @@ export class NumericalHypotheses {
     for (const text of [spec.when ?? []].flat()) {
       const holds = checkScalar(subject, { text, where: at('when') });
       if (selectsIterations(holds)) this.ofClaims.push(holds);
-      else this.ofWhen.set(text, { holds, written: holds, origin: holds.span });
+      else this.ofWhen.set(text, { holds, original: holds, origin: holds.span });
     }
     const intervals = freeSymbols.length > 0 ? this.intervalsOf(ofRanges) : new Map();
     const { statement, ofClaims } = checkConditions(
@@ -124,7 +124,7 @@ export class NumericalHypotheses {
   /** Returns the conditions that a draw of data must satisfy. */
   filtersByText(): Map<string, Expr> {
     const ofWhere = [...this.proposal.filters].map(
-      (hypothesis) => [this.print(hypothesis.written), hypothesis] as const,
+      (hypothesis) => [this.print(hypothesis.original), hypothesis] as const,
     );
     return new Map([...this.ofWhen, ...ofWhere].map(([text, { holds }]) => [text, holds]));
   }

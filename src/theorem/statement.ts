@@ -52,15 +52,15 @@ function checkCondition(
   { node, forAllIterations, isDefault }: WrittenCondition,
   { check, expand }: StatementSetting,
 ): Hypothesis {
-  const written = withNumeralLast(overAllEntries(check(node)));
-  const holds = expand(written);
+  const original = withNumeralLast(overAllEntries(check(node)));
+  const holds = expand(original);
   const origin = isDefault ? 'default' : node.span;
-  if (!forAllIterations || !mentions(holds, COUNTER)) return { holds, written, origin };
+  if (!forAllIterations || !mentions(holds, COUNTER)) return { holds, original, origin };
   // `η_k <= η_{k-1}` is about the iterations in which both terms exist.
-  const lag = lagOfDefinitions(written);
+  const lag = lagOfDefinitions(original);
   const range = forAllIterations.map((limit) => expand(check(limit)));
   const when = conjunction([...range, lag > 0 ? fromIteration(lag) : undefined]);
-  return { holds, written, origin, forAllIterations: { when } };
+  return { holds, original, origin, forAllIterations: { when } };
 }
 
 /** Writes `3 <= k` as `k >= 3`. */
@@ -117,7 +117,7 @@ function withDefaults(
   const withoutSquares = (hypothesis: Hypothesis): Hypothesis => {
     if (!radii.includes(radiusIn(hypothesis)!)) return hypothesis;
     const holds = { ...hypothesis.holds, args: hypothesis.holds.args.map((square) => square.args[0]) };
-    return { ...hypothesis, holds, written: holds };
+    return { ...hypothesis, holds, original: holds };
   };
   const hasLowerLimit = (symbol: string): boolean =>
     conditions.some((condition) => directLimit(condition, symbol)?.side === 'lower');
@@ -137,7 +137,7 @@ function isSquaredRadius(condition: Expr, symbol: string): boolean {
 function defaultSign({ variable: of, isInteger }: CheckedSymbol): Hypothesis {
   const term = reference(of, hasTime(of) ? [NOW] : []);
   const holds = isInteger ? apply('>=', [term, literal(1)]) : apply('>', [term, literal(0)]);
-  return { holds, written: holds, origin: 'default', ...(hasTime(of) && { forAllIterations: {} }) };
+  return { holds, original: holds, origin: 'default', ...(hasTime(of) && { forAllIterations: {} }) };
 }
 
 /** Puts each symbol after those that its limits use, and each hypothesis with the last of its symbols. */

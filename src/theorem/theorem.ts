@@ -199,11 +199,11 @@ class TheoremBuilder {
   private readonly hypotheses: Rules;
 
   constructor(
-    private readonly written: CompleteSpec,
+    private readonly definition: CompleteSpec,
     private readonly at: (field: string) => string,
   ) {
-    const hypotheses = written.parameters ?? {};
-    const spec = withTestedRanges(written, hypotheses, written.testRanges, at);
+    const hypotheses = definition.parameters ?? {};
+    const spec = withTestedRanges(definition, hypotheses, definition.testRanges, at);
     this.spec = spec;
     const { method, experiment, where = {}, parameters = {}, claims = {} } = spec;
     this.expectSubjectAndClaim();
@@ -247,7 +247,7 @@ class TheoremBuilder {
     );
     this.constants = [...(this.data?.names ?? this.ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
     const ofInstance = this.ownFunction ? [...this.ownFunction.instanceNames, 'x0', 'd'] : [];
-    const numbers = new NumericalHypotheses(written, {
+    const numbers = new NumericalHypotheses(definition, {
       subject: this.subject,
       runs: this.runs,
       data: this.data,
@@ -258,7 +258,7 @@ class TheoremBuilder {
     });
     this.numbers = numbers;
     this.hypotheses = numbers.ranges;
-    this.spec = withTestedRanges(written, numbers.ranges, numbers.testRanges, at);
+    this.spec = withTestedRanges(definition, numbers.ranges, numbers.testRanges, at);
     const tested = this.spec.parameters!;
     this.data?.restrict(tested, this.hypotheses, numbers.filtersByText());
     this.ownFunction?.restrict(tested, this.hypotheses);
@@ -559,7 +559,7 @@ class TheoremBuilder {
   }
 
   private get freeSequences(): string[] {
-    return (this.written.freeSymbols ?? []).filter(({ isSequence }) => isSequence).map(({ name }) => name);
+    return (this.definition.freeSymbols ?? []).filter(({ isSequence }) => isSequence).map(({ name }) => name);
   }
 
   private runLimits(): RunLimits {
@@ -755,7 +755,7 @@ class TheoremBuilder {
       throw new DefinitionError({
         where: `${where}.tolerance`,
         problem: 'only an equality or a limit can have a tolerance',
-        advice: 'An inequality is tested as it is written: put the room that it needs into its bound.',
+        advice: 'An inequality is tested as it is definition: put the room that it needs into its bound.',
       });
     const scale = this.reader.scale(
       claim,
@@ -953,7 +953,7 @@ class TheoremBuilder {
         advice: 'Change its method or its parameters.',
       });
     const other = new TheoremBuilder(
-      { ...this.written, where: { ...this.written.where, ...changes } },
+      { ...this.definition, where: { ...this.definition.where, ...changes } },
       (field) => `${where}.${field}`,
     );
     // Reading the claims tells the experiment which quantities to compute.

@@ -415,13 +415,6 @@ const FALSE_THEOREMS = {
     where: ['f(2*x_0) - f* <= B'],
     claim: '0*gap <= B*|∇f(x)|^2',
   },
-  'a bound that has the name of the horizon': {
-    assumes: [...CONVEX, 'minimizer'],
-    method: GD,
-    notation: { horizon: 'N' },
-    where: ['|x_0 - x*| <= T'],
-    claim: '|∇f(x)|^2 <= T*|∇f(x)|^2',
-  },
   'a parameter that has the name of the multiple by which tests draw a bound': {
     assumes: [...CONVEX, 'minimizer'],
     method: GD,
@@ -433,4 +426,15 @@ const FALSE_THEOREMS = {
 
 it.each(Object.entries(FALSE_THEOREMS))('does not prove a false theorem with %s', (_, spec) => {
   expect(prove(theorem(spec as never), { timeLimit: 5 }).status).toBe('not found');
+});
+
+it('rejects a bound that has the name of the horizon', () => {
+  const spec = {
+    assumes: [...CONVEX, 'minimizer'],
+    method: GD,
+    notation: { horizon: 'N' },
+    where: ['|x_0 - x*| <= T'],
+    claim: '|∇f(x)|^2 <= T*|∇f(x)|^2',
+  };
+  expect(() => theorem(spec as never)).toThrow('T is reserved for the number of iterations');
 });

@@ -22,7 +22,7 @@ export interface Hypothesis {
   /** A condition, with the values of the theorem's definitions in place of their names. */
   readonly holds: Expr;
   /** The same condition with the names, for printing. */
-  readonly written: Expr;
+  readonly original: Expr;
   /** Set if it holds in every iteration k that satisfies `when`. */
   readonly forAllIterations?: { readonly when?: Expr };
   /** Its place in the source, unless a documented default supplied it. */

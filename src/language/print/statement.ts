@@ -9,9 +9,9 @@ import { constantIndex, contains, isScalar } from '../ir/traverse.js';
 
 type Print = (expr: Expr) => string;
 
-export function hypothesisText({ written, forAllIterations }: Hypothesis, print: Print, counter: string): string {
-  if (!forAllIterations) return print(written);
-  return `${print(written)} for all ${forAllIterations.when ? print(forAllIterations.when) : counter}`;
+export function hypothesisText({ original, forAllIterations }: Hypothesis, print: Print, counter: string): string {
+  if (!forAllIterations) return print(original);
+  return `${print(original)} for all ${forAllIterations.when ? print(forAllIterations.when) : counter}`;
 }
 
 /** Returns texts such as 'eta in (0, 1/L]' and 'eta*beta <= 1'. */
@@ -20,11 +20,11 @@ export function statementTexts({ symbols, hypotheses }: Statement, print: Print,
   const take = (symbol: string, test: (condition: Expr) => boolean): Expr | undefined => {
     const isSequence = symbols.get(symbol)!.kind === 'sequence';
     const found = [...remaining].find(
-      ({ restricts, forAllIterations, written }) =>
-        restricts === symbol && (isSequence ? !forAllIterations?.when : !forAllIterations) && test(written),
+      ({ restricts, forAllIterations, original }) =>
+        restricts === symbol && (isSequence ? !forAllIterations?.when : !forAllIterations) && test(original),
     );
     if (found) remaining.delete(found);
-    return found?.written;
+    return found?.original;
   };
   const ranges = [...symbols].flatMap(([symbol, sort]) => {
     const isEnd = (limit: Limit | undefined): boolean =>
@@ -51,7 +51,9 @@ export function statementTexts({ symbols, hypotheses }: Statement, print: Print,
       case 'defined':
         return `${userName(symbol)} = ${print(sort.value)}`;
       default: {
-        const isIntroducedLater = [...remaining].some(({ written }) => directLimit(written, symbol)?.side === 'lower');
+        const isIntroducedLater = [...remaining].some(
+          ({ original }) => directLimit(original, symbol)?.side === 'lower',
+        );
         return !lower && !upper && sort.kind === 'real' && isIntroducedLater ? [] : `${userName(symbol)} in ${range}`;
       }
     }

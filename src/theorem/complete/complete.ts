@@ -201,7 +201,7 @@ class Completion {
       inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
       stated: [...new Set(described)],
       freeSymbols: symbols,
-      conditions: conditions.written,
+      conditions: conditions.formulas,
       smoothness: steps,
       ofConstants: [...Object.keys(constants.definitions), ...constants.conditions],
       isFirstGuessed: parsed.isFirstGuessed,
@@ -302,7 +302,7 @@ class Completion {
       if (!isQuestion || !steps.get(name)) return `${name} > 0`;
       const text = `${LONGEST_ASKED_STEP}/${steps.get(name)}`;
       const node = parseExpression({ text: `${name} <= ${text}`, where: this.at('where') });
-      this.conditions.written.push({ node, isDefault: true, ...(isSequence && { forAllIterations: [] }) });
+      this.conditions.formulas.push({ node, isDefault: true, ...(isSequence && { forAllIterations: [] }) });
       return `0 < ${name} <= ${text}`;
     });
     // The constant of `η_t = η/√t` is positive like the sequence.

@@ -28,7 +28,7 @@ type NamedSet = Extract<SetNode, { kind: 'named' }>;
 
 export class Conditions {
   readonly symbols = new Map<string, FreeSymbol>();
-  readonly written: WrittenCondition[] = [];
+  readonly formulas: WrittenCondition[] = [];
   /** The smallest horizon, if a hypothesis such as `T >= 0` repeats or replaces the default 1. */
   leastHorizon?: number;
   private readonly quantifiers: Quantifiers;
@@ -141,7 +141,7 @@ export class Conditions {
   private add(condition: Node, relation: Relation): void {
     for (const symbol of this.introducedBy(condition)) this.declare(symbol.name, symbol);
     if (this.setting.notation) {
-      this.written.push({ node: condition, forAllIterations: this.quantifiers.iterationsOf(condition, relation) });
+      this.formulas.push({ node: condition, forAllIterations: this.quantifiers.iterationsOf(condition, relation) });
       return;
     }
     const matrix = childNodes(condition)
@@ -153,7 +153,7 @@ export class Conditions {
         `it is not clear whether this limits the entries of ${matrix} or its eigenvalues`,
         `Write ${matrix}_{i,j} for the entries, or define a positive semidefinite matrix as B'*B.`,
       );
-    this.written.push({ node: this.quantifiers.overEntries(condition, relation) });
+    this.formulas.push({ node: this.quantifiers.overEntries(condition, relation) });
   }
 
   /** `eta <= 1/L` introduces only eta, so that a missing assumption with the constant L is noticed. */

@@ -295,7 +295,7 @@ describe('a theorem about data', () => {
   const read = (where: string[], claim: string): string => theorem({ where, claim } as never).reading()[0];
 
   it.each<[string[], string]>([
-    [['x ∈ ℝ^d', 'x_i >= 0'], 'assuming x in (-inf, inf)^(d), d in 1..inf, all_i x[i] >= 0'],
+    [['x ∈ ℝ^d', 'x_i >= 0'], 'assuming x in (-inf, inf)^(d), d in 1..inf, for all 1 <= i <= d: 0 <= x[i]'],
     [['x ∈ ℝ^d', 'x_1 >= 0'], 'assuming x in (-inf, inf)^(d), d in 1..inf, x[1] >= 0'],
   ])('reads %j', (where, reading) => expect(read(where, 'x_1 >= 0')).toBe(reading));
 
